@@ -34,6 +34,7 @@ pub fn read(text: &str) -> Vec<Block> {
         if part.starts_with("# ") {
             continue;
         }
+
         if let Some(heading) = part.strip_prefix("## ") {
             blocks.push(Block::Heading(heading.to_owned()));
         } else if let Some(list) = part.strip_prefix("- ") {
@@ -45,17 +46,21 @@ pub fn read(text: &str) -> Vec<Block> {
     blocks
 }
 
+/// Splits a paragraph or a list item at its backticks and `**`.
 fn spans(text: &str) -> Vec<Span> {
-    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+
+    // Delimiters come in pairs, so each part with an odd index lies inside a pair.
     let mut spans = Vec::new();
-    for (place, part) in text.split('`').enumerate() {
-        if place % 2 == 1 {
+    for (index, part) in line.split('`').enumerate() {
+        if index % 2 == 1 {
             spans.push(Span::Code(part.to_owned()));
             continue;
         }
-        for (place, part) in part.split("**").enumerate().filter(|(_, part)| !part.is_empty()) {
-            let make = if place % 2 == 1 { Span::Strong } else { Span::Plain };
-            spans.push(make(part.to_owned()));
+
+        for (index, words) in part.split("**").enumerate().filter(|(_, words)| !words.is_empty()) {
+            let style = if index % 2 == 1 { Span::Strong } else { Span::Plain };
+            spans.push(style(words.to_owned()));
         }
     }
     spans

@@ -14,30 +14,31 @@ use crate::text::language::{t, verbatim};
 /// The file with the text.
 const FILE: &str = "model.md";
 
-/// The state of the text.
 #[derive(Clone, PartialEq)]
-enum Text {
-    Coming,
-    Here(String),
-    Missing,
+enum Download {
+    Loading,
+    Loaded(String),
+    Failed,
 }
 
-/// The dialog about the simulation. Its children stand below the text.
+/// The dialog about the simulation. Its children appear below the text.
 #[component]
 pub fn AboutSimulationDialog(children: Children) -> impl IntoView {
-    let text = RwSignal::new(Text::Coming);
+    let text = RwSignal::new(Download::Loading);
     load(text);
+
     let body = move || match text.get() {
-        Text::Coming => view! { <p role="status">{t(texts::COMING)}</p> }.into_any(),
-        Text::Missing => view! { <NotLoaded file=FILE again=move || load(text) /> }.into_any(),
+        Download::Loading => view! { <p role="status">{t(texts::LOADING)}</p> }.into_any(),
+        Download::Failed => view! { <NotLoaded file=FILE again=move || load(text) /> }.into_any(),
         // The text is available only in English.
-        Text::Here(text) => view! {
+        Download::Loaded(text) => view! {
             <div class="model" lang="en">
                 {read(&text).into_iter().map(block).collect_view()}
             </div>
         }
         .into_any(),
     };
+
     view! {
         <Modal title=texts::TITLE>
             <p>
@@ -52,16 +53,17 @@ pub fn AboutSimulationDialog(children: Children) -> impl IntoView {
     }
 }
 
-fn load(text: RwSignal<Text>) {
-    text.set_if_new(Text::Coming);
+fn load(text: RwSignal<Download>) {
+    text.set_if_new(Download::Loading);
     leptos::task::spawn_local(async move {
-        text.try_set(browser::fetch(FILE).await.map_or(Text::Missing, Text::Here));
+        text.try_set(browser::fetch(FILE).await.map_or(Download::Failed, Download::Loaded));
     });
 }
 
 fn block(block: Block) -> AnyView {
     let line = |spans: Vec<Span>| spans.into_iter().map(span).collect_view();
     let item = |spans| view! { <li>{line(spans)}</li> };
+
     match block {
         Block::Heading(text) => view! { <h3>{text}</h3> }.into_any(),
         Block::Text(spans) => view! { <p>{line(spans)}</p> }.into_any(),

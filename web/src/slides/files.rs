@@ -1,4 +1,5 @@
-//! The files of slides, which the script `web/slides/slides.js` makes on demand.
+//! Saves slides as a file. The script `web/slides/slides.js` loads on demand, takes the slides as plain objects, and
+//! reports its progress through a callback.
 
 use js_sys::Array;
 use leptos::prelude::*;
@@ -14,86 +15,95 @@ use crate::text::language;
 /// The bundle of the script and its libraries.
 pub const SCRIPT: &str = "program/dist/slides.js";
 
-/// The state of a file.
+/// The progress of saving a file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Saving {
     /// Nobody has asked for one.
     Idle,
-    /// So many slides are drawn.
+    /// The script has drawn this many slides.
     Drawing(usize),
     /// The browser has the file of this name.
     Saved(String),
-    /// The script for a file with this ending did not load.
+    /// The script for a file with this extension did not load.
     NotLoaded(&'static str),
     /// The script gives this reason.
     Failed(String),
 }
 
-/// Makes and saves a file with the ending `pptx` or `zip`. The work ends with the owner of `saving`.
-pub fn save(deck: &Deck, title: &str, name: &str, ending: &'static str, saving: RwSignal<Saving>) {
-    let file = [name, ".", ending].concat();
-    let slides: Array = deck.slides().iter().map(slide).collect();
-    let (kind, lang) = (ending.into(), language::tag().into());
-    let order = js::object(&[("kind", kind), ("title", title.into()), ("lang", lang), ("slides", slides.into())]);
-    let hear = move |news: JsValue| {
-        let text = |name| js::get(&news, name).as_string().unwrap_or_default();
-        let heard = match text("type").as_str() {
-            "goes" => Saving::Drawing(js::number(&news, "done") as usize),
+/// Makes and saves a file with the extension `pptx` or `zip`. The work ends with the owner of `saving`.
+pub fn save(deck: &Deck, title: &str, name: &str, extension: &'static str, saving: RwSignal<Saving>) {
+    let file = [name, ".", extension].concat();
+    let slides: Array = deck.slides().iter().map(slide_to_js).collect();
+    let order = js::object(&[
+        ("kind", extension.into()),
+        ("title", title.into()),
+        ("lang", language::tag().into()),
+        ("slides", slides.into()),
+    ]);
+
+    let on_progress = move |report: JsValue| {
+        let field = |name| js::get(&report, name).as_string().unwrap_or_default();
+        let progress = match field("type").as_str() {
+            "goes" => Saving::Drawing(js::number(&report, "done") as usize),
             "done" => {
-                take_away::download(&file, &text("url"));
+                take_away::download(&file, &field("url"));
                 Saving::Saved(file.clone())
             }
-            _ => Saving::Failed(text("what")),
+            _ => Saving::Failed(field("what")),
         };
-        saving.try_set(heard).is_none()
+
+        // A disposed signal hands the value back. The result is then false, which stops the script.
+        saving.try_set(progress).is_none()
     };
+
     saving.set(Saving::Drawing(0));
     lazy_script::with(SCRIPT, "raftSlides", move |script| match script {
         Some(script) => {
-            let hear = Closure::<dyn FnMut(JsValue) -> bool>::new(hear).into_js_value();
-            let _ = script.call2(&JsValue::NULL, &order, &hear);
+            let on_progress = Closure::<dyn FnMut(JsValue) -> bool>::new(on_progress).into_js_value();
+            let _ = script.call2(&JsValue::NULL, &order, &on_progress);
         }
-        None => _ = saving.try_set(Saving::NotLoaded(ending)),
+        None => _ = saving.try_set(Saving::NotLoaded(extension)),
     });
 }
 
-fn slide(slide: &Slide) -> JsValue {
-    let picture = slide.picture().map(|(place, svg, description)| {
-        js::object(&[("area", area(place)), ("svg", svg.into()), ("description", description.into())])
+fn slide_to_js(slide: &Slide) -> JsValue {
+    let picture = slide.picture().map(|(area, svg, description)| {
+        js::object(&[("area", area_to_js(area)), ("svg", svg.into()), ("description", description.into())])
     });
     js::object(&[
         ("svg", slide.svg().into()),
         ("link", slide.link().into()),
         ("notes", slide.notes().join("\n").into()),
-        ("texts", slide.texts().iter().map(text).collect::<Array>().into()),
+        ("texts", slide.texts().iter().map(text_to_js).collect::<Array>().into()),
         ("picture", picture.unwrap_or_default()),
     ])
 }
 
-fn text(text: &SlideText) -> JsValue {
+fn text_to_js(text: &SlideText) -> JsValue {
     let role = match text.role {
         TextRole::Heading => "heading",
         TextRole::Body => "body",
         TextRole::Link => "link",
         _ => "aside",
     };
-    let paragraph = |it: &Paragraph| {
+    let paragraph_to_js = |paragraph: &Paragraph| {
         js::object(&[
-            ("words", (&it.words).into()),
-            ("isStrong", it.is_strong.into()),
-            ("isRightToLeft", reads_right_to_left(&it.words).into()),
+            ("words", (&paragraph.words).into()),
+            ("isStrong", paragraph.is_strong.into()),
+            ("isRightToLeft", reads_right_to_left(&paragraph.words).into()),
         ])
     };
+
     js::object(&[
         ("role", role.into()),
-        ("area", area(text.area)),
+        ("area", area_to_js(text.area)),
         ("size", text.size.into()),
         ("colour", text.colour.into()),
-        ("paragraphs", text.paragraphs.iter().map(paragraph).collect::<Array>().into()),
+        ("paragraphs", text.paragraphs.iter().map(paragraph_to_js).collect::<Array>().into()),
     ])
 }
 
-fn area(area: Rect) -> JsValue {
+fn area_to_js(area: Rect) -> JsValue {
     let sides = [("left", area.left), ("top", area.top), ("width", area.width()), ("height", area.height())];
     js::object(&sides.map(|(name, pixels)| (name, pixels.into())))
 }

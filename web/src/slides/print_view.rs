@@ -10,22 +10,24 @@ use crate::dom::{browser, js};
 /// All slides, which only a print shows. It opens the browser's dialog when they have loaded.
 #[component]
 pub fn PrintedSlides(deck: StoredValue<Deck>) -> impl IntoView {
-    let missing = StoredValue::new(deck.with_value(|deck| deck.slides().len()));
-    let loaded = move |_| {
-        missing.update_value(|missing| *missing -= 1);
-        if missing.get_value() == 0 {
+    let pending_images = StoredValue::new(deck.with_value(|deck| deck.slides().len()));
+    let on_load = move |_| {
+        pending_images.update_value(|count| *count -= 1);
+        if pending_images.get_value() == 0 {
             js::call(&browser::window(), "print", &[]);
         }
     };
+
     let sheet = move |slide: &Slide| {
         // In a PDF, a link that differs from the printed page only after the `#` would lead to a place in the PDF.
         let link = slide.link().replacen('#', if slide.link().contains('?') { "#" } else { "?#" }, 1);
         view! {
             <a href=link>
-                <img src=url_of("image/svg+xml", &slide.svg()) alt=slide.heading().to_owned() on:load=loaded />
+                <img src=url_of("image/svg+xml", &slide.svg()) alt=slide.heading().to_owned() on:load=on_load />
             </a>
         }
     };
+
     view! {
         <Portal>
             <div class="printed-slides">{deck.with_value(|deck| deck.slides().iter().map(sheet).collect_view())}</div>

@@ -15,14 +15,14 @@ pub const EARLIER: &str = "Previous slide";
 /// The button that shows the slide after.
 pub const LATER: &str = "Next slide";
 
-/// Returns the place of a slide, from 1.
-pub fn place(slide: usize, of: usize) -> Text {
-    text!("Slide {n} of {all}", n = slide, all = of)
+/// Returns the position of a slide, counted from 1.
+pub fn position(slide: usize, count: usize) -> Text {
+    text!("Slide {n} of {all}", n = slide, all = count)
 }
 
 /// Returns the progress of a file.
-pub fn drawing(slide: usize, of: usize) -> Text {
-    text!("Drawing slide {n} of {all} …", n = slide, all = of)
+pub fn drawing(slide: usize, count: usize) -> Text {
+    text!("Drawing slide {n} of {all} …", n = slide, all = count)
 }
 
 /// Returns the message that the browser has got a file.

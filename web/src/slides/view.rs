@@ -12,17 +12,24 @@ use crate::dom::take_away::url_of;
 use crate::dom::widgets::NotLoaded;
 use crate::text::language::{t, verbatim};
 
-/// Slides with their preview and their buttons. `name` is the name of their files, without an ending.
+/// Slides with their preview and their buttons. `name` is the name of their files, without an extension.
 #[component]
 pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
-    let (count, is_cut, deck) = (deck.slides().len(), deck.is_cut(), StoredValue::new(deck));
-    let (saving, prints) = (RwSignal::new(Saving::Idle), RwSignal::new(0_u32));
+    let count = deck.slides().len();
+    let is_cut = deck.is_cut();
+    let deck = StoredValue::new(deck);
+    let saving = RwSignal::new(Saving::Idle);
+    // Each request builds `PrintedSlides` again, which opens the browser's dialog.
+    let print_requests = RwSignal::new(0_u32);
+
     let is_busy = move || matches!(saving.get(), Saving::Drawing(_));
-    let save = Callback::new(move |ending| {
+    let save = Callback::new(move |extension| {
         if !untrack(is_busy) {
-            deck.with_value(|deck| files::save(deck, &title, &name, ending, saving));
+            deck.with_value(|deck| files::save(deck, &title, &name, extension, saving));
         }
     });
+    let print = move |_| print_requests.update(|requests| *requests += 1);
+
     let status = move || match saving.get() {
         Saving::Drawing(done) => texts::drawing(done + 1, count),
         Saving::Saved(file) => texts::saved(&file),
@@ -31,9 +38,10 @@ pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
         _ => Text::default(),
     };
     let not_loaded = move || {
-        let Saving::NotLoaded(ending) = saving.get() else { return None };
-        Some(view! { <NotLoaded file=files::SCRIPT again=move || save.run(ending) /> })
+        let Saving::NotLoaded(extension) = saving.get() else { return None };
+        Some(view! { <NotLoaded file=files::SCRIPT again=move || save.run(extension) /> })
     };
+
     view! {
         <div class="offer">
             <SlidePreview deck count />
@@ -44,11 +52,11 @@ pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
                 <button aria-disabled=move || is_busy().to_string() on:click=move |_| save.run("zip")>
                     {t(texts::PICTURES)}
                 </button>
-                <button on:click=move |_| prints.update(|prints| *prints += 1)>{t(texts::PRINT)}</button>
+                <button on:click=print>{t(texts::PRINT)}</button>
                 <small role="status">{move || t(status())}</small>
                 <Anew view=not_loaded />
             </div>
-            <Anew view=move || (prints.get() > 0).then(|| view! { <PrintedSlides deck /> }) />
+            <Anew view=move || (print_requests.get() > 0).then(|| view! { <PrintedSlides deck /> }) />
         </div>
     }
 }
@@ -56,23 +64,25 @@ pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
 /// One slide, and the buttons that turn to its neighbours.
 #[component]
 fn SlidePreview(deck: StoredValue<Deck>, count: usize) -> impl IntoView {
-    // A cover shows little of what one gets.
+    // A cover says little about the other slides, so such a deck opens in its middle.
     let has_cover = deck.with_value(|deck| deck.slides().first().is_some_and(|slide| slide.picture().is_none()));
-    let place = RwSignal::new(if has_cover { count / 2 } else { 0 });
-    let of_slide =
-        move |part: fn(&Slide) -> String| move || deck.with_value(|deck| deck.slides().get(place.get()).map(part));
-    let turn = move |by: usize| move |_| place.update(|place| *place = (*place + by) % count.max(1));
+    let index = RwSignal::new(if has_cover { count / 2 } else { 0 });
+
+    let read_slide = move |read: fn(&Slide) -> String| deck.with_value(|deck| deck.slides().get(index.get()).map(read));
+    let image_url = move || read_slide(|slide| url_of("image/svg+xml", &slide.svg()));
+    let heading = move || read_slide(|slide| slide.heading().into());
+
+    // The index wraps around, so `count - 1` steps forward are one step back.
+    let advance = move |steps: usize| move |_| index.update(|index| *index = (*index + steps) % count.max(1));
+
     view! {
         <div class="slide-preview">
-            <img
-                src=of_slide(|slide| url_of("image/svg+xml", &slide.svg()))
-                alt=of_slide(|slide| slide.heading().into())
-            />
-            <button class="quiet" aria-label=t(texts::EARLIER) on:click=turn(count.saturating_sub(1))>
+            <img src=image_url alt=heading />
+            <button class="quiet" aria-label=t(texts::EARLIER) on:click=advance(count.saturating_sub(1))>
                 {verbatim("‹")}
             </button>
-            <small role="status">{move || t(texts::place(place.get() + 1, count))}</small>
-            <button class="quiet" aria-label=t(texts::LATER) on:click=turn(1)>
+            <small role="status">{move || t(texts::position(index.get() + 1, count))}</small>
+            <button class="quiet" aria-label=t(texts::LATER) on:click=advance(1)>
                 {verbatim("›")}
             </button>
         </div>
