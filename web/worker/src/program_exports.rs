@@ -6,7 +6,7 @@ use raft_core::{ServerId, Time};
 use raft_sim_suite::Fault;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::suite::{self, Lines, Suite, Tested};
+use crate::suite::{self, Connection, Suite, Tested};
 
 #[wasm_bindgen]
 extern "C" {
@@ -29,12 +29,12 @@ extern "C" {
 }
 
 /// The kinds of faults that are repeated in the same way: see `interpreter.js`.
-const KINDS: [&str; 4] = ["no answer", "too much memory", "too much output", "second answer"];
+const FAULT_KINDS: [&str; 4] = ["no answer", "too much memory", "too much output", "second answer"];
 
-impl Lines for Cluster {
+impl Connection for Cluster {
     fn ask(&self, server: ServerId, line: &str, starts: bool) -> Result<String, Fault> {
         self.step(server.0, line, starts).map_err(|thrown| {
-            let kind = thrown.kind().and_then(|kind| KINDS.into_iter().find(|known| *known == kind));
+            let kind = thrown.kind().and_then(|kind| FAULT_KINDS.into_iter().find(|known| *known == kind));
             Fault { kind: kind.unwrap_or("ended"), text: thrown.message() }
         })
     }
@@ -57,7 +57,7 @@ pub struct Tests(Suite);
 
 #[wasm_bindgen]
 impl Tests {
-    /// Before the first test.
+    /// Creates a suite in which no test has run yet.
     #[wasm_bindgen(constructor)]
     pub fn new() -> Tests {
         Tests::default()
@@ -65,7 +65,8 @@ impl Tests {
 
     /// Runs the next test. A failed run is made shorter for about this many milliseconds.
     pub fn next(&mut self, cluster: &Cluster, milliseconds: f64) -> Option<Tested> {
-        let end = LazyCell::new(|| now() + milliseconds);
-        self.0.next(cluster, &|| now() < *end)
+        // The time counts from the first check, which comes when the shortening begins.
+        let deadline = LazyCell::new(|| now() + milliseconds);
+        self.0.next(cluster, &|| now() < *deadline)
     }
 }

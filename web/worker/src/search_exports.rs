@@ -1,11 +1,11 @@
-//! The functions for `www/search/search.js`.
+//! The functions for `www/search/search.js`. Times and large counts are `f64`, because a `u64` would be a `BigInt`.
 
 use raft_core::Time;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::job::{Finding, From, Job, Stage};
+use crate::job::{Finding, Job, Origin, Stage};
 
-/// A search.
+/// A search for a violation, with its result once it has ended.
 #[wasm_bindgen]
 pub struct Search {
     job: Job,
@@ -14,10 +14,10 @@ pub struct Search {
 
 #[wasm_bindgen]
 impl Search {
-    /// From a moment of a run, in microseconds, or from anywhere.
+    /// Starts a search at a time of a run, in microseconds, or without a time from any small cluster.
     pub fn find(text: &str, at: Option<f64>, budget: &str, seed: u32) -> Result<Search, String> {
-        let from = at.map_or(From::Anywhere, |at| From::Moment(Time(at as u64)));
-        Ok(Search { job: Job::find(text, &from, budget, seed.into())?, finding: None })
+        let origin = at.map_or(Origin::Anywhere, |at| Origin::Moment(Time(at as u64)));
+        Ok(Search { job: Job::find(text, &origin, budget, seed.into())?, finding: None })
     }
 
     /// A search through this many random runs.
@@ -29,8 +29,8 @@ impl Search {
     /// the end.
     pub fn run(&mut self, events: u32) -> u8 {
         match self.job.run(events.into()) {
-            Stage::Looks => 0,
-            Stage::Shortens => 1,
+            Stage::Searching => 0,
+            Stage::Shortening => 1,
             Stage::Done => {
                 self.finding = self.job.finding();
                 2
@@ -38,29 +38,29 @@ impl Search {
         }
     }
 
-    /// Schedules tried so far.
+    /// The number of schedules tried so far.
     pub fn runs(&self) -> f64 {
         self.job.tally().runs as f64
     }
 
-    /// Events in them.
+    /// The number of events in these schedules.
     pub fn events(&self) -> f64 {
         self.job.tally().events as f64
     }
 
-    /// Takes what there is when no more time is given.
+    /// Takes the shortest schedule so far as the result, when the caller stops early.
     pub fn settle(&mut self) {
         self.finding = self.job.finding();
     }
 
-    /// The text of what was found, if anything was.
+    /// The found schedule as the text of a scenario.
     pub fn scenario(&self) -> Option<String> {
         self.finding.as_ref().map(|finding| finding.scenario.clone())
     }
 
     /// The violated safety property.
     pub fn promise(&self) -> Option<String> {
-        self.finding.as_ref().map(|finding| finding.promise.to_owned())
+        self.finding.as_ref().map(|finding| finding.property.to_owned())
     }
 
     /// The start of the schedule, in microseconds.
@@ -73,7 +73,7 @@ impl Search {
         self.finding.as_ref().map_or(0, |finding| finding.steps_found as u32)
     }
 
-    /// The number of steps.
+    /// The number of steps after shortening.
     pub fn steps(&self) -> u32 {
         self.finding.as_ref().map_or(0, |finding| finding.steps_left as u32)
     }

@@ -1,5 +1,7 @@
-//! A reader's program as the servers of a run, and the stages of the test suite, one test after another. They are the
-//! same as those of `raftlab test`.
+//! Plays scenarios with a reader's program as their servers, and runs the tests of `raftlab test` one at a time.
+//!
+//! The tests are grouped into *stages*, each of which builds on the earlier ones. A stage has fixed scenarios, and one
+//! *search*, which plays random faults with several seeds. A *recording* is a scenario with the program's answers.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -13,14 +15,14 @@ use raft_sim_suite::failure::Answered;
 use raft_sim_suite::run::{Director, Until, play_on};
 use raft_sim_suite::runner::{Test, Verdict, reason_to_skip};
 use raft_sim_suite::stages::STAGES;
-use raft_sim_suite::{Answer, Fault, Feature, Input, Programs, protocol, refused};
+use raft_sim_suite::{Answer, Fault, Input, Programs, protocol, refused};
 
 /// The seeds of each search. `raftlab test` tries more.
 const SEEDS: Range<u64> = 1..11;
 
 /// The connection to the programs of a cluster: lines of JSON.
-pub trait Lines {
-    /// Gives a line to the program of a server, and returns its answer. A start ends the program before.
+pub trait Connection {
+    /// Sends a line to the program of a server, and returns its answer. With `starts`, the program restarts first.
     fn ask(&self, server: ServerId, line: &str, starts: bool) -> Result<String, Fault>;
     /// Ends the program of a server.
     fn end(&self, server: ServerId);
@@ -28,7 +30,7 @@ pub trait Lines {
 
 /// The programs of one run, with the lines of their answers.
 struct Cluster<'a> {
-    lines: &'a dyn Lines,
+    connection: &'a dyn Connection,
     answers: Vec<String>,
 }
 
@@ -39,35 +41,38 @@ impl Programs for Cluster<'_> {
 
     fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
         let line = protocol::extended_line(input, context);
-        let text = self.lines.ask(server, &line, matches!(input, Input::Start(_))).map_err(|fault| Fault {
+        let starts = matches!(input, Input::Start(_));
+        let text = self.connection.ask(server, &line, starts).map_err(|fault| Fault {
             text: format!("{}\n    input:  {}", fault.text, protocol::shown_input(input, context)),
             ..fault
         })?;
+
         let answer = protocol::extended_answer_to(input, context, &text);
         self.answers.push(text);
         answer
     }
 
     fn stop(&mut self, server: ServerId) {
-        self.lines.end(server);
+        self.connection.end(server);
     }
 }
 
-fn run(scenario: &Scenario, director: &mut dyn Director, lines: &dyn Lines) -> Answered {
-    let mut cluster = Cluster { lines, answers: Vec::new() };
+fn run(scenario: &Scenario, director: &mut dyn Director, connection: &dyn Connection) -> Answered {
+    let mut cluster = Cluster { connection, answers: Vec::new() };
     let played = play_on(scenario, director, &mut cluster);
     Answered { played, answers: cluster.answers }
 }
 
 /// Plays a scenario up to a time and returns the recording.
-pub fn play(text: &str, until: Time, lines: &dyn Lines) -> Result<String, String> {
+pub fn play(text: &str, until: Time, connection: &dyn Connection) -> Result<String, String> {
     let scenario = parse(text).map_err(|mistake| mistake.to_string())?.scenario;
     if let Some(refusal) = refused(&scenario) {
         return Err(refusal.reason);
     }
-    let run = run(&scenario, &mut Until(until), lines);
+
+    let run = run(&scenario, &mut Until(until), connection);
     match &run.played.problem {
-        // There is nothing to show.
+        // The program never answered, so there is no run to show.
         Some(problem) if run.is_silent() => Err(problem.to_string()),
         _ => Ok(run.recording()),
     }
@@ -90,8 +95,18 @@ pub struct Tested {
     pub recording: Option<String>,
 }
 
-/// A test that waits, or the reason to skip its stage.
-type PendingTest = Result<Test, String>;
+struct PendingTest {
+    /// The index in `STAGES`.
+    stage_index: usize,
+    /// The test, or the reason to skip the whole stage.
+    test: Result<Test, String>,
+}
+
+/// The parts of [`Tested`] that describe a failure.
+struct Failure {
+    explanation: String,
+    recording: Option<String>,
+}
 
 /// The test suite.
 ///
@@ -99,66 +114,79 @@ type PendingTest = Result<Test, String>;
 /// find most mistakes. A failure ends its stage and the later ones, which need it. The earlier stages go on.
 #[derive(Default)]
 pub struct Suite {
-    /// Each test with the place of its stage. The first run shows which ones the program can take.
-    tasks: Option<VecDeque<(usize, PendingTest)>>,
+    /// `None` before the first test.
+    queue: Option<VecDeque<PendingTest>>,
 }
 
 impl Suite {
     /// Runs the next test. `has_time` ends the search for a shorter run, and is first called when this search begins.
-    pub fn next(&mut self, lines: &dyn Lines, has_time: &dyn Fn() -> bool) -> Option<Tested> {
-        let first = || tasks(&run(&Scenario::default(), &mut Until(Time::ZERO), lines).played.supports);
-        let tasks = self.tasks.get_or_insert_with(first);
-        let (place, task) = tasks.pop_front()?;
-        let (title, verdict) = match task {
-            Ok(test) => {
-                let play = |number| test.play(number, |scenario, director| run(scenario, director, lines));
-                test.judge(test.runs().map(play), |run, problem, _| failure(&test, run, problem, lines, has_time))
-            }
+    pub fn next(&mut self, connection: &dyn Connection, has_time: &dyn Fn() -> bool) -> Option<Tested> {
+        let queue = self.queue.get_or_insert_with(|| plan_tests(connection));
+        let PendingTest { stage_index, test } = queue.pop_front()?;
+
+        let (title, verdict) = match test {
+            Ok(test) => run_test(&test, connection, has_time),
             Err(reason) => (String::new(), Verdict::Skipped { reason }),
         };
-        let (passed, says, recording) = match verdict {
-            Verdict::Failed((problem, recording)) => (Some(false), problem, recording),
-            Verdict::Skipped { reason } => (None, reason, None),
-            _ => (Some(true), String::new(), None),
-        };
-        if passed == Some(false) {
-            tasks.retain(|(of, _)| *of < place);
+        if matches!(verdict, Verdict::Failed(_)) {
+            queue.retain(|pending| pending.stage_index < stage_index);
         }
-        let last = tasks.iter().all(|(of, _)| *of != place);
-        Some(Tested { stage: STAGES[place].name.to_owned(), last, title, passed, says, recording })
+
+        let stage = STAGES[stage_index].name.to_owned();
+        let last = queue.iter().all(|pending| pending.stage_index != stage_index);
+        let tested = |passed, says, recording| Tested { stage, last, title, passed, says, recording };
+        Some(match verdict {
+            Verdict::Failed(failure) => tested(Some(false), failure.explanation, failure.recording),
+            Verdict::Skipped { reason } => tested(None, reason, None),
+            _ => tested(Some(true), String::new(), None),
+        })
     }
 }
 
-/// Returns the tests of a program with these optional inputs, in their order.
-fn tasks(supports: &[Feature]) -> VecDeque<(usize, PendingTest)> {
-    let (mut fixed, mut searches) = (VecDeque::new(), Vec::new());
-    for (place, stage) in STAGES.iter().enumerate() {
-        match reason_to_skip(stage, supports) {
-            Some(reason) => fixed.push_back((place, Err(reason))),
+/// Returns the tests of a program, in their order.
+fn plan_tests(connection: &dyn Connection) -> VecDeque<PendingTest> {
+    // Starting the program shows which optional features it supports.
+    let features = run(&Scenario::default(), &mut Until(Time::ZERO), connection).played.supports;
+
+    let mut queue = VecDeque::new();
+    let mut searches = Vec::new();
+    for (stage_index, stage) in STAGES.iter().enumerate() {
+        match reason_to_skip(stage, &features) {
+            Some(reason) => queue.push_back(PendingTest { stage_index, test: Err(reason) }),
             None => {
-                fixed.extend(Test::fixed(stage).map(|test| (place, Ok(test))));
-                searches.push((place, Ok(Test::search(stage, SEEDS))));
+                queue.extend(Test::fixed(stage).map(|test| PendingTest { stage_index, test: Ok(test) }));
+                searches.push(PendingTest { stage_index, test: Ok(Test::search(stage, SEEDS)) });
             }
         }
     }
-    fixed.extend(searches);
-    fixed
+
+    queue.extend(searches);
+    queue
 }
 
-/// Shortens a failed run. Returns its problem and its recording.
-fn failure(
+/// Plays the runs of a test up to the first failure. Returns its title and its verdict.
+fn run_test(test: &Test, connection: &dyn Connection, has_time: &dyn Fn() -> bool) -> (String, Verdict<Failure>) {
+    let play = |number| test.play(number, |scenario, director| run(scenario, director, connection));
+    test.judge(test.runs().map(play), |failed, problem, _| explain_failure(test, failed, problem, connection, has_time))
+}
+
+/// Shortens a failed run, and explains the problem of the shortest one.
+fn explain_failure(
     test: &Test,
-    first: &Answered,
+    failed: &Answered,
     problem: &Problem,
-    lines: &dyn Lines,
+    connection: &dyn Connection,
     has_time: &dyn Fn() -> bool,
-) -> (String, Option<String>) {
-    if first.is_silent() {
-        return (problem.to_string(), None);
+) -> Failure {
+    if failed.is_silent() {
+        return Failure { explanation: problem.to_string(), recording: None };
     }
-    let mut play = |scenario: &Scenario| run(scenario, &mut Until(Time::ZERO), lines);
-    let found = first.shortened(problem, test.is_search(), &mut play, has_time);
-    let raft = expected(&found.problem).map(|raft| format!("\nRaft does this instead: {}", String::from(raft)));
-    let problem = found.difference.unwrap_or_else(|| format!("{}{}", found.problem, raft.unwrap_or_default()));
-    (problem, Some(found.run.recording()))
+
+    let mut play = |scenario: &Scenario| run(scenario, &mut Until(Time::ZERO), connection);
+    let shortest = failed.shortened(problem, test.is_search(), &mut play, has_time);
+
+    let advice = expected(&shortest.problem).map(|raft| format!("\nRaft does this instead: {}", String::from(raft)));
+    let explanation =
+        shortest.difference.unwrap_or_else(|| format!("{}{}", shortest.problem, advice.unwrap_or_default()));
+    Failure { explanation, recording: Some(shortest.run.recording()) }
 }

@@ -34,7 +34,7 @@ fn plays(finding: &Finding) -> Scenario {
 fn from_a_moment_of_a_run_what_was_before_stays() {
     let text = format!("{FREE_PLAY}bug no-uptodate-check\nat 600ms write x=1\nat 5s crash leader\n");
     let at = Time::seconds(1);
-    let mut job = Job::find(&text, &From::Moment(at), "2 crashes, 3 drops, 1 partition", 0).expect("a search");
+    let mut job = Job::find(&text, &Origin::Moment(at), "2 crashes, 3 drops, 1 partition", 0).expect("a search");
     let finding = finish(&mut job, 3_000_000).expect("it is found");
     assert_eq!(finding.begins, at);
     let scenario = plays(&finding);
@@ -46,9 +46,9 @@ fn from_a_moment_of_a_run_what_was_before_stays() {
 
 #[test]
 fn from_anywhere_a_small_cluster_is_found() {
-    let mut job = Job::find("raft 1\nbug double-vote\n", &From::Anywhere, "1 crash", 0).expect("a search");
+    let mut job = Job::find("raft 1\nbug double-vote\n", &Origin::Anywhere, "1 crash", 0).expect("a search");
     let finding = finish(&mut job, 1_000_000).expect("it is found");
-    assert_eq!(finding.promise, "Election Safety");
+    assert_eq!(finding.property, "Election Safety");
     plays(&finding);
 }
 
@@ -60,23 +60,26 @@ fn the_seeds_find_what_they_find_in_a_terminal() {
     let budget = Budget::parse(BUDGET).expect("a budget");
     let alone = |seed| {
         let mut explorer = Explorer::new(start.clone(), budget, seed);
-        explorer.run(EACH).found.then(|| (seed, explorer.minimiser().map_or(0, |minimiser| minimiser.ops().len())))
+        explorer
+            .run(EVENTS_PER_SEED)
+            .found
+            .then(|| (seed, explorer.minimiser().map_or(0, |minimiser| minimiser.ops().len())))
     };
     let found = (0..).find_map(alone).expect("some seed finds it");
     for slice in [20_000, 7_001] {
-        let mut job = Job::find("raft 1\nbug commit-old-term\n", &From::Anywhere, BUDGET, 0).expect("a search");
-        while job.run(slice) == Stage::Looks {}
+        let mut job = Job::find("raft 1\nbug commit-old-term\n", &Origin::Anywhere, BUDGET, 0).expect("a search");
+        while job.run(slice) == Stage::Searching {}
         assert_eq!((job.seed, job.steps_found), found);
-        assert!(job.tally().events >= found.0 * EACH, "the tally includes the earlier seeds");
+        assert!(job.tally().events >= found.0 * EVENTS_PER_SEED, "the tally includes the earlier seeds");
     }
 }
 
 #[test]
 fn a_rule_of_the_reader_applies_to_any_small_cluster() {
     let text = "raft 1\nrule may-vote-for = true\n";
-    let mut job = Job::find(text, &From::Anywhere, "", 0).expect("a search");
+    let mut job = Job::find(text, &Origin::Anywhere, "", 0).expect("a search");
     let finding = finish(&mut job, 5_000_000).expect("it is found");
-    assert_eq!(finding.promise, "Election Safety");
+    assert_eq!(finding.property, "Election Safety");
     assert!(finding.scenario.contains("\nrule may-vote-for = true\n"), "{}", finding.scenario);
     plays(&finding);
 }
@@ -92,7 +95,7 @@ fn with_all_rules_in_force_nothing_is_found() {
 #[test]
 fn what_is_wrong_is_said() {
     let wrong = |text: &str, at: u64, budget: &str| {
-        Job::find(text, &From::Moment(Time::seconds(at)), budget, 0).err().unwrap_or_default()
+        Job::find(text, &Origin::Moment(Time::seconds(at)), budget, 0).err().unwrap_or_default()
     };
     assert!(wrong("raft 1\nnonsense\n", 0, "").contains("nonsense"));
     assert!(wrong(FREE_PLAY, 0, "2 cats").contains("cats"));
