@@ -12,7 +12,7 @@ use crate::state::app_state::{Page, Selection};
 /// Handles a key: the arrow keys go from entry to entry, Home and End to the first and the last, and Enter opens the
 /// entry's card.
 pub fn walk(page: Page, event: &KeyboardEvent) {
-    let found = match event.key().as_str() {
+    let entry = match event.key().as_str() {
         "Home" => go_to(page, 1),
         "End" => go_to(page, u64::MAX),
         "ArrowLeft" => entry_at(page, -1, 0),
@@ -29,52 +29,63 @@ pub fn walk(page: Page, event: &KeyboardEvent) {
         }
         _ => return,
     };
+
     event.prevent_default();
-    page.point(found);
+    page.point(entry);
 }
 
 /// Returns the different entries at an index, in the order of the servers.
-fn entries(world: &World, index: u64) -> Vec<Position> {
-    let mut found = Vec::new();
+fn distinct_entries(world: &World, index: u64) -> Vec<Position> {
+    let mut positions = Vec::new();
     for server in world.servers() {
-        let at = server.log().entry(Index(index)).map(|entry| Position { term: entry.term, index: Index(index) });
-        found.extend(at.filter(|at| !found.contains(at)));
+        let Some(entry) = server.log().entry(Index(index)) else { continue };
+        let position = Position { term: entry.term, index: Index(index) };
+        if !positions.contains(&position) {
+            positions.push(position);
+        }
     }
-    found
+    positions
 }
 
 /// Returns the entry beside the emphasized one; without one, the last entry of a log. Left and right move along a
 /// log, and up and down to another entry at this index.
-pub fn entry_at(page: Page, across: i64, down: i64) -> Option<Fact> {
-    let Some(here) = page.focus.get_untracked().entry() else { return go_to(page, u64::MAX) };
-    let index = here.index.0.saturating_add_signed(across);
-    let found = page.world(|world| {
-        let all = entries(world, index);
-        let own = world.servers().iter().map(|server| server.log()).find(|log| log.holds(here));
-        let own = own.and_then(|log| log.position(Index(index)));
-        let place = all.iter().position(|at| Some(*at) == own).unwrap_or(0) as i64;
-        all.get((place + down).rem_euclid(all.len().max(1) as i64) as usize).copied()
+pub fn entry_at(page: Page, right: i64, down: i64) -> Option<Fact> {
+    let Some(current) = page.focus.get_untracked().entry() else { return go_to(page, u64::MAX) };
+    let index = current.index.0.saturating_add_signed(right);
+
+    let neighbour = page.world(|world| {
+        let candidates = distinct_entries(world, index);
+
+        // Where the logs differ, a move sideways stays in a log that has the current entry.
+        let current_log = world.servers().iter().map(|server| server.log()).find(|log| log.holds(current));
+        let in_same_log = current_log.and_then(|log| log.position(Index(index)));
+        let row = candidates.iter().position(|at| Some(*at) == in_same_log).unwrap_or(0);
+
+        let wrapped_row = (row as i64 + down).rem_euclid(candidates.len().max(1) as i64);
+        candidates.get(wrapped_row as usize).copied()
     });
-    Some(show(page, found.unwrap_or(here)))
+    Some(show(page, neighbour.unwrap_or(current)))
 }
 
 /// Returns the entry that is nearest to an index, with the newest term if servers differ, and shows it.
 pub fn go_to(page: Page, index: u64) -> Option<Fact> {
-    let found = page.world(|world| {
+    let nearest = page.world(|world| {
         let logs = world.servers().iter().map(|server| server.log()).filter(|log| !log.indexes().is_empty());
-        let nearest =
+        let nearest_per_log =
             logs.filter_map(|log| log.position(Index(index).clamp(log.base().index.next(), log.last_index())));
-        nearest.min_by_key(|at| (at.index.0.abs_diff(index), std::cmp::Reverse(at.term)))
+        nearest_per_log.min_by_key(|at| (at.index.0.abs_diff(index), std::cmp::Reverse(at.term)))
     })?;
-    Some(show(page, found))
+    Some(show(page, nearest))
 }
 
 /// Scrolls an entry into view, and announces it to a screen reader.
 fn show(page: Page, at: Position) -> Fact {
-    let (columns, index) = (page.columns.get_untracked(), at.index.0);
+    let columns = page.columns.get_untracked();
+    let index = at.index.0;
     if !columns.indexes().any(|shown| shown == index) {
         show_logs_from(page, index.saturating_sub(columns.count / 2));
     }
+
     if let Some(text) = page.world(|world| texts::entry_on(world, at)) {
         page.announcement.set(text);
     }
@@ -83,9 +94,10 @@ fn show(page: Page, at: Position) -> Fact {
 
 /// Scrolls the logs to an index. At the end they follow the latest entries again.
 pub(super) fn show_logs_from(page: Page, first: u64) {
-    let tail = page.columns.with_untracked(|columns| (columns.last + 1).saturating_sub(columns.count));
+    let last_page_start = page.columns.with_untracked(|columns| (columns.last + 1).saturating_sub(columns.count));
     let first = first.max(1);
-    let shows_latest = first >= tail;
+    let shows_latest = first >= last_page_start;
+
     // `None` would return to the entries that the caption names.
     page.logs_from.set(Some(if shows_latest { u64::MAX } else { first }));
     page.refresh();

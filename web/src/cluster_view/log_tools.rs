@@ -16,17 +16,18 @@ const SHORT_LOG: u64 = 12;
 #[component]
 pub fn LogTools() -> impl IntoView {
     let page = use_page();
-    let is_long = move || {
+    let needs_paging = move || {
         // The author of an embed has folded these entries on purpose, and the controls would cover its legend.
         let folded = if page.is_embed { page.labels().first_index() - 1 } else { 0 };
         let columns = page.columns.get();
-        let has_tools = page.layout.get() == Layout::Tools && !page.is_embed;
         let hides_entries = columns.count > 0 && folded + columns.count < columns.last;
+        let has_tools = page.layout.get() == Layout::Tools && !page.is_embed;
         hides_entries && (has_tools || columns.last > SHORT_LOG)
     };
+
     view! {
         <div class="log-tools">
-            <When holds=is_long>
+            <When holds=needs_paging>
                 <LogPaging />
             </When>
         </div>
@@ -37,40 +38,47 @@ pub fn LogTools() -> impl IntoView {
 #[component]
 fn LogPaging() -> impl IntoView {
     let page = use_page();
-    let go = move |event| {
+
+    let pin_typed_entry = move |event| {
         let Ok(index) = event_target_value(&event).trim().parse::<u64>() else { return };
-        let there = log_keys::go_to(page, index.max(1));
+        let entry = log_keys::go_to(page, index.max(1));
         page.point(None);
-        if page.focus.with_untracked(|focus| focus.pinned != there) {
-            page.pin(there);
+        if page.focus.with_untracked(|focus| focus.pinned != entry) {
+            page.pin(entry);
         }
     };
-    let turned = move |step: i64| {
+
+    // Returns the first index of the previous page (-1) or the next one (1), if it exists. Pages overlap by a column.
+    let page_start = move |direction: i64| {
         let columns = page.columns.get();
-        let latest = (columns.last + 1).saturating_sub(columns.count).max(1);
-        let to = columns.first.saturating_add_signed(step * (columns.count as i64 - 1).max(1)).clamp(1, latest);
-        (to != columns.first).then_some(to)
+        let last_page_start = (columns.last + 1).saturating_sub(columns.count).max(1);
+        let stride = (columns.count as i64 - 1).max(1);
+        let start = columns.first.saturating_add_signed(direction * stride).clamp(1, last_page_start);
+        (start != columns.first).then_some(start)
     };
-    let turn = move |name: &'static str, sign: &'static str, step| {
+    let page_button = move |name: &'static str, sign: &'static str, direction| {
+        let is_at_end = move || page_start(direction).is_none();
+        let turn = move |_| {
+            if let Some(start) = page_start(direction) {
+                log_keys::show_logs_from(page, start);
+            }
+        };
         view! {
-            <button
-                class="quiet turn"
-                aria-label=t(name)
-                disabled=move || turned(step).is_none()
-                on:click=move |_| turned(step).into_iter().for_each(|to| log_keys::show_logs_from(page, to))
-            >
+            <button class="quiet turn" aria-label=t(name) disabled=is_at_end on:click=turn>
                 {sign}
             </button>
         }
     };
+
     // With each new limit, the browser lays out and paints the field again. So it has none while time runs.
-    let last = move || (!page.playing.get()).then(|| page.columns.get().last.to_string());
+    let max_index = move || (!page.playing.get()).then(|| page.columns.get().last.to_string());
+
     view! {
         <label class="go-to">
             <span>{t(common::GO_TO_ENTRY)}</span>
-            <input type="number" min="1" step="1" inputmode="numeric" max=last on:change=go />
+            <input type="number" min="1" step="1" inputmode="numeric" max=max_index on:change=pin_typed_entry />
         </label>
-        {turn(common::EARLIER_ENTRIES, "‹", -1)}
-        {turn(common::LATER_ENTRIES, "›", 1)}
+        {page_button(common::EARLIER_ENTRIES, "‹", -1)}
+        {page_button(common::LATER_ENTRIES, "›", 1)}
     }
 }

@@ -18,10 +18,13 @@ use crate::dom::flow::Anew;
 use crate::dom::resize::watch_size;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
-use crate::state::app_state::{Model, Page, Selection, use_page};
+use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::server_fields;
 use crate::text::common;
 use crate::text::language::t;
+
+/// The width of the menu's two borders, which its measured size lacks.
+const BORDERS: f64 = 2.0;
 
 /// The menu of a server. It is as near to the server as it can be without covering one.
 #[component]
@@ -30,6 +33,7 @@ pub fn ServerMenu(id: ServerId) -> impl IntoView {
     let shown = ShownSection::default();
     let menu = NodeRef::<html::Div>::new();
     let corner = follow_corner(page, Selection::Server(id), menu);
+
     view! {
         <div
             class="menu"
@@ -38,7 +42,7 @@ pub fn ServerMenu(id: ServerId) -> impl IntoView {
             role="dialog"
             aria-label=move || t(text!("Actions for {title}", title = id))
             node_ref=menu
-            on:keydown=move |event| menu_key(page, &event)
+            on:keydown=move |event| handle_key(page, &event)
         >
             <MenuHead id shown />
             <MenuActions id shown />
@@ -52,17 +56,19 @@ pub fn ServerMenu(id: ServerId) -> impl IntoView {
 fn MenuHead(id: ServerId, shown: ShownSection) -> impl IntoView {
     let page = use_page();
     let server = Memo::new(move |_| page.cluster.with(|cluster| cluster.server(id).cloned()));
+
     // An exam can ask for the state, and an embed like RaftScope shows it beside the picture.
     let has_state = !page.embed_options.exam && !page.embed_options.raftscope;
     let fields = Memo::new(move |_| {
-        let is_shown = has_state && shown.get() == Section::Main;
-        is_shown.then(|| {
-            let mut fields = page.watch(|playback| server_fields::variables(playback.world(), id));
-            fields.extend(page.world(|world| server_fields::timer(world, id)));
-            fields
-        })
+        if !has_state || shown.get() != Section::Main {
+            return None;
+        }
+        let mut fields = page.watch(|playback| server_fields::variables(playback.world(), id));
+        fields.extend(page.world(|world| server_fields::timer(world, id)));
+        Some(fields)
     });
     let state = move || fields.get().map(|fields| view! { <CardFields fields /> });
+
     view! {
         <div class=move || format!("menu-head hue{}", hue_of_eight(server.with_some(|server| server.term)))>
             <h3>
@@ -74,57 +80,77 @@ fn MenuHead(id: ServerId, shown: ShownSection) -> impl IntoView {
     }
 }
 
-/// Returns the upper left corner of the menu, which follows its size and the places of the servers.
-fn follow_corner(page: Page, chosen: Selection, menu: NodeRef<html::Div>) -> RwSignal<Point> {
-    let (corner, size) = (RwSignal::new(Point::default()), RwSignal::new(None));
+/// Returns the upper left corner of the menu, which follows its size and the positions of the servers.
+fn follow_corner(page: Page, server: Selection, menu: NodeRef<html::Div>) -> RwSignal<Point> {
+    let corner = RwSignal::new(Point::default());
+    let size = RwSignal::new(None);
     menu.on_load(move |menu| watch_size(&menu, move |width, height| size.set(Some((width, height)))));
+
     react(move || {
         // A wall or a new server moves the servers while the menu is open.
         page.seats.track();
         let Some((width, height)) = size.get() else { return };
-        let frame = menu.get_untracked().and_then(|menu| menu.parent_element()?.first_element_child());
-        let scrolled = frame.map_or(0.0, |frame| f64::from(frame.scroll_top()));
-        if let Some(target) = page.area_of(chosen) {
-            // An embed has no room under its picture, and the page has it down to its bar.
-            let bottom_of = |selector| browser::find(selector).map(|it| it.get_bounding_client_rect().bottom());
-            let top_of_bar = browser::find(".bar").map(|bar| bar.get_bounding_client_rect().top());
-            let below = top_of_bar.zip(bottom_of(".picture-box")).map_or(height, |(bar, picture)| bar - picture);
-            let free = |model: &Model| {
-                let (size, below) = (model.cluster_screen.size, if page.is_embed { 0.0 } else { below });
-                let scale = model.cluster_screen.scale();
-                let room = Rect::new(0.0, scrolled * scale, size.0 * scale, (scrolled + size.1 + below) * scale);
-                let (width, height) = ((width + 2.0) * scale, (height + 2.0) * scale);
-                let at = menu_place::nearest_free(&model.cluster_screen.picture.seating, target, room, width, height);
-                Point { x: at.x / scale, y: at.y / scale }
-            };
-            corner.set(page.with(free).plus(0.0, -scrolled));
+
+        // The picture scrolls in its frame, and the menu is outside of that frame.
+        let picture_frame = menu.get_untracked().and_then(|menu| menu.parent_element()?.first_element_child());
+        let scroll_top = picture_frame.map_or(0.0, |frame| f64::from(frame.scroll_top()));
+        if let Some(target) = page.area_of(server) {
+            corner.set(free_corner(page, target, width, height, scroll_top).plus(0.0, -scroll_top));
         }
     });
     corner
 }
 
-fn menu_key(page: Page, event: &Event) {
+/// Returns the best corner for a menu of this size in the visible part of the picture. `target` is in the units of the
+/// picture, and all other lengths are in pixels.
+fn free_corner(page: Page, target: Rect, width: f64, height: f64, scroll_top: f64) -> Point {
+    // An embed has no room under its picture, and the page has it down to its control bar.
+    let room_below = if page.is_embed { 0.0 } else { gap_to_control_bar().unwrap_or(height) };
+
+    page.with(|model| {
+        let screen = &model.cluster_screen;
+        let (screen_width, screen_height) = screen.size;
+        let scale = screen.scale();
+        let bottom = scroll_top + screen_height + room_below;
+        let room = Rect::new(0.0, scroll_top * scale, screen_width * scale, bottom * scale);
+        let (width, height) = ((width + BORDERS) * scale, (height + BORDERS) * scale);
+
+        let corner = menu_place::nearest_free(&screen.picture.seating, target, room, width, height);
+        Point { x: corner.x / scale, y: corner.y / scale }
+    })
+}
+
+fn gap_to_control_bar() -> Option<f64> {
+    let bar = browser::find(".bar")?.get_bounding_client_rect();
+    let picture = browser::find(".picture-box")?.get_bounding_client_rect();
+    Some(bar.top() - picture.bottom())
+}
+
+fn handle_key(page: Page, event: &Event) {
     match browser::key(event).as_str() {
         "Escape" => {
             event.stop_propagation();
             event.prevent_default();
             page.close_menu();
         }
-        "ArrowDown" | "ArrowRight" => walk(event, true),
-        "ArrowUp" | "ArrowLeft" => walk(event, false),
+        "ArrowDown" | "ArrowRight" => move_focus(event, 1),
+        "ArrowUp" | "ArrowLeft" => move_focus(event, -1),
         _ => {}
     }
 }
 
-fn walk(event: &Event, down: bool) {
+/// Focuses the next item (1) or the previous one (-1), and wraps around at the ends.
+fn move_focus(event: &Event, direction: isize) {
     event.prevent_default();
     event.stop_propagation();
-    let all = browser::all(".items button:enabled");
-    let active = browser::document().active_element();
-    let here = all.iter().position(|button| Some(button) == active.as_ref());
-    let count = all.len().max(1);
-    let next = here.map_or(0, |here| if down { here + 1 } else { here + count - 1 } % count);
-    if let Some(button) = all.get(next) {
+
+    let buttons = browser::all(".items button:enabled");
+    let focused = browser::document().active_element();
+    let next = match buttons.iter().position(|button| Some(button) == focused.as_ref()) {
+        Some(index) => (index + buttons.len()).wrapping_add_signed(direction) % buttons.len(),
+        None => 0,
+    };
+    if let Some(button) = buttons.get(next) {
         browser::focus_on(button);
     }
 }

@@ -32,10 +32,12 @@ pub fn MenuItem(
 ) -> impl IntoView {
     let page = use_page();
     let shown: ShownSection = expect_context();
+
     let press = move |_| {
         act.run(());
         shown.finish(page);
     };
+
     view! {
         <button class=is_first.then_some("first") disabled=is_disabled on:click=press>
             {t(words)}
@@ -110,34 +112,39 @@ pub fn ReadItems(id: ServerId) -> impl IntoView {
         (Reads::Lease, "Read x under a leader lease"),
         (Reads::Local, "Read x locally, maybe stale"),
     ];
+
     let page = use_page();
-    let present = page.world(|world| world.settings().all().reads);
+    let current_mode = page.world(|world| world.settings().all().reads);
     // A user's program has its own way to read.
     let is_offered = |mode: Reads| {
         page.world(|world| !world.has_programs() && world.protocol().refuses_setting(&Change::Reads(mode)).is_none())
     };
     let item = move |(mode, words): (Reads, &'static str)| {
-        view! { <MenuItem words act=move || read(page, id, mode) is_first=mode == present /> }
+        view! { <MenuItem words act=move || read(page, id, mode) is_first=mode == current_mode /> }
     };
-    let others: Vec<_> = MODES.into_iter().filter(|(mode, _)| *mode != present && is_offered(*mode)).collect();
+    let others: Vec<_> = MODES.into_iter().filter(|(mode, _)| *mode != current_mode && is_offered(*mode)).collect();
+
     view! {
-        {MODES.into_iter().find(|(mode, _)| *mode == present).map(item)}
+        {MODES.into_iter().find(|(mode, _)| *mode == current_mode).map(item)}
         <p hidden=others.is_empty()>{t("Or switch the cluster to another read mode:")}</p>
         {others.into_iter().map(item).collect_view()}
     }
 }
 
+/// Sends a read to a server, after switching the cluster to this read mode.
 fn read(page: Page, id: ServerId, mode: Reads) {
     let settings = page.world(|world| world.settings().all().clone());
     if settings.reads != mode {
         // A lease holds only if voters do not vote against their leader (thesis §6.4.1).
         let check_quorum = (mode == Reads::Lease && !settings.check_quorum).then_some(Change::CheckQuorum(true));
         let changes = check_quorum.into_iter().chain([Change::Reads(mode)]);
-        if !page.act_all(changes.map(|change| Action::Set(raft_sim_scenario::Set { change, on: Scope::All })).collect())
-        {
+        let actions = changes.map(|change| Action::Set(raft_sim_scenario::Set { change, on: Scope::All })).collect();
+        let has_switched = page.act_all(actions);
+        if !has_switched {
             return;
         }
     }
+
     page.request(Operation::Get { key: "x".into() }, Some(id));
 }
 
@@ -146,14 +153,15 @@ fn read(page: Page, id: ServerId, mode: Reads) {
 pub fn RareItems(id: ServerId) -> impl IntoView {
     let page = use_page();
     let shown: ShownSection = expect_context();
-    let runs = page.condition(id) == Some(Condition::Up);
+    let is_up = page.condition(id) == Some(Condition::Up);
     let pause = move || page.pause_or_resume(id);
+
     view! {
         <button class:first=move || shown.get() == Section::More on:click=move |_| shown.toggle(Section::Links)>
             {t("Links …")}
         </button>
         <button on:click=move |_| shown.toggle(Section::DiskAndClock)>{t("Disk and clock …")}</button>
-        {runs.then(|| view! { <MenuItem words="Pause" command=Command::Pause act=pause /> })}
+        {is_up.then(|| view! { <MenuItem words="Pause" command=Command::Pause act=pause /> })}
         <MembershipItems id />
     }
 }
@@ -161,10 +169,12 @@ pub fn RareItems(id: ServerId) -> impl IntoView {
 /// The items that change the server's part in the cluster.
 #[component]
 fn MembershipItems(id: ServerId) -> impl IntoView {
-    let (page, who) = (use_page(), Who::Server(id));
+    let page = use_page();
+    let who = Who::Server(id);
     let is_possible = move |action: &Action| {
         page.cluster.with_untracked(|cluster| cluster.protocol.refuses(action, &cluster.bugs).is_none())
     };
+
     page.cluster.with_untracked(|cluster| cluster.server(id).cloned()).map(|server| {
         let (words, change) = match server.voting_role {
             VotingRole::Outside => ("Add to the cluster", Reconfiguration::Add(who)),
@@ -172,8 +182,10 @@ fn MembershipItems(id: ServerId) -> impl IntoView {
             _ => ("Remove from the cluster", Reconfiguration::Remove(who)),
         };
         let can_change = is_possible(&Action::Reconfigure { change: change.clone(), via: None });
+
         let transfer = Action::Transfer { to: who, via: None };
         let can_lead = server.condition != Condition::Down && server.role != RoleName::Leader && is_possible(&transfer);
+
         view! {
             {can_change.then(|| view! { <MenuItem words act=move || _ = page.reconfigure(change.clone()) /> })}
             {can_lead.then(|| view! { <MenuItem words="Transfer leadership to it" act=acting(page, transfer) /> })}
@@ -185,14 +197,16 @@ fn MembershipItems(id: ServerId) -> impl IntoView {
 #[component]
 pub fn RaftScopeItems(id: ServerId) -> impl IntoView {
     let page = use_page();
-    let (who, up) = (Who::Server(id), page.condition(id) == Some(Condition::Up));
+    let who = Who::Server(id);
+    let is_up = page.condition(id) == Some(Condition::Up);
     let restart = move || _ = page.restart(id);
+
     view! {
-        <MenuItem words="Stop" act=acting(page, Action::Crash(who)) is_first=up is_disabled=!up />
-        <MenuItem words="Resume" act=restart is_first=!up is_disabled=up />
-        <MenuItem words="Restart" act=restart is_disabled=!up />
-        <MenuItem words="Time out" act=acting(page, Action::Timeout(who)) is_disabled=!up || is_leader(page, id) />
-        <MenuItem words="Request" act=move || page.write_next(Some(id)) is_disabled=!up />
+        <MenuItem words="Stop" act=acting(page, Action::Crash(who)) is_first=is_up is_disabled=!is_up />
+        <MenuItem words="Resume" act=restart is_first=!is_up is_disabled=is_up />
+        <MenuItem words="Restart" act=restart is_disabled=!is_up />
+        <MenuItem words="Time out" act=acting(page, Action::Timeout(who)) is_disabled=!is_up || is_leader(page, id) />
+        <MenuItem words="Request" act=move || page.write_next(Some(id)) is_disabled=!is_up />
     }
 }
 
@@ -201,6 +215,7 @@ pub fn RaftScopeItems(id: ServerId) -> impl IntoView {
 pub fn DiskAndClockItems(id: ServerId) -> impl IntoView {
     let page = use_page();
     let item = move |(n, (words, action))| view! { <MenuItem words act=acting(page, action) is_first=n == 0 /> };
+
     page.cluster.with_untracked(|cluster| cluster.server(id).cloned()).map(|server| {
         view! {
             {disk_and_clock_actions(page, id, &server).into_iter().enumerate().map(item).collect_view()}
@@ -212,21 +227,30 @@ pub fn DiskAndClockItems(id: ServerId) -> impl IntoView {
 /// Returns the actions on the disk and the clock that are possible now, with their names.
 fn disk_and_clock_actions(page: Page, id: ServerId, server: &ServerState) -> Vec<(&'static str, Action)> {
     let who = Who::Server(id);
-    let down = server.condition == Condition::Down;
-    let clock = |percent| Pace::percent(percent).map(|pace| Action::Clock(who, pace));
+    let is_down = server.condition == Condition::Down;
     let mut actions = vec![];
-    if !down {
-        actions.push(disk(page, id));
+
+    if !is_down {
+        actions.push(disk_switch(page, id));
         let clocks = [("Clock at double speed", 200), ("Clock at half speed", 50), ("Correct its clock", 100)];
-        let others = clocks.into_iter().filter(|(_, percent)| server.pace.as_percent() != *percent);
-        actions.extend(others.filter_map(|(words, percent)| Some((words, clock(percent)?))));
+        for (words, percent) in clocks {
+            if percent != server.pace.as_percent()
+                && let Some(pace) = Pace::percent(percent)
+            {
+                actions.push((words, Action::Clock(who, pace)));
+            }
+        }
     }
-    actions.push((
-        if down { "Lose its last entry" } else { "Crash and lose its last entry" },
-        Action::Lose { who, last: 1 },
-    ));
-    actions.push((if down { "Lose its vote" } else { "Crash and lose its vote" }, Action::ForgetVote(who)));
-    actions.push((if down { "Wipe its disk" } else { "Crash and wipe its disk" }, Action::Wipe(who)));
+
+    let data_losses = [
+        ("Lose its last entry", "Crash and lose its last entry", Action::Lose { who, last: 1 }),
+        ("Lose its vote", "Crash and lose its vote", Action::ForgetVote(who)),
+        ("Wipe its disk", "Crash and wipe its disk", Action::Wipe(who)),
+    ];
+    for (words_if_down, words_if_up, action) in data_losses {
+        actions.push((if is_down { words_if_down } else { words_if_up }, action));
+    }
+
     page.cluster.with_untracked(|cluster| {
         actions.retain(|(_, action)| cluster.protocol.refuses(action, &cluster.bugs).is_none())
     });
@@ -238,22 +262,25 @@ fn disk_and_clock_actions(page: Page, id: ServerId, server: &ServerState) -> Vec
 fn ClockField(id: ServerId, pace: Pace) -> impl IntoView {
     let page = use_page();
     let shown: ShownSection = expect_context();
-    let set = move |event| {
+
+    // A pace is written as in a scenario, such as `x1.5`, and the field has only the number.
+    let set_pace = move |event| {
         if let Some(pace) = Pace::parse(&["x", event_target_value(&event).trim()].concat()) {
             page.act(Action::Clock(Who::Server(id), pace));
             shown.finish(page);
         }
     };
     let value = pace.to_string().trim_start_matches('x').to_owned();
+
     view! {
         <Labelled class="clock-rate" name=text::CLOCK_RATE>
-            <input type="number" min="0.01" max="100" step="0.01" value=value on:change=set />
+            <input type="number" min="0.01" max="100" step="0.01" value=value on:change=set_pace />
         </Labelled>
     }
 }
 
 /// Returns the action that makes the disk slow, or fast again.
-pub fn disk(page: Page, id: ServerId) -> (&'static str, Action) {
+pub fn disk_switch(page: Page, id: ServerId) -> (&'static str, Action) {
     let (words, set) = page.world(|world| crate::state::tuning::disk_switch(world.settings(), id));
     (words, Action::Set(set))
 }

@@ -1,27 +1,49 @@
-//! The place of a menu in the picture. Plain data.
+//! Finds the position of a menu in the picture, by trying each point of a grid.
 
 use raft_sim_picture::Seating;
 use raft_sim_picture::geometry::{Point, Rect, point};
 
-/// The distance between two places that are tried.
-const STEP: usize = 8;
+/// The distance between two points of the grid.
+const GRID_STEP: usize = 8;
+
+/// The distance of the grid from the left and the upper edge of the room.
+const GRID_MARGIN: u32 = 4;
+
+/// The distance below which a menu counts as covering an area.
+const CLEARANCE: f64 = 6.0;
+
+/// The weight of the distance to the menu's edge, against that of the distance to its centre.
+const EDGE_WEIGHT: f64 = 4.0;
 
 /// Returns the upper left corner for a menu of a size: inside `room`, clear of its `target` with its role and its
 /// log, over as few servers as possible, and as near to the target as possible.
 pub fn nearest_free(seating: &Seating, target: Rect, room: Rect, width: f64, height: f64) -> Point {
-    let places = |from: f64, to: f64| (from as u32 + 4..=to.max(from + 4.0) as u32).step_by(STEP).map(f64::from);
-    let corners = places(room.top, room.bottom - height)
-        .flat_map(|y| places(room.left, room.right - width).map(move |x| point(x, y)));
-    let seat = seating.servers.iter().find(|seat| seating.body(seat) == target);
-    let own = seat.map_or(target, |seat| seating.with_words_and_log(seat));
+    let target_seat = seating.servers.iter().find(|seat| seating.body(seat) == target);
+    let target_with_log = target_seat.map_or(target, |seat| seating.with_words_and_log(seat));
+    let centre = target.centre();
+
     let cost = |corner: &Point| {
-        let (menu, centre) = (Rect::new(0.0, 0.0, width, height).moved(*corner), target.centre());
-        let covers = |area: Rect| u32::from(area.grown(6.0).overlaps(menu));
-        let covered: u32 = seating.servers.iter().map(|seat| covers(seating.body(seat))).sum();
-        let nearest = point(centre.x.min(menu.right).max(menu.left), centre.y.min(menu.bottom).max(menu.top));
-        (covers(target), covers(own), covered, (4.0 * nearest.distance(centre) + menu.centre().distance(centre)) as u32)
+        let menu = Rect::new(0.0, 0.0, width, height).moved(*corner);
+        let covers = |area: Rect| area.grown(CLEARANCE).overlaps(menu);
+        let covered_servers = seating.servers.iter().filter(|seat| covers(seating.body(seat))).count();
+
+        let nearest_edge = point(centre.x.min(menu.right).max(menu.left), centre.y.min(menu.bottom).max(menu.top));
+        let distance = EDGE_WEIGHT * nearest_edge.distance(centre) + menu.centre().distance(centre);
+
+        // The most important criterion comes first.
+        (covers(target), covers(target_with_log), covered_servers, distance as u32)
     };
+
+    let row = |y| grid(room.left, room.right - width).map(move |x| point(x, y));
+    let corners = grid(room.top, room.bottom - height).flat_map(row);
     corners.min_by_key(cost).unwrap_or_default()
+}
+
+/// Returns the coordinates to try on one axis. A menu that is larger than the room still gets the first one.
+fn grid(from: f64, to: f64) -> impl Iterator<Item = f64> {
+    let first = from as u32 + GRID_MARGIN;
+    let last = to.max(from + f64::from(GRID_MARGIN)) as u32;
+    (first..=last).step_by(GRID_STEP).map(f64::from)
 }
 
 #[cfg(test)]

@@ -1,4 +1,7 @@
-//! The drawing of the present moment: the page's choices become a view, and its screen shows the result.
+//! Draws the cluster in each frame.
+//!
+//! A [`Moment`] is the state of the run, and a [`View`] holds the options for drawing it. This module fills the view
+//! from the state of the page, lets the [`Screen`] show both, and then publishes the positions that components need.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
@@ -12,7 +15,7 @@ use super::{names, server_middles, text as texts};
 use crate::components::board::BoardState;
 use crate::dom::signal::SetIfNew as _;
 use crate::drawing::emphasis::{Emphasis, Fact};
-use crate::drawing::screen::Pass;
+use crate::drawing::screen::{Pass, Screen};
 use crate::drawing::translated;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Model, Page, Selection, Target};
@@ -25,80 +28,107 @@ use crate::text::common;
 use crate::text::language::t;
 
 /// The maximum number of messages that the keyboard can reach.
-const TARGETS: usize = 60;
+const MAX_TARGETS: usize = 60;
 
-/// Draws the present moment. `anew` also updates the names for screen readers.
-pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, anew: bool) {
-    let Model { playback, cluster_screen, motion, emphasis, pointed_link, .. } = model;
+/// Draws the present moment. With `updates_states`, it also writes all attributes for screen readers.
+pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, updates_states: bool) {
+    let Model { playback, cluster_screen: screen, motion, emphasis, pointed_link, painter, .. } = model;
     let moment = page.shown_moment(playback);
-    let (chosen, focus) = (page.selection.get_untracked(), page.focus.get_untracked().shown());
+    let selection = page.selection.get_untracked();
+    let focus = page.focus.get_untracked().shown();
     let arrangement = untrack(|| page.arrangement());
-    let stop = playback.reader().map(|reader| reader.picture(arrangement, translated));
+
+    // The view borrows these values.
+    let story_stop = playback.reader().map(|reader| reader.picture(arrangement, translated));
     let mentions = leading_mentions(page, playback);
-    let (links, message_notes) = (links(emphasis, chosen, *pointed_link), message_notes(playback, chosen, focus));
+    let links = extra_links(emphasis, selection, *pointed_link);
+    let message_notes = message_notes(playback, selection, focus);
+
     let surface = if page.is_embed { Surface::Embed } else { Surface::Viewer };
-    let mut view = match &stop {
-        Some(stop) => stop.view(&moment, surface, cluster_screen.size),
+    let mut view = match &story_stop {
+        Some(stop) => stop.view(&moment, surface, screen.size),
         None => view_of_run(page, playback, &moment, &mentions),
     };
     add_choices(&mut view, page, playback);
-    (view.server_notes, view.column_notes) = (&notes.servers, &notes.columns);
-    (view.circled, view.links, view.message_notes) = (&emphasis.messages, &links, &message_notes);
-    if cluster_screen.is_visible() {
-        (view.width, view.height) = cluster_screen.size;
-        view.is_phone = cluster_screen.is_phone;
-        view.is_board = playback.is_board(view.width);
-        if shrinks_to_fit(page, playback) {
-            cluster_screen.shrink_to_fit(&moment, &mut view);
-        } else {
-            cluster_screen.reset_scale();
-        }
+    view.server_notes = &notes.servers;
+    view.column_notes = &notes.columns;
+    view.circled = &emphasis.messages;
+    view.links = &links;
+    view.message_notes = &message_notes;
+
+    if screen.is_visible() {
+        fit_to_screen(&mut view, screen, page, playback, &moment);
+
+        // `motion` links this frame to the previous one and to the coming stop. Only a copy of the view borrows it.
         steer(motion, playback, &view, &|stop| page.adjust_moment(playback, stop));
-        let mut continued = view;
-        continued.motion = motion;
-        cluster_screen.show(&moment, &continued, pass);
-        motion.remember(&moment, &cluster_screen.picture);
+        let mut view_in_motion = view;
+        view_in_motion.motion = motion;
+        screen.show(&moment, &view_in_motion, pass);
+        motion.remember(&moment, &screen.picture);
     }
-    let columns = cluster_screen.picture.columns;
-    page.columns.set_if_new(columns);
+
+    publish_layout(page, playback, screen, &moment, &view);
+
+    if screen.is_visible() && (updates_states || pass.has_servers) {
+        names::name_controls(painter, &moment, &screen.picture);
+    }
+    if updates_states {
+        let is_paused = !playback.is_playing();
+        names::write_states(painter, page, &moment, screen.picture.columns, is_paused);
+    }
+}
+
+/// Sets the size of the view, and the scale of the screen.
+fn fit_to_screen(view: &mut View<'_>, screen: &mut Screen, page: Page, playback: &Playback, moment: &Moment<'_>) {
+    (view.width, view.height) = screen.size;
+    view.is_phone = screen.is_phone;
+    view.is_board = playback.is_board(view.width);
+
+    if shrinks_to_fit(page, playback) {
+        screen.shrink_to_fit(moment, view);
+    } else {
+        screen.reset_scale();
+    }
+}
+
+/// Updates the signals from which components learn what the picture shows, and where.
+fn publish_layout(page: Page, playback: &Playback, screen: &Screen, moment: &Moment<'_>, view: &View<'_>) {
+    let seating = &screen.picture.seating;
+    page.columns.set_if_new(screen.picture.columns);
+
     if page.is_menu_open.get_untracked() || playback.is_lesson() {
-        let seating = &cluster_screen.picture.seating;
-        let resting = seating.servers.iter().filter(|_| !cluster_screen.is_sliding());
-        page.seats.set_if_new(resting.map(|seat| seating.body(seat)).collect());
+        let bodies = seating.servers.iter().map(|seat| seating.body(seat));
+        page.seats.set_if_new(if screen.is_sliding() { Vec::new() } else { bodies.collect() });
     }
     if playback.level().is_some() || playback.is_by_hand() {
-        let rows = if view.is_board { cluster_screen.picture.seating.board_rows() } else { Vec::new() };
+        let rows = if view.is_board { seating.board_rows() } else { Vec::new() };
         page.state::<BoardState>().rows.set_if_new(rows);
     }
     page.state::<OtherMessages>().count.set_if_new(moment.other_messages);
-    let targets = if playback.is_playing() { Vec::new() } else { targets(&moment, &cluster_screen.picture) };
+
+    let targets = if playback.is_playing() { Vec::new() } else { targets(moment, &screen.picture) };
     if !targets.is_empty() {
         server_middles::follow(page);
     }
     page.targets.set_if_new(targets);
-    if cluster_screen.is_visible() && (anew || pass.has_servers) {
-        names::name_controls(&mut model.painter, &moment, &cluster_screen.picture);
-    }
-    if anew {
-        names::write(&mut model.painter, page, &moment, columns, !playback.is_playing());
-    }
 }
 
 /// Returns true if a picture that is too high shrinks. Otherwise, it scrolls.
 fn shrinks_to_fit(page: Page, playback: &Playback) -> bool {
-    let has_fixed_place = match page.layout.get_untracked() {
+    let has_fixed_area = match page.layout.get_untracked() {
         Layout::Answer => true,
         Layout::Present => !playback.is_lesson(),
         Layout::Tools => page.embed_options.has(Control::Faults),
         _ => false,
     };
-    has_fixed_place || playback.reader().is_some() || untrack(|| page.card()).is_some()
+    has_fixed_area || playback.reader().is_some() || untrack(|| page.card()).is_some()
 }
 
-/// Returns the things that the leading sentence names, outside the viewer.
+/// Returns the things that the last sentence with any mentions names. The viewer does not use them.
 fn leading_mentions(page: Page, playback: &Playback) -> Vec<Mention> {
     let leading = page.sentences.with_untracked(|all| all.iter().rfind(|(_, named)| !named.is_empty()).cloned());
     let Some((_, mut mentions)) = leading else { return Vec::new() };
+
     // A stop that names no single entry is about the whole logs of its servers.
     let is_entry = |mention: &Mention| matches!(mention, Mention::Value(_) | Mention::Entries(..));
     if playback.is_lesson() && !mentions.iter().any(is_entry) {
@@ -109,15 +139,18 @@ fn leading_mentions(page: Page, playback: &Playback) -> Vec<Mention> {
 
 /// Adds the choices of the user, and of the author of an embed.
 fn add_choices(view: &mut View<'_>, page: Page, playback: &Playback) {
-    view.has_key = page.embed_options.shows(Part::Legend) || page.embed_options.shows(Part::Logs);
-    view.has_key &= page.layout.get_untracked() != Layout::Start || view.arrangement == Arrangement::Rows;
+    let wants_legend = page.embed_options.shows(Part::Legend) || page.embed_options.shows(Part::Logs);
+    let allows_legend = page.layout.get_untracked() != Layout::Start || view.arrangement == Arrangement::Rows;
+    view.has_key = wants_legend && allows_legend;
     view.insists_on_ring = page.embed_options.insists_on_ring();
     view.deciding = page.state::<BoardState>().deciding.get_untracked();
     view.first_column = page.logs_from.get_untracked();
+
     // The card compares whole logs, whichever entries the caption names.
     if playback.followed_message().is_some() {
         view.mentions = &[];
     }
+
     // A pause on the way to a stop freezes the frame, because a still would put the messages elsewhere.
     view.is_moving = playback.reader().map_or(playback.is_playing(), |reader| !reader.has_arrived());
     view.is_slow_motion = playback.is_slow_motion();
@@ -127,32 +160,24 @@ fn add_choices(view: &mut View<'_>, page: Page, playback: &Playback) {
 fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, mentions: &'v [Mention]) -> View<'v> {
     let layout = page.layout.get_untracked();
     let mut view = View::new(0.0, 0.0, untrack(|| page.arrangement())).with_eight_hues();
-    // An embed with rows is as calm as a lesson, unless it asks for the logs by name.
-    let is_calm = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
-    let has_tools = layout == Layout::Tools && !is_calm;
-    let knower = page.highlight.with_untracked(|highlight| match highlight {
-        Some(Highlight::Knowledge(id)) => Some(*id),
-        _ => None,
-    });
-    view.has_facts =
-        !page.has_open_question(playback) && !page.embed_options.exam && knower.is_none() && !playback.is_won_level();
-    view.has_progress =
-        (has_tools || playback.is_by_hand()) && knower.is_none_or(|id| playback.world().leader() == Some(id));
-    view.is_whiteboard = playback.is_by_hand();
-    view.has_facts &= !view.is_whiteboard || moment.has_lost_entry();
+    view.translate = translated;
     view.labels = playback.labels();
     view.mentions = mentions;
+    view.is_whiteboard = playback.is_by_hand();
     view.has_idle_clients = playback.is_staged();
+    view.has_wide_lane = !playback.is_staged();
+    choose_details(&mut view, page, playback, moment);
+
     let has_actions = page.embed_options.has(Control::Faults);
     let can_be_sandbox = matches!(layout, Layout::Start | Layout::Tools | Layout::Present) && has_actions;
     view.is_sandbox = can_be_sandbox && !playback.is_by_hand() && !playback.is_staged();
+
+    // These layouts have a card or a banner for a violation.
+    view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);
+
     if let Some(Selection::Client(id)) = page.selection.get_untracked() {
         view.selected_client = Some(id);
     }
-    // These layouts have a card or a banner for it.
-    view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);
-    view.has_wide_lane = !playback.is_staged();
-    view.translate = translated;
     if let Some(run) = playback.lesson_run() {
         view.final_index = run.longest_log();
         view.extent = run.extent();
@@ -160,15 +185,39 @@ fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, ment
     view
 }
 
+/// Decides whether the picture shows facts about the whole cluster, and the leader's progress for each follower.
+fn choose_details(view: &mut View<'_>, page: Page, playback: &Playback, moment: &Moment<'_>) {
+    // The highlight *Knowledge* shows only what this server can know.
+    let observer = page.highlight.with_untracked(|highlight| match highlight {
+        Some(Highlight::Knowledge(id)) => Some(*id),
+        _ => None,
+    });
+
+    let could_reveal_answer = page.has_open_question(playback) || page.embed_options.exam;
+    let is_plain_whiteboard = playback.is_by_hand() && !moment.has_lost_entry();
+    view.has_facts = !could_reveal_answer && observer.is_none() && !playback.is_won_level() && !is_plain_whiteboard;
+
+    // An embed with rows is as calm as a lesson, unless it asks for the logs by name.
+    let is_calm = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
+    let has_tools = page.layout.get_untracked() == Layout::Tools && !is_calm;
+    let wants_progress = has_tools || playback.is_by_hand();
+    view.has_progress = wants_progress && observer.is_none_or(|id| playback.world().leader() == Some(id));
+}
+
 /// Returns the links that are drawn although they may be empty: the selected one, the one under the pointer, and those
 /// of emphasized messages that have ended.
-fn links(emphasis: &Emphasis, chosen: Option<Selection>, pointed: Option<(ServerId, ServerId)>) -> Vec<(Place, Place)> {
-    let chosen = match chosen {
-        Some(Selection::Link(a, b)) => Some((a, b)),
-        _ => None,
-    };
+fn extra_links(
+    emphasis: &Emphasis,
+    selection: Option<Selection>,
+    pointed: Option<(ServerId, ServerId)>,
+) -> Vec<(Place, Place)> {
     let mut links = Vec::new();
-    links.extend(chosen.into_iter().chain(pointed).map(|(a, b)| (Place::Server(a), Place::Server(b))));
+    if let Some(Selection::Link(a, b)) = selection {
+        links.push((Place::Server(a), Place::Server(b)));
+    }
+    if let Some((a, b)) = pointed {
+        links.push((Place::Server(a), Place::Server(b)));
+    }
     if !matches!(emphasis.fact, Some(Fact::Entry(_) | Fact::Client(_))) {
         links.extend(emphasis.ended_messages.iter().map(|message| (message.trip.from, message.trip.to)));
     }
@@ -176,17 +225,19 @@ fn links(emphasis: &Emphasis, chosen: Option<Selection>, pointed: Option<(Server
 }
 
 /// Returns the words beside the selected message and the one under the pointer.
-fn message_notes(playback: &Playback, chosen: Option<Selection>, focus: Option<Fact>) -> Vec<(u64, String)> {
+fn message_notes(playback: &Playback, selection: Option<Selection>, focus: Option<Fact>) -> Vec<(u64, String)> {
     // The words are the paper's, which a chapter may not have introduced.
     if playback.is_lesson() {
         return Vec::new();
     }
+
     // The card of a followed message has these words.
-    let chosen = if playback.followed_message().is_some() { None } else { chosen };
-    let is_noted = |id: u64| chosen == Some(Selection::Message(id)) || focus == Some(Fact::Message(id));
-    if chosen.and_then(Selection::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
+    let selection = if playback.followed_message().is_some() { None } else { selection };
+    if selection.and_then(Selection::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
         return Vec::new();
     }
+
+    let is_noted = |id: u64| selection == Some(Selection::Message(id)) || focus == Some(Fact::Message(id));
     let flights = playback.world().flights().into_iter().filter(|flight| is_noted(flight.id));
     flights.map(|flight| (flight.id, t(texts::label(flight)))).collect()
 }
@@ -197,5 +248,5 @@ fn targets(moment: &Moment<'_>, picture: &Picture) -> Vec<Target> {
         let message = moment.messages.iter().find(|message| message.id == *id)?;
         Some(Target { id: *id, name: message_in_words(common::kind(message.kind).into(), message), area: *area })
     };
-    picture.messages.iter().take(TARGETS).filter_map(target).collect()
+    picture.messages.iter().take(MAX_TARGETS).filter_map(target).collect()
 }

@@ -3,11 +3,12 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 use raft_core::{RoleName, ServerId};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::{Action, Who};
 
 use super::first_actions::FirstAction;
-use super::menu_items::{DiskAndClockItems, RaftScopeItems, RareItems, ReadItems, Section, ShownSection, disk};
+use super::menu_items::{DiskAndClockItems, RaftScopeItems, RareItems, ReadItems, Section, ShownSection, disk_switch};
 use super::menu_links::LinkItems;
 use crate::dom::flow::{Anew, When};
 use crate::state::activity::Layout;
@@ -20,9 +21,11 @@ use crate::text::language::t;
 pub fn MenuActions(id: ServerId, shown: ShownSection) -> impl IntoView {
     let page = use_page();
     provide_context(shown);
+
     // On the whiteboard, each action is a move of the story, so none is folded away.
     let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
     let leads_to_card = !is_whiteboard && !page.is_embed;
+
     let inspect = move |_| {
         // A presentation has the card under its picture.
         if page.layout.get_untracked() != Layout::Present {
@@ -35,6 +38,7 @@ pub fn MenuActions(id: ServerId, shown: ShownSection) -> impl IntoView {
         Section::Main if is_whiteboard => Section::More,
         section => section,
     };
+
     view! {
         <div class="items">
             <When holds=move || shown.get() == Section::Main && !page.embed_options.raftscope>
@@ -52,15 +56,17 @@ pub fn MenuActions(id: ServerId, shown: ShownSection) -> impl IntoView {
 pub fn CardActions(id: ServerId) -> impl IntoView {
     let shown = ShownSection::default();
     provide_context(shown);
+
     let is_open = move || shown.get() != Section::Main;
-    let escape = move |event: KeyboardEvent| {
+    let close_on_escape = move |event: KeyboardEvent| {
         if event.key() == "Escape" && untrack(is_open) {
             event.stop_propagation();
             shown.close();
         }
     };
+
     view! {
-        <div class="server-actions" class:open=is_open on:keydown=escape>
+        <div class="server-actions" class:open=is_open on:keydown=close_on_escape>
             <div class="items" hidden=move || !is_open()>
                 <SectionItems id section=Signal::derive(move || shown.get()) />
             </div>
@@ -76,24 +82,26 @@ pub fn CardActions(id: ServerId) -> impl IntoView {
 #[component]
 fn FirstActions(id: ServerId, shown: ShownSection) -> impl IntoView {
     let page = use_page();
-    let state = Memo::new(move |_| {
-        let known = page.cluster.with(|cluster| cluster.server(id).map(|server| (server.role, server.condition)));
-        known.unwrap_or((RoleName::Follower, Condition::Down))
+    let role_and_condition = Memo::new(move |_| {
+        let current = page.cluster.with(|cluster| cluster.server(id).map(|server| (server.role, server.condition)));
+        current.unwrap_or((RoleName::Follower, Condition::Down))
     });
     let is_isolated = Memo::new(move |_| {
         page.moment.track();
-        page.world(|world| world.ids().all(|other| other == id || (world.is_cut(id, other) && world.is_cut(other, id))))
+        page.world(|world| are_all_links_cut(world, id))
     });
+
     let button = move |position: usize| {
-        let action = move || state.with(|(role, condition)| FirstAction::all(*role, *condition)[position]);
-        let is_done = move || action() == FirstAction::Isolate && is_isolated.get();
+        let action = move || role_and_condition.with(|(role, condition)| FirstAction::all(*role, *condition)[position]);
+        let is_redundant = move || action() == FirstAction::Isolate && is_isolated.get();
+        let condition = move || role_and_condition.get().1;
         // The read modes say how the cluster is set up, which an exam can ask.
         let is_hidden = move || page.embed_options.exam && action() == FirstAction::Read;
         view! {
             <button
                 hidden=is_hidden
                 class=if position == 0 { "first-action first" } else { "first-action" }
-                disabled=move || is_done() || !action().is_possible(state.get().1)
+                disabled=move || is_redundant() || !action().is_possible(condition())
                 on:click=move |_| carry_out(page, untrack(action), id, shown)
             >
                 {move || t(action().label())}
@@ -101,7 +109,13 @@ fn FirstActions(id: ServerId, shown: ShownSection) -> impl IntoView {
             </button>
         }
     };
+
     (0..FirstAction::COUNT).map(button).collect_view()
+}
+
+fn are_all_links_cut(world: &World, id: ServerId) -> bool {
+    let mut others = world.ids().filter(|other| *other != id);
+    others.all(|other| world.is_cut(id, other) && world.is_cut(other, id))
 }
 
 fn carry_out(page: Page, action: FirstAction, id: ServerId, shown: ShownSection) {
@@ -136,13 +150,17 @@ fn MoreButton(shown: ShownSection) -> impl IntoView {
 #[component]
 fn SectionItems(id: ServerId, section: Signal<Section>) -> impl IntoView {
     let page = use_page();
-    let server = Memo::new(move |_| {
+
+    // Nobody reads this value. It holds what the items depend on, so that only such a change rebuilds them.
+    let dependencies = Memo::new(move |_| {
         page.moment.track();
         let server = page.cluster.with(|cluster| cluster.server(id).cloned())?;
-        Some((server.condition, server.role == RoleName::Leader, server.voting_role, server.pace, disk(page, id).0))
+        let (disk_label, _) = disk_switch(page, id);
+        Some((server.condition, server.role == RoleName::Leader, server.voting_role, server.pace, disk_label))
     });
+
     let items = move || {
-        server.with(|_| ());
+        dependencies.with(|_| ());
         match section.get() {
             Section::Main => ().into_any(),
             Section::Read => view! { <ReadItems id /> }.into_any(),
@@ -152,5 +170,6 @@ fn SectionItems(id: ServerId, section: Signal<Section>) -> impl IntoView {
             Section::RaftScope => view! { <RaftScopeItems id /> }.into_any(),
         }
     };
+
     view! { <Anew view=items /> }
 }

@@ -18,7 +18,7 @@ pub const CLIP_SHAPE: &str = "message-targets-shape";
 pub const WITHOUT_HOLES: &str = "M0 0H9999V9999H0z";
 
 /// The milliseconds between a drawing and its measurement. By then the browser has laid out the page.
-const DELAY: u64 = 100;
+const DELAY_MILLIS: u64 = 100;
 
 /// The state of the next measurement.
 #[derive(Default)]
@@ -32,7 +32,8 @@ pub fn follow(page: Page) {
     if is_scheduled.replace(true) {
         return;
     }
-    scheduler::later(DELAY, move || {
+
+    scheduler::later(DELAY_MILLIS, move || {
         is_scheduled.set(false);
         page.try_update(|model| {
             let shape = clip_shape(&model.cluster_screen.picture.seating);
@@ -46,6 +47,7 @@ fn clip_shape(seating: &Seating) -> String {
     let mut shape = path(&[("M0 0H", seating.width), ("V", seating.height)], "H0z");
     for seat in &seating.servers {
         let Some(control) = browser::find(&format!("#server-{}", seat.id.0)) else { continue };
+
         // Only the browser knows the exact width of the words.
         let bounds = js::call(&control, "getBBox", &[]);
         let x = seat.at.x + js::number(&bounds, "x") + js::number(&bounds, "width") / 2.0;

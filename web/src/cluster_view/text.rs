@@ -40,29 +40,36 @@ pub fn links(links: &[(ServerId, ServerId)]) -> String {
     links.iter().map(|(a, b)| format!("{a}–{b}")).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns the facts about a server for a screen reader, whether the picture has room for them or not.
+/// Returns the facts about a server for a screen reader, whether the picture has room for them or not. A fact that does
+/// not apply is empty.
 pub fn server_facts(moment: &Moment<'_>, server: &ServerState<'_>) -> Vec<Text> {
-    let is_newer = |other: &ServerState<'_>| other.role == RoleName::Leader && other.term > server.term;
-    let state = match (server.condition, server.role) {
-        (Condition::Up, RoleName::Leader) if moment.servers.iter().any(is_newer) => "does not know the newer term",
+    let is_newer_leader = |other: &ServerState<'_>| other.role == RoleName::Leader && other.term > server.term;
+    let remark = match (server.condition, server.role) {
+        (Condition::Up, RoleName::Leader) if moment.servers.iter().any(is_newer_leader) => {
+            "does not know the newer term"
+        }
         (Condition::Paused, role) => common::role(role, Condition::Up),
         _ => "",
     };
-    let seat = match moment.members_for(server).and_then(|members| drawn::seat(server.id, members)) {
+
+    // In joint consensus, a voter has a side: the old configuration, the new one, or both.
+    let voting_role = match moment.members_for(server).and_then(|members| drawn::seat(server.id, members)) {
         Some(voteless @ ("learner" | "outside")) => voteless.into(),
         side => side.map(|side| text!("{side} voter", side)).unwrap_or_default(),
     };
+
     // Under a heavy load, the value would rename the focused server in every frame.
     let store = if moment.is_heavy_load { None } else { server.store };
+
     vec![
         // The picture may have shortened the name.
         server.name.map_or(server.id.into(), Text::verbatim),
         drawn::role(server.role, server.condition).into(),
         text!("term {term}", term = server.term),
         store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
-        seat,
+        voting_role,
         server.votes.map(|votes| text!("{n} of {all} votes", n = votes.have, all = votes.of)).unwrap_or_default(),
-        state.into(),
+        remark.into(),
         server.pace.as_ref().map(|pace| text!("clock {pace}", pace = Text::verbatim(pace))).unwrap_or_default(),
     ]
 }
@@ -81,39 +88,49 @@ pub fn client_facts(client: &ClientState<'_>) -> Vec<Text> {
 /// Returns the accessible name of a log: its entries in these columns.
 pub fn log_name(moment: &Moment<'_>, server: &ServerState<'_>, columns: Columns) -> Text {
     let Some(log) = server.log else { return server.id.into() };
-    let snapshot = Some(log.base().index).filter(|last| *last > Index(0));
+    let snapshot_end = Some(log.base().index).filter(|last| *last > Index(0));
     let head = listed(vec![
         server.id.into(),
-        snapshot.map(|last| text!("entries 1 to {last} are in a snapshot", last)).unwrap_or_default(),
+        snapshot_end.map(|last| text!("entries 1 to {last} are in a snapshot", last)).unwrap_or_default(),
     ]);
+
     let shows_latest = columns.first + columns.count > columns.last;
     if shows_latest && let Some(entries) = log_bar_in_words(moment, server) {
         return text!("{row}: {entries}", row = head, entries);
     }
-    let indexes = columns.indexes();
-    let shown = indexes.filter_map(|index| Some((index, log.entry(Index(index))?)));
-    let committed = shown.clone().filter(|(index, _)| *index <= server.commit.0).count();
-    let entries: Vec<Text> = shown
-        .map(|(index, it)| text!("{entry} of term {term}", entry = moment.name_of(Index(index), it), term = it.term))
-        .collect();
+
+    let mut entries = Vec::new();
+    let mut committed = 0_usize;
+    for index in columns.indexes().map(Index) {
+        let Some(entry) = log.entry(index) else { continue };
+        entries.push(text!("{entry} of term {term}", entry = moment.name_of(index, entry), term = entry.term));
+        if index <= server.commit {
+            committed += 1;
+        }
+    }
     if entries.is_empty() {
         let entries =
             if log.last_index() == Index(0) { "log empty".into() } else { drawn::ends_at(log.last_index().0) };
         return text!("{row}: {entries}", row = head, entries);
     }
-    let known = text!("it knows that {committed} of these {shown} are committed", committed, shown = entries.len());
-    let led = server.progress.map(|(next, matched)| text!("matchIndex {matched}, nextIndex {next}", matched, next));
-    let progress = listed(vec![known, led.unwrap_or_default()]);
+
+    let commit_state =
+        text!("it knows that {committed} of these {shown} are committed", committed, shown = entries.len());
+    let replication =
+        server.progress.map(|(next, matched)| text!("matchIndex {matched}, nextIndex {next}", matched, next));
+    let progress = listed(vec![commit_state, replication.unwrap_or_default()]);
     text!("{row}: {entries}; {progress}", row = head, entries = listed(entries), progress)
 }
 
 /// Returns the description of an entry with the servers that have it. For a configuration, it adds the members.
 pub fn entry_on(world: &World, at: Position) -> Option<Text> {
+    let Position { index, term } = at;
     let holders =
-        world.servers().iter().filter(|server| server.log().entry(at.index).is_some_and(|it| it.term == at.term));
-    let payload = &holders.clone().next()?.log().entry(at.index)?.payload;
+        world.servers().iter().filter(|server| server.log().entry(index).is_some_and(|entry| entry.term == term));
+    let payload = &holders.clone().next()?.log().entry(index)?.payload;
     let who = common::list(&holders.map(|server| server.id).collect::<Vec<_>>());
-    let (index, term, entry) = (at.index, at.term, common::said(&caption(payload)));
+
+    let entry = common::said(&caption(payload));
     let entry = text!("Entry {index} of term {term}, {entry}, on {who}", index, term, entry, who);
     Some(match payload {
         Payload::Membership(membership) => text!("{entry}. Members: {members}", entry, members = members(membership)),
@@ -129,6 +146,7 @@ pub fn label(flight: &Flight) -> Text {
     if let Some(vote) = &flight.vote {
         return text!("yes, with {content}", content = vote_content(vote.first, vote.last(), vote.snapshot.is_some()));
     }
+
     match &flight.parcel {
         Parcel::Raft(envelope) => match &envelope.message {
             Message::RequestPreVote { next, .. } => {

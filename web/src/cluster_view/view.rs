@@ -1,8 +1,11 @@
-//! The box of the picture.
+//! The box of the picture, and its clicks and keys.
+//!
+//! The SVG has an empty group that `paint` fills in each frame, so the listeners are on the SVG itself. They find a
+//! server by the event's element, and a message by the position of the pointer.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Element, Event, MouseEvent};
+use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent};
 use leptos::{html, svg};
 use raft_core::ServerId;
 use raft_sim_picture::Arrangement;
@@ -35,14 +38,22 @@ pub const NEAR_MESSAGE: f64 = 10.0;
 /// The same while time runs, because the hand lags behind a moving target.
 const NEAR_MOVING_MESSAGE: f64 = 24.0;
 
+/// The greatest horizontal distance between the middle of a control and a click of assistive software.
+const CENTRE_TOLERANCE: f64 = 2.0;
+
+/// The height to which the control of a small message grows.
+const MIN_TARGET_HEIGHT: f64 = 24.0;
+
 /// The picture, with the menu of the selected server. Its children follow these in the same box.
 #[component]
 pub fn ClusterPicture(children: Children) -> impl IntoView {
     let page = use_page();
-    let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
+    let frame = NodeRef::<html::Div>::new();
+    let group = NodeRef::<svg::G>::new();
     // An embed of the logs alone has no servers or links to act on.
-    let is_of_logs = untrack(|| page.arrangement()) == Arrangement::Logs;
-    attach(page, frame, group, if is_of_logs { Access::Logs } else { Access::Everything });
+    let has_only_logs = untrack(|| page.arrangement()) == Arrangement::Logs;
+    attach(page, frame, group, if has_only_logs { Access::Logs } else { Access::Everything });
+
     // The picture shows these without a change of the run.
     react(move || {
         page.arrangement();
@@ -53,27 +64,34 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         page.lesson.track();
         page.redraw_soon();
     });
+
     let label = move || {
-        if is_of_logs {
+        if has_only_logs {
             return t(texts::LOGS);
         }
         t(page.roster.with(|roster| text!("Cluster of {servers}", servers = common::servers(roster.servers.len()))))
     };
     let is_level = page.layout.get_untracked() == Layout::Level;
-    let menu =
-        move || page.is_menu_open.get().then(|| page.selection.get()?.server())?.map(|id| view! { <ServerMenu id /> });
+    let menu = move || {
+        if !page.is_menu_open.get() {
+            return None;
+        }
+        let id = page.selection.get()?.server()?;
+        Some(view! { <ServerMenu id /> })
+    };
+
     view! {
         <div class="picture-box" style=("--servers", move || server_count(page))>
             // A lesson and a level have their own buttons, and their own description of the picture.
             <div class="picture-frame" inert=move || is_level || page.lesson.with(Option::is_some) node_ref=frame>
                 <svg
-                    class=if is_of_logs { "logs-picture" } else { "picture" }
+                    class=if has_only_logs { "logs-picture" } else { "picture" }
                     role="group"
                     aria-label=label
                     aria-describedby=move || (!page.playing.get()).then(|| PICTURE_SUMMARY.to_owned())
                     on:click=move |event| press(page, &event)
                     on:contextmenu=move |event| press(page, &event)
-                    on:keydown=move |event| key(page, &event)
+                    on:keydown=move |event| handle_server_key(page, &event)
                 >
                     <g node_ref=group />
                     <When holds=move || page.lesson.with(Option::is_none)>
@@ -97,6 +115,7 @@ fn attach(page: Page, frame: NodeRef<html::Div>, group: NodeRef<svg::G>, access:
     react(move || {
         let (Some(frame), Some(group)) = (frame.get(), group.get()) else { return };
         page.try_update(|model| model.cluster_screen = Screen::new(group.into(), access));
+
         let watched = frame.clone();
         watch_box(&frame, move |width, height| {
             // An earlier frame reports its removal after the next one exists.
@@ -119,20 +138,26 @@ fn server_of(event: &Event) -> Option<Selection> {
 /// Opens the menu or the card of what is under the pointer. A click beside everything clears the selection.
 fn press(page: Page, event: &MouseEvent) {
     let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
+    if wall_gesture::drawn(page) {
+        return;
+    }
+
     let pressed = message_under(page, &svg, event).map(Selection::Message).or_else(|| server_of(event));
-    match pressed {
-        _ if wall_gesture::drawn(page) => {}
-        _ if page.poster.get_untracked() && !opens_before_start(page, pressed, event) => start_embed(page, event),
-        Some(chosen) => activate(page, chosen, event),
-        None if event.type_() == "click" => click_beside_servers(page, &svg, event),
-        None => {}
+    if page.poster.get_untracked() && !opens_before_start(page, pressed, event) {
+        start_embed(page, event);
+    } else if let Some(selection) = pressed {
+        activate(page, selection, event);
+    } else if event.type_() == "click" {
+        click_beside_servers(page, &svg, event);
     }
 }
 
 /// Returns true if a press opens a card or a menu in an embed that has not started. Any other press starts it.
 fn opens_before_start(page: Page, pressed: Option<Selection>, event: &MouseEvent) -> bool {
+    if page.embed_options.exam {
+        return false;
+    }
     match pressed {
-        _ if page.embed_options.exam => false,
         Some(Selection::Server(_)) => page.embed_options.has(Control::Faults),
         Some(_) => true,
         None => browser::target(event).is_some_and(|target| browser::closest(&target, ".cell").is_some()),
@@ -169,56 +194,53 @@ pub fn message_under(page: Page, svg: &Element, event: &MouseEvent) -> Option<u6
     let at = point_in(svg, event.client_x(), event.client_y());
     let target = browser::target(event)?;
     let is_playing = page.playing.get_untracked();
-    let reach = match browser::closest(&target, ".server") {
-        // A moving message crosses the invisible bridge from a server to its words.
+
+    let max_distance = match browser::closest(&target, ".server") {
+        // A server wins over a message, except over a moving one on the invisible area between its disc and its words.
         Some(server) if is_playing && browser::closest(&target, ".hit").is_some() && !is_centred(&server, event) => 0.0,
         Some(_) => return None,
         None if is_playing && browser::closest(&target, ".client").is_none() => NEAR_MOVING_MESSAGE,
         None => NEAR_MESSAGE,
     };
-    page.with(|model| model.cluster_screen.picture.message_at(at, reach))
+    page.with(|model| model.cluster_screen.picture.message_at(at, max_distance))
 }
 
 /// Returns true for a press on the very middle of a control, where assistive software clicks.
 fn is_centred(control: &Element, event: &MouseEvent) -> bool {
     let area = control.get_bounding_client_rect();
-    (f64::from(event.client_x()) - area.left().midpoint(area.right())).abs() < 2.0
+    (f64::from(event.client_x()) - area.left().midpoint(area.right())).abs() < CENTRE_TOLERANCE
 }
 
 fn is_on_log_or_client(event: &Event) -> bool {
     browser::target(event).is_some_and(|target| browser::closest(&target, ".matrix, .client").is_some())
 }
 
-fn activate(page: Page, chosen: Selection, event: &Event) {
+fn activate(page: Page, selection: Selection, event: &Event) {
     event.stop_propagation();
     event.prevent_default();
-    page.activate(chosen);
+    page.activate(selection);
     browser::enter(".menu");
 }
 
-fn key(page: Page, event: &Event) {
-    if let Some(server) = server_of(event) {
-        walk(
-            page,
-            server,
-            &page.roster.get_untracked().servers.into_iter().map(Selection::Server).collect::<Vec<_>>(),
-            event,
-        );
-    }
+fn handle_server_key(page: Page, event: &Event) {
+    let Some(server) = server_of(event) else { return };
+    let servers: Vec<_> = page.roster.get_untracked().servers.into_iter().map(Selection::Server).collect();
+    handle_key(page, server, &servers, event);
 }
 
-/// Lets Enter open the card or menu of a server or message. Up and down move to its neighbours among `all`.
-fn walk(page: Page, here: Selection, all: &[Selection], event: &Event) {
-    let turn = match browser::key(event).as_str() {
-        "Enter" | " " => return activate(page, here, event),
+/// Lets Enter open the card or menu of a server or message. Up and down move to its neighbours, and wrap around.
+fn handle_key(page: Page, focused: Selection, siblings: &[Selection], event: &Event) {
+    let steps_forward = match browser::key(event).as_str() {
+        "Enter" | " " => return activate(page, focused, event),
         "ArrowDown" => 1,
-        "ArrowUp" => all.len().saturating_sub(1),
+        "ArrowUp" => siblings.len().saturating_sub(1),
         _ => return,
     };
     event.prevent_default();
     event.stop_propagation();
-    let place = all.iter().position(|other| *other == here).unwrap_or(0);
-    if let Some(next) = all.get((place + turn) % all.len().max(1)) {
+
+    let index = siblings.iter().position(|other| *other == focused).unwrap_or(0);
+    if let Some(next) = siblings.get((index + steps_forward) % siblings.len().max(1)) {
         page.select(*next);
         next.focus();
     }
@@ -228,46 +250,59 @@ fn walk(page: Page, here: Selection, all: &[Selection], event: &Event) {
 #[component]
 fn MessageTargets() -> impl IntoView {
     let page = use_page();
-    let ids = move || page.targets.with(|all| all.iter().map(|target| target.id).collect::<Vec<_>>());
+    let ids = move || page.targets.with(|targets| targets.iter().map(|target| target.id).collect::<Vec<_>>());
     // Tab reaches one message, and the arrow keys reach the others.
-    let reached = Memo::new(move |_| {
+    let tab_stop = Memo::new(move |_| {
         let ids = ids();
         page.chosen_message().filter(|id| ids.contains(id)).or(ids.first().copied())
     });
-    let message = |event: &Event| match fact_of(&browser::target(event)?)? {
-        Fact::Message(id) => Some(Selection::Message(id)),
-        _ => None,
+
+    let open = move |event: MouseEvent| {
+        if let Some(message) = message_of(&event) {
+            activate(page, message, &event);
+        }
     };
-    let open = move |event: MouseEvent| message(&event).into_iter().for_each(|it| activate(page, it, &event));
-    let key = move |event: leptos::web_sys::KeyboardEvent| {
-        let all: Vec<Selection> =
-            page.targets.with_untracked(|all| all.iter().map(|it| Selection::Message(it.id)).collect());
-        message(&event).into_iter().for_each(|here| walk(page, here, &all, &event));
+    let on_key = move |event: KeyboardEvent| {
+        let Some(message) = message_of(&event) else { return };
+        let messages: Vec<_> = untrack(ids).into_iter().map(Selection::Message).collect();
+        handle_key(page, message, &messages, &event);
     };
+
     view! {
         <clipPath id="message-targets">
             <path id=server_middles::CLIP_SHAPE d=server_middles::WITHOUT_HOLES clip-rule="evenodd" />
         </clipPath>
-        <g class="targets" clip-path="url(#message-targets)" on:click=open on:contextmenu=open on:keydown=key>
-            <Each items=ids children=move |id| view! { <MessageTarget id reached /> } />
+        <g class="targets" clip-path="url(#message-targets)" on:click=open on:contextmenu=open on:keydown=on_key>
+            <Each items=ids children=move |id| view! { <MessageTarget id tab_stop /> } />
         </g>
+    }
+}
+
+/// Returns the message on whose control an event happened.
+fn message_of(event: &Event) -> Option<Selection> {
+    match fact_of(&browser::target(event)?)? {
+        Fact::Message(id) => Some(Selection::Message(id)),
+        _ => None,
     }
 }
 
 /// The control of one message. It keeps its element, and so the focus, when a card changes the size of the picture.
 #[component]
-fn MessageTarget(id: u64, reached: Memo<Option<u64>>) -> impl IntoView {
+fn MessageTarget(id: u64, tab_stop: Memo<Option<u64>>) -> impl IntoView {
     let page = use_page();
-    let target = Memo::new(move |_| page.targets.with(|all| all.iter().find(|target| target.id == id).cloned()));
-    let area = move || target.with_some(|target| target.area.grown((24.0 - target.area.height()).max(0.0) / 2.0));
-    let length = move |of: fn(Rect) -> f64| move || tenths(of(area()));
+    let target =
+        Memo::new(move |_| page.targets.with(|targets| targets.iter().find(|target| target.id == id).cloned()));
+    let enlarged = |area: Rect| area.grown((MIN_TARGET_HEIGHT - area.height()).max(0.0) / 2.0);
+    let area = move || target.with_some(|target| enlarged(target.area));
+    let length = move |measure: fn(Rect) -> f64| move || tenths(measure(area()));
+
     view! {
         <rect
             class=move || if page.chosen_message() == Some(id) { "flight selected" } else { "flight" }
             id=format!("flight-{id}")
             data-fact=Fact::Message(id).to_string()
             role="button"
-            tabindex=move || if reached.get() == Some(id) { "0" } else { "-1" }
+            tabindex=move || if tab_stop.get() == Some(id) { "0" } else { "-1" }
             aria-haspopup="dialog"
             aria-label=move || t(target.with_some(|target| target.name.clone()))
             x=length(|area| area.left)

@@ -14,8 +14,8 @@ use super::text as texts;
 use crate::dom::browser;
 use crate::dom::signal::SetIfNew as _;
 use crate::drawing::geometry::{Point, draw, tenths};
-use crate::drawing::links::{Cutting, cutting, levelled, places};
-use crate::drawing::painter::{Painter, Place, overlay};
+use crate::drawing::links::{Cutting, cutting, levelled, server_centres};
+use crate::drawing::painter::{Painter, Placement, overlay};
 use crate::drawing::partition;
 use crate::state::app_state::Page;
 
@@ -31,20 +31,23 @@ struct WallGesture {
 /// A line, its pointer, and the position of the picture at its start.
 struct DrawnLine {
     pointer: i32,
-    picture: Place,
+    picture: Placement,
     points: Vec<Point>,
 }
 
 /// The minimum length of a line. Shorter movements are clicks of an unsteady hand.
-const STILL: f64 = 8.0;
+const MIN_LENGTH: f64 = 8.0;
 
 /// The maximum number of points of a line.
-const LONGEST: usize = 1_000;
+const MAX_POINTS: usize = 1_000;
+
+/// The minimum distance between two points of a line.
+const MIN_POINT_DISTANCE: f64 = 2.0;
 
 /// Sets the mode in which the next finger draws a line.
-pub fn ask(page: Page, asked: bool) {
-    page.is_drawing.set_if_new(asked);
-    browser::mark_app("data-draw", asked.then_some(""));
+pub fn ask(page: Page, is_drawing: bool) {
+    page.is_drawing.set_if_new(is_drawing);
+    browser::mark_app("data-draw", is_drawing.then_some(""));
 }
 
 /// Returns true if the last press was a line.
@@ -61,40 +64,51 @@ pub fn take_drawn(page: Page) -> bool {
 pub fn begin(page: Page, picture: &Element, event: &PointerEvent) {
     let WallGesture { line, is_drawn } = page.state();
     is_drawn.set(false);
-    let finger = event.pointer_type() == "touch";
-    if event.button() != 0 || page.is_embed || (finger && !page.is_drawing.get_untracked()) {
+
+    let is_finger = event.pointer_type() == "touch";
+    if event.button() != 0 || page.is_embed || (is_finger && !page.is_drawing.get_untracked()) {
         return;
     }
-    let place = Place::of(picture);
-    let at = place.point(event.client_x(), event.client_y());
-    if !finger && page.with(|model| model.cluster_screen.picture.message_at(at, 0.0).is_some()) {
+
+    let placement = Placement::of(picture);
+    let at = placement.point(event.client_x(), event.client_y());
+    if !is_finger && page.with(|model| model.cluster_screen.picture.message_at(at, 0.0).is_some()) {
         return;
     }
-    line.replace(Some(DrawnLine { pointer: event.pointer_id(), picture: place, points: vec![at] }));
+
+    line.replace(Some(DrawnLine { pointer: event.pointer_id(), picture: placement, points: vec![at] }));
 }
 
 /// Continues the line. Returns false if there is none.
 pub fn advance(page: Page, event: &PointerEvent) -> bool {
     let WallGesture { line, is_drawn } = page.state();
     let mut line = line.borrow_mut();
-    let ours = line.as_mut().filter(|line| line.pointer == event.pointer_id());
-    let Some(DrawnLine { pointer, picture, points }) = ours else { return false };
-    let at = picture.point(event.client_x(), event.client_y());
+    let Some(DrawnLine { pointer, picture, points }) = line.as_mut() else { return false };
+    if *pointer != event.pointer_id() {
+        return false;
+    }
+
     // The button was released outside the window.
     if event.buttons() == 0 {
         *line = None;
         return false;
     }
-    let far = points.first().is_some_and(|first| first.distance(at) > STILL);
-    if far
-        && !is_drawn.replace(true)
-        && let Some(picture) = browser::find(".picture")
-    {
-        let _ = picture.set_pointer_capture(*pointer);
+
+    // A press becomes a line once it has moved far enough. From then on, the picture gets all events of its pointer.
+    let at = picture.point(event.client_x(), event.client_y());
+    let is_long_enough = points.first().is_some_and(|first| first.distance(at) > MIN_LENGTH);
+    if is_long_enough && !is_drawn.get() {
+        is_drawn.set(true);
+        if let Some(svg) = browser::find(".picture") {
+            let _ = svg.set_pointer_capture(*pointer);
+        }
     }
-    if points.last().is_none_or(|last| last.distance(at) > 2.0) && points.len() < LONGEST {
+
+    let has_moved = points.last().is_none_or(|last| last.distance(at) > MIN_POINT_DISTANCE);
+    if has_moved && points.len() < MAX_POINTS {
         points.push(at);
     }
+
     drop(line);
     paint(page);
     true
@@ -106,46 +120,54 @@ pub fn end(page: Page, event: &PointerEvent) {
     let Some(DrawnLine { points, .. }) = line.take().filter(|line| line.pointer == event.pointer_id()) else { return };
     if event.type_() == "pointerup" && is_drawn.get() {
         ask(page, false);
-        cut(page, &effect(page, &points));
+        cut(page, &cutting_by(page, &points));
     }
     paint(page);
 }
 
-/// Cancels the line. Returns false if there is none.
+/// Cancels the line, and the mode that waits for one. Returns false if there is neither.
 pub fn forget(page: Page) -> bool {
-    let was = page.state::<WallGesture>().line.take().is_some() | page.is_drawing.get_untracked();
-    if was {
+    let had_line = page.state::<WallGesture>().line.take().is_some();
+    let was_active = had_line || page.is_drawing.get_untracked();
+    if was_active {
         ask(page, false);
         paint(page);
     }
-    was
+    was_active
 }
 
 /// Returns the links that a line cuts in the present picture.
-fn effect(page: Page, line: &[Point]) -> Cutting {
+fn cutting_by(page: Page, line: &[Point]) -> Cutting {
     page.with(|model| {
         let seating = &model.cluster_screen.picture.seating;
         let line = if seating.arrangement == Arrangement::Ring { line.to_vec() } else { levelled(line, seating.width) };
-        cutting(&places(seating), &line)
+        cutting(&server_centres(seating), &line)
     })
 }
 
 fn cut(page: Page, cutting: &Cutting) {
-    let whole = page.cluster.with_untracked(|cluster| cluster.cuts.is_empty());
+    let has_no_cuts = page.cluster.with_untracked(|cluster| cluster.cuts.is_empty());
     match cutting {
         Cutting::Nothing => {}
-        // A partition also heals the links inside its groups.
-        Cutting::Groups(groups) if whole => {
+        // A partition also heals the links inside its groups, so it would undo earlier cuts.
+        Cutting::Groups(groups) if has_no_cuts => {
             let group = |group: &Vec<ServerId>| group.iter().copied().map(Who::Server).collect();
             page.act(Action::Partition(groups.iter().map(group).collect()));
         }
         Cutting::Groups(groups) => {
             for (n, group) in groups.iter().enumerate() {
-                let others = groups[n + 1..].iter().flatten();
-                others.for_each(|b| group.iter().for_each(|a| cut_link(page, *a, *b)));
+                for outsider in groups[n + 1..].iter().flatten() {
+                    for member in group {
+                        cut_link(page, *member, *outsider);
+                    }
+                }
             }
         }
-        Cutting::Links(links) => links.iter().for_each(|(a, b)| cut_link(page, *a, *b)),
+        Cutting::Links(links) => {
+            for (a, b) in links {
+                cut_link(page, *a, *b);
+            }
+        }
     }
 }
 
@@ -159,30 +181,39 @@ fn cut_link(page: Page, a: ServerId, b: ServerId) {
 /// Draws the line, and shows the links that it would cut.
 fn paint(page: Page) {
     let WallGesture { line, is_drawn } = page.state();
-    let points = line.borrow().as_ref().filter(|_| is_drawn.get()).map(|line| line.points.clone());
-    let points = points.unwrap_or_default();
-    let mut d = String::new();
+    let points = match &*line.borrow() {
+        Some(line) if is_drawn.get() => line.points.clone(),
+        _ => Vec::new(),
+    };
+    let mut path = String::new();
     for (n, point) in points.iter().enumerate() {
-        draw(&mut d, &[(if n == 0 { "M" } else { "L" }, point.x), (" ", point.y)], "");
+        draw(&mut path, &[(if n == 0 { "M" } else { "L" }, point.x), (" ", point.y)], "");
     }
-    let said = match effect(page, &points) {
+
+    let hint = match cutting_by(page, &points) {
         Cutting::Nothing => String::new(),
         Cutting::Groups(groups) => partition::names(&groups),
         Cutting::Links(links) => texts::links(&links),
     };
+
     page.update(|model| {
-        model.painter.draw_above(".picture", "stroke", d);
-        draw_hint(&mut model.painter, model.cluster_screen.picture.seating.width, said, points.last().copied());
+        model.painter.draw_above(".picture", "stroke", path);
+        draw_hint(&mut model.painter, model.cluster_screen.picture.seating.width, hint, points.last().copied());
     });
 }
 
-fn draw_hint(painter: &mut Painter, width: f64, said: String, at: Option<Point>) {
+/// Writes a hint above the end of the line, inside a picture of this width.
+fn draw_hint(painter: &mut Painter, width: f64, hint: String, line_end: Option<Point>) {
     const ID: &str = "stroke-words";
-    if !said.is_empty() {
+    const SIDE_MARGIN: f64 = 80.0;
+    const TOP_MARGIN: f64 = 16.0;
+    const ABOVE_LINE: f64 = 14.0;
+
+    if !hint.is_empty() {
         overlay("text", ".picture", ID);
     }
-    let at = at.unwrap_or_default();
-    painter.write(ID, "x", tenths(at.x.clamp(80.0, (width - 80.0).max(80.0))));
-    painter.write(ID, "y", tenths((at.y - 14.0).max(16.0)));
-    painter.say(ID, Text::verbatim(said));
+    let Point { x, y } = line_end.unwrap_or_default();
+    painter.write(ID, "x", tenths(x.clamp(SIDE_MARGIN, (width - SIDE_MARGIN).max(SIDE_MARGIN))));
+    painter.write(ID, "y", tenths((y - ABOVE_LINE).max(TOP_MARGIN)));
+    painter.say(ID, Text::verbatim(hint));
 }

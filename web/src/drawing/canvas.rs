@@ -24,7 +24,7 @@ pub enum Access {
     Nothing,
 }
 
-/// A group of SVG, and the elements in it.
+/// An SVG group, and the elements in it.
 pub struct Canvas {
     root: Node,
     access: Access,
@@ -35,7 +35,7 @@ struct Node {
     element: Element,
     text: Option<Text>,
     children: Vec<Node>,
-    /// True if a space stands before each child, so that the texts of a control are separate words.
+    /// True if each child follows a space, so that the texts of a control are separate words.
     has_spaces: bool,
 }
 
@@ -58,9 +58,9 @@ impl Canvas {
         self.root.paint_children(marks, before, self.access);
     }
 
-    /// Shows one of its marks, and leaves the others as they are. The first calls must come in the order of the marks.
-    pub fn paint_one(&mut self, n: usize, mark: &Mark, before: Option<&Mark>) {
-        self.root.paint_child(n, mark, before, self.access);
+    /// Shows one mark, and leaves the others as they are. The first calls must come in the order of the marks.
+    pub fn paint_one(&mut self, index: usize, mark: &Mark, before: Option<&Mark>) {
+        self.root.paint_child(index, mark, before, self.access);
     }
 }
 
@@ -73,21 +73,16 @@ impl Node {
         node
     }
 
+    /// Writes the differences between two marks. `before` is `None` for a new element.
     fn paint(&mut self, mark: &Mark, before: Option<&Mark>, access: Access) {
         let element = &self.element;
         svg::attributes(mark, before, svg::themed, &mut |name, value| {
             browser::set_or_remove(element, name, Some(value).filter(|value| !value.is_empty()));
         });
+
         match (mark, before) {
             (Mark::Label(label), Some(Mark::Label(before))) if label.words == before.words => {}
-            (Mark::Label(label), _) => match &self.text {
-                // The browser would compute the style of a new node again.
-                Some(text) => text.set_data(&label.words),
-                None => {
-                    let text = browser::document().create_text_node(&label.words);
-                    self.text = element.append_child(&text).ok().map(JsCast::unchecked_into);
-                }
-            },
+            (Mark::Label(label), _) => self.set_text(&label.words),
             (Mark::Group(group), Some(Mark::Group(before))) => {
                 if group.subject != before.subject {
                     describe(element, group.subject, Some(before.subject), access);
@@ -102,21 +97,36 @@ impl Node {
         }
     }
 
+    fn set_text(&mut self, words: &str) {
+        match &self.text {
+            // The browser would compute the style of a new node again.
+            Some(text) => text.set_data(words),
+            None => {
+                let text = browser::document().create_text_node(words);
+                self.text = self.element.append_child(&text).ok().map(JsCast::unchecked_into);
+            }
+        }
+    }
+
     fn paint_children(&mut self, marks: &[Mark], before: &[Mark], access: Access) {
         while self.children.len() > marks.len() {
             let Some(Node { element, .. }) = self.children.pop() else { break };
-            if let Some(space) = element.previous_sibling().filter(|_| self.has_spaces) {
+            if self.has_spaces
+                && let Some(space) = element.previous_sibling()
+            {
                 let _ = self.element.remove_child(&space);
             }
             element.remove();
         }
-        for (n, mark) in marks.iter().enumerate() {
-            self.paint_child(n, mark, before.get(n), access);
+
+        for (index, mark) in marks.iter().enumerate() {
+            self.paint_child(index, mark, before.get(index), access);
         }
     }
 
-    fn paint_child(&mut self, n: usize, mark: &Mark, before: Option<&Mark>, access: Access) {
-        match self.children.get_mut(n).zip(before) {
+    /// Reuses, replaces or appends the element of one child.
+    fn paint_child(&mut self, index: usize, mark: &Mark, before: Option<&Mark>, access: Access) {
+        match self.children.get_mut(index).zip(before) {
             Some((node, before)) if can_become(before, mark) => node.paint(mark, Some(before), access),
             Some((node, _)) => {
                 let new = Node::new(mark, access);
@@ -185,15 +195,21 @@ fn fact(subject: Subject) -> Option<Fact> {
 
 /// Writes the attributes that say what a group shows. The names of controls come from `cluster_view::names`.
 fn describe(element: &Element, subject: Subject, before: Option<Subject>, access: Access) {
-    if before.map(|before| class(before, access)) != Some(class(subject, access)) {
-        browser::set(element, "class", class(subject, access));
+    let new_class = class(subject, access);
+    if before.map(|before| class(before, access)) != Some(new_class) {
+        browser::set(element, "class", new_class);
     }
     if access == Access::Nothing {
         return;
     }
-    if let Some(new) = fact(subject).filter(|new| before.and_then(fact) != Some(*new)) {
-        browser::set(element, "data-fact", &new.to_string());
+
+    if let Some(new_fact) = fact(subject)
+        && before.and_then(fact) != Some(new_fact)
+    {
+        browser::set(element, "data-fact", &new_fact.to_string());
     }
+
+    // A control gets an id and a role, and a layer without controls is hidden from screen readers.
     let (id, role) = match subject {
         Subject::Server(id) if access == Access::Everything => (format!("server-{}", id.0), "button"),
         Subject::Client(id) => (format!("client-{}", id.0), "button"),

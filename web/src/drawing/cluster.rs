@@ -46,7 +46,7 @@ pub struct ServerState {
     pub condition: Condition,
     /// Its term.
     pub term: Term,
-    /// Its place in the cluster.
+    /// Its role in the configuration.
     pub voting_role: VotingRole,
     /// The speed of its clock.
     pub pace: Pace,
@@ -112,6 +112,8 @@ impl ClusterState {
         let role = |id| members.map_or(VotingRole::Voter, |members| VotingRole::of(id, members));
         let servers = world.servers().iter().map(|server| server_state(server, role(server.id)));
         let joint = members.filter(|members| members.is_joint());
+        let violations = world.checker().violations().iter().map(|violation| violation.property().title());
+
         ClusterState {
             protocol: world.protocol(),
             servers: servers.collect(),
@@ -119,10 +121,7 @@ impl ClusterState {
             cuts: cuts(world),
             joint: joint.map(|members| (members.outgoing.clone(), members.voters.clone())),
             leader,
-            broken: {
-                let violations = world.checker().violations().iter().map(|violation| violation.property().title());
-                violations.chain(world.problem().map(violated_by)).collect()
-            },
+            broken: violations.chain(world.problem().map(violated_by)).collect(),
             bugs: world.bugs().to_vec(),
             rules: world.edited_rules().to_vec(),
         }
@@ -159,6 +158,7 @@ fn violated_by(problem: &Problem) -> &'static str {
     }
 }
 
+/// Returns one cut for each pair of servers whose link is cut in any direction.
 fn cuts(world: &World) -> Vec<Cut> {
     let ids: Vec<ServerId> = world.servers().iter().map(|server| server.id).collect();
     let mut cuts = Vec::new();

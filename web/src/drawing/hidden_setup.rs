@@ -10,14 +10,20 @@ use raft_sim_scenario::labels::Labelled;
 /// The text in place of a first difference that the reader cannot see.
 pub const IN_SETUP: &str = "The runs already differ in the hidden steps that set up the drawn start.";
 
-/// Returns true if two runs part within the set-up of a drawn story, whose events no reader sees.
+/// Returns true if two runs diverge within the set-up of a drawn story, whose events no reader sees.
 pub fn is_in_setup(divergence: &Divergence, story: &Labelled) -> bool {
     if divergence.at > Time::ZERO || hidden_steps(story) == 0 {
         return false;
     }
+
+    // The set-up is the first step. Replay the events that both runs share, and see if it is still unfinished.
     let mut trace = Trace::silent();
     let mut run = Run::new(story.scenario.clone(), &mut trace);
-    while run.steps_done() == 0 && run.world().events() < divergence.same && run.step(&mut trace) {}
+    while run.steps_done() == 0 && run.world().events() < divergence.same {
+        if !run.step(&mut trace) {
+            break;
+        }
+    }
     run.steps_done() == 0
 }
 

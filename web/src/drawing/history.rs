@@ -9,9 +9,8 @@ use raft_core::compact::SortedMap;
 use raft_core::{Note, ServerId, Term, Time};
 use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_explain::narration::{Line, Weight, has_line, line, line_at};
-
 use raft_sim_explain::intervals::Intervals;
+use raft_sim_explain::narration::{Line, Weight, has_line, line, line_at};
 
 /// A record of the event list with its number.
 #[derive(Clone, PartialEq, Debug)]
@@ -25,8 +24,8 @@ pub struct ListedRecord {
 }
 
 impl ListedRecord {
-    /// Returns true for a line that outlasts the details. Pipelining can cause thousands of rejections per second, which
-    /// would push out the elections and the faults.
+    /// Returns true for a line that outlasts the details. Pipelining can cause thousands of rejections per second,
+    /// which would push out the elections and the faults.
     fn is_worth_keeping(&self) -> bool {
         let is_rejection =
             matches!(self.record.what, What::Decided(_, Note::RefusesAppend { .. } | Note::Backtracks { .. }));
@@ -40,15 +39,15 @@ impl Borrow<Record> for ListedRecord {
     }
 }
 
-/// Returns the records that have a line in the event list without details, and the numbers of these records.
+/// Returns the records that have a line in the event list without details, with their indexes in `listed`.
 pub fn main_records(listed: &[ListedRecord]) -> impl DoubleEndedIterator<Item = (usize, &ListedRecord)> {
     let items = listed.iter().enumerate();
-    items.filter(|(n, item)| item.weight == Weight::Story && has_line(listed, *n))
+    items.filter(|(index, item)| item.weight == Weight::Story && has_line(listed, *index))
 }
 
 /// Returns the last line of the event list without details.
 pub fn last_line(listed: &[ListedRecord]) -> Option<Line> {
-    main_records(listed).next_back().and_then(|(n, _)| line_at(listed, n))
+    main_records(listed).next_back().and_then(|(index, _)| line_at(listed, index))
 }
 
 /// A time with one leader, the one of the highest term.
@@ -98,7 +97,7 @@ pub enum Sign {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct History {
     /// The number of records read so far.
-    read: usize,
+    records_read: usize,
     /// The records that the event list shows.
     pub listed: Vec<ListedRecord>,
     /// The leaders over time.
@@ -107,7 +106,7 @@ pub struct History {
     pub marks: Vec<Mark>,
     /// The states, partitions and requests with a duration, for the space-time diagram.
     pub lanes: Intervals,
-    /// Changes whenever reigns or marks do.
+    /// Changes whenever the leaders or the marks do.
     pub version: u64,
 }
 
@@ -118,49 +117,65 @@ const MAX_LISTED_RECORDS: usize = 20_000;
 const MAX_MARKS: usize = 8_000;
 
 /// The number of positions on the scrub bar. Two marks of one kind at the same position are one mark.
-const PLACES: u64 = 1_000;
+const SCRUB_SLOTS: u64 = 1_000;
 
 impl History {
     /// Reads the new records of a run. `first` is the number of the first given record. Records are only added, as long
     /// as there is no action in the past.
     pub fn read(&mut self, first: usize, records: &[Record]) {
-        for (n, record) in (first..).zip(records).skip(self.read.saturating_sub(first)) {
+        let already_read = self.records_read.saturating_sub(first);
+        for (number, record) in (first..).zip(records).skip(already_read) {
             if is_routine(&record.what) {
                 continue;
             }
-            self.paint(record);
-            self.listed.push(ListedRecord { place: n, weight: line(record).weight, record: record.clone() });
+            self.track(record);
+            self.listed.push(ListedRecord { place: number, weight: line(record).weight, record: record.clone() });
         }
-        self.read = self.read.max(first + records.len());
-        if self.listed.len() > MAX_LISTED_RECORDS || self.marks.len().max(self.leaders.len()) > MAX_MARKS {
-            self.stay_small();
-        }
+        self.records_read = self.records_read.max(first + records.len());
+
+        self.limit_lines();
+        self.limit_scrub_bar();
     }
 
-    /// Removes old lines and marks, so that the history of a long run stays small.
-    fn stay_small(&mut self) {
-        if self.listed.len() > MAX_LISTED_RECORDS {
-            let late = self.listed[MAX_LISTED_RECORDS / 2].place;
-            self.listed.retain(|item| item.place >= late || item.is_worth_keeping());
-            let spare = self.listed.len().saturating_sub(MAX_LISTED_RECORDS * 3 / 4);
-            self.listed.drain(..spare);
+    /// Shrinks a list that is too long to three quarters of its limit at most.
+    fn limit_lines(&mut self) {
+        if self.listed.len() <= MAX_LISTED_RECORDS {
+            return;
         }
-        let Some(span) = self.marks.last().map(|mark| mark.at.0 / PLACES + 1) else { return };
+
+        let first_recent = self.listed[MAX_LISTED_RECORDS / 2].place;
+        self.listed.retain(|item| item.place >= first_recent || item.is_worth_keeping());
+
+        let excess = self.listed.len().saturating_sub(MAX_LISTED_RECORDS * 3 / 4);
+        self.listed.drain(..excess);
+    }
+
+    /// Removes the marks that cover each other and the leaders that are too brief to see, if there are too many.
+    fn limit_scrub_bar(&mut self) {
+        let Some(last_mark) = self.marks.last() else { return };
+        let slot_micros = last_mark.at.0 / SCRUB_SLOTS + 1;
+
         if self.marks.len() > MAX_MARKS {
-            let mut latest = SortedMap::new();
-            self.marks.retain(|mark| latest.insert(mark.sign, mark.at.0 / span) != Some(mark.at.0 / span));
+            let mut last_slot_by_sign = SortedMap::new();
+            self.marks.retain(|mark| {
+                let slot = mark.at.0 / slot_micros;
+                let previous_slot = last_slot_by_sign.insert(mark.sign, slot);
+                previous_slot != Some(slot)
+            });
         }
         if self.leaders.len() > MAX_MARKS {
-            let wide = |interval: &LeaderInterval| interval.to.is_none_or(|to| to.since(interval.from).0 > span / 4);
-            self.leaders.retain(wide);
+            let min_micros = slot_micros / 4;
+            self.leaders.retain(|interval| interval.to.is_none_or(|to| to.since(interval.from).0 > min_micros));
         }
     }
 
-    fn paint(&mut self, record: &Record) {
+    /// Updates the lanes, the leaders and the marks for a new record.
+    fn track(&mut self, record: &Record) {
         self.lanes.read(record);
+
         let at = record.at;
         let sign = match &record.what {
-            What::Decided(server, Note::Leads { term, .. }) => return self.crown(*server, *term, at),
+            What::Decided(server, Note::Leads { term, .. }) => return self.begin_interval(*server, *term, at),
             What::Decided(server, Note::StepsDown { led: true, .. }) | What::GivesUp(server) => {
                 return self.end_interval(*server, at);
             }
@@ -181,7 +196,8 @@ impl History {
         self.version += 1;
     }
 
-    fn crown(&mut self, leader: ServerId, term: Term, from: Time) {
+    /// Lets a new leader replace the current one, unless its term is older.
+    fn begin_interval(&mut self, leader: ServerId, term: Term, from: Time) {
         if let Some(last) = self.leaders.last_mut()
             && last.to.is_none()
         {
@@ -190,6 +206,7 @@ impl History {
             }
             last.to = Some(from);
         }
+
         self.leaders.push(LeaderInterval { leader, term, from, to: None });
         self.version += 1;
     }
@@ -204,16 +221,18 @@ impl History {
         }
     }
 
-    /// Removes everything from this time on, because an action has changed the future. `place` is the number of
+    /// Removes everything from this time on, because an action has changed the future. `record_count` is the number of
     /// earlier records.
-    pub fn cut(&mut self, place: usize, at: Time) {
-        self.read = self.read.min(place);
-        self.listed.truncate(self.listed.partition_point(|item| item.place < place));
+    pub fn cut(&mut self, record_count: usize, at: Time) {
+        self.records_read = self.records_read.min(record_count);
+        self.listed.truncate(self.current(record_count));
         self.marks.truncate(self.marks.partition_point(|mark| mark.at < at));
+
         self.leaders.retain(|interval| interval.from < at);
         if let Some(last) = self.leaders.last_mut() {
             last.to = last.to.filter(|to| *to < at);
         }
+
         self.lanes.cut(at, self.listed.iter().map(|item| &item.record));
         self.version += 1;
     }
@@ -227,9 +246,15 @@ impl History {
         self.cut(self.listed[first].place, at);
     }
 
-    /// Returns the number of lines that belong to the first `place` records.
-    pub fn current(&self, place: usize) -> usize {
-        self.listed.partition_point(|item| item.place < place)
+    /// Returns the interval of the leader at a time.
+    pub fn leader_at(&self, at: Time) -> Option<&LeaderInterval> {
+        let latest = self.leaders.iter().rfind(|interval| interval.from <= at)?;
+        latest.to.is_none_or(|to| to > at).then_some(latest)
+    }
+
+    /// Returns the number of lines that belong to the first `record_count` records.
+    pub fn current(&self, record_count: usize) -> usize {
+        self.listed.partition_point(|item| item.place < record_count)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Cutting links: the effect of a line that the reader draws across the picture. Plain data.
+//! The links in the picture: those that a drawn line cuts, the one under the pointer, and the next one for a key.
 
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
@@ -23,28 +23,35 @@ pub enum Cutting {
 
 /// Returns the links that a line cuts, as groups if the line divides the network.
 pub fn cutting(servers: &[(ServerId, Point)], line: &[Point]) -> Cutting {
-    let cut: Vec<Link> =
-        links(servers).filter(|(a, b)| crosses(line, a.1, b.1)).map(|(a, b)| (a.0.min(b.0), a.0.max(b.0))).collect();
+    let mut cut: Vec<Link> = Vec::new();
+    for ((a, a_centre), (b, b_centre)) in pairs(servers) {
+        if crosses(line, a_centre, b_centre) {
+            cut.push((a.min(b), a.max(b)));
+        }
+    }
     if cut.is_empty() {
         return Cutting::Nothing;
     }
+
     let both_ways: Vec<Link> = cut.iter().flat_map(|&(a, b)| [(a, b), (b, a)]).collect();
     let ids: Vec<ServerId> = servers.iter().map(|(id, _)| *id).collect();
     let groups = partition::sides(&both_ways, &ids);
-    let separated = |(a, b): &Link| !groups.iter().any(|group| group.contains(a) && group.contains(b));
-    if cut.iter().all(separated) { Cutting::Groups(groups) } else { Cutting::Links(cut) }
+    let is_between_groups = |(a, b): &Link| !groups.iter().any(|group| group.contains(a) && group.contains(b));
+    if cut.iter().all(is_between_groups) { Cutting::Groups(groups) } else { Cutting::Links(cut) }
 }
 
 /// Returns a line that goes on to both edges of a picture if it is level. Rows have their servers in one column, and a
 /// wall between two rows can be drawn anywhere.
 pub fn levelled(line: &[Point], width: f64) -> Vec<Point> {
-    /// The width from which a line counts as a wall.
-    const WALL: f64 = 60.0;
+    const MIN_WALL_WIDTH: f64 = 60.0;
+
     let (Some(first), Some(last)) = (line.first(), line.last()) else { return Vec::new() };
     let (across, down) = (last.x - first.x, last.y - first.y);
-    if across.abs() < WALL.max(2.0 * down.abs()) {
+    let is_wall = across.abs() >= MIN_WALL_WIDTH && across.abs() >= 2.0 * down.abs();
+    if !is_wall {
         return line.to_vec();
     }
+
     let (start, end) = if across > 0.0 { (0.0, width) } else { (width, 0.0) };
     [&[Point { x: start, y: first.y }], line, &[Point { x: end, y: last.y }]].concat()
 }
@@ -56,36 +63,40 @@ pub fn link_at(seating: &Seating, leader: Option<ServerId>, at: Point, within: f
         let tie_break = if leader == Some(a) || leader == Some(b) { 0.0 } else { 0.01 };
         Some(seating.route(Place::Server(a), Place::Server(b), false)?.distance(at) + tie_break)
     };
-    let servers = places(seating);
-    let near = links(&servers).filter_map(|(a, b)| Some((distance((a.0, b.0))?, (a.0, b.0))));
-    near.filter(|(far, _)| *far <= within).min_by(|(a, _), (b, _)| a.total_cmp(b)).map(|(_, link)| link)
+
+    let servers = server_centres(seating);
+    let links = pairs(&servers).map(|((a, _), (b, _))| (a, b));
+    let measured = links.filter_map(|link| Some((distance(link)?, link)));
+    let near = measured.filter(|(distance, _)| *distance <= within);
+    near.min_by(|(a, _), (b, _)| a.total_cmp(b)).map(|(_, link)| link)
 }
 
 /// Returns the servers with their centres.
-pub fn places(seating: &Seating) -> Vec<(ServerId, Point)> {
+pub fn server_centres(seating: &Seating) -> Vec<(ServerId, Point)> {
     seating.servers.iter().map(|seat| (seat.id, seat.at)).collect()
 }
 
-/// Returns the next link in order. After a server, returns its first link.
-pub fn next_link(servers: &[ServerId], after: Option<Link>, of: Option<ServerId>) -> Option<Link> {
-    let all = || servers.iter().enumerate().flat_map(|(n, a)| servers[n + 1..].iter().map(move |b| (*a, *b)));
-    let next = match (after, of) {
-        (Some(link), _) => all().skip_while(|other| *other != link).nth(1),
-        (None, Some(id)) => all().find(|(a, b)| *a == id || *b == id),
+/// Returns the link after the selected one, or else the first link of the selected server, or else the very first.
+pub fn next_link(servers: &[ServerId], link: Option<Link>, server: Option<ServerId>) -> Option<Link> {
+    let next = match (link, server) {
+        (Some(link), _) => pairs(servers).skip_while(|other| *other != link).nth(1),
+        (None, Some(id)) => pairs(servers).find(|(a, b)| *a == id || *b == id),
         (None, None) => None,
     };
-    next.or_else(|| all().next())
+    next.or_else(|| pairs(servers).next())
 }
 
-fn links(servers: &[(ServerId, Point)]) -> impl Iterator<Item = ((ServerId, Point), (ServerId, Point))> + '_ {
-    servers.iter().enumerate().flat_map(|(n, a)| servers[n + 1..].iter().map(move |b| (*a, *b)))
+/// Returns each item with each later one.
+fn pairs<T: Copy>(items: &[T]) -> impl Iterator<Item = (T, T)> {
+    items.iter().enumerate().flat_map(|(index, a)| items[index + 1..].iter().map(move |b| (*a, *b)))
 }
 
+/// Returns true if a line crosses the segment from `a` to `b`. Two segments cross if each separates the other's ends.
 fn crosses(line: &[Point], a: Point, b: Point) -> bool {
-    line.windows(2).any(|part| {
-        let (c, d) = (part[0], part[1]);
-        let separated = |p, q, r, s| (side(p, q, r) > 0.0) != (side(p, q, s) > 0.0);
-        separated(a, b, c, d) && separated(c, d, a, b)
+    let separates = |(from, to), (p, q)| (side(from, to, p) > 0.0) != (side(from, to, q) > 0.0);
+    line.windows(2).any(|points| {
+        let segment = (points[0], points[1]);
+        separates((a, b), segment) && separates(segment, (a, b))
     })
 }
 

@@ -1,6 +1,7 @@
 //! The data of the two charts of a load: writes per second, and write latency.
 //!
-//! Positions are percentages of a chart's width and height, so the stylesheet alone decides the size.
+//! A *column* holds the figures of one interval of time, and gives each line one point. Positions are percentages of a
+//! chart's width and height, so the stylesheet alone decides the size. A `y` of 0 is at the top.
 
 use raft_core::Time;
 use raft_sim_engine::metrics::{WriteFigures, Writes};
@@ -18,6 +19,13 @@ const MAX_POINTS: u64 = 128;
 /// The height of the highest offered rate. A draining backlog commits many times faster, and is cut off at the top.
 const OFFERED_HEIGHT: f64 = 75.0;
 
+/// The least height of a bar, so that a single refusal among thousands of writes stays visible.
+const MIN_BAR_HEIGHT: f64 = 3.0;
+
+// Beyond these positions, a label is to the left of its point.
+const LATE_PEAK_X: f64 = 80.0;
+const LATE_BAR_X: f64 = 65.0;
+
 /// The room between a bar and its name, where the line of the commits falls or rises.
 const BAR_GAP: f64 = 2.5;
 
@@ -27,6 +35,12 @@ const NAME_WIDTH: f64 = 30.0;
 // The two heights for that name. It takes the one that is further from the line of the commits.
 const UPPER_NAME: f64 = 46.0;
 const LOWER_NAME: f64 = 78.0;
+
+/// The lowest level of a chart without latencies: 10⁴ µs.
+const DEFAULT_EXPONENT: u32 = 4;
+
+/// The room above the highest level of the latencies. It fits one and a half times that level.
+const SPARE_DECADES: f64 = 0.2;
 
 /// One chart.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -75,7 +89,8 @@ impl Readings {
         Readings { offered: recent.offered_per_second(), committed: recent.committed_per_second(), median, p99 }
     }
 
-    /// Returns the figures of the present moment. Without load, a run plays so slowly that its last second would linger.
+    /// Returns the figures of the present moment. Without load, a run plays so slowly that its last second would
+    /// linger.
     pub fn of(world: &World) -> Readings {
         let offered = world.settings().all().load.into();
         match world.metrics().writes() {
@@ -89,16 +104,10 @@ impl Readings {
 
 /// Returns the columns to draw: few enough for a line, and wide enough that single batches do not make it jump.
 pub fn columns(writes: &Writes) -> Vec<WriteFigures> {
-    let end = writes.recent().to;
-    let at_least = |min_width: Time| {
-        let factor = end.0.div_ceil(min_width.0 * MAX_POINTS).next_power_of_two();
-        let mut columns = writes.columns(Time(min_width.0 * factor));
-        columns.pop_if(|last| last.to.since(last.from) < min_width);
-        columns
-    };
-    let narrow = at_least(Time::millis(200));
+    let narrow = merged_columns(writes, Time::millis(200));
     let is_heavy = narrow.iter().any(|column| column.offered_per_second() >= HEAVY_RATE.into());
-    let mut columns = if is_heavy { narrow } else { at_least(Time::seconds(1)) };
+    let mut columns = if is_heavy { narrow } else { merged_columns(writes, Time::seconds(1)) };
+
     // Every cluster refuses writes until it has elected its first leader. That is no fault, so it gets no red bar.
     let mut harmless = refused_at_start(writes);
     for column in &mut columns {
@@ -106,6 +115,15 @@ pub fn columns(writes: &Writes) -> Vec<WriteFigures> {
         column.refused -= hidden;
         harmless -= hidden;
     }
+    columns
+}
+
+/// Returns columns whose width is `min_width`, doubled until they are few enough, without a narrower one at the end.
+fn merged_columns(writes: &Writes, min_width: Time) -> Vec<WriteFigures> {
+    let end = writes.recent().to;
+    let factor = end.0.div_ceil(min_width.0 * MAX_POINTS).next_power_of_two();
+    let mut columns = writes.columns(Time(min_width.0 * factor));
+    columns.pop_if(|last| last.to.since(last.from) < min_width);
     columns
 }
 
@@ -134,48 +152,21 @@ impl Plot {
 
     /// Returns the same on an axis that fits the columns of several runs.
     pub fn of_rates_among(columns: &[WriteFigures], all: &[WriteFigures], span: Time) -> Plot {
-        let top = all.iter().map(WriteFigures::offered_per_second).max().unwrap_or(0);
-        let y = |rate: u64| (100.0 - OFFERED_HEIGHT * rate as f64 / top.max(1) as f64).max(0.0);
-        let failures = |column: &WriteFigures| column.per_second(column.refused + column.lost);
+        let axis = RateAxis { max_offered: all.iter().map(WriteFigures::offered_per_second).max().unwrap_or(0) };
         let mut plot = Plot {
-            line: line(columns, span, &|column| Some(y(column.committed_per_second()))),
-            dashed: line(columns, span, &|column| Some(y(column.offered_per_second()))),
+            line: line(columns, span, &|column| Some(axis.y(column.committed_per_second()))),
+            dashed: line(columns, span, &|column| Some(axis.y(column.offered_per_second()))),
+            bars: failure_bars(columns, span, axis),
             ..Plot::default()
         };
-        plot.add_level(y(0), "0".into());
-        if top > 0 {
-            plot.add_level(y(top), grouped(top));
+
+        plot.add_level(axis.y(0), "0".into());
+        if axis.max_offered > 0 {
+            plot.add_level(axis.y(axis.max_offered), grouped(axis.max_offered));
         }
-        for column in columns.iter().filter(|column| column.refused + column.lost > 0) {
-            // A single refusal among thousands of writes stays visible.
-            let bar_top = y(failures(column)).min(97.0);
-            let left = percent(column.from, span);
-            let right = percent(column.to, span);
-            draw(&mut plot.bars, &[("M", left), (" 100V", bar_top), ("H", right)], "V100z");
-        }
-        if let Some(peak) = columns.iter().max_by_key(|column| column.committed_per_second())
-            && y(peak.committed_per_second()) == 0.0
-        {
-            let at = Point { x: middle(peak, span), y: 0.0 };
-            let text = Text::verbatim(format!("▲ {}", grouped(peak.committed_per_second())));
-            plot.labels.push(Label { at, class: if at.x > 80.0 { "peak before" } else { "peak" }, text });
-        }
-        // In the wide columns of a long run, every rate of failures can round to zero.
-        if let Some(worst) = columns.iter().max_by_key(|column| column.refused + column.lost)
-            && !plot.bars.is_empty()
-        {
-            let has_lost = columns.iter().any(|column| column.lost > 0);
-            let text = if has_lost { text!("refused or lost") } else { text!("refused") };
-            let is_late = middle(worst, span) > 65.0;
-            let class = if is_late { "failed before" } else { "failed" };
-            let x = if is_late { percent(worst.from, span) - BAR_GAP } else { percent(worst.to, span) + BAR_GAP };
-            let words = if is_late { x - NAME_WIDTH..x } else { x..x + NAME_WIDTH };
-            let beside = columns.iter().filter(|column| words.contains(&middle(column, span)));
-            let heights: Vec<f64> = beside.map(|column| y(column.committed_per_second())).collect();
-            let low = heights.iter().filter(|y| **y > (UPPER_NAME + LOWER_NAME) / 2.0).count();
-            let y = if 2 * low > heights.len() { UPPER_NAME } else { LOWER_NAME };
-            plot.labels.push(Label { at: Point { x, y }, class, text });
-        }
+
+        plot.labels.extend(peak_label(columns, span, axis));
+        plot.labels.extend(failure_label(columns, span, axis));
         plot
     }
 
@@ -188,35 +179,114 @@ impl Plot {
     pub fn of_latencies_among(columns: &[WriteFigures], all: &[WriteFigures], span: Time) -> Plot {
         let shortest = all.iter().filter_map(|column| column.median).min();
         let longest = all.iter().filter_map(|column| column.p99).max();
-        let lowest = shortest.map_or(4, |time| time.0.max(1).ilog10());
-        // A line may rise a little above the highest number, which saves a nearly empty decade.
+
+        // The axis goes from 10^lowest to 10^highest microseconds. A line may rise above that by half, which saves a
+        // nearly empty decade.
+        let lowest = shortest.map_or(DEFAULT_EXPONENT, |time| time.0.max(1).ilog10());
         let highest = longest.map_or(0, |time| (time.0 * 2 / 3).max(1).ilog10()).max(lowest) + 1;
-        let decades = f64::from(highest - lowest) + 0.2;
+        let decades = f64::from(highest - lowest) + SPARE_DECADES;
         let y = |time: Time| 100.0 - 100.0 * ((time.0.max(1) as f64).log10() - f64::from(lowest)) / decades;
+
         let mut plot = Plot {
             line: line(columns, span, &|column| column.median.map(y)),
             dashed: line(columns, span, &|column| column.p99.map(y)),
             ..Plot::default()
         };
+
+        // At most three levels have a line.
         let step = (highest - lowest).div_ceil(2);
         for exponent in (lowest..=highest).rev().step_by(step as usize) {
-            let unit = (exponent / 3).min(2);
-            let name = format!("{} {}", 10u64.pow(exponent - 3 * unit), ["µs", "ms", "s"][unit as usize]);
-            plot.add_level(y(Time(10u64.pow(exponent))), name);
+            plot.add_level(y(Time(10u64.pow(exponent))), decade_name(exponent));
         }
         plot
     }
 
+    /// Adds a horizontal line with its number.
     fn add_level(&mut self, y: f64, name: String) {
         draw(&mut self.grid, &[("M0 ", y)], "H100");
         self.labels.push(Label { at: Point { x: 0.0, y }, class: "before", text: Text::verbatim(name) });
     }
 }
 
+/// The vertical axis of the writes per second.
+#[derive(Clone, Copy)]
+struct RateAxis {
+    max_offered: u64,
+}
+
+impl RateAxis {
+    fn y(self, rate: u64) -> f64 {
+        (100.0 - OFFERED_HEIGHT * rate as f64 / self.max_offered.max(1) as f64).max(0.0)
+    }
+}
+
+fn failures(column: &WriteFigures) -> u64 {
+    column.refused + column.lost
+}
+
+fn failure_bars(columns: &[WriteFigures], span: Time, axis: RateAxis) -> String {
+    let mut path = String::new();
+    for column in columns.iter().filter(|column| failures(column) > 0) {
+        let top = axis.y(column.per_second(failures(column))).min(100.0 - MIN_BAR_HEIGHT);
+        let left = percent(column.from, span);
+        let right = percent(column.to, span);
+        draw(&mut path, &[("M", left), (" 100V", top), ("H", right)], "V100z");
+    }
+    path
+}
+
+/// Returns the highest rate of commits as a label, if the top of the chart cuts it off.
+fn peak_label(columns: &[WriteFigures], span: Time, axis: RateAxis) -> Option<Label> {
+    let peak = columns.iter().max_by_key(|column| column.committed_per_second())?;
+    let rate = peak.committed_per_second();
+    if axis.y(rate) > 0.0 {
+        return None;
+    }
+
+    let at = Point { x: middle(peak, span), y: 0.0 };
+    let class = if at.x > LATE_PEAK_X { "peak before" } else { "peak" };
+    Some(Label { at, class, text: Text::verbatim(format!("▲ {}", grouped(rate))) })
+}
+
+/// Returns the name of the bars, beside the one with the most failures.
+fn failure_label(columns: &[WriteFigures], span: Time, axis: RateAxis) -> Option<Label> {
+    // This compares counts, because in the wide columns of a long run, every rate of failures can round to zero.
+    let worst = columns.iter().max_by_key(|column| failures(column))?;
+    if failures(worst) == 0 {
+        return None;
+    }
+    let has_lost = columns.iter().any(|column| column.lost > 0);
+    let text = if has_lost { text!("refused or lost") } else { text!("refused") };
+
+    let is_before_bar = middle(worst, span) > LATE_BAR_X;
+    let class = if is_before_bar { "failed before" } else { "failed" };
+    let x = if is_before_bar { percent(worst.from, span) - BAR_GAP } else { percent(worst.to, span) + BAR_GAP };
+    let extent = if is_before_bar { x - NAME_WIDTH..x } else { x..x + NAME_WIDTH };
+
+    // The name moves up if the line of the commits is low along most of its extent.
+    let beside = columns.iter().filter(|column| extent.contains(&middle(column, span)));
+    let line_ys: Vec<f64> = beside.map(|column| axis.y(column.committed_per_second())).collect();
+    let low_points = line_ys.iter().filter(|y| **y > (UPPER_NAME + LOWER_NAME) / 2.0).count();
+    let y = if 2 * low_points > line_ys.len() { UPPER_NAME } else { LOWER_NAME };
+
+    Some(Label { at: Point { x, y }, class, text })
+}
+
+/// Formats 10^exponent microseconds: 4 gives `10 ms`.
+fn decade_name(exponent: u32) -> String {
+    let (unit, unit_exponent) = match exponent {
+        0..3 => ("µs", 0),
+        3..6 => ("ms", 3),
+        _ => ("s", 6),
+    };
+    format!("{} {}", 10u64.pow(exponent - unit_exponent), unit)
+}
+
 fn middle(column: &WriteFigures, span: Time) -> f64 {
     percent(column.from + column.to, span) / 2.0
 }
 
+/// Returns a path through the middle of each column, with a gap at each column without a value.
 fn line(columns: &[WriteFigures], span: Time, y_of: &dyn Fn(&WriteFigures) -> Option<f64>) -> String {
     let mut path = String::new();
     let mut continues = false;

@@ -48,22 +48,22 @@ pub fn marks(history: &History) -> Vec<LoadMark> {
     marks
 }
 
-/// Returns the room of each name in a row of this width, given the position of its mark and its own width.
+/// Returns the extent of each name in a row of this width, given the position of its mark and its own width.
 ///
 /// A name is whole or left out, and later marks come first, because the user watches the latest change. A name follows
 /// its mark, except at the end of the row, where it precedes it.
 pub fn place_names(names: &[(f64, f64)], row_width: f64) -> Vec<Option<Range<f64>>> {
-    let mut rooms = vec![None; names.len()];
+    let mut extents = vec![None; names.len()];
     let mut free_until = row_width;
-    for (room, &(mark, width)) in rooms.iter_mut().zip(names).rev() {
+    for (extent, &(mark_x, width)) in extents.iter_mut().zip(names).rev() {
         let is_last_name = free_until == row_width;
-        let start = if is_last_name && mark + width > row_width { (mark - width).max(0.0) } else { mark };
+        let start = if is_last_name && mark_x + width > row_width { (mark_x - width).max(0.0) } else { mark_x };
         if start + width <= free_until {
-            *room = Some(start..start + width);
+            *extent = Some(start..start + width);
             free_until = start;
         }
     }
-    rooms
+    extents
 }
 
 /// Returns the mark of one moment, which names the last of its most important changes. A user who pauses the run makes
@@ -71,22 +71,25 @@ pub fn place_names(names: &[(f64, f64)], row_width: f64) -> Vec<Option<Range<f64
 fn mark(moment: &[ListedRecord]) -> Option<LoadMark> {
     let changes = moment.iter().filter_map(|item| Some((&item.record, describe(&item.record.what)?)));
     let (record, (kind, name)) = changes.max_by_key(|(_, (kind, _))| *kind)?;
+
+    // One name covers all changes of the same sort.
     let name = describe_links(&record.what, moment).or_else(|| describe_servers(&record.what, moment)).unwrap_or(name);
     Some(LoadMark { at: record.at, name, kind })
 }
 
 /// Counts the servers to which the same thing happens at one moment; `None` for a single one.
 fn describe_servers(what: &What, moment: &[ListedRecord]) -> Option<Text> {
-    let mut alike = Vec::new();
+    let mut servers = Vec::new();
     for other in moment.iter().map(|item| &item.record.what) {
         if let What::Crashed(id, _) | What::Paused(id) | What::Restarted(id) | What::Resumed(id) = other
             && discriminant(other) == discriminant(what)
-            && !alike.contains(id)
+            && !servers.contains(id)
         {
-            alike.push(*id);
+            servers.push(*id);
         }
     }
-    let count = alike.len();
+
+    let count = servers.len();
     match what {
         _ if count < 2 => None,
         What::Crashed(..) => Some(text!("{count} servers crash", count)),
@@ -98,9 +101,12 @@ fn describe_servers(what: &What, moment: &[ListedRecord]) -> Option<Text> {
 
 /// Names all links that get the same setting at one moment, because each direction has a record of its own.
 fn describe_links(what: &What, moment: &[ListedRecord]) -> Option<Text> {
-    let (setting, ..) = link_setting(what)?;
+    let LinkSetting { setting, .. } = link_setting(what)?;
     let changes = moment.iter().filter_map(|item| link_setting(&item.record.what));
-    let directions: Vec<_> = changes.filter(|(other, ..)| *other == setting).map(|(_, from, to)| (from, to)).collect();
+    let equal_changes = changes.filter(|change| change.setting == setting);
+    let directions: Vec<_> = equal_changes.map(|change| (change.from, change.to)).collect();
+
+    // The two directions of a link share one name.
     let mut links = Vec::new();
     for &(from, to) in &directions {
         if !directions.contains(&(to, from)) {
@@ -109,21 +115,30 @@ fn describe_links(what: &What, moment: &[ListedRecord]) -> Option<Text> {
             links.push(format!("{from}–{to}"));
         }
     }
+
     let links = match links.len() {
         ..=MAX_NAMED_LINKS => Text::verbatim(links.join(", ")),
         count => text!("{count} links", count),
     };
-    Some(change_in(links, describe_setting(setting)?.1))
+    let (_, change) = describe_setting(setting)?;
+    Some(change_in(links, change))
 }
 
-/// Splits `set latency 40ms on S1->S2` into the setting and the two ends of the link.
-fn link_setting(what: &What) -> Option<(&str, &str, &str)> {
+/// The parts of a change such as `set latency 40ms on S1->S2`.
+struct LinkSetting<'text> {
+    setting: &'text str,
+    from: &'text str,
+    to: &'text str,
+}
+
+fn link_setting(what: &What) -> Option<LinkSetting<'_>> {
     let What::Changed(action) = what else { return None };
     let (setting, link) = action.strip_prefix("set ")?.rsplit_once(" on ")?;
     let (from, to) = link.split_once("->")?;
-    Some((setting, from, to))
+    Some(LinkSetting { setting, from, to })
 }
 
+/// Returns the kind and the name of a single change; `None` for a record that gets no mark.
 fn describe(what: &What) -> Option<(MarkKind, Text)> {
     use MarkKind::{Fault, Other};
     Some(match what {
@@ -152,6 +167,7 @@ fn describe_setting(words: &str) -> Option<(MarkKind, Text)> {
     if let Change::Load(rate) = change {
         return Some((MarkKind::Load, text!("{rate} writes/s", rate = grouped(rate.into()))));
     }
+
     let change = setting_text::change(&change);
     Some(match scope {
         Some(scope) => (MarkKind::Other, change_in(Text::verbatim(scope), change)),

@@ -16,7 +16,7 @@ use crate::text::language::{Say, is_read};
 /// The elements by id, with the last value of each attribute.
 #[derive(Default)]
 pub struct Painter {
-    known: HashMap<String, CachedElement>,
+    elements: HashMap<String, CachedElement>,
 }
 
 struct CachedElement {
@@ -27,9 +27,9 @@ struct CachedElement {
 
 impl CachedElement {
     /// Returns the element if it exists and this value differs from the last written one, and records the value.
-    fn outdated(&mut self, name: &'static str, value: &str) -> Option<&Element> {
+    fn record_change(&mut self, name: &'static str, value: &str) -> Option<&Element> {
         let element = self.element.as_ref()?;
-        match self.written.iter_mut().find(|(known, _)| *known == name) {
+        match self.written.iter_mut().find(|(attribute, _)| *attribute == name) {
             Some((_, before)) if before == value => return None,
             Some((_, before)) => value.clone_into(before),
             None => self.written.push((name, value.to_owned())),
@@ -41,39 +41,40 @@ impl CachedElement {
 impl Painter {
     /// Removes all elements from the cache after the page has built new ones.
     pub fn forget(&mut self) {
-        self.known.clear();
+        self.elements.clear();
     }
 
+    /// Returns an element from the cache. It asks the document again if the element was missing or has been removed.
     fn find(&mut self, id: &str) -> &mut CachedElement {
-        let element = self.known.get(id).and_then(|known| known.element.as_ref());
+        let element = self.elements.get(id).and_then(|cached| cached.element.as_ref());
         if element.is_none_or(|element| !element.is_connected()) {
-            let known = CachedElement { element: browser::document().get_element_by_id(id), written: Vec::new() };
-            self.known.insert(id.to_owned(), known);
+            let fresh = CachedElement { element: browser::document().get_element_by_id(id), written: Vec::new() };
+            self.elements.insert(id.to_owned(), fresh);
         }
-        self.known.get_mut(id).expect("it is there, or was just put there")
+        self.elements.get_mut(id).expect("it is there, or was just put there")
     }
 
     /// Draws a path above a picture.
-    pub fn draw_above(&mut self, picture: &str, id: &str, d: String) {
-        overlay("path", picture, id);
-        self.write(id, "d", d);
+    pub fn draw_above(&mut self, picture_selector: &str, id: &str, path: String) {
+        overlay("path", picture_selector, id);
+        self.write(id, "d", path);
     }
 
-    /// Sets an attribute if its value differs from the last one.
+    /// Sets an attribute if its value differs from the last one. A value that people read is translated.
     pub fn write(&mut self, id: &str, name: &'static str, value: impl Into<Text>) {
         let value: Text = value.into();
         self.set(id, name, &if is_read(name) { value.said() } else { value.into() });
     }
 
     fn set(&mut self, id: &str, name: &'static str, value: &str) {
-        let Some(element) = self.find(id).outdated(name, value) else { return };
+        let Some(element) = self.find(id).record_change(name, value) else { return };
         browser::set(element, name, value);
     }
 
     /// Writes the text of an element into its existing node. The browser would compute the style of a new node again.
     pub fn say(&mut self, id: &str, text: impl Say) {
         let text = text.said();
-        let Some(element) = self.find(id).outdated("#text", &text) else { return };
+        let Some(element) = self.find(id).record_change("#text", &text) else { return };
         match element.first_child().and_then(|node| node.dyn_into::<web_sys::Text>().ok()) {
             Some(node) => node.set_data(&text),
             None => element.set_text_content(Some(&text)),
@@ -86,37 +87,44 @@ impl Painter {
     }
 }
 
-/// The position of an element in the window. Reading it forces a layout of the page, so a caller that needs it often
-/// reads it once.
+/// The position and the scale of an element in the window. Reading them forces a layout of the page, so a caller that
+/// needs them often reads them once.
 #[derive(Clone, Copy)]
-pub struct Place {
+pub struct Placement {
     left: f64,
     top: f64,
-    /// The scale of the page, which is larger in presentation mode.
-    larger: f64,
+    pixels_per_unit: f64,
 }
 
-impl Place {
+impl Placement {
     /// Returns the current position of the element.
-    pub fn of(element: &Element) -> Place {
+    pub fn of(element: &Element) -> Placement {
+        /// The ratio up to which two widths count as equal, because `client_width` is rounded.
+        const MAX_UNZOOMED: f64 = 1.05;
+
+        // Presentation mode zooms the page, which only the bounding rectangle includes.
         let rect = element.get_bounding_client_rect();
-        let larger = rect.width() / f64::from(element.client_width()).max(1.0);
-        // A picture that has shrunk to fit names its units in a thousand pixels.
-        let units = element.get_attribute("data-scale").and_then(|units| units.parse().ok()).unwrap_or(1_000_u32);
-        let larger = if larger > 1.05 { larger } else { 1.0 } * 1e3 / f64::from(units);
-        Place { left: rect.left(), top: rect.top(), larger }
+        let ratio = rect.width() / f64::from(element.client_width()).max(1.0);
+        let page_zoom = if ratio > MAX_UNZOOMED { ratio } else { 1.0 };
+
+        // A picture that has shrunk to fit has this attribute.
+        let units_per_1000_pixels: u32 =
+            element.get_attribute("data-scale").and_then(|units| units.parse().ok()).unwrap_or(1_000);
+
+        let pixels_per_unit = page_zoom * 1e3 / f64::from(units_per_1000_pixels);
+        Placement { left: rect.left(), top: rect.top(), pixels_per_unit }
     }
 
     /// Converts a point of the window to the units of the element.
     pub fn point(self, client_x: i32, client_y: i32) -> Point {
-        let inside = |client: i32, edge: f64| (f64::from(client) - edge) / self.larger;
+        let inside = |client: i32, edge: f64| (f64::from(client) - edge) / self.pixels_per_unit;
         Point { x: inside(client_x, self.left), y: inside(client_y, self.top) }
     }
 }
 
 /// Returns the position of the pointer in the units of an SVG that fills its box.
 pub fn point_in(svg: &Element, client_x: i32, client_y: i32) -> Point {
-    Place::of(svg).point(client_x, client_y)
+    Placement::of(svg).point(client_x, client_y)
 }
 
 /// Returns the fact that an element shows.
@@ -125,9 +133,9 @@ pub fn fact_of(element: &Element) -> Option<Fact> {
 }
 
 /// Creates a path or a text above a picture if it does not exist yet.
-pub fn overlay(tag: &'static str, into: &str, id: &str) {
+pub fn overlay(tag: &'static str, picture_selector: &str, id: &str) {
     if browser::document().get_element_by_id(id).is_none()
-        && let Some(picture) = browser::find(into)
+        && let Some(picture) = browser::find(picture_selector)
     {
         let mark = svg_element(tag);
         for (name, value) in [("class", id), ("id", id), ("aria-hidden", "true"), ("pointer-events", "none")] {

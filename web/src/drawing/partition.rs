@@ -10,12 +10,13 @@ use crate::text::common;
 
 /// The maximum number of cut links that are named if the network is not partitioned. Of more links, only the number
 /// is shown.
-const NAMED: usize = 2;
+const MAX_NAMED_LINKS: usize = 2;
 
 /// Returns the leader with as many other servers as possible without a majority.
 pub fn minority(leader: Option<ServerId>, servers: &[ServerId]) -> Vec<ServerId> {
     let others = servers.iter().copied().filter(|id| Some(*id) != leader);
-    leader.into_iter().chain(others).take((servers.len().saturating_sub(1) / 2).max(1)).collect()
+    let size = (servers.len().saturating_sub(1) / 2).max(1);
+    leader.into_iter().chain(others).take(size).collect()
 }
 
 /// Returns the servers of each group, such as `S1 S2 | S3 S4 S5`.
@@ -26,16 +27,17 @@ pub fn names(sides: &[Vec<ServerId>]) -> String {
 
 /// Describes a partition, or else the cut links, in sentences for screen readers.
 pub fn network(cluster: &ClusterState) -> Vec<Text> {
-    let side = |side: &Vec<ServerId>| match side.as_slice() {
+    let describe_side = |side: &Vec<ServerId>| match side.as_slice() {
         [alone] => text!("{server} is isolated.", server = alone),
         side => text!("{who} are connected.", who = common::list(side)),
     };
+
     let sides = sides_of(cluster);
     match (sides.len(), cluster.cuts.len()) {
         (0 | 1, 0) => Vec::new(),
         (0 | 1, 1) => vec!["One link is cut.".into()],
         (0 | 1, n) => vec![text!("{n} links are cut.", n)],
-        _ => [text!("The network is cut.")].into_iter().chain(sides.iter().map(side)).collect(),
+        _ => [text!("The network is cut.")].into_iter().chain(sides.iter().map(describe_side)).collect(),
     }
 }
 
@@ -54,11 +56,21 @@ pub fn words(cuts: &[(ServerId, ServerId)], servers: &[ServerId]) -> Text {
     if sides.len() > 1 {
         return Text::verbatim(names(&sides));
     }
-    let back = |from, to| cuts.contains(&(to, from));
-    let links: Vec<String> = (cuts.iter().filter(|(from, to)| from < to || !back(*from, *to)))
-        .map(|(from, to)| format!("{from} {} {to}", if back(*from, *to) { "↮" } else { "↛" }))
-        .collect();
-    if links.len() <= NAMED { Text::verbatim(links.join(", ")) } else { text!("{n} links are cut", n = links.len()) }
+
+    let mut links = Vec::new();
+    for &(from, to) in cuts {
+        // A link that is cut in both directions is listed once.
+        let is_two_way = cuts.contains(&(to, from));
+        if !is_two_way || from < to {
+            links.push(format!("{from} {} {to}", if is_two_way { "↮" } else { "↛" }));
+        }
+    }
+
+    if links.len() <= MAX_NAMED_LINKS {
+        Text::verbatim(links.join(", "))
+    } else {
+        text!("{n} links are cut", n = links.len())
+    }
 }
 
 #[cfg(test)]

@@ -1,6 +1,9 @@
-//! A place on the page that shows the picture of the run. When the servers change their places, it lets them slide.
+//! An area of the page that shows the picture of the run.
 //!
-//! A slide takes real time and not simulated time, so a wall that the reader draws in a paused run opens at once.
+//! A [`Seating`] holds the positions of the servers. When it changes, the servers *slide* there. A slide takes real
+//! time and not simulated time, so a wall that the reader draws in a paused run opens at once.
+//!
+//! A picture consists of layers. In a busy run, the [`Pass`] of a frame asks for only some, and the others stay.
 
 use leptos::web_sys::Element;
 use raft_sim_picture::geometry::{path, tenths};
@@ -11,16 +14,20 @@ use super::text;
 use crate::dom::browser;
 use crate::text::language::Say;
 
-/// The real time of a slide, in microseconds.
-const SLIDE: u64 = 700_000;
+/// The real time that a slide takes.
+const SLIDE_MICROS: u64 = 700_000;
+
+/// The share of the way that the first frame of a slide shows.
+const MIN_SLIDE_SHARE: f64 = 0.001;
 
 /// The width below which a window is that of a phone.
-const PHONE: f64 = 480.0;
+const PHONE_WIDTH: f64 = 480.0;
 
-/// The number of steps by which a picture can shrink, and the factor of each.
-const SHRINKING: (i32, f64) = (20, 1.04);
+// A picture that is too high shrinks in steps.
+const MAX_SHRINK_STEPS: i32 = 20;
+const SHRINK_FACTOR: f64 = 1.04;
 
-/// A place for the picture.
+/// An area for the picture.
 #[derive(Default)]
 pub struct Screen {
     /// The picture that it shows.
@@ -31,19 +38,24 @@ pub struct Screen {
     pub is_phone: bool,
     canvas: Option<Canvas>,
     /// The size of the window when the screen got its own.
-    window: (f64, f64),
+    window_size: (f64, f64),
     /// The number of steps by which the picture has shrunk.
-    shrunk: i32,
-    /// The places at which the servers come to rest.
-    rest: Seating,
-    /// The places at the start of a slide, and the real time of this start.
-    slide: Option<(Seating, u64)>,
+    shrink_steps: i32,
+    /// The positions at which the servers come to rest.
+    resting: Seating,
+    slide: Option<Slide>,
+}
+
+/// The start of a slide.
+struct Slide {
+    from: Seating,
+    began_micros: u64,
 }
 
 /// The work of one frame.
 #[derive(Clone, Copy)]
 pub struct Pass {
-    /// The real time.
+    /// The real time, in microseconds.
     pub real: u64,
     /// True if servers may slide to their places, and false if they jump.
     pub slides: bool,
@@ -61,7 +73,8 @@ impl Screen {
 
     /// Returns true if it is on the page and has a size.
     pub fn is_visible(&self) -> bool {
-        self.size.0 > 0.0 && self.size.1 > 0.0 && self.canvas.as_ref().is_some_and(|it| it.element().is_connected())
+        let (width, height) = self.size;
+        width > 0.0 && height > 0.0 && self.canvas.as_ref().is_some_and(|canvas| canvas.element().is_connected())
     }
 
     /// Returns true while the servers slide.
@@ -71,29 +84,33 @@ impl Screen {
 
     /// Lets the servers of the next picture jump to their places.
     pub fn settle(&mut self) {
-        (self.rest, self.slide) = Default::default();
+        self.resting = Seating::default();
+        self.slide = None;
     }
 
     /// Gives it another size. If `may_slide` is set, the servers slide to their new places, unless the whole window
     /// has changed.
     pub fn resize(&mut self, width: f64, height: f64, may_slide: bool) {
-        let window = (browser::width(), browser::height());
-        let slides = may_slide && window == self.window && self.is_visible();
+        let window_size = (browser::width(), browser::height());
+        let slides = may_slide && window_size == self.window_size && self.is_visible();
         // Any slide goes on if only a card below the picture has changed.
         let continues = width == self.size.0 && self.slide.is_some();
         if !slides && !continues {
             self.settle();
         }
-        self.window = window;
+
+        self.window_size = window_size;
         self.size = (width, height);
         self.reset_scale();
-        self.is_phone = width < PHONE && browser::width() < PHONE;
+        self.is_phone = width < PHONE_WIDTH && browser::width() < PHONE_WIDTH;
+
+        // The next seating then differs from this one, so `show` draws everything again.
         self.picture.seating.height = 0.0;
     }
 
     /// Returns the units of the picture in one pixel.
     pub fn scale(&self) -> f64 {
-        SHRINKING.1.powi(self.shrunk)
+        SHRINK_FACTOR.powi(self.shrink_steps)
     }
 
     /// Enlarges a view until all rows fit, so that the picture is smaller instead of scrolling. It does not grow back
@@ -101,84 +118,109 @@ impl Screen {
     pub fn shrink_to_fit(&mut self, moment: &Moment<'_>, view: &mut View<'_>) {
         loop {
             (view.width, view.height) = (self.size.0 * self.scale(), self.size.1 * self.scale());
-            if self.shrunk == SHRINKING.0 || Seating::of(moment, view).height <= view.height {
+            if self.shrink_steps == MAX_SHRINK_STEPS || Seating::of(moment, view).height <= view.height {
                 return;
             }
-            self.shrunk += 1;
+            self.shrink_steps += 1;
         }
     }
 
     /// Returns to one unit per pixel.
     pub fn reset_scale(&mut self) {
-        self.shrunk = 0;
+        self.shrink_steps = 0;
     }
 
     /// Shows a moment.
     pub fn show(&mut self, moment: &Moment<'_>, view: &View<'_>, mut pass: Pass) {
         let was_sliding = self.slide.is_some();
-        let scale = self.scale();
-        if !(was_sliding || pass.has_logs || pass.has_servers)
+
+        // A crowd of messages can move without drawing the rest of the picture.
+        let needs_only_messages = !(was_sliding || pass.has_logs || pass.has_servers);
+        if needs_only_messages
             && let Some(canvas) = &mut self.canvas
             && let Some(before) = raft_sim_picture::move_crowd(moment, view, &mut self.picture)
         {
-            let n = Layer::Messages as usize;
-            return canvas.paint_one(n, &self.picture.marks[n], Some(&before));
+            let index = Layer::Messages as usize;
+            return canvas.paint_one(index, &self.picture.marks[index], Some(&before));
         }
-        let seating = self.seating(Seating::of(moment, view), pass);
+
+        let seating = self.slide_towards(Seating::of(moment, view), pass);
         let has_moved = was_sliding || seating != self.picture.seating;
         if has_moved {
-            (pass.has_logs, pass.has_servers) = (true, true);
+            pass.has_logs = true;
+            pass.has_servers = true;
         }
-        let mut picture = raft_sim_picture::draw(moment, view, seating, pass.has_logs);
+
+        let picture = raft_sim_picture::draw(moment, view, seating, pass.has_logs);
+        self.replace_picture(picture, pass);
+        if has_moved {
+            self.update_svg(view);
+        }
+    }
+
+    /// Starts, continues or ends a slide, and returns the positions in this frame.
+    fn slide_towards(&mut self, resting: Seating, pass: Pass) -> Seating {
+        // Seatings of different widths would not slide, but `resize` has already decided about that.
+        self.resting.width = resting.width;
+        if pass.slides && self.resting.slides_to(&resting) {
+            self.slide = Some(Slide { from: self.picture.seating.clone(), began_micros: pass.real });
+        }
+        self.resting.clone_from(&resting);
+
+        let Some(slide) = &self.slide else { return resting };
+        let elapsed_micros = pass.real.saturating_sub(slide.began_micros);
+        if elapsed_micros >= SLIDE_MICROS {
+            self.slide = None;
+            return resting;
+        }
+
+        // Smoothstep lets the servers start and stop gently.
+        let share = elapsed_micros as f64 / SLIDE_MICROS as f64;
+        let eased = share * share * (3.0 - 2.0 * share);
+        resting.slid_from(&slide.from, eased.max(MIN_SLIDE_SHARE))
+    }
+
+    /// Paints the layers that are due. The others keep their old marks, so `self.picture` always matches the elements.
+    fn replace_picture(&mut self, mut picture: Picture, pass: Pass) {
         let Some(canvas) = &mut self.canvas else { return };
-        for (n, (layer, _)) in Layer::ALL.into_iter().enumerate() {
+        for (index, (layer, _)) in Layer::ALL.into_iter().enumerate() {
             let is_due = match layer {
                 Layer::Ground | Layer::Facts | Layer::Logs => pass.has_logs,
                 Layer::Servers | Layer::Clients => pass.has_servers,
                 _ => true,
             };
-            match self.picture.marks.get_mut(n) {
-                Some(before) if !is_due => std::mem::swap(before, &mut picture.marks[n]),
-                before => canvas.paint_one(n, &picture.marks[n], before.as_deref()),
+            match self.picture.marks.get_mut(index) {
+                Some(before) if !is_due => std::mem::swap(before, &mut picture.marks[index]),
+                before => canvas.paint_one(index, &picture.marks[index], before.as_deref()),
             }
         }
+
         if !pass.has_logs {
             picture.columns = self.picture.columns;
-        }
-        if let Some(svg) = canvas.element().parent_element().filter(|_| has_moved) {
-            let Seating { width, height, .. } = picture.seating;
-            browser::set(&svg, "viewBox", &path(&[("0 0 ", width), (" ", height)], ""));
-            browser::set_or_remove(
-                &svg,
-                "data-scale",
-                (self.shrunk > 0).then(|| ((scale * 1e3) as u32).to_string()).as_deref(),
-            );
-            // Only a picture that is higher than its box has a height of its own.
-            browser::set(&svg, "height", &if height > view.height { tenths(height / scale) } else { "100%".into() });
-            if let Ok(Some(logs)) = svg.query_selector(".matrix") {
-                // The logs are one control, and a ring has none.
-                let has_logs = view.arrangement != Arrangement::Ring;
-                for (name, value) in [("role", "group"), ("tabindex", "0"), ("aria-label", &text::ROWS_OF_LOGS.said())]
-                {
-                    browser::set_or_remove(&logs, name, has_logs.then_some(value));
-                }
-            }
-            browser::set_or_remove(&svg, "data-sliding", self.slide.as_ref().map(|_| ""));
         }
         self.picture = picture;
     }
 
-    /// Returns the places in this frame, on the way to those at rest.
-    fn seating(&mut self, rest: Seating, pass: Pass) -> Seating {
-        // Seatings of different widths would not slide, but `resize` has already decided about that.
-        self.rest.width = rest.width;
-        if pass.slides && self.rest.slides_to(&rest) {
-            self.slide = Some((self.picture.seating.clone(), pass.real));
+    /// Writes the attributes of the SVG element that depend on the seating.
+    fn update_svg(&self, view: &View<'_>) {
+        let Some(svg) = self.canvas.as_ref().and_then(|canvas| canvas.element().parent_element()) else { return };
+        let Seating { width, height, .. } = self.picture.seating;
+        let scale = self.scale();
+
+        browser::set(&svg, "viewBox", &path(&[("0 0 ", width), (" ", height)], ""));
+        let units_per_1000_pixels = (self.shrink_steps > 0).then(|| ((scale * 1e3) as u32).to_string());
+        browser::set_or_remove(&svg, "data-scale", units_per_1000_pixels.as_deref());
+        // Only a picture that is higher than its box has a height of its own.
+        browser::set(&svg, "height", &if height > view.height { tenths(height / scale) } else { "100%".into() });
+
+        // The logs are one control, and a ring has none.
+        if let Ok(Some(logs)) = svg.query_selector(".matrix") {
+            let has_logs = view.arrangement != Arrangement::Ring;
+            for (name, value) in [("role", "group"), ("tabindex", "0"), ("aria-label", &text::ROWS_OF_LOGS.said())] {
+                browser::set_or_remove(&logs, name, has_logs.then_some(value));
+            }
         }
-        self.rest.clone_from(&rest);
-        self.slide.take_if(|(_, start)| pass.real >= *start + SLIDE);
-        let Some((from, start)) = &self.slide else { return rest };
-        let share = pass.real.saturating_sub(*start) as f64 / SLIDE as f64;
-        rest.slid_from(from, (share * share * (3.0 - 2.0 * share)).max(0.001))
+
+        browser::set_or_remove(&svg, "data-sliding", self.slide.is_some().then_some(""));
     }
 }

@@ -26,6 +26,7 @@ pub fn StillPicture(
     let size = move || picture.with(|picture| (picture.seating.width, picture.seating.height));
     let group = NodeRef::<svg::G>::new();
     paint_into(group, Box::new(move || picture.with(|picture| picture.marks.clone())));
+
     view! {
         <svg
             class="still-picture"
@@ -50,10 +51,12 @@ pub fn WidePicture(
     sentences: Box<dyn Fn() -> Vec<Text> + Send + Sync>,
 ) -> impl IntoView {
     let label = Memo::new(move |_| sentences().into_iter().map(super::translated).collect::<Vec<_>>().join("; "));
-    let (around, width) = (NodeRef::<html::Div>::new(), RwSignal::new(0.0));
-    around.on_load(move |around| watch_size(&around, move |wide, _| _ = width.try_set(wide)));
+    let container = NodeRef::<html::Div>::new();
+    let width = RwSignal::new(0.0);
+    container.on_load(move |container| watch_size(&container, move |new_width, _| _ = width.try_set(new_width)));
+
     view! {
-        <div class="wide-picture" role="img" aria-label=move || label.get() node_ref=around>
+        <div class="wide-picture" role="img" aria-label=move || label.get() node_ref=container>
             <StillPicture picture=Box::new(move || picture(width.get())) />
         </div>
     }
@@ -71,8 +74,10 @@ pub fn SampleSign(marks: Vec<Mark>) -> impl IntoView {
     }
 }
 
+/// Paints marks into a group once it exists, and again when a signal in `marks` changes.
 fn paint_into(group: NodeRef<svg::G>, marks: Box<dyn Fn() -> Vec<Mark>>) {
-    let (mut canvas, mut before) = (None, Vec::new());
+    let mut canvas = None;
+    let mut before = Vec::new();
     react(move || {
         let Some(group) = group.get() else { return };
         let marks = marks();

@@ -2,10 +2,10 @@
 
 use raft_core::{Note, ServerId, Time};
 use raft_paxos::Note::Promises;
-use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::network::Place;
 
-use crate::drawing::geometry::{circle, draw};
+use crate::drawing::geometry::{Point, circle, draw};
 use crate::drawing::history::ListedRecord;
 use crate::drawing::spacetime::Frame;
 
@@ -13,7 +13,10 @@ use crate::drawing::spacetime::Frame;
 const MAX_LINES: usize = 2_000;
 
 /// The distance below which two marks of one kind become one.
-const NEAR: f64 = 5.0;
+const MIN_DISTANCE: f64 = 5.0;
+
+/// The vertical position of a mark that concerns the whole cluster: at the top.
+const CLUSTER_MARK_Y: f64 = 11.0;
 
 /// The kind of a mark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -79,19 +82,21 @@ impl Kind {
 
     /// Draws the mark at a position.
     pub fn press(self, path: &mut String, x: f64, y: f64) {
-        let (left, above, rest) = match self {
+        // A shape starts at an offset from the position, and continues with relative commands.
+        let (dx, dy, shape) = match self {
             Kind::Campaigns => (-5.0, 0.0, "l5 -5l5 5l-5 5z"),
             Kind::Promises => (-4.0, -4.0, "h8v8h-8z"),
             Kind::Leads => (0.0, -9.0, "l7.5 14h-15z"),
             Kind::StepsDown => (0.0, 9.0, "l7.5 -14h-15z"),
             Kind::Commits => (0.0, -5.5, "v11"),
-            Kind::Back => return circle(path, crate::drawing::geometry::Point { x, y }, 4.0),
+            Kind::Back => return circle(path, Point { x, y }, 4.0),
             Kind::Pauses => (-2.5, -5.0, "v10m5 0v-10"),
             Kind::Violated => (0.0, -9.0, "v11m0 5v2"),
         };
-        draw(path, &[("M", x + left), (" ", y + above)], rest);
+        draw(path, &[("M", x + dx), (" ", y + dy)], shape);
     }
 
+    /// Returns the kind of a record's mark, and its server unless it concerns the whole cluster.
     fn of(what: &What) -> Option<(Kind, Option<ServerId>)> {
         Some(match what {
             What::Decided(id, Note::Campaigns { .. } | Note::AsksFirst { .. }) => (Kind::Campaigns, Some(*id)),
@@ -109,29 +114,37 @@ impl Kind {
     }
 }
 
-/// Returns the marks of a window, as path data in the order of [`Kind::ALL`]. A violation concerns the whole cluster,
-/// so its mark is at the top.
+/// The leftmost mark of one kind that a line has so far.
+struct LeftmostMark {
+    kind: Kind,
+    at: Point,
+}
+
+/// Returns the marks of a window, as path data in the order of [`Kind::ALL`].
 pub fn marks(frame: &Frame, listed: &[ListedRecord], now: Time) -> [String; Kind::ALL.len()] {
-    let mut paths: [String; Kind::ALL.len()] = Default::default();
-    let mut drawn: Vec<(Kind, f64, f64)> = Vec::new();
     let end = listed.partition_point(|item| item.record.at <= now.min(frame.window.end));
-    let shown = listed[..end].iter().rev().take_while(|item| item.record.at >= frame.window.start);
-    for ListedRecord { record: Record { at, what, .. }, .. } in shown.take(MAX_LINES) {
-        let Some((kind, id)) = Kind::of(what) else { continue };
-        let x = frame.x(*at);
-        let y = match id {
+    let latest_first = listed[..end].iter().rev().take_while(|item| item.record.at >= frame.window.start);
+
+    let mut paths: [String; Kind::ALL.len()] = Default::default();
+    let mut leftmost: Vec<LeftmostMark> = Vec::new();
+    for ListedRecord { record, .. } in latest_first.take(MAX_LINES) {
+        let Some((kind, server)) = Kind::of(&record.what) else { continue };
+        let x = frame.x(record.at);
+        let y = match server {
             Some(id) => frame.place(Place::Server(id)),
-            None => Some(11.0),
+            None => Some(CLUSTER_MARK_Y),
         };
         let Some(y) = y else { continue };
-        // The latest marks come first, so only the last drawn one can be near.
-        match drawn.iter_mut().find(|(other, _, line)| (*other, *line) == (kind, y)) {
-            Some((_, last, _)) if *last - x < NEAR => continue,
-            Some((_, last, _)) => *last = x,
-            None => drawn.push((kind, x, y)),
+
+        // The marks come from right to left, so only the leftmost one can be too near.
+        match leftmost.iter_mut().find(|mark| mark.kind == kind && mark.at.y == y) {
+            Some(neighbour) if neighbour.at.x - x < MIN_DISTANCE => continue,
+            Some(neighbour) => neighbour.at.x = x,
+            None => leftmost.push(LeftmostMark { kind, at: Point { x, y } }),
         }
-        if let Some(place) = Kind::ALL.iter().position(|other| *other == kind) {
-            kind.press(&mut paths[place], x, y);
+
+        if let Some(index) = Kind::ALL.iter().position(|other| *other == kind) {
+            kind.press(&mut paths[index], x, y);
         }
     }
     paths

@@ -6,6 +6,8 @@ pub(crate) mod causality;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
+mod paint;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod zoom_view;
 pub mod zoom;
 #[cfg(target_arch = "wasm32")]

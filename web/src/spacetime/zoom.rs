@@ -1,4 +1,7 @@
 //! The part of the run that the space-time diagram shows.
+//!
+//! The *window* is the visible range of time, the *span* is the length of the whole axis, and `now` is the present
+//! moment of the run.
 
 use core::ops::Range;
 
@@ -7,8 +10,8 @@ use raft_sim_engine::world::World;
 
 use crate::drawing::spacetime::window;
 
-/// The widths of the window to choose from, in milliseconds.
-const WIDTHS: [u64; 11] = [20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
+/// The widths of the window to choose from.
+const WIDTHS_MILLIS: [u64; 11] = [20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
 
 /// The least pixels between two heartbeats under a heavy load, which leaves room for the messages in flight.
 const HEARTBEAT_DISTANCE: f64 = 100.0;
@@ -18,61 +21,83 @@ const HEARTBEAT_DISTANCE: f64 = 100.0;
 pub struct Zoom {
     /// The width of the window; `None` for the whole run.
     width: Option<Time>,
-    /// The start of the window after scrolling, with the current time for which it is valid.
-    from: Option<(Time, Time)>,
+    scroll: Option<Scroll>,
+}
+
+/// A start of the window that the reader has chosen.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct Scroll {
+    start: Time,
+    /// The present moment of that choice. At any other moment, the window follows the run again.
+    chosen_at: Time,
 }
 
 impl Zoom {
     /// The whole run, as in the scrub bar.
-    pub const WHOLE: Zoom = Zoom { width: None, from: None };
+    pub const WHOLE: Zoom = Zoom { width: None, scroll: None };
 
-    /// Returns the zoom with which a diagram of this many pixels starts: the whole run, unless a heavy load would smear it.
+    /// Returns the first zoom of a diagram of this many pixels: the whole run, unless a heavy load would smear it.
     pub fn initial(world: &World, pixels: f64) -> Zoom {
         if !world.is_under_heavy_load() {
             return Zoom::WHOLE;
         }
+
         let longest = Time((world.settings().all().heartbeat.0 as f64 * pixels / HEARTBEAT_DISTANCE) as u64);
-        let widths = WIDTHS.map(Time::millis);
+        let widths = WIDTHS_MILLIS.map(Time::millis);
         let width = widths.into_iter().rfind(|width| *width <= longest).unwrap_or(widths[0]);
-        Zoom { width: Some(width), from: None }
+        Zoom { width: Some(width), scroll: None }
     }
 
     /// Returns the window for the current time `now` in a run of the length `span`.
     pub fn window(self, now: Time, span: Time) -> Range<Time> {
         let width = self.width.unwrap_or(span);
-        match self.from {
-            Some((from, then)) if then == now && width < span => {
-                let from = from.min(span.since(width));
-                from..from + width
+        match self.scroll {
+            Some(scroll) if scroll.chosen_at == now && width < span => {
+                let start = scroll.start.min(span.since(width));
+                start..start + width
             }
             _ => window(now, span, width),
         }
     }
 
-    /// Zooms by steps; the time `anchor` keeps its position.
+    /// Zooms out by steps, or in if they are negative. The time `anchor` keeps its position.
     pub fn by(self, steps: i64, anchor: Time, now: Time, span: Time) -> Zoom {
-        let before = self.window(now, span);
-        let wide = before.end.since(before.start).max(Time(1));
-        let widths = WIDTHS.map(Time::millis);
-        // The step of this window is between two others if it shows the whole run.
-        let place = match steps {
-            ..0 => widths.partition_point(|width| *width < wide) as i64 + steps,
-            _ => widths.partition_point(|width| *width <= wide) as i64 + steps - 1,
-        };
-        let width = widths.get(place.max(0) as usize).copied().filter(|width| *width < span);
-        let after = width.unwrap_or(span);
-        let ahead = anchor.since(before.start).0 as u128 * u128::from(after.0) / u128::from(wide.0);
-        Zoom { width, from: Some((anchor.since(Time(ahead as u64)), now)) }
+        let old_window = self.window(now, span);
+        let old_width = old_window.end.since(old_window.start).max(Time(1));
+        let width = width_after(steps, old_width).filter(|width| *width < span);
+
+        // The distance from the start to the anchor scales with the width.
+        let old_offset = anchor.since(old_window.start);
+        let new_offset = u128::from(old_offset.0) * u128::from(width.unwrap_or(span).0) / u128::from(old_width.0);
+        let start = anchor.since(Time(new_offset as u64));
+
+        Zoom { width, scroll: Some(Scroll { start, chosen_at: now }) }
     }
 
     /// Scrolls by a share of the window in thousandths.
     pub fn turn(self, thousandths: i64, now: Time, span: Time) -> Zoom {
-        let shown = self.window(now, span);
-        let wide = shown.end.since(shown.start);
-        let by = wide.0 as i64 / 1_000 * thousandths;
-        let latest = span.since(wide);
-        Zoom { from: Some((Time(shown.start.0.saturating_add_signed(by)).min(latest), now)), ..self }
+        let window = self.window(now, span);
+        let width = window.end.since(window.start);
+        let shift_micros = width.0 as i64 / 1_000 * thousandths;
+        let latest_start = span.since(width);
+        let start = Time(window.start.0.saturating_add_signed(shift_micros)).min(latest_start);
+
+        Zoom { scroll: Some(Scroll { start, chosen_at: now }), ..self }
     }
+}
+
+/// Returns the width that is some steps away from another; `None` beyond the largest. `current` can lie between two
+/// steps, because it can be the whole run.
+fn width_after(steps: i64, current: Time) -> Option<Time> {
+    let widths = WIDTHS_MILLIS.map(Time::millis);
+    let index = if steps < 0 {
+        let rounded_up = widths.partition_point(|width| *width < current) as i64;
+        rounded_up + steps
+    } else {
+        let rounded_down = widths.partition_point(|width| *width <= current) as i64 - 1;
+        rounded_down + steps
+    };
+    widths.get(index.max(0) as usize).copied()
 }
 
 #[cfg(test)]
@@ -84,7 +109,7 @@ mod tests {
 
     const NOW: Time = Time::seconds(5);
     const SPAN: Time = Time::seconds(10);
-    const SECOND: Zoom = Zoom { width: Some(Time::seconds(1)), from: None };
+    const SECOND: Zoom = Zoom { width: Some(Time::seconds(1)), scroll: None };
 
     fn ms(range: Range<Time>) -> (u64, u64) {
         (range.start.0 / 1_000, range.end.0 / 1_000)

@@ -16,98 +16,118 @@ use crate::state::app_state::Page;
 /// The gesture of the reader in the diagram.
 #[derive(Default)]
 struct DiagramGesture {
-    /// The active pointers with their last positions.
-    down: RefCell<Vec<(i32, f64)>>,
+    /// The pointers that are down.
+    pointers: RefCell<Vec<Pointer>>,
     /// The distance of the last drag. A press with a drag is not a click.
     distance: Cell<f64>,
     /// The rest of a pinch or wheel movement, in pixels, for the next step of the zoom.
-    left: Cell<f64>,
+    unused_pixels: Cell<f64>,
 }
 
+#[derive(Clone, Copy)]
+struct Pointer {
+    id: i32,
+    /// Its last horizontal position in the window.
+    x: f64,
+}
+
+/// The share of the diagram's window that one pixel of the wheel scrolls.
+const THOUSANDTHS_PER_WHEEL_PIXEL: f64 = 2.0;
+
 /// The pixels of a wheel or pinch movement per step.
-const STEP: f64 = 60.0;
+const PIXELS_PER_STEP: f64 = 60.0;
 
 /// The minimum length of a drag. Shorter movements are clicks of an unsteady hand.
-const STILL: f64 = 6.0;
+const MIN_DRAG: f64 = 6.0;
 
 /// Returns true if the press that ends with this click was a drag.
 pub fn dragged(page: Page) -> bool {
-    page.state::<DiagramGesture>().distance.get() > STILL
+    page.state::<DiagramGesture>().distance.get() > MIN_DRAG
 }
 
 /// Handles an event of a pointer or of the wheel.
-pub fn hear(page: Page, event: &Event) {
+pub fn handle_event(page: Page, event: &Event) {
     let Some(svg) = event.current_target().and_then(|target| target.dyn_into::<Element>().ok()) else { return };
     if event.type_() == "wheel" {
         return wheel(page, &svg, event.unchecked_ref());
     }
+
     let event: &PointerEvent = event.unchecked_ref();
-    let (id, x) = (event.pointer_id(), f64::from(event.client_x()));
-    let DiagramGesture { down, distance, .. } = page.state();
+    let pointer = Pointer { id: event.pointer_id(), x: f64::from(event.client_x()) };
+    let DiagramGesture { pointers, distance, .. } = page.state();
     match event.type_().as_str() {
         "pointerdown" => {
-            let mut down = down.borrow_mut();
-            if down.is_empty() {
+            let mut pointers = pointers.borrow_mut();
+            if pointers.is_empty() {
                 distance.set(0.0);
             }
-            down.retain(|(other, _)| *other != id);
-            down.push((id, x));
+            pointers.retain(|other| other.id != pointer.id);
+            pointers.push(pointer);
         }
-        "pointermove" if event.buttons() == 0 => down.borrow_mut().clear(),
-        "pointermove" => moved(page, &svg, id, x),
-        _ => down.borrow_mut().retain(|(other, _)| *other != id),
+        // The button was released outside the diagram, or was never down.
+        "pointermove" if event.buttons() == 0 => pointers.borrow_mut().clear(),
+        "pointermove" => move_pointer(page, &svg, pointer),
+        _ => pointers.borrow_mut().retain(|other| other.id != pointer.id),
     }
 }
 
 /// Handles a movement: one pointer scrolls, and two pointers zoom.
-fn moved(page: Page, svg: &Element, id: i32, x: f64) {
-    let DiagramGesture { down, distance, .. } = page.state();
-    let before = down.borrow().clone();
-    down.borrow_mut().iter_mut().filter(|(other, _)| *other == id).for_each(|one| one.1 = x);
-    let after = down.borrow().clone();
+fn move_pointer(page: Page, svg: &Element, moved: Pointer) {
+    let DiagramGesture { pointers, distance, .. } = page.state();
+    let before = pointers.borrow().clone();
+    if let Some(pointer) = pointers.borrow_mut().iter_mut().find(|pointer| pointer.id == moved.id) {
+        *pointer = moved;
+    }
+    let after = pointers.borrow().clone();
+
     match (&before[..], &after[..]) {
-        ([(_, from)], [(_, to)]) => {
-            distance.set(distance.get() + (to - from).abs());
+        ([from], [to]) => {
+            distance.set(distance.get() + (to.x - from.x).abs());
             if dragged(page) {
                 let width = svg.get_bounding_client_rect().width().max(1.0);
-                turn(page, ((from - to) / width * 1_000.0) as i64);
+                let thousandths = (from.x - to.x) / width * 1_000.0;
+                turn(page, thousandths as i64);
             }
         }
-        ([(_, a), (_, b)], [(_, c), (_, d)]) => {
-            distance.set(STILL * 2.0);
-            let middle = point_in(svg, ((c + d) / 2.0) as i32, 0).x;
-            zoom_by(page, (a - b).abs() - (c - d).abs(), middle);
+        ([old_a, old_b], [new_a, new_b]) => {
+            // A pinch counts as a drag, so that its end is no click.
+            distance.set(MIN_DRAG * 2.0);
+
+            let middle = point_in(svg, ((new_a.x + new_b.x) / 2.0) as i32, 0).x;
+            let narrowing = (old_a.x - old_b.x).abs() - (new_a.x - new_b.x).abs();
+            zoom_by(page, narrowing, middle);
         }
         _ => {}
     }
 }
 
 fn wheel(page: Page, svg: &Element, event: &WheelEvent) {
-    let by = if event.delta_y() == 0.0 { event.delta_x() } else { event.delta_y() };
+    let delta = if event.delta_y() == 0.0 { event.delta_x() } else { event.delta_y() };
     if event.ctrl_key() || event.meta_key() {
         event.prevent_default();
-        zoom_by(page, by, point_in(svg, event.client_x(), event.client_y()).x);
+        zoom_by(page, delta, point_in(svg, event.client_x(), event.client_y()).x);
     } else if event.shift_key() {
         event.prevent_default();
-        turn(page, (by * 2.0) as i64);
+        turn(page, (delta * THOUSANDTHS_PER_WHEEL_PIXEL) as i64);
     }
 }
 
 /// Zooms by a distance in pixels around a position.
 fn zoom_by(page: Page, pixels: f64, x: f64) {
-    let DiagramGesture { left, .. } = page.state();
-    let all = left.get() + pixels;
-    let steps = (all / STEP) as i64;
-    left.set(all - steps as f64 * STEP);
+    let DiagramGesture { unused_pixels, .. } = page.state();
+    let total = unused_pixels.get() + pixels;
+    let steps = (total / PIXELS_PER_STEP) as i64;
+    unused_pixels.set(total - steps as f64 * PIXELS_PER_STEP);
+
     if steps != 0 {
-        let at = page.read(|playback| now_in(page, playback).time(x));
-        zoom(page, steps, Some(at));
+        let anchor = page.read(|playback| now_in(page, playback).time(x));
+        zoom(page, steps, Some(anchor));
     }
 }
 
-/// Zooms around a time, or around the current moment.
-pub fn zoom(page: Page, steps: i64, at: Option<Time>) {
-    change_zoom(page, &|zoom, now, span| zoom.by(steps, at.unwrap_or(now), now, span));
+/// Zooms around a time, or around the current moment. Positive steps zoom out.
+pub fn zoom(page: Page, steps: i64, anchor: Option<Time>) {
+    change_zoom(page, &|zoom, now, span| zoom.by(steps, anchor.unwrap_or(now), now, span));
 }
 
 /// Scrolls by a share of the window in thousandths.

@@ -10,34 +10,47 @@ use raft_sim_scenario::{Scenario, Step, Trigger};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Node {
     /// Its position in the list of other branches; `None` for the current one.
-    pub place: Option<usize>,
+    pub index: Option<usize>,
     /// The time at which it leaves its parent branch.
     pub from: Option<Time>,
     /// The branches that separate from it, oldest first.
     pub branches: Vec<Node>,
 }
 
-/// Returns the tree with the current branch at its root.
-pub fn tree(here: &Scenario, others: &[&Scenario]) -> Node {
-    let steps = |place: Option<usize>| -> &[Step] { place.map_or(&here.steps, |n| &others[n].steps) };
-    let mut on: Vec<(Option<usize>, Option<Time>)> = Vec::new();
-    for n in 0..others.len() {
-        // If two branches are equally close, the current one is the parent.
-        let mut best = (None, shared_steps(steps(Some(n)), steps(None)));
-        for older in 0..n {
-            let alike = shared_steps(steps(Some(n)), steps(Some(older)));
-            if alike > best.1 {
-                best = (Some(older), alike);
-            }
-        }
-        on.push((best.0, divergence(steps(Some(n)), steps(best.0), best.1)));
-    }
-    node(None, None, &on)
+/// The point at which a branch leaves its parent.
+struct Fork {
+    /// The index of the parent; `None` for the current branch.
+    parent: Option<usize>,
+    at: Option<Time>,
 }
 
-fn node(place: Option<usize>, from: Option<Time>, on: &[(Option<usize>, Option<Time>)]) -> Node {
-    let hangs = on.iter().enumerate().filter(|(_, (parent, _))| *parent == place);
-    Node { place, from, branches: hangs.map(|(n, (_, from))| node(Some(n), *from, on)).collect() }
+/// Returns the tree with the current branch at its root. `others` are in order of age, the oldest first.
+pub fn tree(current: &Scenario, others: &[&Scenario]) -> Node {
+    let forks: Vec<Fork> = (0..others.len()).map(|index| fork(others[index], current, &others[..index])).collect();
+    subtree(None, None, &forks)
+}
+
+/// Finds the parent of a branch: the one that shares the most steps with it. In a tie, the current branch wins, and
+/// then the oldest.
+fn fork(branch: &Scenario, current: &Scenario, older: &[&Scenario]) -> Fork {
+    let mut parent = None;
+    let mut most_shared = shared_steps(&branch.steps, &current.steps);
+    for (index, candidate) in older.iter().enumerate() {
+        let shared = shared_steps(&branch.steps, &candidate.steps);
+        if shared > most_shared {
+            parent = Some(index);
+            most_shared = shared;
+        }
+    }
+
+    let parent_scenario = parent.map_or(current, |index| older[index]);
+    Fork { parent, at: divergence(&branch.steps, &parent_scenario.steps, most_shared) }
+}
+
+fn subtree(index: Option<usize>, from: Option<Time>, forks: &[Fork]) -> Node {
+    let children = forks.iter().enumerate().filter(|(_, fork)| fork.parent == index);
+    let branches = children.map(|(child, fork)| subtree(Some(child), fork.at, forks)).collect();
+    Node { index, from, branches }
 }
 
 /// Returns the number of steps before the first one that differs.
@@ -70,9 +83,9 @@ mod tests {
         let write = run("at 1s crash S1\nat 2s write x=1\n");
         let more = run("at 1s crash S1\nat 2s write x=1\nat 3s crash S2\n");
         let root = tree(&here, &[&plain, &write, &more]);
-        let leaf = |n, from, branches| Node { place: Some(n), from: Some(Time::seconds(from)), branches };
+        let leaf = |n, from, branches| Node { index: Some(n), from: Some(Time::seconds(from)), branches };
         let branches = vec![leaf(0, 1, vec![]), leaf(1, 2, vec![leaf(2, 3, vec![])])];
-        assert_eq!(root, Node { place: None, from: None, branches });
+        assert_eq!(root, Node { index: None, from: None, branches });
         // The same branches with another current one.
         let root = tree(&more, &[&plain, &here, &write]);
         let branches = vec![leaf(0, 1, vec![]), leaf(1, 2, vec![]), leaf(2, 3, vec![])];

@@ -17,6 +17,7 @@ use crate::dom::widgets::CloseButton;
 use crate::drawing::geometry::tenths;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::branch_name::first_difference;
+use crate::state::playback::Playback;
 use crate::state::playback::undo::Checkpoint;
 use crate::state::popover::Popover;
 use crate::state::tasks::Task;
@@ -40,7 +41,9 @@ pub fn BranchesButton() -> impl IntoView {
 /// The card with the tree.
 #[component]
 pub fn BranchesCard() -> impl IntoView {
-    let (page, forgotten) = (use_page(), RwSignal::new(None));
+    let page = use_page();
+    let deleted = RwSignal::new(None);
+
     // The list is short, so it is built again after a change.
     let list = move || {
         page.branches.track();
@@ -51,10 +54,11 @@ pub fn BranchesCard() -> impl IntoView {
         });
         view! {
             <ul class="branches">
-                <BranchTree node forgotten />
+                <BranchTree node deleted />
             </ul>
         }
     };
+
     view! {
         <PopoverCard popover=Popover::Branches title="Other branches">
             <p>{t("An action in the past starts a new branch. Choose a branch to return to it.")}</p>
@@ -66,7 +70,7 @@ pub fn BranchesCard() -> impl IntoView {
                     )}
                 </p>
             </When>
-            <DeletedBranch forgotten />
+            <DeletionNotice deleted />
             <When holds=move || !page.is_embed>
                 <p>{t("A reload or a link keeps only the open branch. To keep the others, save the run.")}</p>
                 <DialogButton dialog=Dialog::SavedWork words="Save the run …" />
@@ -75,23 +79,30 @@ pub fn BranchesCard() -> impl IntoView {
     }
 }
 
-/// A deleted branch with its position and its name.
-type Forgotten = Option<(usize, Branch, String)>;
+/// A branch that can still be restored at its old index.
+struct DeletedBranch {
+    index: usize,
+    branch: Branch,
+    shown_name: String,
+}
+
+type LastDeleted = Option<DeletedBranch>;
 
 /// The last deleted branch, and the button that restores it.
 #[component]
-fn DeletedBranch(forgotten: RwSignal<Forgotten>) -> impl IntoView {
+fn DeletionNotice(deleted: RwSignal<LastDeleted>) -> impl IntoView {
     let page = use_page();
     let undo = move |_| {
-        if let Some((place, branch, _)) = forgotten.try_update(Option::take).flatten() {
-            page.change(|playback| playback.put_branch(place, branch));
+        if let Some(DeletedBranch { index, branch, .. }) = deleted.try_update(Option::take).flatten() {
+            page.change(|playback| playback.put_branch(index, branch));
         }
         browser::enter(".pop");
     };
+
     view! {
-        <div class=move || if forgotten.with(Option::is_some) { "kept-status" } else { "kept-status wordless" }>
-            <p role="status">{move || t(forgotten.with_some(|(_, _, name)| common::deleted(name)))}</p>
-            <When holds=move || forgotten.with(Option::is_some)>
+        <div class=move || if deleted.with(Option::is_some) { "kept-status" } else { "kept-status wordless" }>
+            <p role="status">{move || t(deleted.with_some(|deleted| common::deleted(&deleted.shown_name)))}</p>
+            <When holds=move || deleted.with(Option::is_some)>
                 <button id="branch-undo" on:click=undo>
                     {t(common::UNDO)}
                 </button>
@@ -102,61 +113,78 @@ fn DeletedBranch(forgotten: RwSignal<Forgotten>) -> impl IntoView {
 
 /// A branch and the branches that separate from it.
 #[component]
-fn BranchTree(node: Node, forgotten: RwSignal<Forgotten>) -> impl IntoView {
-    let Node { place, from, branches } = node;
-    let subtree = |node| view! { <BranchTree node forgotten /> }.into_any();
+fn BranchTree(node: Node, deleted: RwSignal<LastDeleted>) -> impl IntoView {
+    let Node { index, from, branches } = node;
+    let subtree = |node| view! { <BranchTree node deleted /> }.into_any();
     view! {
         <li>
-            <BranchRow place from forgotten />
+            <BranchRow index from deleted />
             {(!branches.is_empty()).then(|| view! { <ul>{branches.into_iter().map(subtree).collect_view()}</ul> })}
         </li>
     }
 }
 
-/// The name of a branch, its buttons, and its line in the tree. `place` and `from` are those of its [`Node`].
+/// The facts that the row of a branch shows.
+struct BranchSummary {
+    /// The name that the reader gave it; empty without one.
+    name: String,
+    /// Its first difference from the current branch.
+    difference: String,
+    start: Time,
+    end: Time,
+}
+
+fn summary(playback: &Playback, index: Option<usize>) -> BranchSummary {
+    let Some(index) = index else {
+        let name = playback.name().to_owned();
+        return BranchSummary { name, difference: String::new(), start: Time::ZERO, end: playback.end() };
+    };
+
+    let branch = &playback.branches()[index];
+    let difference = t(first_difference(playback.scenario(), &branch.scenario));
+    BranchSummary { name: branch.name.clone(), difference, start: branch.from, end: branch.end }
+}
+
+/// The name of a branch, its buttons, and its line in the tree. `index` and `from` are those of its [`Node`].
 #[component]
-fn BranchRow(place: Option<usize>, from: Option<Time>, forgotten: RwSignal<Forgotten>) -> impl IntoView {
+fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDeleted>) -> impl IntoView {
     let page = use_page();
-    // The name that the reader gave it, its times, and its first difference from the current branch.
-    let (value, start, end, what) = page.read(|playback| match place.map(|n| &playback.branches()[n]) {
-        Some(branch) => {
-            (branch.name.clone(), branch.from, branch.end, t(first_difference(playback.scenario(), &branch.scenario)))
-        }
-        None => (playback.name().to_owned(), Time::ZERO, playback.end(), String::new()),
-    });
+    let BranchSummary { name, difference, start, end } = page.read(|playback| summary(playback, index));
     let start = from.unwrap_or(start);
-    let named = if value.is_empty() { what.clone() } else { value.clone() };
-    let label = match place {
-        Some(_) => text!("Name of the branch “{name}”", name = Text::verbatim(&named)),
+    let shown_name = if name.is_empty() { difference.clone() } else { name.clone() };
+
+    let label = match index {
+        Some(_) => text!("Name of the branch “{name}”", name = Text::verbatim(&shown_name)),
         None => "Name of this branch".into(),
     };
-    let opener = |n: usize| {
-        let go = move |_| {
+    let open_button = |index: usize| {
+        let open = move |_| {
             page.popover.set(None);
-            take_branch(page, n);
+            take_branch(page, index);
             browser::focus("play");
         };
         let (from, end) = (common::moment(start), common::moment(end));
         view! {
-            <button class=if n == 0 { "wide first" } else { "wide" } on:click=go>
-                <code>{what}</code>
+            <button class=if index == 0 { "wide first" } else { "wide" } on:click=open>
+                <code>{difference}</code>
                 <small>{t(text!("from {from}, played until {end}", from, end))}</small>
             </button>
         }
     };
+
     view! {
         <div class="future">
-            {place.map(opener)} <BranchLine start end /> <div class="row unbroken">
+            {index.map(open_button)} <BranchLine start end /> <div class="row unbroken">
                 <input
                     class="wide"
                     type="text"
                     maxlength="40"
                     aria-label=t(label)
-                    placeholder=t(if place.is_some() { "rename" } else { "rename this branch" })
-                    prop:value=value
-                    on:change=move |event| page.rename(place, &event_target_value(&event))
+                    placeholder=t(if index.is_some() { "rename" } else { "rename this branch" })
+                    prop:value=name
+                    on:change=move |event| page.rename(index, &event_target_value(&event))
                 />
-                {place.map(|place| view! { <BranchButtons place named forgotten /> })}
+                {index.map(|index| view! { <BranchButtons index shown_name deleted /> })}
             </div>
         </div>
     }
@@ -167,6 +195,7 @@ fn take_branch(page: Page, index: usize) {
     let before = page.read(Checkpoint::of);
     let Some((end, fork)) = page.change(|playback| playback.take_branch(index)) else { return };
     undo::remember(page, before);
+
     // Going to the end first rebuilds the history of the whole branch, which the views show as its future.
     page.update(|model| {
         model.seek_target = Some(end);
@@ -176,34 +205,42 @@ fn take_branch(page: Page, index: usize) {
 
 /// The buttons that compare with another branch, and delete it.
 #[component]
-fn BranchButtons(place: usize, named: String, forgotten: RwSignal<Forgotten>) -> impl IntoView {
+fn BranchButtons(index: usize, shown_name: String, deleted: RwSignal<LastDeleted>) -> impl IntoView {
     let page = use_page();
-    let compare = text!("Compare with the branch “{name}”", name = Text::verbatim(&named));
-    let forget = text!("Delete the branch “{name}”", name = Text::verbatim(&named));
-    let close = move || {
-        let branch = page.change(|playback| playback.drop_branch(place));
-        forgotten.set(branch.map(|branch| (place, branch, named.clone())));
+    let compare_label = text!("Compare with the branch “{name}”", name = Text::verbatim(&shown_name));
+    let delete_label = text!("Delete the branch “{name}”", name = Text::verbatim(&shown_name));
+
+    let delete = move || {
+        let branch = page.change(|playback| playback.drop_branch(index));
+        deleted.set(branch.map(|branch| DeletedBranch { index, branch, shown_name: shown_name.clone() }));
         browser::focus_soon("branch-undo");
     };
+
     view! {
-        <button aria-label=t(compare) on:click=move |_| _ = page.dispatch(Task::CompareBranch(place))>
+        <button aria-label=t(compare_label) on:click=move |_| _ = page.dispatch(Task::CompareBranch(index))>
             {t("Compare")}
         </button>
-        <CloseButton name=forget close />
+        <CloseButton name=delete_label close=delete />
     }
 }
 
 /// The line of a branch in the tree. It starts where the branch separates, and its length is the time that was shown.
 #[component]
 fn BranchLine(start: Time, end: Time) -> impl IntoView {
-    let last =
+    // Together, these are the width of the `viewBox`.
+    const FULL_LENGTH: f64 = 300.0;
+    const MIN_LENGTH: f64 = 2.0;
+
+    let latest_end =
         use_page().read(|playback| playback.branches().iter().map(|branch| branch.end).fold(playback.end(), Time::max));
-    let x = |at: Time| 300.0 * at.0 as f64 / last.0.max(1) as f64;
-    let (from, end) = (tenths(x(start)), tenths(x(end).max(x(start) + 2.0)));
-    let parts = if start > Time::ZERO { format!("M{from} 0V5") } else { String::new() };
+    let x = |at: Time| FULL_LENGTH * at.0 as f64 / latest_end.0.max(1) as f64;
+    let left = tenths(x(start));
+    let right = tenths(x(end).max(x(start) + MIN_LENGTH));
+    let fork = if start > Time::ZERO { format!("M{left} 0V5") } else { String::new() };
+
     view! {
         <svg class="stretch" viewBox="0 0 302 10" aria-hidden="true" preserveAspectRatio="none">
-            <path d=format!("{parts}M{from} 5H{end}") />
+            <path d=format!("{fork}M{left} 5H{right}") />
         </svg>
     }
 }

@@ -1,13 +1,15 @@
 //! The card that searches for an event or a condition, or goes to a time.
+//!
+//! A search can take many frames: [`start_search`] hands it to the playback, and [`ended`] gets its result.
 
-use raft_sim_engine::world::World;
-use raft_sim_scenario::text::Text;
 use std::cell::{Cell, RefCell};
 
 use leptos::html;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Stop};
+use raft_sim_engine::world::World;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{parse_time, read_condition};
 
 use super::text as texts;
@@ -25,6 +27,13 @@ use crate::state::popover::Popover;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
+
+/// The simulated time that a search for an event covers.
+const EVENT_LIMIT_SECONDS: u64 = 600;
+
+/// The time limits to choose from for a condition.
+const LIMITS_SECONDS: [u64; 4] = [10, 60, 600, 3_600];
+const DEFAULT_LIMIT_SECONDS: u64 = LIMITS_SECONDS[1];
 
 /// The state of a search for a moment.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -68,15 +77,17 @@ fn show_status(page: Page, find: Find) {
 /// Shows the result of a search.
 pub fn ended(page: Page, progress: Progress) {
     let Find::Looks { what, failing, back } = page.state::<GoToState>().find.take() else { return };
-    let said = match progress {
+    let message = match progress {
         Progress::Open => return,
         Progress::Found => texts::found(what, common::moment(page.now())),
         Progress::Nowhere => {
-            back.into_iter().for_each(|event| page.seek_event(event));
+            if let Some(event) = back {
+                page.seek_event(event);
+            }
             failing
         }
     };
-    show_status(page, Find::Said(said));
+    show_status(page, Find::Said(message));
 }
 
 /// Starts a search that covers at most this simulated time.
@@ -86,24 +97,19 @@ pub fn start_search(page: Page, goal: Goal, within: Time, find: Find) {
     show_status(page, find);
 }
 
-/// The simulated time in which an event must occur.
-const FAR: Time = Time::seconds(600);
-
-/// The time limits to choose from, in seconds.
-const WITHIN: [u64; 4] = [10, 60, 600, 3_600];
-
 /// Goes to the next or previous event of the selected kind.
 pub fn go(page: Page, forward: bool) {
     let kind = page.state::<GoToState>().kind.get();
     let goal = if forward { Goal::Next(kind) } else { Goal::Previous(kind) };
     let what = Text::from(texts::kind(kind));
     let failing = if forward {
-        texts::none_after(what.clone(), texts::limit(FAR.0 / 1_000_000))
+        texts::none_after(what.clone(), texts::limit(EVENT_LIMIT_SECONDS))
     } else {
         texts::none_before(what.clone())
     };
+
     let back = Some(page.world(World::events));
-    start_search(page, goal, FAR, Find::Looks { what, failing, back });
+    start_search(page, goal, Time::seconds(EVENT_LIMIT_SECONDS), Find::Looks { what, failing, back });
 }
 
 /// The card that starts a search.
@@ -113,11 +119,13 @@ pub fn GoToCard() -> impl IntoView {
     let chosen = &page.state::<GoToState>().kind;
     let kinds = Stop::ALL
         .map(|(kind, name)| view! { <Choice value=name name=texts::kind(kind) is_chosen=kind == chosen.get() /> });
+
     let pick = move |event| {
         if let Some(kind) = Stop::find(&event_target_value(&event)) {
             page.state::<GoToState>().kind.set(kind);
         }
     };
+
     view! {
         <PopoverCard popover=Popover::GoTo title=texts::TITLE>
             <div class="row">
@@ -144,12 +152,9 @@ pub fn GoToCard() -> impl IntoView {
 #[component]
 fn FindButton(words: &'static str, command: Command) -> impl IntoView {
     let page = use_page();
-    view! {
-        <button on:click=move |_| go(
-            page,
-            command == Command::FindNext,
-        )>{t(words)} <kbd aria-hidden="true">{t(keymap::shown(command))}</kbd></button>
-    }
+    let is_forward = command == Command::FindNext;
+    let find = move |_| go(page, is_forward);
+    view! { <button on:click=find>{t(words)} <kbd aria-hidden="true">{t(keymap::shown(command))}</kbd></button> }
 }
 
 /// A field for a line of text that can be wrong. Typing clears its error.
@@ -158,7 +163,7 @@ fn CheckedField(
     id: &'static str,
     example: &'static str,
     text: RwSignal<String>,
-    wrong: RwSignal<Text>,
+    error: RwSignal<Text>,
     /// Runs when Enter is pressed.
     enter: impl Fn() + 'static,
     /// The id of its suggestions.
@@ -168,8 +173,9 @@ fn CheckedField(
 ) -> impl IntoView {
     let typed = move |event| {
         text.set(event_target_value(&event));
-        wrong.set(Text::default());
+        error.set(Text::default());
     };
+
     view! {
         <input
             use:for_code
@@ -178,7 +184,7 @@ fn CheckedField(
             list=list
             aria-describedby=format!("{id}-wrong")
             placeholder=t(example)
-            aria-invalid=move || wrong.with(|wrong| !wrong.is_empty()).to_string()
+            aria-invalid=move || error.with(|error| !error.is_empty()).to_string()
             node_ref=node_ref
             on:input=typed
             on:keydown=on_enter(enter)
@@ -188,10 +194,10 @@ fn CheckedField(
 
 /// The error of the [`CheckedField`] with an id.
 #[component]
-fn FieldError(of: &'static str, wrong: RwSignal<Text>) -> impl IntoView {
+fn FieldError(of: &'static str, error: RwSignal<Text>) -> impl IntoView {
     view! {
         <p class="warm" id=format!("{of}-wrong") role="alert">
-            {move || t(wrong.get())}
+            {move || t(error.get())}
         </p>
     }
 }
@@ -199,26 +205,30 @@ fn FieldError(of: &'static str, wrong: RwSignal<Text>) -> impl IntoView {
 /// The field for a time, and the button that goes there.
 #[component]
 fn MomentForm() -> impl IntoView {
-    let (page, text, wrong) = (use_page(), RwSignal::new(String::new()), RwSignal::new(Text::default()));
+    let page = use_page();
+    let text = RwSignal::new(String::new());
+    let error = RwSignal::new(Text::default());
+
     let go = move || {
         // The field also accepts the format of the clock: `820.0 ms`.
-        let plain: String = text.get_untracked().split_whitespace().collect();
-        match parse_time(&plain) {
+        let without_spaces: String = text.get_untracked().split_whitespace().collect();
+        match parse_time(&without_spaces) {
             Some(to) => {
                 page.pause();
                 page.seek(to);
             }
-            None => wrong.set(texts::no_moment(&plain)),
+            None => error.set(texts::no_moment(&without_spaces)),
         }
     };
+
     view! {
         <div>
             <label for="to-moment">{t(texts::MOMENT)}</label>
             <div class="row">
-                <CheckedField id="to-moment" example="1.5s" text wrong enter=go />
+                <CheckedField id="to-moment" example="1.5s" text error enter=go />
                 <button on:click=move |_| go()>{t(texts::GO)}</button>
             </div>
-            <FieldError of="to-moment" wrong />
+            <FieldError of="to-moment" error />
         </div>
     }
 }
@@ -226,50 +236,54 @@ fn MomentForm() -> impl IntoView {
 /// The fields for a condition and a time limit, and the button that runs until the condition holds.
 #[component]
 fn ConditionForm() -> impl IntoView {
-    let (page, text, wrong) = (use_page(), RwSignal::new(String::new()), RwSignal::new(Text::default()));
-    let (input, within) = (NodeRef::<html::Input>::new(), RwSignal::new(WITHIN[1]));
-    let some = ["leader", "no leader", "joint", "quiet", "not safe", "commit >= 2 on all", "C1 got ok"];
+    let page = use_page();
+    let text = RwSignal::new(String::new());
+    let error = RwSignal::new(Text::default());
+    let input = NodeRef::<html::Input>::new();
+    let limit_seconds = RwSignal::new(DEFAULT_LIMIT_SECONDS);
+    let suggestions = ["leader", "no leader", "joint", "quiet", "not safe", "commit >= 2 on all", "C1 got ok"];
+
     // The card does not submit a form, because a sandboxed frame refuses that.
     let run = move || {
         let condition = text.get_untracked();
         match page.read(|playback| read_condition(&condition, playback.scenario())) {
-            Ok((predicate, limit)) => {
-                let limit = limit.unwrap_or(Time::seconds(within.get_untracked()));
+            Ok((predicate, typed_limit)) => {
+                let limit = typed_limit.unwrap_or(Time::seconds(limit_seconds.get_untracked()));
                 let failing = texts::nowhere(&condition, common::length(limit));
-                start_search(
-                    page,
-                    Goal::Holds(predicate),
-                    limit,
-                    Find::Looks { what: Text::verbatim(condition), failing, back: None },
-                );
+                let status = Find::Looks { what: Text::verbatim(condition), failing, back: None };
+                start_search(page, Goal::Holds(predicate), limit, status);
             }
-            Err(error) => {
-                let start = error.column.saturating_sub(1);
+            Err(mistake) => {
+                // The wrong word is selected, so the error needs no line or column.
                 if let Some(input) = input.get_untracked() {
+                    let start = mistake.column.saturating_sub(1);
                     let _ = input.focus();
-                    let _ = input.set_selection_range(start, start + error.found.chars().count() as u32);
+                    let _ = input.set_selection_range(start, start + mistake.found.chars().count() as u32);
                 }
-                // The text has only one line, so the error needs no line number. The wrong word is selected.
-                wrong.set(common::mistake(&error));
+                error.set(common::mistake(&mistake));
             }
         }
     };
-    let limit = |seconds: u64| view! { <Choice value=seconds.to_string() name=texts::limit(seconds) is_chosen=seconds == WITHIN[1] /> };
+    let limit_choice = |seconds: u64| {
+        let is_chosen = seconds == DEFAULT_LIMIT_SECONDS;
+        view! { <Choice value=seconds.to_string() name=texts::limit(seconds) is_chosen /> }
+    };
+
     view! {
         <div>
             <label for="until">{t(texts::CONDITION)}</label>
             <div class="row">
-                <CheckedField id="until" example="S1 is leader" list="until-some" node_ref=input text wrong enter=run />
+                <CheckedField id="until" example="S1 is leader" list="until-some" node_ref=input text error enter=run />
                 <datalist id="until-some">
-                    {some.map(|condition| view! { <option value=condition /> }).collect_view()}
+                    {suggestions.map(|condition| view! { <option value=condition /> }).collect_view()}
                 </datalist>
             </div>
-            <FieldError of="until" wrong />
+            <FieldError of="until" error />
             <div class="row">
                 <label>
                     {t(texts::AT_MOST)}
-                    <select aria-label=t(texts::WITHIN) on:change=on_number(move |seconds| within.set(seconds))>
-                        {WITHIN.map(limit).collect_view()}
+                    <select aria-label=t(texts::WITHIN) on:change=on_number(move |seconds| limit_seconds.set(seconds))>
+                        {LIMITS_SECONDS.map(limit_choice).collect_view()}
                     </select>
                 </label>
                 <button on:click=move |_| run()>{t(texts::RUN)}</button>
@@ -284,7 +298,7 @@ fn SearchStatus() -> impl IntoView {
     let page = use_page();
     // Any action of the reader ends the search.
     let is_seeking = move || page.with(Model::is_seeking);
-    let said = move || {
+    let message = move || {
         let (_, now) = page.moment.get();
         if let Some(to) = page.with(|model| model.seek_target) {
             return texts::looks(Text::verbatim(common::moment(to)), common::moment(now));
@@ -295,21 +309,23 @@ fn SearchStatus() -> impl IntoView {
             _ => Text::default(),
         }
     };
-    let looks = move || {
+    let can_cancel = move || {
         page.moment.track();
         is_seeking()
     };
+
     let cancel = move |_| {
         page.change(Playback::cancel_search);
         show_status(page, Find::Idle);
         browser::focus("until");
     };
+
     view! {
         <div class="row">
             <p class="wide" role="status">
-                {move || t(said())}
+                {move || t(message())}
             </p>
-            <When holds=looks>
+            <When holds=can_cancel>
                 <button on:click=cancel>{t(texts::CANCEL)}</button>
             </When>
         </div>

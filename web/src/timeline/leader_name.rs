@@ -6,7 +6,7 @@ use raft_sim_scenario::text::Text;
 
 use crate::drawing::history::{History, LeaderInterval, Sign};
 
-/// The room that the name needs with the word "leader", without it, and with only the term.
+// The room that the name needs: `T2 · leader S1`, `T2 · S1` and `T2`.
 const LONG: f64 = 116.0;
 const MEDIUM: f64 = 64.0;
 const SHORT: f64 = 32.0;
@@ -14,7 +14,7 @@ const SHORT: f64 = 32.0;
 /// The distance from the start of the band, or from a sign.
 const PADDING: f64 = 8.0;
 
-/// A name with its place.
+/// A name with its position.
 #[derive(PartialEq)]
 pub struct LeaderName {
     /// Its distance from the start of the band.
@@ -30,17 +30,21 @@ impl LeaderName {
         // Commits and stops are marked below the band.
         let signs = later.iter().filter(|mark| !matches!(mark.sign, Sign::Commit | Sign::Stop));
         let offsets = signs.map(|mark| x_of(mark.at) - x_of(interval.from)).take_while(|offset| *offset < width);
-        let mut start = 0.0;
-        let mut room = 0.0;
-        let mut previous = 0.0;
-        for offset in offsets.chain([width]) {
-            if room <= MEDIUM && offset - previous > room {
-                start = previous;
-                room = offset - previous;
+
+        // Each sign ends a gap, and so does the end of the band.
+        let mut best_start = 0.0;
+        let mut best_width = 0.0;
+        let mut gap_start = 0.0;
+        for gap_end in offsets.chain([width]) {
+            let has_enough_room = best_width > MEDIUM;
+            if !has_enough_room && gap_end - gap_start > best_width {
+                best_start = gap_start;
+                best_width = gap_end - gap_start;
             }
-            previous = offset;
+            gap_start = gap_end;
         }
-        LeaderName { offset: start + PADDING, text: words(interval, room) }
+
+        LeaderName { offset: best_start + PADDING, text: words(interval, best_width) }
     }
 }
 

@@ -2,21 +2,22 @@
 //! replay.
 
 use raft_core::{ServerId, Term, Time};
+use raft_sim_explain::intervals::{Cuts, State, Stretch};
 use raft_sim_picture::{Arrangement, Moment, Picture, View};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::drawing::history::{History, last_line};
+use crate::drawing::history::last_line;
 use crate::drawing::partition;
 use crate::state::playback::Playback;
 use crate::text::common;
-use raft_sim_explain::intervals::{Cuts, State, Stretch};
 
-/// The size of the ring. It is higher if its servers need more room.
-const RING: (f64, f64) = (364.0, 150.0);
+// The size of the ring. It is higher if its servers need more room.
+const RING_WIDTH: f64 = 364.0;
+const RING_HEIGHT: f64 = 150.0;
 
 /// The greatest number of events that are replayed for a picture, so that the preview follows the pointer.
-const REPLAYED: usize = 10_000;
+const MAX_REPLAYED_EVENTS: usize = 10_000;
 
 /// The preview of a moment.
 #[derive(Clone, PartialEq, Debug)]
@@ -24,9 +25,9 @@ pub struct Preview {
     /// The time.
     pub at: Time,
     /// True if the run has reached this time.
-    pub seen: bool,
+    pub is_played: bool,
     /// The leader and its term.
-    pub leads: Option<(ServerId, Term)>,
+    pub leader: Option<(ServerId, Term)>,
     /// The state of each server; `None` for a running follower.
     pub servers: Vec<(ServerId, Option<State>)>,
     /// The cut links.
@@ -38,61 +39,56 @@ pub struct Preview {
 impl Preview {
     /// Returns the preview of a time.
     pub fn of(playback: &Playback, at: Time) -> Preview {
-        let servers: Vec<ServerId> = playback.world().servers().iter().map(|server| server.id).collect();
-        let seen = at <= playback.end();
-        if seen { Preview::seen(&playback.history, &servers, at) } else { Preview::blank(at) }
-    }
+        if at > playback.end() {
+            return Preview { at, is_played: false, leader: None, servers: Vec::new(), cuts: Vec::new(), last: None };
+        }
 
-    /// Returns the preview of a time that the run has not reached.
-    fn blank(at: Time) -> Preview {
-        Preview { at, seen: false, leads: None, servers: Vec::new(), cuts: Vec::new(), last: None }
-    }
+        let history = &playback.history;
+        let states = &history.lanes.states;
+        let begun_states = &states[..states.partition_point(|stretch| stretch.from <= at)];
+        let past_lines = &history.listed[..history.listed.partition_point(|item| item.record.at <= at)];
+        let partition = history.lanes.parted.iter().rfind(|stretch| contains(stretch, at));
 
-    fn seen(history: &History, servers: &[ServerId], at: Time) -> Preview {
-        let lanes = &history.lanes;
-        let begun = &lanes.states[..lanes.states.partition_point(|one| one.from <= at)];
-        let state = |id: ServerId| {
-            let mut latest = begun.iter().rev();
-            latest.find(|one| one.what.0 == id && lasts(one, at)).map(|one| one.what.1)
-        };
-        let interval = history.leaders.iter().rfind(|interval| interval.from <= at);
-        let listed = &history.listed[..history.listed.partition_point(|item| item.record.at <= at)];
-        let cut = lanes.parted.iter().rev().find(|one| lasts(one, at));
         Preview {
             at,
-            seen: true,
-            leads: interval
-                .filter(|interval| interval.to.is_none_or(|to| to > at))
-                .map(|interval| (interval.leader, interval.term)),
-            servers: servers.iter().map(|id| (*id, state(*id))).collect(),
-            cuts: cut.map(|cut| cut.what.clone()).unwrap_or_default(),
-            last: last_line(listed).map(|line| line.text),
+            is_played: true,
+            leader: history.leader_at(at).map(|interval| (interval.leader, interval.term)),
+            servers: playback.world().ids().map(|id| (id, state_at(begun_states, id, at))).collect(),
+            cuts: partition.map(|stretch| stretch.what.clone()).unwrap_or_default(),
+            last: last_line(past_lines).map(|line| line.text),
         }
     }
 
     /// Returns the text of the preview, one line each: leader, candidates, unavailable servers, partitions.
     pub fn lines(&self) -> Vec<Text> {
-        if !self.seen {
+        if !self.is_played {
             return vec!["not played yet".into()];
         }
-        let leads = match self.leads {
+
+        let leader = match self.leader {
             Some((leader, term)) => text!("T{term} · leader {leader}", term, leader),
             None => "no leader".into(),
         };
-        let states = [(State::Stands, "candidate"), (State::Down, "crashed"), (State::Paused, "paused")];
-        let states = states.into_iter().filter_map(|(state, name)| {
+        let mut lines = vec![leader];
+
+        for (state, name) in [(State::Stands, "candidate"), (State::Down, "crashed"), (State::Paused, "paused")] {
             let who: Vec<ServerId> = self.in_state(state).collect();
-            (!who.is_empty()).then(|| text!("{state}: {who}", state = name, who = common::list(&who)))
-        });
-        let ids: Vec<ServerId> = self.servers.iter().map(|(id, _)| *id).collect();
-        let partition = (!self.cuts.is_empty()).then(|| partition::words(&self.cuts, &ids));
-        core::iter::once(leads).chain(states).chain(partition).collect()
+            if !who.is_empty() {
+                lines.push(text!("{state}: {who}", state = name, who = common::list(&who)));
+            }
+        }
+
+        if !self.cuts.is_empty() {
+            let ids: Vec<ServerId> = self.servers.iter().map(|(id, _)| *id).collect();
+            lines.push(partition::words(&self.cuts, &ids));
+        }
+        lines
     }
 
     /// Returns the preview in one sentence for screen readers.
     pub fn said(&self) -> Text {
-        let all = self.lines().into_iter().chain(self.last.clone()).reduce(|a, b| text!("{a}; {b}", a, b));
-        text!("{moment}: {state}", moment = common::moment(self.at), state = all.unwrap_or_default())
+        let joined = self.lines().into_iter().chain(self.last.clone()).reduce(|a, b| text!("{a}; {b}", a, b));
+        text!("{moment}: {state}", moment = common::moment(self.at), state = joined.unwrap_or_default())
     }
 
     fn in_state(&self, wanted: State) -> impl Iterator<Item = ServerId> {
@@ -103,18 +99,30 @@ impl Preview {
 /// Returns the servers of a time on a small ring, without clients and messages. A time that the run has not reached has
 /// no picture, and neither has one whose replay is too long.
 pub fn picture(playback: &Playback, at: Time, translate: fn(Text) -> String) -> Option<Picture> {
-    let run = (at <= playback.end()).then(|| playback.timeline().glance(at, REPLAYED))??;
+    if at > playback.end() {
+        return None;
+    }
+    let run = playback.timeline().glance(at, MAX_REPLAYED_EVENTS)?;
+
     let mut moment = Moment::of(run.world(), &[]);
     moment.read_scenario(run.scenario());
-    (moment.clients, moment.messages) = (Vec::new(), Vec::new());
-    let mut view = View::new(RING.0, RING.1, Arrangement::Ring).with_eight_hues();
-    (view.has_key, view.translate) = (false, translate);
+    moment.clients = Vec::new();
+    moment.messages = Vec::new();
+
+    let mut view = View::new(RING_WIDTH, RING_HEIGHT, Arrangement::Ring).with_eight_hues();
+    view.has_key = false;
+    view.translate = translate;
     view.labels = playback.labels();
     Some(raft_sim_picture::picture(&moment, &view))
 }
 
-fn lasts<T>(one: &Stretch<T>, at: Time) -> bool {
-    one.from <= at && one.to.is_none_or(|to| to > at)
+fn state_at(states: &[Stretch<(ServerId, State)>], server: ServerId, at: Time) -> Option<State> {
+    let mut current = states.iter().filter(|stretch| contains(stretch, at)).map(|stretch| stretch.what);
+    current.rfind(|(id, _)| *id == server).map(|(_, state)| state)
+}
+
+fn contains<T>(stretch: &Stretch<T>, at: Time) -> bool {
+    stretch.from <= at && stretch.to.is_none_or(|to| to > at)
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_sim_picture::Picture;
 
 use super::preview::{self, Preview};
 use crate::dom::flow::Anew;
@@ -15,7 +16,7 @@ use crate::text::common;
 use crate::text::language::{t, verbatim};
 
 /// The maximum width of the card.
-const WIDE: f64 = 376.0;
+const CARD_WIDTH: f64 = 376.0;
 
 /// A time with its position on a bar of this width. The bar passes these values, because reading them from the browser
 /// during a drag would lay out the whole page.
@@ -23,20 +24,33 @@ const WIDE: f64 = 376.0;
 pub struct Spot {
     pub at: Time,
     pub x: f64,
-    pub wide: f64,
+    pub bar_width: f64,
+}
+
+impl Spot {
+    /// Returns the left edge of a card that is centred above this spot, but stays within the bar.
+    fn card_left(&self) -> f64 {
+        (self.x - CARD_WIDTH / 2.0).clamp(0.0, (self.bar_width - CARD_WIDTH).max(0.0))
+    }
 }
 
 /// The preview of a time, above its position on the bar.
 #[component]
 pub fn PreviewCard(spot: RwSignal<Option<Spot>>) -> impl IntoView {
     let page = use_page();
-    let preview = Memo::new(move |_| spot.get().map(|spot| page.read(|playback| Preview::of(playback, spot.at))));
+    let preview = Memo::new(move |_| {
+        let Spot { at, .. } = spot.get()?;
+        Some(page.read(|playback| Preview::of(playback, at)))
+    });
+
     let picture = move || {
-        spot.with_some(|spot| page.read(|playback| preview::picture(playback, spot.at, translated))).unwrap_or_default()
+        let Some(Spot { at, .. }) = spot.get() else { return Picture::default() };
+        page.read(|playback| preview::picture(playback, at, translated)).unwrap_or_default()
     };
-    let left = move || spot.with_some(|Spot { x, wide, .. }| (x - WIDE / 2.0).clamp(0.0, (wide - WIDE).max(0.0)));
+    let left = move || spot.with_some(Spot::card_left);
     let lines =
         move || preview.with_some(Preview::lines).into_iter().map(|line| view! { <p>{t(line)}</p> }).collect_view();
+
     view! {
         <div class="peek" id="peek" aria-hidden="true" style=("left", move || tenths(left()) + "px")>
             <StillPicture picture=Box::new(picture) />

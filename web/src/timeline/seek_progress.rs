@@ -22,12 +22,14 @@ struct SeekState {
     slow_target: RwSignal<Option<Time>>,
 }
 
-/// Follows the unfinished seek of a frame.
+/// Notes in each frame the target of the unfinished seek, if there is one, and shows it once it has taken long.
 pub fn follow(page: Page, target: Option<Time>, real_micros: u64) {
     let SeekState { began_micros, slow_target } = page.state();
     let began = began_micros.get().unwrap_or(real_micros);
-    began_micros.set(target.and(Some(began)));
-    slow_target.set_if_new(if real_micros >= began + PATIENCE_MICROS { target } else { None });
+    began_micros.set(target.is_some().then_some(began));
+
+    let is_slow = real_micros >= began + PATIENCE_MICROS;
+    slow_target.set_if_new(if is_slow { target } else { None });
 }
 
 /// The progress, and a way to watch the run instead of waiting for it.
@@ -36,11 +38,16 @@ pub fn SeekProgress() -> impl IntoView {
     let page = use_page();
     let slow_target = page.state::<SeekState>().slow_target;
     let target = move || slow_target.get().unwrap_or_default();
-    let percent = move || (page.moment.get().1.0 * 100 / target().0.max(1)).to_string();
+    let percent = move || {
+        let (_, now) = page.moment.get();
+        (now.0 * 100 / target().0.max(1)).to_string()
+    };
+
     let restart = move |_| {
         page.seek(Time::ZERO);
         page.play();
     };
+
     view! {
         <When holds=move || slow_target.get().is_some()>
             <div class="seek-progress">

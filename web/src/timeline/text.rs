@@ -80,7 +80,7 @@ pub fn limit(seconds: u64) -> Text {
     match seconds {
         3_600 => "1 hour".into(),
         60 => "1 minute".into(),
-        minutes if minutes > 60 => text!("{n} minutes", n = minutes / 60),
+        61.. => text!("{n} minutes", n = seconds / 60),
         _ => text!("{n} seconds", n = seconds),
     }
 }

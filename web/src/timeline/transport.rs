@@ -22,17 +22,18 @@ pub fn ControlBar(children: Children) -> impl IntoView {
     let page = use_page();
     let has = |control| page.embed_options.has(control);
     // An embed with the full scrub bar needs no small one.
-    let slim = page.is_embed && has(Control::Scrub) && !page.embed_options.shows(Part::Time);
+    let has_slim_bar = page.is_embed && has(Control::Scrub) && !page.embed_options.shows(Part::Time);
+
     view! {
         <section class="bar" aria-label=t("Controls")>
             {has(Control::Step).then(|| view! { <BackButton /> })}
             {has(Control::Play).then(|| view! { <PlayButton /> })}
             {has(Control::Step).then(|| view! { <ForwardButton /> })}
             {has(Control::Clock).then(|| view! { <span class="clock" id="clock" /> })}
-            {slim.then(|| view! { <ScrubBar /> })}
+            {has_slim_bar.then(|| view! { <ScrubBar /> })}
             {has(Control::Speed).then(|| view! { <SpeedChoice /> })}
             {(page.is_embed && has(Control::Next)).then(|| view! { <NextListedEventButton /> })}
-            {(!slim).then(|| view! { <span class="space" /> })}
+            {(!has_slim_bar).then(|| view! { <span class="space" /> })}
             {has(Control::Faults).then(children)}
             {page.is_embed.then(|| view! { <BackToStoryLink /> })}
             {(page.is_embed && page.embed_options.has_switch()).then(|| view! { <ModeSwitch /> })}
@@ -105,41 +106,41 @@ pub fn ForwardButton() -> impl IntoView {
     }
 }
 
-/// The choice of a speed.
+/// The choice without a fixed pace.
+const AUTOMATIC: Option<Pace> = None;
+
+/// The choice of a speed. Under a heavy load, the chosen option also shows the actual speed if that differs.
 #[component]
 pub fn SpeedChoice() -> impl IntoView {
     let page = use_page();
-    // The speed of a link or an embedding page can be missing in the list.
-    let paces = move || {
-        let mut paces: Vec<Option<Pace>> = [None].into_iter().chain(Pace::ALL.map(Some)).collect();
-        let now = page.pace.get();
-        if !paces.contains(&now) {
-            paces.push(now);
-        }
-        paces
-    };
-    let value_of = |pace: Option<Pace>| pace.map_or_else(|| "auto".into(), Pace::name);
-    let pick = move |event| {
-        let value = event_target_value(&event);
-        if let Some(pace) = untrack(paces).into_iter().find(|pace| value_of(*pace) == value) {
-            page.set_pace(pace);
-        }
-    };
-    let reached = Memo::new(move |_| {
+    let reached_speed = Memo::new(move |_| {
         page.pace.track();
         page.playing.track();
         page.watch(Playback::reached_speed)
     });
-    let option = move |n: usize| {
-        let pace = move || paces().get(n).copied();
-        let name = move || pace().map(value_of).unwrap_or_default();
+
+    let pick = move |event| {
+        let value = event_target_value(&event);
+        let paces = offered_paces(page.pace.get_untracked());
+        if let Some(pace) = paces.into_iter().find(|pace| option_value(*pace) == value) {
+            page.set_pace(pace);
+        }
+    };
+
+    let option = move |index: usize| {
+        let pace = move || offered_paces(page.pace.get()).get(index).copied();
+        let name = move || pace().map(option_value).unwrap_or_default();
         let is_chosen = move || pace() == Some(page.pace.get());
-        let label = move || match (pace() == Some(None), reached.get()) {
-            (true, Some(speed)) if is_chosen() => t(text!("Automatic ({speed})", speed)),
-            (true, _) => t("Automatic"),
-            (false, Some(speed)) if is_chosen() => format!("{} ({speed})", name()),
-            (false, _) => name(),
+        let label = move || {
+            let is_automatic = pace() == Some(AUTOMATIC);
+            match (is_automatic, reached_speed.get()) {
+                (true, Some(speed)) if is_chosen() => t(text!("Automatic ({speed})", speed)),
+                (true, _) => t("Automatic"),
+                (false, Some(speed)) if is_chosen() => format!("{} ({speed})", name()),
+                (false, _) => name(),
+            }
         };
+
         // After a choice of the reader, the browser follows only the property.
         view! {
             <option value=name selected=is_chosen prop:selected=is_chosen>
@@ -147,14 +148,28 @@ pub fn SpeedChoice() -> impl IntoView {
             </option>
         }
     };
+
     view! {
         <label class="speed">
             <span class="speed-word">{t("Speed")}</span>
             <select aria-label=t("Speed: simulated time per real time") on:change=pick>
-                <Repeat count=move || paces().len() children=option />
+                <Repeat count=move || offered_paces(page.pace.get()).len() children=option />
             </select>
         </label>
     }
+}
+
+/// Returns the usual choices, and the current one if a link or an embedding page has set another.
+fn offered_paces(current: Option<Pace>) -> Vec<Option<Pace>> {
+    let mut paces: Vec<_> = [AUTOMATIC].into_iter().chain(Pace::ALL.map(Some)).collect();
+    if !paces.contains(&current) {
+        paces.push(current);
+    }
+    paces
+}
+
+fn option_value(pace: Option<Pace>) -> String {
+    pace.map_or_else(|| "auto".into(), Pace::name)
 }
 
 /// The button for the next line of the event list.
@@ -175,9 +190,16 @@ pub fn NextListedEventButton() -> impl IntoView {
 /// The link from an embed to its run on the whole page.
 #[component]
 pub fn PlaygroundLink() -> impl IntoView {
-    let (page, link) = (use_page(), NodeRef::<html::A>::new());
+    let page = use_page();
+    let link = NodeRef::<html::A>::new();
+
     // The link is created only when the pointer or the focus reaches it. Updating it constantly would be slow.
-    let renew = move || link.get_untracked().iter().for_each(|link| link.set_href(&page.link()));
+    let update_href = move || {
+        if let Some(link) = link.get_untracked() {
+            link.set_href(&page.link());
+        }
+    };
+
     view! {
         <a
             class="button quiet open-full"
@@ -186,9 +208,9 @@ pub fn PlaygroundLink() -> impl IntoView {
             rel="noopener"
             aria-label=t("Open in the playground")
             node_ref=link
-            on:pointerenter=move |_| renew()
-            on:focus=move |_| renew()
-            on:click=move |_| renew()
+            on:pointerenter=move |_| update_href()
+            on:focus=move |_| update_href()
+            on:click=move |_| update_href()
         >
             <span>{t("Open in the playground")}</span>
             " ↗"

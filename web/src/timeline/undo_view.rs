@@ -10,7 +10,7 @@ use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::icons::UndoIcon;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::undo::Travel;
 use crate::state::undo::{self, Surprise, UndoState};
@@ -36,17 +36,53 @@ pub fn UndoButton() -> impl IntoView {
     }
 }
 
-/// The notice. It lies over the picture so that no slider moves under the user's hand, and any press elsewhere closes it.
+/// The notice. It lies over the picture, so that no slider moves under the user's hand.
 #[component]
 pub fn UndoNotice() -> impl IntoView {
     let page = use_page();
     let notice = page.state::<UndoState>().notice;
+    close_on_other_input(page, notice);
+
+    let card = move || {
+        let (message, travel) = match notice.get()? {
+            Surprise::Branched(at) => {
+                (text!("Your change replaced the run after {time}.", time = moment(at)), Travel::Undo)
+            }
+            Surprise::Undone(at) => {
+                (text!("Paused at {time}, before your last change.", time = moment(at)), Travel::Redo)
+            }
+        };
+        let (label, command) = match travel {
+            Travel::Undo => (t(common::UNDO), Command::Undo),
+            Travel::Redo => (t("Redo"), Command::Redo),
+        };
+        if !untrack(|| undo::is_possible(page, travel)) {
+            return None;
+        }
+
+        let press = move |_| {
+            page.command(command);
+            browser::focus("undo");
+        };
+        Some(view! {
+            <div class="undo-notice" role="status">
+                <p>{t(message)}</p>
+                <button on:click=press>{label}</button>
+            </div>
+        })
+    };
+    view! { <Anew view=card /> }
+}
+
+/// Closes the notice on another activity, a press elsewhere, or Escape.
+fn close_on_other_input(page: Page, notice: RwSignal<Option<Surprise>>) {
     react(move || {
         page.visit.track();
         notice.set_if_new(None);
     });
     on_window("pointerdown", move |event| {
-        if browser::target(&event).is_none_or(|target| browser::closest(&target, ".undo-notice").is_none()) {
+        let pressed_notice = browser::target(&event).and_then(|target| browser::closest(&target, ".undo-notice"));
+        if pressed_notice.is_none() {
             notice.set_if_new(None);
         }
     });
@@ -55,29 +91,4 @@ pub fn UndoNotice() -> impl IntoView {
             notice.set_if_new(None);
         }
     });
-    let card = move || {
-        let (says, label, command, travel) = match notice.get()? {
-            Surprise::Branched(at) => {
-                let says = text!("Your change replaced the run after {time}.", time = moment(at));
-                (says, t(common::UNDO), Command::Undo, Travel::Undo)
-            }
-            Surprise::Undone(at) => {
-                let says = text!("Paused at {time}, before your last change.", time = moment(at));
-                (says, t("Redo"), Command::Redo, Travel::Redo)
-            }
-        };
-        let press = move |_| {
-            page.command(command);
-            browser::focus("undo");
-        };
-        untrack(|| undo::is_possible(page, travel)).then(|| {
-            view! {
-                <div class="undo-notice" role="status">
-                    <p>{t(says)}</p>
-                    <button on:click=press>{label}</button>
-                </div>
-            }
-        })
-    };
-    view! { <Anew view=card /> }
 }

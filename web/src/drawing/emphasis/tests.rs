@@ -1,7 +1,11 @@
 //! Tests of the emphasis in small runs whose messages are known.
 
 use super::*;
+use crate::drawing::geometry::Point;
+use crate::drawing::spacetime::Frame;
 use crate::state::playback::Playback;
+use raft_core::Note;
+use raft_sim_engine::world::event_log::What;
 use raft_sim_scenario::parse;
 
 const SCENARIO: &str = "raft 1\nservers 3\nclients 1\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n";
@@ -158,7 +162,7 @@ fn the_diagram_finds_marks_arrows_and_lines_under_a_pointer() {
         _ => None,
     });
     let (trip, at) = vote.expect("a vote is asked for");
-    let (from, to) = frame.arrow(&trip, at, crate::drawing::spacetime::Share::All).expect("it is shown");
+    let (from, to) = frame.arrow(&trip, at, crate::drawing::spacetime::Progress::Arrived).expect("it is shown");
     let Some(Fact::Message(_)) = find((from.x + to.x) / 2.0, (from.y + to.y) / 2.0) else { panic!("an arrow") };
     assert_eq!(find(frame.x(Time::millis(60)), line(2) + 3.0), Some(Fact::Server(ServerId(3))));
     assert_eq!(find(frame.x(Time::millis(60)), line(3) + 3.0), Some(Fact::Client(ClientId(1))));
