@@ -2,6 +2,8 @@
 
 use super::*;
 use crate::state::playback::Playback;
+use raft_core::{Index, Position, ServerId, Term, Time};
+use raft_sim_picture::moment::members;
 use raft_sim_scenario::parse;
 
 fn at_time(text: &str, at: u64) -> Playback {
@@ -36,8 +38,8 @@ fn two_majorities_share_a_server() {
     assert_eq!(few.halves, [Half { side: Side::Only, have: 2, need: 3, of: 5 }]);
     let enough = Quorum::of(playback.world(), &ids(&[2, 4, 5]), None);
     assert!(enough.decides);
-    let (term, whom, voters) = enough.ballot.clone().expect("S1 was elected");
-    assert_eq!((term, whom), (Term(1), ServerId(1)));
+    let Ballot { term, candidate, voters } = enough.ballot.clone().expect("S1 was elected");
+    assert_eq!((term, candidate), (Term(1), ServerId(1)));
     assert!(!enough.common(&voters).is_empty(), "two majorities share a server");
     assert_eq!(enough.entry.expect("an entry").0, entry(2, 1));
 }
@@ -60,9 +62,9 @@ fn in_joint_consensus_both_majorities_are_needed() {
 fn an_entry_becomes_safe_before_servers_know_that_it_is_committed() {
     let standing = |at: u64| {
         let playback = at_time(SCENARIO, at);
-        let all = safety(playback.world(), 2, 2);
+        let all = safety(playback.world(), Index(2));
         let one = all.into_iter().next().expect("the write");
-        (one.standing, one.halves[0].have, one.known.len())
+        (one.standing, one.halves[0].have, one.known_to.len())
     };
     assert_eq!(standing(115), (Standing::Few, 1, 0));
     assert_eq!(standing(125), (Standing::Safe, 5, 0), "all have it, and nobody knows yet");
@@ -76,10 +78,10 @@ fn a_majority_of_an_older_term_is_not_safe() {
     let text = "raft 1\nservers 5\nstart S1 term 4 log 1 2\nstart S2 term 4 log 1 2\nstart S3 term 4 log 1 2\n\
                 start S4 term 3 log 1\nstart S5 term 3 log 1 3\n";
     let playback = at_time(text, 0);
-    let all = safety(playback.world(), 2, 2);
+    let all = safety(playback.world(), Index(2));
     let of = |term: u64| all.iter().find(|one| one.at.term == Term(term)).expect("an entry").standing;
     assert_eq!((of(2), of(3)), (Standing::OldTerm, Standing::Few));
-    let first = safety(playback.world(), 1, 1);
+    let first = safety(playback.world(), Index(1));
     assert_eq!(first[0].standing, Standing::Safe, "whoever leads has what everybody has");
 }
 
@@ -91,7 +93,7 @@ fn a_leader_knows_what_was_acknowledged_and_a_follower_what_it_was_sent() {
     assert!(leader.knows_entry(ServerId(1), entry(2, 1)), "its own log");
     assert!(leader.knows_entry(ServerId(2), entry(1, 1)));
     assert!(!leader.knows_entry(ServerId(2), entry(2, 1)), "S2 has it, and its answer is on its way");
-    assert_eq!(leader.beliefs[0].agrees, Index(1));
+    assert_eq!(leader.beliefs[0].matched, Index(1));
     assert!(follower.knows_entry(ServerId(1), entry(2, 1)), "the leader sent it");
     assert!(!follower.knows_entry(ServerId(3), entry(2, 1)), "nobody has told S2 of S3");
 }

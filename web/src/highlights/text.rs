@@ -1,11 +1,11 @@
 //! The texts of the highlights.
 
-use raft_core::{Term, Time};
+use raft_core::{Position, ServerId, Term, Time};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, text};
 
-use super::{Belief, Half, Known, Quorum, Safety, Side, Standing};
+use super::{Ballot, Belief, Half, Known, Quorum, Safety, Side, Standing};
 use crate::state::highlight::Highlight;
 use crate::text::common::{length, letter, list, role, said};
 
@@ -38,41 +38,59 @@ pub fn quorum(quorum: &Quorum) -> Vec<Text> {
     if quorum.chosen.is_empty() {
         return vec![CHOOSE.into()];
     }
+
     let mut lines = vec![majority(quorum)];
-    if let Some((term, whom, voters)) = &quorum.ballot {
-        let common = quorum.common(voters);
-        let who = list(voters);
-        let voters = list(&common);
-        lines.push(match (common.is_empty(), quorum.decides) {
-            (true, _) => text!("▲ None of them voted for {whom} in term {term}. {who} did.", whom, term, who),
-            (false, true) => text!(
-                "▲ {voters} voted for {whom} in term {term}: they cannot elect another leader of that term (§5.2).",
-                voters,
-                whom,
-                term
-            ),
-            (false, false) => text!("▲ {voters} voted for {whom} in term {term}.", voters, whom, term),
-        });
+    if let Some(ballot) = &quorum.ballot {
+        lines.push(overlap_with_voters(quorum, ballot));
     }
     if let Some((at, holders)) = &quorum.entry {
-        let common = quorum.common(holders);
-        let those = list(&common);
-        let rest = match (common.is_empty(), quorum.decides) {
-            (true, true) => "none of them stores it: they could elect a leader without it".into(),
-            (true, false) => "none of them stores it".into(),
-            (false, true) if quorum.protocol == Protocol::MultiPaxos => {
-                text!("{those} of them: their votes carry it to the next leader", those)
-            }
-            (false, true) => {
-                text!("{those} of them: a leader that they elect has a log at least as up to date (§5.4.1)", those)
-            }
-            (false, false) => text!("{those} of them", those),
-        };
-        let (index, term) = (at.index, at.term);
-        let who = list(holders);
-        lines.push(text!("■ Entry {index} of term {term} is on {who}; {rest}.", index, term, who, rest));
+        lines.push(overlap_with_holders(quorum, *at, holders));
     }
     lines
+}
+
+fn overlap_with_voters(quorum: &Quorum, ballot: &Ballot) -> Text {
+    let Ballot { term, candidate: whom, .. } = ballot;
+    let overlap = quorum.common(&ballot.voters);
+    if overlap.is_empty() {
+        return text!(
+            "▲ None of them voted for {whom} in term {term}. {who} did.",
+            whom,
+            term,
+            who = list(&ballot.voters)
+        );
+    }
+
+    let voters = list(&overlap);
+    if quorum.decides {
+        text!(
+            "▲ {voters} voted for {whom} in term {term}: they cannot elect another leader of that term (§5.2).",
+            voters,
+            whom,
+            term
+        )
+    } else {
+        text!("▲ {voters} voted for {whom} in term {term}.", voters, whom, term)
+    }
+}
+
+fn overlap_with_holders(quorum: &Quorum, at: Position, holders: &[ServerId]) -> Text {
+    let overlap = quorum.common(holders);
+    let those = list(&overlap);
+    let rest = match (overlap.is_empty(), quorum.decides) {
+        (true, true) => "none of them stores it: they could elect a leader without it".into(),
+        (true, false) => "none of them stores it".into(),
+        (false, true) if quorum.protocol == Protocol::MultiPaxos => {
+            text!("{those} of them: their votes carry it to the next leader", those)
+        }
+        (false, true) => {
+            text!("{those} of them: a leader that they elect has a log at least as up to date (§5.4.1)", those)
+        }
+        (false, false) => text!("{those} of them", those),
+    };
+
+    let Position { index, term } = at;
+    text!("■ Entry {index} of term {term} is on {who}; {rest}.", index, term, who = list(holders), rest)
 }
 
 fn majority(quorum: &Quorum) -> Text {
@@ -97,14 +115,14 @@ fn half(half: &Half) -> Text {
 
 /// Returns the durability of an entry.
 pub fn safety(safety: &Safety) -> Text {
-    let copies = (safety.halves.iter())
-        .map(|Half { side, have, of, .. }| match side {
-            Side::Only => text!("{have} of {all}", have, all = of),
-            Side::Old => text!("{have} of {all} of C_old", have, all = of),
-            Side::New => text!("{have} of {all} of C_new", have, all = of),
-        })
-        .reduce(|old, new| text!("{old} and {new}", old, new));
-    let stands = match safety.standing {
+    let counts = safety.halves.iter().map(|Half { side, have, of, .. }| match side {
+        Side::Only => text!("{have} of {all}", have, all = of),
+        Side::Old => text!("{have} of {all} of C_old", have, all = of),
+        Side::New => text!("{have} of {all} of C_new", have, all = of),
+    });
+    let copies = counts.reduce(|old, new| text!("{old} and {new}", old, new)).unwrap_or_default();
+
+    let standing = match safety.standing {
         Standing::Few => "✕ not committed yet: no majority stores it",
         Standing::OldTerm => {
             "✕ not committed yet: a majority stores it, but it is of an earlier term, and no entry of the current term follows it there (§5.4.2)"
@@ -112,38 +130,33 @@ pub fn safety(safety: &Safety) -> Text {
         Standing::Safe => "✓ safe, but no server knows it yet",
         Standing::Committed => "✓ safe",
     };
-    let (index, term, entry) = (safety.at.index, safety.at.term, said(&safety.caption));
-    let line = text!(
-        "{index} {entry} (term {term}): on {copies} · {standing}",
-        index,
-        entry,
-        term,
-        copies = copies.unwrap_or_default(),
-        standing = stands
-    );
-    if safety.known.is_empty() {
+
+    let Position { index, term } = safety.at;
+    let entry = said(&safety.caption);
+    let line = text!("{index} {entry} (term {term}): on {copies} · {standing}", index, entry, term, copies, standing);
+    if safety.known_to.is_empty() {
         return line;
     }
-    text!("{line} · commit known to {who}", line, who = list(&safety.known))
+    text!("{line} · commit known to {who}", line, who = list(&safety.known_to))
 }
 
 /// Returns the durability in short form, for the head of a column: `3/5 ✓`.
 pub fn safety_short(safety: &Safety) -> String {
-    let on: Vec<String> = safety.halves.iter().map(|half| format!("{}/{}", half.have, half.of)).collect();
-    let safe = matches!(safety.standing, Standing::Safe | Standing::Committed);
-    format!("{}{}", on.join("+"), if safe { "✓" } else { "" })
+    let counts: Vec<String> = safety.halves.iter().map(|half| format!("{}/{}", half.have, half.of)).collect();
+    let is_safe = matches!(safety.standing, Standing::Safe | Standing::Committed);
+    format!("{}{}", counts.join("+"), if is_safe { "✓" } else { "" })
 }
 
 /// Returns the knowledge of a server: its name, then one line for each other server.
-pub fn knowledge(known: &Known<'_>, now: Time, leads: bool) -> Vec<Text> {
+pub fn knowledge(known: &Known<'_>, now: Time, is_leader: bool) -> Vec<Text> {
     let server = known.knowledge.server;
     let title = Text::sentences([text!("The view of {server}.", server), GREY.into()]);
-    core::iter::once(title).chain(known.beliefs.iter().map(|belief| believed(belief, now, leads))).collect()
+    core::iter::once(title).chain(known.beliefs.iter().map(|belief| believed(belief, now, is_leader))).collect()
 }
 
-fn believed(belief: &Belief, now: Time, leads: bool) -> Text {
+fn believed(belief: &Belief, now: Time, is_leader: bool) -> Text {
     let server = belief.heard.server;
-    let Some(said) = belief.heard.said else {
+    let Some(message) = belief.heard.said else {
         return match belief.heard.until {
             Some(until) => text!(
                 "{server}: no message from it. Other servers may have reported its state of {time} ago.",
@@ -153,9 +166,13 @@ fn believed(belief: &Belief, now: Time, leads: bool) -> Text {
             None => text!("{server}: no message from it.", server),
         };
     };
-    let (role, term, time) = (role(said.role, Condition::Up), said.term, since(said.sent, now));
-    let state = match (said.log.index.0, said.log.term) {
+
+    let role = role(message.role, Condition::Up);
+    let term = message.term;
+    let time = since(message.sent, now);
+    let state = match (message.log.index.0, message.log.term) {
         (0, _) => text!("{server}: {role} of term {term}, {time} ago.", server, role, term, time),
+        // An acknowledgement has an index without a term.
         (index, Term(0)) => text!(
             "{server}: {role} of term {term}, log matches up to entry {index}, {time} ago.",
             server,
@@ -164,26 +181,27 @@ fn believed(belief: &Belief, now: Time, leads: bool) -> Text {
             index,
             time
         ),
-        (index, of) => text!(
+        (index, entry_term) => text!(
             "{server}: {role} of term {term}, log has entry {index} of term {term2}, {time} ago.",
             server,
             role,
             term,
             index,
-            term2 = of,
+            term2 = entry_term,
             time
         ),
     };
-    match (leads, belief.next) {
+
+    match (is_leader, belief.next) {
         (true, Some(next)) => Text::sentences([
             state,
-            text!("Leader state: matchIndex {matched}, nextIndex {next}.", matched = belief.agrees, next),
+            text!("Leader state: matchIndex {matched}, nextIndex {next}.", matched = belief.matched, next),
         ]),
         _ => state,
     }
 }
 
-/// Returns the label of a server in the picture: `leader T2?`.
+/// Returns the label of a server in the picture: the letter of its last known role, its term, and a question mark.
 pub fn believed_short(belief: &Belief) -> String {
     match belief.heard.said {
         Some(said) => format!("{} T{}?", letter(said.role, Condition::Up), said.term),
