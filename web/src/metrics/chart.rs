@@ -14,7 +14,7 @@ const HEIGHT: u64 = 100;
 /// The least height of a bar that is not 0.
 const MIN_BAR_HEIGHT: u64 = 2;
 /// The width of a bar, with the gap to the next one.
-const STEP: usize = 6;
+const BAR_PITCH: usize = 6;
 /// The number of bars of a histogram.
 const BINS: usize = 48;
 
@@ -40,8 +40,10 @@ impl Chart {
         let end = round_above(shape.max);
         let mut bars = vec![0; BINS];
         for (from, to, count) in &shape.histogram {
+            // All values of a bucket go to the bar that contains its middle.
             let middle = (from + (to - from) / 2).min(shape.max);
-            bars[(u128::from(middle) * BINS as u128 / u128::from(end)) as usize] += u64::from(*count);
+            let index = u128::from(middle) * BINS as u128 / u128::from(end);
+            bars[index as usize] += u64::from(*count);
         }
         Chart::over_time(bars, Time::ZERO..Time(end), grouped)
     }
@@ -54,21 +56,22 @@ impl Chart {
 
     /// Returns the `viewBox` of its drawing.
     pub fn view_box(&self) -> String {
-        format!("0 0 {} {HEIGHT}", self.bars.len().max(1) * STEP)
+        format!("0 0 {} {HEIGHT}", self.bars.len().max(1) * BAR_PITCH)
     }
 
     /// Returns the bars as path data.
     pub fn path(&self) -> String {
-        let most = self.bars.iter().copied().max().unwrap_or(0);
+        let highest = self.bars.iter().copied().max().unwrap_or(0);
         let mut path = String::new();
-        for (place, value) in self.bars.iter().enumerate().filter(|(_, value)| **value > 0) {
-            let height = (value.saturating_mul(HEIGHT) / most).max(MIN_BAR_HEIGHT);
-            _ = write!(path, "M{} {HEIGHT}v-{height}h{}v{height}z", place * STEP, STEP - 1);
+        for (index, value) in self.bars.iter().enumerate().filter(|(_, value)| **value > 0) {
+            let height = (value.saturating_mul(HEIGHT) / highest).max(MIN_BAR_HEIGHT);
+            _ = write!(path, "M{} {HEIGHT}v-{height}h{}v{height}z", index * BAR_PITCH, BAR_PITCH - 1);
         }
         path
     }
 }
 
+/// Returns the first of 10, 20, 30, 40, 50, 60, 80, 100, 200, … that is greater than a value.
 fn round_above(value: u64) -> u64 {
     let mut power = 10;
     loop {

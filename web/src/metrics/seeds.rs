@@ -114,28 +114,32 @@ pub struct Bar {
 
 impl Bar {
     /// Returns the run that the bar opens: the run after the one that is open, so that a reader gets to all of them.
-    pub fn next(&self, open: u64) -> Option<u64> {
-        let place = self.seeds.iter().position(|seed| *seed == open).map_or(0, |place| place + 1);
-        self.seeds.get(place).or(self.seeds.first()).copied()
+    pub fn next(&self, open_seed: u64) -> Option<u64> {
+        let index = self.seeds.iter().position(|seed| *seed == open_seed).map_or(0, |index| index + 1);
+        self.seeds.get(index).or(self.seeds.first()).copied()
     }
 }
 
 /// Returns the histogram of a metric. The ranges have the same width, and a round number as their start.
 pub fn bars(runs: &[Ranked]) -> Vec<Bar> {
     let values = || runs.iter().map(|run| run.value);
-    let (Some(least), Some(most)) = (values().min(), values().max()) else {
+    let (Some(min), Some(max)) = (values().min(), values().max()) else {
         return Vec::new();
     };
-    let fits = |step: &u64| (most / step) - (least / step) < BARS as u64;
-    let step = round_numbers().find(fits).unwrap_or(u64::MAX);
-    let first = least / step;
-    let bar = |place: u64| {
-        let from = (first + place).saturating_mul(step);
-        Bar { from, to: from.saturating_add(step - 1), seeds: Vec::new() }
+
+    // The bars are as narrow as possible. Counted from 0, a value is in the range number `value / width`.
+    let covers_all = |width: &u64| (max / width) - (min / width) < BARS as u64;
+    let width = round_numbers().find(covers_all).unwrap_or(u64::MAX);
+    let first_range = min / width;
+
+    let empty_bar = |index: u64| {
+        let from = (first_range + index).saturating_mul(width);
+        Bar { from, to: from.saturating_add(width - 1), seeds: Vec::new() }
     };
-    let mut bars: Vec<Bar> = (0..BARS as u64).map(bar).collect();
+    let mut bars: Vec<Bar> = (0..BARS as u64).map(empty_bar).collect();
+
     for &Ranked { value, seed } in runs {
-        bars[(value / step - first) as usize].seeds.push(seed);
+        bars[(value / width - first_range) as usize].seeds.push(seed);
     }
     bars
 }

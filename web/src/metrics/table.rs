@@ -1,4 +1,7 @@
 //! The rows of the table of metrics, each with two figures and a chart. `docs/formats.md` defines the numbers.
+//!
+//! A [`Report`] divides the run into *columns* of equal time, and a chart over time has a bar for each. Its times are
+//! in microseconds. Most rows are a `distribution`, a `rate` or a `gauge`.
 
 use raft_core::Time;
 use raft_sim_engine::metrics::{ColumnReport, MessageReport, Report, Shape, WriteFigures, Writes};
@@ -53,17 +56,13 @@ pub struct Row {
 
 fn election_rows(report: &Report) -> Vec<Row> {
     let share = report.leaderless * 100 / report.to.saturating_sub(report.from).max(1);
-    let percent_without_leader = |part: &ColumnReport| {
-        let end = report.to.min(part.at + report.width);
-        let overlaps = report.leaderless_spans.iter().map(|(from, to)| end.min(*to).saturating_sub(part.at.max(*from)));
-        (overlaps.sum::<u64>() * 100).div_ceil(end.saturating_sub(part.at).max(1))
-    };
     let mut rows = vec![Row {
         name: text!("Time without a leader"),
         figures: [(time(report.leaderless), text!("total")), (percent(share), text!("of the run"))],
         about: text!("The share of the time in which no leader could reach a majority."),
-        chart: over_time(report, &percent_without_leader, percent),
+        chart: over_time(report, &|column| percent_without_leader(report, column), percent),
     }];
+
     let about = text!(
         "From the start of an election to the win, in {won} of {started} started elections.",
         won = report.elections.count,
@@ -73,17 +72,27 @@ fn election_rows(report: &Report) -> Vec<Row> {
     rows
 }
 
+/// Returns the share of a column without a leader. It rounds up, so that a short gap still has a bar.
+fn percent_without_leader(report: &Report, column: &ColumnReport) -> u64 {
+    let start = column.at;
+    let end = report.to.min(start + report.width);
+    let overlaps = report.leaderless_spans.iter().map(|(from, to)| end.min(*to).saturating_sub(start.max(*from)));
+    (overlaps.sum::<u64>() * 100).div_ceil(end.saturating_sub(start).max(1))
+}
+
 fn write_rows(report: &Report, load: Option<&Writes>) -> Vec<Row> {
     let mut rows = match load {
         Some(writes) => load_rows(report, writes),
-        None => vec![rate(report, text!("Committed entries"), |part| part.committed.into(), grouped)],
+        None => vec![rate(report, text!("Committed entries"), |column| column.committed.into(), grouped)],
     };
+
     let about = text!("From the leader's append of an entry to its commit, including no-ops.");
     rows.extend(distribution(text!("Commit latency"), about, &report.commits));
     let about = text!("From a client's request to its answer, including retries.");
     rows.extend(distribution(text!("Client latency"), about, &report.answers));
-    rows.extend(gauge(report, text!("Pending client operations"), |part| part.wishes.into(), grouped));
-    rows.extend(gauge(report, text!("Pending disk writes"), |part| sum(&part.writes), grouped));
+
+    rows.extend(gauge(report, text!("Pending client operations"), |column| column.wishes.into(), grouped));
+    rows.extend(gauge(report, text!("Pending disk writes"), |column| sum(&column.writes), grouped));
     rows
 }
 
@@ -95,6 +104,7 @@ fn load_rows(report: &Report, writes: &Writes) -> Vec<Row> {
     };
     let latency = |time: Option<Time>| time.map_or_else(|| "–".into(), length);
     let committed_share = total.committed * 100 / total.offered.max(1);
+
     vec![
         Row {
             name: text!("Write latency"),
@@ -126,22 +136,24 @@ fn load_rows(report: &Report, writes: &Writes) -> Vec<Row> {
 }
 
 fn network_rows(report: &Report) -> Vec<Row> {
-    let mut messages = rate(report, text!("Messages"), |part| part.messages.into(), grouped);
-    let mut traffic = rate(report, text!("Bytes"), |part| part.traffic, bytes);
+    let mut messages = rate(report, text!("Messages"), |column| column.messages.into(), grouped);
+    let mut traffic = rate(report, text!("Bytes"), |column| column.traffic, bytes);
     if !report.messages.is_empty() {
         let lost = grouped(report.messages.iter().map(|kind| kind.lost).sum());
         let kinds = by_kind(report, |kind| grouped(kind.sent));
         messages.about = Text::sentences([kinds, text!("Lost: {lost}.", lost), messages.about]);
         traffic.about = Text::sentences([by_kind(report, |kind| bytes(kind.bytes)), traffic.about]);
     }
+
     let mut rows = vec![messages, traffic];
     let about = text!("The time that a heartbeat needs from the leader to a follower.");
     rows.extend(distribution(text!("Heartbeat latency"), about, &report.heartbeat_ways));
     let about = text!("The time between two messages that a follower gets from its leader.");
     rows.extend(distribution(text!("Silence of the leader"), about, &report.silences));
-    rows.extend(gauge(report, text!("Messages under way"), |part| part.in_flight.into(), grouped));
-    rows.extend(gauge(report, text!("Longest queue on a link"), |part| part.queue, time));
-    rows.extend(gauge(report, text!("Messages waiting at paused servers"), |part| sum(&part.inbox), grouped));
+
+    rows.extend(gauge(report, text!("Messages under way"), |column| column.in_flight.into(), grouped));
+    rows.extend(gauge(report, text!("Longest queue on a link"), |column| column.queue, time));
+    rows.extend(gauge(report, text!("Messages waiting at paused servers"), |column| sum(&column.inbox), grouped));
     rows
 }
 
@@ -153,10 +165,11 @@ fn by_kind(report: &Report, value: fn(&MessageReport) -> String) -> Text {
 fn lag_rows(report: &Report, world: &World) -> Vec<Row> {
     let leader = world.leader().map(|id| id.to_string());
     let mut rows = Vec::new();
-    for (place, server) in report.servers.iter().enumerate() {
+    for (index, server) in report.servers.iter().enumerate() {
         if leader.as_ref() == Some(&server.id) {
             continue;
         }
+
         let name = Text::verbatim(&server.id);
         rows.push(Row {
             figures: now_and_peak(grouped(server.lag.into()), grouped(server.most_lag.into())),
@@ -166,7 +179,7 @@ fn lag_rows(report: &Report, world: &World) -> Vec<Row> {
                 entries = grouped(server.entries),
                 missed = grouped(server.missed_heartbeats)
             ),
-            chart: over_time(report, &|part| part.lag.get(place).map_or(0, |lag| (*lag).into()), grouped),
+            chart: over_time(report, &|column| column.lag.get(index).map_or(0, |lag| (*lag).into()), grouped),
             name,
         });
     }
@@ -178,6 +191,7 @@ fn distribution(name: Text, about: Text, shape: &Shape) -> Option<Row> {
     if shape.count == 0 {
         return None;
     }
+
     let [least, mean, most] = [shape.min, shape.mean, shape.max].map(time);
     let range = text!(
         "Minimum {least}, mean {mean}, maximum {most}. The chart shows how often each time occurs.",
@@ -185,6 +199,7 @@ fn distribution(name: Text, about: Text, shape: &Shape) -> Option<Row> {
         mean,
         most
     );
+
     Some(Row {
         name,
         figures: [(time(shape.p50), text!("median")), (time(shape.p99), Text::verbatim("p99"))],
@@ -202,7 +217,7 @@ fn rate(report: &Report, name: Text, count: fn(&ColumnReport) -> u64, unit: fn(u
         name,
         figures: [(unit(total), text!("total")), (unit(mean), text!("per s"))],
         about: text!("The chart shows the rate per second."),
-        chart: over_time(report, &|part| per_second(count(part), report.width), unit),
+        chart: over_time(report, &|column| per_second(count(column), report.width), unit),
     }
 }
 

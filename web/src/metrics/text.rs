@@ -59,9 +59,9 @@ pub fn run(n: u64) -> Text {
 
 /// Returns the progress, or the number of runs at the end.
 pub fn progress(comparison: &Comparison) -> Text {
-    let (n, all) = (comparison.samples.len(), comparison.wanted);
+    let n = comparison.samples.len();
     if comparison.is_running {
-        text!("{n} of {all} runs counted", n, all)
+        text!("{n} of {all} runs counted", n, all = comparison.wanted)
     } else {
         text!("{n} runs until {time} of simulated time.", n, time = length(comparison.until))
     }
@@ -93,7 +93,7 @@ pub fn histogram(metric: &Metric) -> Text {
 }
 
 /// Returns the name of a bar.
-pub fn bar(metric: &Metric, bar: &Bar, open: u64) -> Text {
+pub fn bar(metric: &Metric, bar: &Bar, open_seed: u64) -> Text {
     let span = match metric.unit {
         Unit::Count if bar.from == bar.to => Text::verbatim(bar.from),
         Unit::Count => text!("{from} to {to}", from = bar.from, to = bar.to),
@@ -101,8 +101,9 @@ pub fn bar(metric: &Metric, bar: &Bar, open: u64) -> Text {
             text!("{from} to {to}", from = length(Time(bar.from)), to = length(Time(bar.to.saturating_add(1))))
         }
     };
+
     let runs = bar.seeds.len();
-    match bar.next(open) {
+    match bar.next(open_seed) {
         Some(seed) => text!("{span}: {runs} runs. Opens the run with seed {seed}", span, runs, seed),
         None => text!("{span}: {runs} runs", span, runs),
     }

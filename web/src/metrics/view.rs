@@ -31,14 +31,16 @@ fn MetricsPanel() -> impl IntoView {
     let page = use_page();
     let report = Memo::new(move |_| page.watch(|playback| Report::of(playback.world())));
     scroll_to_top();
-    let save_button = |words: &'static str, ending: &'static str, text: fn(&FullReport) -> String| {
-        let save = move |_| save_file(&page.file_name(ending), &text(&page.world(FullReport::of)));
+
+    let save_button = |words: &'static str, suffix: &'static str, serialize: fn(&FullReport) -> String| {
+        let save = move |_| save_file(&page.file_name(suffix), &serialize(&page.world(FullReport::of)));
         view! {
             <button class="small" on:click=save>
                 {t(words)}
             </button>
         }
     };
+
     view! {
         <div class="measures">
             <table class="metrics">
@@ -60,6 +62,7 @@ fn MetricsSection(section: Section, report: Memo<Report>) -> impl IntoView {
     let rows = Memo::new(move |_| report.with(|report| page.watch(|playback| section.rows(playback.world(), report))));
     // Rows come and go while the run plays, so each finds its figures by its name.
     let names = Memo::new(move |_| rows.read().iter().map(|row| row.name.clone()).collect::<Vec<Text>>());
+
     view! {
         <tbody hidden=move || names.with(Vec::is_empty)>
             <tr>
@@ -74,20 +77,23 @@ fn MetricsSection(section: Section, report: Memo<Report>) -> impl IntoView {
     }
 }
 
+/// A row of the table, and below it its chart while it is open.
 #[component]
 fn MetricRow(name: Text, rows: Memo<Vec<Row>>) -> impl IntoView {
     let wanted = name.clone();
     let row = Memo::new(move |_| rows.read().iter().find(|row| row.name == wanted).cloned());
     let open = RwSignal::new(false);
-    let figure = move |place: usize| {
+
+    let figure = move |index: usize| {
         view! {
             <td on:click=move |_| open.update(|open| *open = !*open)>
-                <b>{move || verbatim(row.with_some(|row| row.figures[place].0.clone()))}</b>
+                <b>{move || verbatim(row.with_some(|row| row.figures[index].0.clone()))}</b>
                 " "
-                <small>{move || row.with_some(|row| t(&row.figures[place].1))}</small>
+                <small>{move || row.with_some(|row| t(&row.figures[index].1))}</small>
             </td>
         }
     };
+
     view! {
         <tr class="metric">
             <th scope="row">
@@ -107,19 +113,20 @@ fn MetricRow(name: Text, rows: Memo<Vec<Row>>) -> impl IntoView {
 
 #[component]
 fn MetricChart(row: Memo<Option<Row>>) -> impl IntoView {
-    let of = move |read: fn(&Row) -> String| move || row.with(|row| row.as_ref().map(read));
+    let from_row = move |read: fn(&Row) -> String| move || row.with(|row| row.as_ref().map(read));
     let tick =
-        move |place: usize| view! { <span>{move || row.with_some(|row| row.chart.ticks()[place].clone())}</span> };
+        move |index: usize| view! { <span>{move || row.with_some(|row| row.chart.ticks()[index].clone())}</span> };
+
     view! {
         <figure class="chart">
-            <span aria-hidden="true">{of(|row| row.chart.top.clone())}</span>
-            <svg viewBox=of(|row| row.chart.view_box()) preserveAspectRatio="none" aria-hidden="true">
-                <path d=of(|row| row.chart.path()) />
+            <span aria-hidden="true">{from_row(|row| row.chart.top.clone())}</span>
+            <svg viewBox=from_row(|row| row.chart.view_box()) preserveAspectRatio="none" aria-hidden="true">
+                <path d=from_row(|row| row.chart.path()) />
             </svg>
             <div class="ends" aria-hidden="true">
                 {[0, 1, 2].map(tick).collect_view()}
             </div>
-            <figcaption>{of(|row| t(&row.about))}</figcaption>
+            <figcaption>{from_row(|row| t(&row.about))}</figcaption>
         </figure>
     }
 }
