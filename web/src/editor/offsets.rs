@@ -53,7 +53,7 @@ pub fn error_range(line: &str, error: &ParseError) -> Range<usize> {
     // If something is missing at the end, the last word is marked.
     let trimmed = line.trim_end();
     if word_start >= trimmed.len() {
-        let last_word_start = trimmed.rfind(char::is_whitespace).map_or(0, |space| space + 1);
+        let last_word_start = trimmed.trim_end_matches(|c: char| !c.is_whitespace()).len();
         return last_word_start..trimmed.len();
     }
 

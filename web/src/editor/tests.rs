@@ -116,6 +116,15 @@ fn only_the_wrong_part_of_a_line_is_marked() {
 }
 
 #[test]
+fn the_last_word_is_marked_after_a_space_of_several_bytes() {
+    let error = parse("raft 1\nat 0ms crash\n").expect_err("the server is missing");
+    for line in ["at 0ms\u{a0}crash", "at 0ms\u{3000}crash"] {
+        let marked = pieces(line, Some(&error)).into_iter().filter(|piece| piece.is_error);
+        assert_eq!(marked.map(|piece| &line[piece.range]).collect::<String>(), "crash");
+    }
+}
+
+#[test]
 fn lines_that_stay_are_not_drawn_again() {
     let old = ["a", "b", "c", "d"].map(String::from);
     assert_eq!(unchanged_lines(&old, &["a", "b", "x", "d"]), (2, 1));
