@@ -30,6 +30,7 @@ pub fn CourseContents() -> impl IntoView {
         }
     };
     let extras = course.chapter_count()..course.chapters.len();
+
     view! {
         <div class="course contents-head">
             <CourseProgress />
@@ -50,21 +51,23 @@ fn ChapterList(indexes: Range<usize>) -> impl IntoView {
     let page = use_page();
     let course = Course::first();
     let done = progress::done();
-    let left = untrack(|| page.activity()).way_back().map(|back| *back).or_else(chapter_link::unfinished);
+    let last_visited = untrack(|| page.activity()).way_back().map(|back| *back).or_else(chapter_link::unfinished);
+
     let item = |index: usize| {
         let chapter = &course.chapters[index];
         let place = Place::Lesson(chapter.scenario.clone());
-        let stop = left.clone().filter(|left| left.place == place);
-        let is_left = stop.is_some();
+        let resumed = last_visited.clone().filter(|route| route.place == place);
+        let is_current = resumed.is_some();
         let number = if chapter.is_extra { "+".into() } else { (index + 1).to_string() };
         let title = authored(&chapter.title);
         let is_done = chapter.is_done(&done);
+
         view! {
             <li>
                 <PlaceLink
-                    route=stop.unwrap_or(place.into())
-                    class=if is_left { "button first" } else { "button" }
-                    is_current=Signal::from(is_left)
+                    route=resumed.unwrap_or(place.into())
+                    class=if is_current { "button first" } else { "button" }
+                    is_current=Signal::from(is_current)
                 >
                     <span>{number}</span>
                     " "
@@ -75,6 +78,7 @@ fn ChapterList(indexes: Range<usize>) -> impl IntoView {
             </li>
         }
     };
+
     view! { <ol role="list">{indexes.map(item).collect_view()}</ol> }
 }
 
@@ -83,12 +87,13 @@ fn ChapterList(indexes: Range<usize>) -> impl IntoView {
 fn Practice() -> impl IntoView {
     let rules = Course::rules();
     let next_rule = &rules.chapters[rules.next(&progress::done()).unwrap_or(0)];
-    let ways = [
+    let links = [
         (Overlay::Practice.into(), TEST_YOURSELF, texts::ABOUT_TEST),
         (Overlay::Map.into(), lesson_text::PLAY, texts::ABOUT_GAME),
         (Place::Demo(next_rule.scenario.clone()).into(), lesson_text::WRITE, texts::ABOUT_RULES),
     ];
-    let way = |(route, name, about): (Route, &'static str, &'static str)| {
+
+    let link = |(route, name, about): (Route, &'static str, &'static str)| {
         view! {
             <PlaceLink route class="button row">
                 <b>{t(name)}</b>
@@ -97,10 +102,11 @@ fn Practice() -> impl IntoView {
             </PlaceLink>
         }
     };
+
     view! {
         <section class="course">
             <h3>{t("Practise")}</h3>
-            {ways.map(way).collect_view()}
+            {links.map(link).collect_view()}
         </section>
     }
 }
@@ -110,6 +116,7 @@ fn Practice() -> impl IntoView {
 fn ReadingLinks() -> impl IntoView {
     let docs = browser::root().get_attribute("data-docs")?;
     let essay = if language::tag() == "zh-Hans" { "course/zh-Hans.html" } else { "course/" };
+
     Some(view! {
         <a href=essay target="_blank">
             {t(lesson_text::AS_PAGE)}

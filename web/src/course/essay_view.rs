@@ -18,7 +18,7 @@ use crate::text::table::Table;
 struct EssayState {
     is_open: RwSignal<bool>,
     /// The table of the essay in the page's language. It is large, so only its readers download it.
-    table: RwSignal<Option<String>>,
+    translation: RwSignal<Option<String>>,
 }
 
 fn state(page: Page) -> &'static EssayState {
@@ -26,12 +26,13 @@ fn state(page: Page) -> &'static EssayState {
 }
 
 /// Loads the translation. Without it, the essay stays in English.
-fn load_table(page: Page) {
+fn load_translation(page: Page) {
     let tag = language::tag();
-    state(page).table.set(None);
+    state(page).translation.set(None);
+
     if tag != "en" && language::LANGUAGES.iter().any(|(known, _)| *known == tag) {
         let url = browser::versioned(&format!("lang/{tag}.essay.txt"));
-        leptos::task::spawn_local(async move { state(page).table.set(browser::fetch(&url).await) });
+        leptos::task::spawn_local(async move { state(page).translation.set(browser::fetch(&url).await) });
     }
 }
 
@@ -41,12 +42,14 @@ pub fn EssayButton() -> impl IntoView {
     let page = use_page();
     let is_open = state(page).is_open;
     let ends_chapter = |lesson: &OpenLesson| lesson.number.is_some() && lesson.is_at_end() && !lesson.is_summary();
+
     let toggle = move |_| {
         is_open.update(|is_open| *is_open = !*is_open);
         if is_open.get_untracked() {
-            load_table(page);
+            load_translation(page);
         }
     };
+
     view! {
         <When holds=move || page.lesson.with_some(ends_chapter) && !page.is_between_stops.get()>
             <button class="essay-button" aria-expanded=move || is_open.get().to_string() on:click=toggle>
@@ -61,21 +64,27 @@ pub fn EssayButton() -> impl IntoView {
 #[component]
 pub fn ChapterEssay() -> impl IntoView {
     let page = use_page();
-    let EssayState { is_open, table } = state(page);
+    let EssayState { is_open, translation } = state(page);
     react(move || {
         page.lesson.track();
         page.is_between_stops.track();
         is_open.set(false);
     });
+
     let content = move || {
         let lesson = page.lesson.get()?;
-        let table = table.get().and_then(|text| Table::read(&text, None).ok());
+        let table = translation.get().and_then(|text| Table::read(&text, None).ok());
+
         let paragraph = |(subject, english): (Subject, &'static str)| {
-            let text = table.as_ref().map_or_else(|| authored(english), |table| table.say(&english.into()));
+            let text = match &table {
+                Some(table) => table.say(&english.into()),
+                None => authored(english),
+            };
             let heading = heading(&lesson, subject).map(|words| view! { <h3>{verbatim(words)}</h3> });
             let is_aside = matches!(subject, Subject::Detour(_));
             view! { <div class:aside=is_aside>{heading} <p>{verbatim(text)}</p></div> }
         };
+
         let course = Course::first();
         let number = lesson.number?;
         let chapter = course.chapter(number)?;
@@ -89,9 +98,11 @@ pub fn ChapterEssay() -> impl IntoView {
                 </div>
             }
         });
+
         let paragraphs = essay::paragraphs(chapter).into_iter().map(paragraph).collect_view();
         Some((opening, paragraphs))
     };
+
     view! {
         <When holds=move || is_open.get()>
             <section class="chapter-essay" tabindex="0" aria-label=t(texts::ESSAY)>

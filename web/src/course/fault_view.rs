@@ -1,4 +1,7 @@
-//! The places in the picture at which the reader causes the fault that the button of a stop names.
+//! The targets in the picture on which the reader clicks to cause the fault that the button of a stop names.
+//!
+//! The target of a server or a message surrounds it. That of a link is a horizontal band between two rows. A *wall* is
+//! the line that the picture draws between the sides of a partition.
 
 use leptos::prelude::*;
 use raft_core::{ServerId, compact};
@@ -13,12 +16,23 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::lesson_text as texts;
 use crate::text::language::t;
 
-/// The height of the target for a wall, which a finger can hit.
-const WALL: f64 = 28.0;
-/// The width of the target for a single link: a short stroke across it, and the label.
-const ONE_LINK: f64 = 136.0;
-/// The distance before the servers at which the line for a cut starts.
+/// The height of a band, which a finger can hit.
+const BAND_HEIGHT: f64 = 28.0;
+/// The width of the band that cuts a single link: a short stroke across it, and the label.
+const LINK_BAND_WIDTH: f64 = 136.0;
+/// The distance by which the band of a single link reaches beyond the link or its servers.
+const OVERHANG: f64 = 28.0;
+/// The distance before the servers at which a band between them starts. It keeps clear of the clients.
 const LEAD: f64 = 80.0;
+const SERVER_MARGIN: f64 = 5.0;
+const MESSAGE_MARGIN: f64 = 14.0;
+
+/// A server with its area in the picture.
+#[derive(Clone, Copy)]
+struct Row {
+    server: ServerId,
+    body: Rect,
+}
 
 /// The targets over the picture. The keyboard and screen readers have the button, which does the same.
 #[component]
@@ -45,47 +59,87 @@ pub fn FaultTargets() -> impl IntoView {
             </div>
         }
     };
+
     view! { <Each items=move || targets(page) children=target /> }
 }
 
 /// Returns the faults of the stop at which the run waits, each with its area.
 fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
-    let Some(lesson) = page.lesson.get().filter(|_| !page.is_between_stops.get()) else { return Vec::new() };
-    let mut rows: Vec<(ServerId, Rect)> = page.roster.get().servers.into_iter().zip(page.seats.get()).collect();
-    compact::sort_by_key(&mut rows, |(_, body)| body.top as i32);
-    let (messages, width) = (page.targets.get(), page.with(|model| model.cluster_screen.picture.seating.width));
+    let Some(lesson) = page.lesson.get() else { return Vec::new() };
+    if page.is_between_stops.get() {
+        return Vec::new();
+    }
+
+    let rows = rows_from_top(page);
+    let messages = page.targets.get();
     let faults = page.watch(|playback| lesson.stop().faults(playback.world()));
-    let will_be_cut = |a, b| faults.contains(&PictureFault::Cut(a, b)) || page.world(|world| world.is_cut(a, b));
-    let makes_wall_above = |server: ServerId| {
-        let (above, below) = rows.split_at(rows.iter().take_while(|(id, _)| *id != server).count());
-        above.iter().all(|(a, _)| below.iter().all(|(b, _)| will_be_cut(*a, *b)))
-    };
+
     let area = |fault: PictureFault| match fault {
         PictureFault::Crash(id) | PictureFault::Destroy(id) | PictureFault::Timeout(id) => {
-            rows.iter().find(|(server, _)| *server == id).map(|(_, body)| body.grown(5.0))
+            Some(rows.iter().find(|row| row.server == id)?.body.grown(SERVER_MARGIN))
         }
-        PictureFault::Lose(id) => messages.iter().find(|message| message.id == id).map(|it| it.area.grown(14.0)),
-        // A wall runs between two neighbouring rows, and crosses the other links with theirs.
-        PictureFault::Cut(a, b) | PictureFault::Heal(a, b) => {
-            let pair = rows.windows(2).find(|pair| (pair[0].0, pair[1].0) == (a, b))?;
+        PictureFault::Lose(id) => Some(messages.iter().find(|message| message.id == id)?.area.grown(MESSAGE_MARGIN)),
+        PictureFault::Cut(a, b) => {
+            let (upper, lower) = neighbours(&rows, a, b)?;
             // A line through the whole picture would promise a partition.
-            if matches!(fault, PictureFault::Cut(..)) && !makes_wall_above(b) {
-                let link = page.with(|model| {
-                    model.cluster_screen.picture.seating.route(Place::Server(a), Place::Server(b), false)
-                })?;
-                let middle = link.at(0.5);
-                let left = (middle.x - WALL).max(0.0);
-                return Some(Rect::new(left, middle.y - WALL / 2.0, left + ONE_LINK, middle.y + WALL / 2.0));
+            if !makes_wall_above(page, b, &rows, &faults) {
+                return band_across_link(page, a, b);
             }
-            let wall = page.with(|model| model.cluster_screen.picture.seating.wall_above(b));
-            let middle = wall.unwrap_or((pair[0].1.bottom + pair[1].1.top) / 2.0);
-            // A line keeps clear of the clients, and the label of one cut link stays near it.
-            let (body, is_one_link) = (pair[0].1, wall.is_none() && matches!(fault, PictureFault::Heal(..)));
-            let left = if wall.is_some() { 0.0 } else { (body.left - LEAD).max(0.0) };
-            let right = if is_one_link { body.right + WALL } else { width };
-            Some(Rect::new(left, middle - WALL / 2.0, right, middle + WALL / 2.0))
+            Some(band_on_wall_above(page, b).unwrap_or(band_between(upper, lower, picture_width(page))))
+        }
+        PictureFault::Heal(a, b) => {
+            let (upper, lower) = neighbours(&rows, a, b)?;
+            // Without a wall, the band is short, so that its label stays near the cut link.
+            Some(band_on_wall_above(page, b).unwrap_or(band_between(upper, lower, upper.right + OVERHANG)))
         }
         _ => None,
     };
     faults.iter().copied().filter_map(|fault| Some((fault, area(fault)?))).collect()
+}
+
+fn rows_from_top(page: Page) -> Vec<Row> {
+    let seats = page.roster.get().servers.into_iter().zip(page.seats.get());
+    let mut rows: Vec<Row> = seats.map(|(server, body)| Row { server, body }).collect();
+    compact::sort_by_key(&mut rows, |row| row.body.top as i32);
+    rows
+}
+
+/// Returns the areas of two servers if `upper` is directly above `lower`. Only their link gets a target, because a wall
+/// between them also crosses the other links of the partition.
+fn neighbours(rows: &[Row], upper: ServerId, lower: ServerId) -> Option<(Rect, Rect)> {
+    let pair = rows.windows(2).find(|pair| pair[0].server == upper && pair[1].server == lower)?;
+    Some((pair[0].body, pair[1].body))
+}
+
+/// Returns true if the faults leave no link between the rows above a server and the other rows.
+fn makes_wall_above(page: Page, server: ServerId, rows: &[Row], faults: &[PictureFault]) -> bool {
+    let will_be_cut = |a, b| faults.contains(&PictureFault::Cut(a, b)) || page.world(|world| world.is_cut(a, b));
+    let (above, below) = rows.split_at(rows.iter().take_while(|row| row.server != server).count());
+    above.iter().all(|upper| below.iter().all(|lower| will_be_cut(upper.server, lower.server)))
+}
+
+fn band_across_link(page: Page, a: ServerId, b: ServerId) -> Option<Rect> {
+    let is_reply = false;
+    let link =
+        page.with(|model| model.cluster_screen.picture.seating.route(Place::Server(a), Place::Server(b), is_reply))?;
+    let middle = link.at(0.5);
+    let left = (middle.x - OVERHANG).max(0.0);
+    Some(band(left, left + LINK_BAND_WIDTH, middle.y))
+}
+
+fn band_on_wall_above(page: Page, server: ServerId) -> Option<Rect> {
+    let wall_y = page.with(|model| model.cluster_screen.picture.seating.wall_above(server))?;
+    Some(band(0.0, picture_width(page), wall_y))
+}
+
+fn band_between(upper: Rect, lower: Rect, right: f64) -> Rect {
+    band((upper.left - LEAD).max(0.0), right, (upper.bottom + lower.top) / 2.0)
+}
+
+fn band(left: f64, right: f64, middle_y: f64) -> Rect {
+    Rect::new(left, middle_y - BAND_HEIGHT / 2.0, right, middle_y + BAND_HEIGHT / 2.0)
+}
+
+fn picture_width(page: Page) -> f64 {
+    page.with(|model| model.cluster_screen.picture.seating.width)
 }

@@ -8,79 +8,110 @@ use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::use_page;
 use crate::state::course::Course;
+use crate::state::open_lesson::OpenLesson;
 use crate::state::{chapter_link, lesson_text as texts};
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{authored, t};
 
-/// The rules of its part so far, if the open lesson is a chapter.
+/// The open chapter, and the rule that the reader has chosen in it so far.
+#[derive(Clone, PartialEq)]
+struct ChapterProgress {
+    /// The chapter's number, from 1.
+    number: usize,
+    chosen_rule: Option<String>,
+}
+
+/// The rules so far in this part of the course, if the open lesson is a chapter.
 #[component]
 pub fn FoundRules() -> impl IntoView {
     let page = use_page();
-    // The number of earlier rules, and the rule that the reader has chosen in the open chapter.
-    let found = Memo::new(move |_| {
-        page.lesson.with_some(|lesson| {
-            let number = lesson.number.filter(|number| *number <= Course::first().chapter_count())?;
-            let tried = lesson.rule_in_detour().map(String::from);
-            let chosen =
-                || Some(lesson.script.detours().last()?.0).and_then(|choice| lesson.script.stops()[choice].switch());
-            // Until the end, the right rule looks like a wrong one.
-            let right = chosen().filter(|_| !lesson.is_at_end()).map(String::from);
-            let right = right.or_else(|| Some(Course::first().chapter(number)?.rule.clone()));
-            Some((number - 1, tried.or(right.filter(|_| lesson.has_rule()))))
-        })
-    });
-    let list = move || {
-        let ((count, new), course) = (found.get()?, Course::first());
-        let start = course.part_of(count + 1)?.chapters.start;
-        let items = course.chapters[start..count]
-            .iter()
-            .map(|lesson| view! { <li>{authored(&lesson.rule)}</li> })
-            .collect_view();
-        Some(view! {
-            <section class="found-rules" tabindex="0" aria-labelledby="found-rules">
-                <h2 id="found-rules">{t(texts::RULES)}</h2>
-                {(count == start && new.is_none()).then(|| view! { <p>{t(texts::NO_RULES)}</p> })}
-                <ol start=(start + 1)
-                    .to_string()>{items} {new.map(|rule| view! { <li class="new">{authored(rule)}</li> })}</ol>
-            </section>
-        })
-    };
-    let ended = Memo::new(move |_| page.lesson.with_some(|lesson| lesson.number.filter(|_| lesson.is_summary())));
-    let rules = move || match ended.get() {
+    let progress = Memo::new(move |_| page.lesson.with_some(chapter_progress));
+    let summary_after =
+        Memo::new(move |_| page.lesson.with_some(|lesson| if lesson.is_summary() { lesson.number } else { None }));
+
+    let rules = move || match summary_after.get() {
         Some(number) => view! { <CourseSummary number /> }.into_any(),
-        None => list().into_any(),
+        None => progress.get().and_then(rule_list).into_any(),
     };
+
     view! { <Anew view=rules /> }
 }
 
-/// The rules of the part that ends with a chapter, beside their sources, and the ways on. It covers the picture.
+/// Returns `None` for an extra, and for a lesson of the user.
+fn chapter_progress(lesson: &OpenLesson) -> Option<ChapterProgress> {
+    let number = lesson.number.filter(|number| *number <= Course::first().chapter_count())?;
+    Some(ChapterProgress { number, chosen_rule: chosen_rule(lesson, number) })
+}
+
+fn chosen_rule(lesson: &OpenLesson, number: usize) -> Option<String> {
+    if let Some(tried) = lesson.rule_in_detour() {
+        return Some(tried.into());
+    }
+    if !lesson.has_rule() {
+        return None;
+    }
+
+    // Until the end, the right rule has the words of its button, so that it looks like a wrong one.
+    if !lesson.is_at_end()
+        && let Some((last_choice, _)) = lesson.script.detours().last()
+        && let Some(words) = lesson.script.stops()[last_choice].switch()
+    {
+        return Some(words.into());
+    }
+
+    Some(Course::first().chapter(number)?.rule.clone())
+}
+
+/// Lists the rules of the part's earlier chapters, and then the chosen one.
+fn rule_list(ChapterProgress { number, chosen_rule }: ChapterProgress) -> Option<impl IntoView> {
+    let course = Course::first();
+    let part_start = course.part_of(number)?.chapters.start;
+    let earlier = &course.chapters[part_start..number - 1];
+    let is_empty = earlier.is_empty() && chosen_rule.is_none();
+
+    let earlier_items = earlier.iter().map(|chapter| view! { <li>{authored(&chapter.rule)}</li> }).collect_view();
+    let chosen_item = chosen_rule.map(|rule| view! { <li class="new">{authored(rule)}</li> });
+
+    Some(view! {
+        <section class="found-rules" tabindex="0" aria-labelledby="found-rules">
+            <h2 id="found-rules">{t(texts::RULES)}</h2>
+            {is_empty.then(|| view! { <p>{t(texts::NO_RULES)}</p> })}
+            <ol start=(part_start + 1).to_string()>{earlier_items} {chosen_item}</ol>
+        </section>
+    })
+}
+
+/// The rules of the part that ends with a chapter, beside their sources, and what to do next. It covers the picture.
 #[component]
 fn CourseSummary(number: usize) -> impl IntoView {
-    let (page, course) = (use_page(), Course::first());
+    let page = use_page();
+    let course = Course::first();
     let chapters = course.part_of(number).map(|part| part.chapters.clone()).unwrap_or_default();
-    let sources = if chapters.start == 0 { texts::IN_PAPER } else { texts::IN_THESIS };
-    let rows = course.chapters[chapters].iter().map(|lesson| {
+    let is_first_part = chapters.start == 0;
+    let sources = if is_first_part { texts::IN_PAPER } else { texts::IN_THESIS };
+
+    let rows = course.chapters[chapters].iter().map(|chapter| {
         view! {
             <tr>
-                <th scope="row">{authored(&lesson.rule)}</th>
-                <td>{authored(&lesson.paper)}</td>
+                <th scope="row">{authored(&chapter.rule)}</th>
+                <td>{authored(&chapter.paper)}</td>
             </tr>
         }
     });
-    let extras = course.chapters.iter().zip(1..).skip(course.chapter_count()).map(|(lesson, number)| {
-        view! { <button on:click=move |_| chapter_link::go(page, number)>{authored(&lesson.title)}</button> }
+
+    let extras = course.chapters.iter().zip(1..).skip(course.chapter_count()).map(|(chapter, number)| {
+        view! { <button on:click=move |_| chapter_link::go(page, number)>{authored(&chapter.title)}</button> }
     });
-    let tools = move || {
+    let practice_buttons = move || {
         view! {
             <button aria-haspopup="dialog" on:click=move |_| _ = page.go(Overlay::Practice)>
                 {t(TEST_YOURSELF)}
             </button>
-            <button on:click=move |_| {
-                page.go(Overlay::Map);
-            }>{t(texts::PLAY)}</button>
+            <button on:click=move |_| _ = page.go(Overlay::Map)>{t(texts::PLAY)}</button>
             <button on:click=move |_| rule_course_view::go(page, 1)>{t(texts::WRITE)}</button>
         }
     };
+
     view! {
         <section class="course-summary" tabindex="0" aria-label=t(texts::RULES)>
             <table>
@@ -95,7 +126,7 @@ fn CourseSummary(number: usize) -> impl IntoView {
             <nav aria-label=t(texts::WHAT_NEXT)>
                 <b>{t(texts::WHAT_NEXT)}</b>
                 {extras.collect_view()}
-                {(!page.is_embed).then(tools)}
+                {(!page.is_embed).then(practice_buttons)}
             </nav>
         </section>
     }

@@ -29,6 +29,7 @@ const MIN_SIZE: f64 = 26.0;
 pub fn MotionButton() -> impl IntoView {
     let page = use_page();
     let is_between = page.is_between_stops;
+
     let words = move || {
         if page.playing.get() {
             t("Pause")
@@ -38,7 +39,7 @@ pub fn MotionButton() -> impl IntoView {
             t("Replay this step")
         }
     };
-    let sign = move || {
+    let icon = move || {
         if page.playing.get() {
             view! { <PauseIcon /> }.into_any()
         } else if is_between.get() {
@@ -48,6 +49,7 @@ pub fn MotionButton() -> impl IntoView {
         }
     };
     let has_no_motion = move || page.lesson.with_some(|lesson| lesson.start_of_motion().is_none());
+
     view! {
         <button
             class="story-play"
@@ -56,61 +58,83 @@ pub fn MotionButton() -> impl IntoView {
             disabled=has_no_motion
             on:click=move |_| toggle_motion(page)
         >
-            <Anew view=sign />
+            <Anew view=icon />
         </button>
     }
+}
+
+/// A server or a message that the reader can inspect.
+#[derive(Clone, PartialEq)]
+struct Target {
+    selection: Selection,
+    name: Text,
+    area: Rect,
 }
 
 /// A button over each server, and over each message while the run waits.
 #[component]
 pub fn InspectTargets() -> impl IntoView {
     let page = use_page();
-    let all = Memo::new(move |_| targets(page));
-    // The card takes room from the picture. A button moves instead of being replaced, so that it keeps the focus.
-    let target = move |selection: Selection| {
-        let own = move || all.with(|all| all.iter().find(|(other, ..)| *other == selection).cloned());
-        let name = move || own().map(|(_, name, _)| name).unwrap_or_default();
-        let area = move || {
-            let area = own().map(|(.., area)| area).unwrap_or_default();
-            area.grown((MIN_SIZE - area.width().min(area.height())).max(0.0) / 2.0)
-        };
-        let is_open = move || page.selection.get() == Some(selection);
-        let press = move |_| {
-            page.selection.set(if untrack(is_open) { None } else { Some(selection) });
-            page.change(Playback::stand_still);
-            scheduler::soon(|| browser::find(".message-card").iter().for_each(browser::focus_in_place));
-        };
-        view! {
-            <button
-                class="inspect-target"
-                aria-label=move || t(text!("Inspect: {name}", name = name()))
-                aria-expanded=move || is_open().to_string()
-                style:left=move || pixels(area().left)
-                style:top=move || pixels(area().top)
-                style:width=move || pixels(area().width())
-                style:height=move || pixels(area().height())
-                on:click=press
-            />
-        }
-    };
-    let selections = move || all.with(|all| all.iter().map(|(selection, ..)| *selection).collect::<Vec<_>>());
-    view! { <Each items=selections children=target /> }
+    let targets = Memo::new(move |_| targets(page));
+
+    // The card takes room from the picture. The items have no areas, so that a button moves instead of being replaced,
+    // and keeps the focus.
+    let selections = move || targets.with(|all| all.iter().map(|target| target.selection).collect::<Vec<_>>());
+
+    view! { <Each items=selections children=move |selection| target_button(page, targets, selection) /> }
 }
 
-fn targets(page: Page) -> Vec<(Selection, Text, Rect)> {
+fn target_button(page: Page, targets: Memo<Vec<Target>>, selection: Selection) -> impl IntoView {
+    let target = move || targets.with(|all| all.iter().find(|target| target.selection == selection).cloned());
+    let name = move || target().map(|target| target.name).unwrap_or_default();
+    let area = move || {
+        let area = target().map(|target| target.area).unwrap_or_default();
+        let shorter_side = area.width().min(area.height());
+        area.grown((MIN_SIZE - shorter_side).max(0.0) / 2.0)
+    };
+    let is_open = move || page.selection.get() == Some(selection);
+
+    let toggle_card = move |_| {
+        page.selection.set(if untrack(is_open) { None } else { Some(selection) });
+        page.change(Playback::stand_still);
+        scheduler::soon(|| {
+            if let Some(card) = browser::find(".message-card") {
+                browser::focus_in_place(&card);
+            }
+        });
+    };
+
+    view! {
+        <button
+            class="inspect-target"
+            aria-label=move || t(text!("Inspect: {name}", name = name()))
+            aria-expanded=move || is_open().to_string()
+            style:left=move || pixels(area().left)
+            style:top=move || pixels(area().top)
+            style:width=move || pixels(area().width())
+            style:height=move || pixels(area().height())
+            on:click=toggle_card
+        />
+    }
+}
+
+fn targets(page: Page) -> Vec<Target> {
     // The summary covers the picture.
     if page.lesson.with_some(|lesson| lesson.is_summary()) {
         return Vec::new();
     }
+
     let seats = page.roster.get().servers.into_iter().zip(page.seats.get());
-    let mut all: Vec<_> = seats.map(|(id, body)| (Selection::Server(id), id.into(), body)).collect();
+    let mut all: Vec<_> =
+        seats.map(|(id, area)| Target { selection: Selection::Server(id), name: id.into(), area }).collect();
+
     let messages = page.targets.get();
     page.read(|playback| {
         let moment = page.shown_moment(playback);
         for target in messages {
             if let Some(message) = moment.messages.iter().find(|message| message.id == target.id) {
                 let name = message_in_words(message_name(&moment, message), message);
-                all.push((Selection::Message(target.id), name, target.area));
+                all.push(Target { selection: Selection::Message(target.id), name, area: target.area });
             }
         }
     });
@@ -133,6 +157,7 @@ pub fn InspectCard() -> impl IntoView {
             }
         })
     });
+
     let close = Callback::new(move |()| close_card(page));
     let card = move || {
         let facts = facts.get()?;
@@ -142,5 +167,6 @@ pub fn InspectCard() -> impl IntoView {
             </div>
         })
     };
+
     view! { <Anew view=card /> }
 }

@@ -9,50 +9,59 @@ use crate::state::course::{Chapter, Course, Part};
 use crate::state::lesson_files;
 use crate::state::lesson_text as texts;
 
-/// Adds a lesson of the course, from 1. Its links start with the address of the page.
-pub fn add_chapter(deck: &mut Deck, number: usize, page: &str) {
+/// Adds the slides of a chapter, by its number from 1.
+pub fn add_chapter(deck: &mut Deck, number: usize, page_url: &str) {
     let course = Course::first();
-    let Some(lesson) = course.chapter(number) else { return };
+    let Some(chapter) = course.chapter(number) else { return };
     // A test reads each lesson.
-    let Ok(script) = lesson.script(&|name| lesson_files::text(name).map(String::from)) else { return };
+    let Ok(script) = chapter.script(&|name| lesson_files::text(name).map(String::from)) else { return };
+
     let label = texts::title(&course, number);
-    deck.add_lesson(label, &script, &|place, _| [page, &lesson_link::address(&lesson.scenario, place)].concat());
-    if !lesson.rule.is_empty() {
-        let notes = Text::sentences([text!("This chapter leads to a rule."), source(&course, number)]);
-        let rule = text!("Rule {n}: {rule}", n = number, rule = lesson.rule.clone());
+    deck.add_lesson(label, &script, &|stop, _| stop_url(page_url, chapter, stop));
+
+    if !chapter.rule.is_empty() {
+        let notes = Text::sentences([text!("This chapter leads to a rule."), rule_with_source(&course, number)]);
+        let rule = text!("Rule {n}: {rule}", n = number, rule = chapter.rule.clone());
         deck.conclude(script.stops().len(), rule, notes);
     }
 }
 
 /// Adds a cover, the chapters of a part, and a slide with their rules.
-pub fn add_part(deck: &mut Deck, part: &Part, page: &str) {
+pub fn add_part(deck: &mut Deck, part: &Part, page_url: &str) {
     let course = Course::first();
     let chapters = &course.chapters[part.chapters.clone()];
     let (Some(first), Some(last)) = (chapters.first(), chapters.last()) else { return };
     let numbers = || part.chapters.clone().map(|index| index + 1);
-    let link = |lesson: &Chapter, stop| [page, &lesson_link::address(&lesson.scenario, stop)].concat();
-    let list = |line: fn(&Chapter) -> String| {
-        chapters.iter().zip(numbers()).map(|(lesson, n)| text!("{n}. {line}", n, line = line(lesson))).collect()
+    let numbered_list = |line: fn(&Chapter) -> String| {
+        chapters.iter().zip(numbers()).map(|(chapter, n)| text!("{n}. {line}", n, line = line(chapter))).collect()
     };
-    deck.add_text(
-        part.title.clone().into(),
-        vec![part.about.clone().into()],
-        list(|it| it.title.clone()),
-        link(first, 0),
-    );
-    numbers().for_each(|number| add_chapter(deck, number, page));
-    let heading = if part.chapters.start == 0 { text!("These rules are Raft.") } else { part.title.clone().into() };
-    let notes = numbers().map(|number| source(&course, number)).chain([part.end.clone().into()]).collect();
-    deck.add_text(heading, list(|it| it.rule.clone()), notes, link(last, stops(last)));
+
+    let titles = numbered_list(|chapter| chapter.title.clone());
+    deck.add_text(part.title.clone().into(), vec![part.about.clone().into()], titles, stop_url(page_url, first, 0));
+
+    for number in numbers() {
+        add_chapter(deck, number, page_url);
+    }
+
+    let is_first_part = part.chapters.start == 0;
+    let heading = if is_first_part { text!("These rules are Raft.") } else { part.title.clone().into() };
+    let rules = numbered_list(|chapter| chapter.rule.clone());
+    let notes = numbers().map(|number| rule_with_source(&course, number)).chain([part.end.clone().into()]).collect();
+    // The summary of a part follows its last stop.
+    let summary_url = stop_url(page_url, last, stop_count(last));
+    deck.add_text(heading, rules, notes, summary_url);
 }
 
-/// Returns the rule of a chapter with its source.
-fn source(course: &Course, number: usize) -> Text {
+fn stop_url(page_url: &str, chapter: &Chapter, stop: usize) -> String {
+    [page_url, &lesson_link::address(&chapter.scenario, stop)].concat()
+}
+
+fn rule_with_source(course: &Course, number: usize) -> Text {
     Text::sentences([course.chapters[number - 1].rule.clone().into(), texts::source(course, number)])
 }
 
-fn stops(lesson: &Chapter) -> usize {
-    lesson.script(&|name| lesson_files::text(name).map(String::from)).map_or(0, |script| script.stops().len())
+fn stop_count(chapter: &Chapter) -> usize {
+    chapter.script(&|name| lesson_files::text(name).map(String::from)).map_or(0, |script| script.stops().len())
 }
 
 #[cfg(test)]
@@ -71,7 +80,10 @@ mod tests {
     fn check_lecture(course: &Course, part: &Part, third: &str, last: &str) {
         let mut deck = Deck::new(String::from);
         add_part(&mut deck, part, "https://example.org/");
-        assert_eq!(deck.slides().len(), course.chapters[part.chapters.clone()].iter().map(stops).sum::<usize>() + 2);
+        assert_eq!(
+            deck.slides().len(),
+            course.chapters[part.chapters.clone()].iter().map(stop_count).sum::<usize>() + 2
+        );
         let links: Vec<&str> = deck.slides().iter().map(Slide::link).collect();
         assert_eq!(links[2], format!("https://example.org/#lesson={third}"));
         assert_eq!(links[links.len() - 1], format!("https://example.org/#lesson={last}"));

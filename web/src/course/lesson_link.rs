@@ -1,11 +1,11 @@
-//! The addresses of lessons: `#lesson=one-vote&stop=3`, and those of earlier courses.
+//! The URLs of lessons: `#lesson=one-vote&stop=3`, and those of earlier courses.
 
 use raft_sim_engine::share_link::route::{Place, Route};
 
 use crate::state::course::Course;
 
 /// The scenarios of the first lessons. Old links name a lesson by its number here.
-const FIRST_ORDER: [&str; 11] = [
+const OLD_LESSONS: [&str; 11] = [
     "terms",
     "first-election",
     "leader-crash",
@@ -20,26 +20,30 @@ const FIRST_ORDER: [&str; 11] = [
 ];
 
 /// Returns the name for which an old number stands, or else the same name.
-fn without_number(name: &str) -> &str {
-    name.parse::<usize>().ok().and_then(|old| FIRST_ORDER.get(old.checked_sub(1)?)).copied().unwrap_or(name)
+fn resolve_number(name: &str) -> &str {
+    let old_index = name.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+    old_index.and_then(|index| OLD_LESSONS.get(index)).copied().unwrap_or(name)
 }
 
 /// Returns the lesson, from 1, for the name or the old number in a link.
 pub fn number(name: &str) -> Option<usize> {
-    Course::first().number(without_number(name))
+    Course::first().number(resolve_number(name))
 }
 
-/// Returns the scenario of the library that the link to an old lesson opens: if no lesson has replaced it, and in a
+/// Returns the scenario of the library that the link to an old lesson opens: if no lesson has replaced it, and in an
 /// embed without a stop.
 pub fn former_scenario(route: &Route, is_embed: bool) -> Option<&'static str> {
     let Place::Lesson(name) = &route.place else { return None };
-    let old = FIRST_ORDER.into_iter().find(|old| *old == without_number(name))?;
-    (is_embed && route.stop.is_none() || number(old).is_none()).then_some(old)
+    let old = OLD_LESSONS.into_iter().find(|old| *old == resolve_number(name))?;
+
+    let is_embed_without_stop = is_embed && route.stop.is_none();
+    (is_embed_without_stop || number(old).is_none()).then_some(old)
 }
 
-/// Returns the address of a stop, from 0.
-pub fn address(name: &str, place: usize) -> String {
-    Route { stop: (place > 0).then(|| (place + 1).to_string()), ..Place::Lesson(name.into()).into() }.to_string()
+/// Returns the URL fragment of a stop. It counts stops from 1, and leaves out the first.
+pub fn address(name: &str, stop_index: usize) -> String {
+    let stop = (stop_index > 0).then(|| (stop_index + 1).to_string());
+    Route { stop, ..Place::Lesson(name.into()).into() }.to_string()
 }
 
 #[cfg(test)]
@@ -49,7 +53,7 @@ mod tests {
     #[test]
     fn each_old_name_and_number_opens_the_lesson_about_the_same_thing() {
         let expected = [8, 7, 5, 23, 22, 6, 11, 24, 12, 0, 25];
-        for (place, name) in FIRST_ORDER.into_iter().enumerate() {
+        for (place, name) in OLD_LESSONS.into_iter().enumerate() {
             let lesson = Some(expected[place]).filter(|number| *number > 0);
             for given in [name.to_owned(), (place + 1).to_string()] {
                 let route = Place::Lesson(given.clone()).into();

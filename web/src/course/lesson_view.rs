@@ -1,4 +1,7 @@
-//! The strip of a lesson under the picture: the text of a stop, and the button or the answers that go on.
+//! The strip of a lesson under the picture: the text of a stop, and the button or the answers that continue.
+//!
+//! A stop can offer a choice of rules. A wrong one leads into a *detour*, which may end with a *control run*: the same
+//! faults with the right rule. While the run moves between two stops, the strip shows its latest events instead.
 
 use leptos::prelude::*;
 use raft_library::trials::{TRIALS, Trial};
@@ -29,13 +32,13 @@ use crate::state::open_lesson::OpenLesson;
 use crate::text::common;
 use crate::text::language::{authored, t};
 
-/// The id of the button that goes on.
+/// The id of the button that continues.
 const CONTINUE: &str = "lesson-go-on";
 
 /// The id of the button that shows the right rule.
 const TO_CONTROL_RUN: &str = "to-control-run";
 
-/// The id of the group of answers, which takes the place of this button.
+/// The id of the group of answers, which replaces the button that continues.
 const ANSWERS: &str = "lesson-answers";
 
 /// The text and the controls of the open lesson, which take their places in the viewer's grid.
@@ -44,17 +47,20 @@ pub fn LessonStrip() -> impl IntoView {
     let page = use_page();
     // The layout of a lesson has the name in its header.
     let has_head = page.layout.get_untracked() != Layout::Lesson;
-    // Between two stops, neither is true of the picture.
+    // While the run moves between two stops, the text of neither describes the picture.
     let stop = Memo::new(move |_| {
-        page.lesson.with_some(|it| Some(it.stop().clone())).filter(|_| !page.is_between_stops.get())
+        let stop = page.lesson.with_some(|lesson| Some(lesson.stop().clone()))?;
+        (!page.is_between_stops.get()).then_some(stop)
     });
     let is_asking = Memo::new(move |_| stop.with_some(|stop| stop.question.is_some() || !stop.options.is_empty()));
+
     react(move || {
         page.lesson.track();
         let main_button = if offers_control_run(page) { TO_CONTROL_RUN } else { CONTINUE };
         let next = if is_asking.get() { ANSWERS } else { main_button };
-        scheduler::soon(move || follow(page, next));
+        scheduler::soon(move || reset_scroll_and_focus(page, next));
     });
+
     view! {
         <section id="lesson" aria-labelledby="lesson-name">
             {has_head.then(|| view! { <LessonHead /> })}
@@ -62,7 +68,7 @@ pub fn LessonStrip() -> impl IntoView {
             <ChapterEssay />
             <div class="talk-buttons">
                 <ControlRunButton />
-                <When holds=move || is_asking.get() fallback=move || view! { <GoOnButton /> }>
+                <When holds=move || is_asking.get() fallback=move || view! { <ContinueButton /> }>
                     <Answers stop />
                 </When>
                 <ChapterEndLink />
@@ -80,6 +86,7 @@ pub fn LessonHead() -> impl IntoView {
         let of_course = page.lesson.with_some(|lesson| lesson.number.map(|_| lesson.title.clone()));
         directed(t(of_course.unwrap_or_else(|| page.title_or(common::UNTITLED_STORY).into())))
     };
+
     if page.is_embed {
         return view! {
             <h2 class:unseen=page.embed_options.exam id="lesson-name">
@@ -88,15 +95,11 @@ pub fn LessonHead() -> impl IntoView {
         }
         .into_any();
     }
+
     view! {
         <div class="talk-head">
             <h2>
-                <button
-                    class="chooser"
-                    on:click=move |_| {
-                        page.go(chapter_link::contents());
-                    }
-                >
+                <button class="chooser" on:click=move |_| _ = page.go(chapter_link::contents())>
                     <span id="lesson-name">{name}</span>
                     <DownIcon />
                 </button>
@@ -104,12 +107,7 @@ pub fn LessonHead() -> impl IntoView {
             <button class="small quiet with-tools" on:click=move |_| page.experiment()>
                 {t(texts::WITH_TOOLS)}
             </button>
-            <CloseButton
-                name=course_text::LEAVE
-                close=move || {
-                    page.go(Place::Start);
-                }
-            />
+            <CloseButton name=course_text::LEAVE close=move || _ = page.go(Place::Start) />
         </div>
     }
     .into_any()
@@ -124,33 +122,50 @@ fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
     });
     let is_still = Memo::new(move |_| !page.is_between_stops.get());
     lead_while(page, is_still, said);
-    let after = move |text: fn(&OpenLesson) -> Option<Text>| {
-        move || t(page.lesson.with_some(|it| text(it).filter(|_| is_still.get())).unwrap_or_default())
+
+    // Each of these lines is empty while the run moves.
+    let at_stop = move |line: fn(&OpenLesson) -> Option<Text>| {
+        move || match page.lesson.with_some(line) {
+            Some(text) if is_still.get() => t(text),
+            _ => t(Text::default()),
+        }
     };
+
     view! {
         <div class="talk-text" tabindex="0" role="status">
             <When holds=move || !is_still.get()>
                 <EventCaptions />
             </When>
-            <p class="stop-control">{after(right_rule)}</p>
-            <p class="stop-verdict">{after(verdict)}</p>
+            <p class="stop-control">{at_stop(right_rule)}</p>
+            <p class="stop-verdict">{at_stop(verdict)}</p>
             <div id="stop-says">
                 <StopWords said />
             </div>
             <div class="chapter-end">
-                <p class="stop-rule">{after(rule)}</p>
+                <p class="stop-rule">{at_stop(rule)}</p>
                 <EssayButton />
             </div>
-            <p class="stop-price">{after(price)}</p>
+            <p class="stop-price">{at_stop(price)}</p>
             {(!page.is_embed).then(|| view! { <TrialLinks /> })}
         </div>
     }
+}
+
+/// Returns the open lesson while it waits at its last stop, and subscribes to it.
+fn finished_lesson(page: Page) -> Option<OpenLesson> {
+    let lesson = page.lesson.get()?;
+    (is_at_last_stop(&lesson) && !page.is_between_stops.get()).then_some(lesson)
+}
+
+fn is_at_last_stop(lesson: &OpenLesson) -> bool {
+    lesson.is_at_end() && !lesson.is_summary()
 }
 
 /// The links from the end of a chapter to the trials on its topic.
 #[component]
 fn TrialLinks() -> impl IntoView {
     let page = use_page();
+
     let link = |trial: &'static Trial| {
         view! {
             <PlaceLink route=Place::Trial(trial.name.into()).into() class="related">
@@ -158,33 +173,35 @@ fn TrialLinks() -> impl IntoView {
             </PlaceLink>
         }
     };
+
     let links = move || {
-        let lesson =
-            page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.is_between_stops.get())?;
+        let lesson = finished_lesson(page)?;
         let course = Course::first();
         let chapter = course.chapter(lesson.number?)?;
         let links: Vec<_> = TRIALS.iter().filter(|trial| trial.lesson == chapter.scenario).map(link).collect();
         (!links.is_empty()).then(|| view! { <p class="chapter-trials">{t("Try this:")} {links}</p> })
     };
+
     view! { <Anew view=links /> }
 }
 
 /// The latest events on the way to the next stop.
 #[component]
 fn EventCaptions() -> impl IntoView {
-    const SHOWN: usize = 4;
+    const MAX_CAPTIONS: usize = 4;
     let page = use_page();
     let captions = move || {
-        let Some((run, left)) = page.lesson.with_some(|it| it.previous().map(|stop| (stop.run.clone(), stop.event)))
-        else {
-            return Vec::new();
-        };
+        let start = page.lesson.with_some(|lesson| lesson.previous().map(|stop| (stop.run.clone(), stop.event)));
+        let Some((run, start_event)) = start else { return Vec::new() };
+
         let mut all = page.watch(|playback| {
             let records = playback.records();
-            run.captions(&records[records.partition_point(|record| record.event <= left)..])
+            let first_new = records.partition_point(|record| record.event <= start_event);
+            run.captions(&records[first_new..])
         });
-        all.split_off(all.len().saturating_sub(SHOWN))
+        all.split_off(all.len().saturating_sub(MAX_CAPTIONS))
     };
+
     view! { <LatestEvents captions /> }
 }
 
@@ -192,15 +209,21 @@ fn EventCaptions() -> impl IntoView {
 fn verdict(lesson: &OpenLesson) -> Option<Text> {
     let asked = lesson.previous()?;
     let answers = asked.question.as_ref()?.answers.listed();
-    let (answer, right) = (answers.get(lesson.answer?)?, answers.iter().find(|answer| answer.right)?);
-    Some(Text::sentences([texts::verdict(answer, right), asked.reason.clone().into()]))
+    let given = answers.get(lesson.answer?)?;
+    let right = answers.iter().find(|answer| answer.right)?;
+    Some(Text::sentences([texts::verdict(given, right), asked.reason.clone().into()]))
 }
 
 /// Returns the rule of a chapter at its last stop.
 fn rule(lesson: &OpenLesson) -> Option<Text> {
-    let number = lesson.number.filter(|_| lesson.is_at_end() && !lesson.is_summary())?;
+    let number = lesson.number?;
+    if !is_at_last_stop(lesson) {
+        return None;
+    }
+
     let course = Course::first();
-    course.chapter(number).filter(|it| !it.rule.is_empty()).map(|it| texts::rule(number, &it.rule))
+    let rule = &course.chapter(number)?.rule;
+    (!rule.is_empty()).then(|| texts::rule(number, rule))
 }
 
 /// Returns the price of a trade-off at its last stop.
@@ -216,28 +239,35 @@ fn right_rule(lesson: &OpenLesson) -> Option<Text> {
 
 /// Returns the text under the summary of a part.
 fn summary(lesson: &OpenLesson) -> Option<String> {
-    let number = lesson.number.filter(|_| lesson.is_summary())?;
+    if !lesson.is_summary() {
+        return None;
+    }
+    let number = lesson.number?;
     Some(Course::first().part_of(number)?.end.clone())
 }
 
-/// The button that goes on. It names the deed or the rule of its stop.
+/// The button that continues. It names the action or the rule of its stop.
 #[component]
-fn GoOnButton() -> impl IntoView {
+fn ContinueButton() -> impl IntoView {
     let page = use_page();
-    let button =
-        move || page.lesson.with_some(|lesson| lesson.stop().button.clone()).filter(|_| !page.is_between_stops.get());
+    let button = move || {
+        let button = page.lesson.with_some(|lesson| lesson.stop().button.clone())?;
+        (!page.is_between_stops.get()).then_some(button)
+    };
+
     // In a detour, a switch brings another fault and no rule.
-    let is_switch =
-        move || matches!(button(), Some(Button::Switch(_))) && page.lesson.with_some(|it| it.detour.is_none());
+    let adds_rule =
+        move || matches!(button(), Some(Button::Switch(_))) && page.lesson.with_some(|lesson| lesson.detour.is_none());
     let words = move || match button() {
         _ if page.is_between_stops.get() => t(texts::SKIP),
         Some(Button::Deed(words) | Button::Switch(words)) => authored(words),
-        _ => t(page.lesson.with_some(|lesson| way_on(lesson, page.is_embed))),
+        _ => t(page.lesson.with_some(|lesson| continue_label(lesson, page.is_embed))),
     };
     let is_primary = move || !page.is_between_stops.get() && !offers_control_run(page);
+
     view! {
         <button id=CONTINUE class:primary=is_primary on:click=move |_| advance(page, None)>
-            <When holds=is_switch>
+            <When holds=adds_rule>
                 <small>{t(texts::NEW_RULE)}</small>
                 " "
             </When>
@@ -246,8 +276,8 @@ fn GoOnButton() -> impl IntoView {
     }
 }
 
-/// Returns the words of the button at a stop without a deed.
-fn way_on(lesson: &OpenLesson, is_embed: bool) -> &'static str {
+/// Returns the label of the button at a stop without an action.
+fn continue_label(lesson: &OpenLesson, is_embed: bool) -> &'static str {
     let course = Course::first();
     match lesson.number {
         _ if lesson.ends_detour() && lesson.is_in_control_run() => texts::BACK_TO_CHOICE,
@@ -286,10 +316,10 @@ fn ControlRunButton() -> impl IntoView {
 fn ChapterEndLink() -> impl IntoView {
     let page = use_page();
     let link = move || {
-        let lesson =
-            page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.is_between_stops.get())?;
+        let lesson = finished_lesson(page)?;
         let course = Course::first();
         let chapter = course.chapter(lesson.number?)?;
+
         let (route, label) = match chapter.comparison {
             Some(load) => (Route { overlay: Some(Overlay::CompareModes(load)), ..lesson.route() }, texts::COMPARE),
             None if chapter.level.is_empty() => return None,
@@ -298,6 +328,7 @@ fn ChapterEndLink() -> impl IntoView {
                 (Route { back, ..Place::Level(chapter.level.clone()).into() }, texts::BREAK_IT)
             }
         };
+
         (!page.is_embed).then(|| {
             view! {
                 <PlaceLink route class="button break-it">
@@ -306,6 +337,7 @@ fn ChapterEndLink() -> impl IntoView {
             }
         })
     };
+
     view! { <Anew view=link /> }
 }
 
@@ -318,6 +350,7 @@ fn Answers(stop: Memo<Option<LessonStop>>) -> impl IntoView {
             None => view! { <RuleChoice stop /> }.into_any(),
         })
     };
+
     view! {
         <div id=ANSWERS class="prediction" role="group" tabindex="-1" aria-labelledby="stop-asks">
             <Anew view=answers />
@@ -329,7 +362,9 @@ fn Answers(stop: Memo<Option<LessonStop>>) -> impl IntoView {
 #[component]
 fn RuleChoice(stop: LessonStop) -> impl IntoView {
     let page = use_page();
-    let tried = page.lesson.with_untracked(|lesson| lesson.as_ref().map(|it| it.tried.clone()).unwrap_or_default());
+    let tried = untrack(|| page.lesson.with_some(|lesson| lesson.tried.clone()));
+
+    // The right rule is the one without a detour.
     let button = |(rule, detour): (&str, Option<&Detour>)| {
         let name = detour.map(|detour| detour.name.clone());
         let outcome = detour.filter(|detour| tried.contains(&detour.name)).map(texts::tried);
@@ -338,12 +373,14 @@ fn RuleChoice(stop: LessonStop) -> impl IntoView {
             Some(name) => try_rule(page, name),
             None => advance(page, None),
         };
+
         view! {
             <button disabled=is_tried on:click=choose>
                 {directed(outcome.map_or_else(|| authored(rule), t))}
             </button>
         }
     };
+
     view! {
         <p id="stop-asks">
             <b>{t(texts::CHOOSE)}</b>
@@ -356,9 +393,10 @@ fn RuleChoice(stop: LessonStop) -> impl IntoView {
 #[component]
 fn Prediction(quiz: Quiz) -> impl IntoView {
     let page = use_page();
-    let answer = |(place, answer): (usize, &raft_sim_scenario::Answer)| {
-        view! { <button on:click=move |_| advance(page, Some(place))>{directed(authored(&answer.text))}</button> }
+    let answer = |(index, answer): (usize, &raft_sim_scenario::Answer)| {
+        view! { <button on:click=move |_| advance(page, Some(index))>{directed(authored(&answer.text))}</button> }
     };
+
     view! {
         <p id="stop-asks">
             <b>{t(texts::PREDICT)}</b>
@@ -373,27 +411,37 @@ fn Prediction(quiz: Quiz) -> impl IntoView {
 #[component]
 fn LessonProgress() -> impl IntoView {
     let page = use_page();
-    let place = move || page.lesson.with_some(|it| it.detour.as_deref().map_or(it.stop_index, |(choice, _)| *choice));
+    let index = move || {
+        page.lesson.with_some(|lesson| match lesson.detour.as_deref() {
+            Some((choice_index, _)) => *choice_index,
+            None => lesson.stop_index,
+        })
+    };
     let count = move || page.lesson.with_some(|lesson| lesson.script.stops().len());
     let is_first = move || {
         page.lesson.with_some(|lesson| {
-            lesson.stop_index == 0 && lesson.detour.is_none() && lesson.number.is_none_or(|it| it == 1)
+            let has_previous_chapter = lesson.number.is_some_and(|number| number != 1);
+            lesson.stop_index == 0 && lesson.detour.is_none() && !has_previous_chapter
         })
     };
+
     view! {
         <button class="story-back" disabled=is_first on:click=move |_| go_back(page)>
             {t(texts::EARLIER)}
         </button>
         <MotionButton />
         <div class="story-progress">
-            <Dashes progress=Memo::new(move |_| ((place() + 1).min(count()), count())) />
+            <Dashes progress=Memo::new(move |_| ((index() + 1).min(count()), count())) />
         </div>
     }
 }
 
 /// Shows the start of the text, and moves the focus to the next thing to do, unless the reader is elsewhere.
-fn follow(page: Page, next: &'static str) {
-    browser::find(".talk-text").iter().for_each(|text| text.set_scroll_top(0));
+fn reset_scroll_and_focus(page: Page, next: &'static str) {
+    if let Some(text) = browser::find(".talk-text") {
+        text.set_scroll_top(0);
+    }
+
     let is_free = focus::is_vacant() || browser::find(":is(.talk-buttons, dialog:not([open])) :focus").is_some();
     if is_free && browser::may_take_focus(page.is_embed) {
         browser::focus(next);

@@ -48,15 +48,18 @@ pub fn CourseProgress() -> impl IntoView {
     let route = chapter_link::next_chapter();
     let number = chapter_link::number_of(&route);
     let done = course.chapters_done(&progress::done());
+
+    let is_untouched = done == 0 && route.stop.is_none() && route.detour.is_none();
     let words = match number {
         None => texts::AGAIN.into(),
-        Some(1) if done == 0 && route.stop.is_none() && route.detour.is_none() => texts::START.into(),
+        Some(1) if is_untouched => texts::START.into(),
         Some(number) => texts::continue_with(number),
     };
     let go = Callback::new(move |()| match number {
         Some(_) => _ = page.go(route.clone()),
         None => chapter_link::go(page, 1),
     });
+
     view! { <ProgressRow words go done count=course.chapter_count() describe=texts::progress /> }
 }
 
@@ -68,12 +71,14 @@ fn RuleSteps() -> impl IntoView {
     let completed = progress::done();
     let done = course.chapters_done(&completed);
     let next = course.next(&completed).map(|index| index + 1);
+
     let words = match next {
         None => texts::AGAIN.into(),
         Some(_) if done == 0 => rule_course_text::START.into(),
         Some(number) => rule_course_text::continue_with(number),
     };
     let go = Callback::new(move |()| rule_course_view::go(page, next.unwrap_or(1)));
+
     let items = course.chapters.iter().zip(1_usize..).map(|(step, number)| {
         view! {
             <li>
@@ -87,6 +92,7 @@ fn RuleSteps() -> impl IntoView {
             </li>
         }
     });
+
     view! {
         <ProgressRow words go done count=course.chapter_count() describe=rule_course_text::progress />
         <details>

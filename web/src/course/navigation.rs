@@ -22,58 +22,83 @@ use crate::state::lesson_files;
 use crate::state::lesson_text as texts;
 use crate::state::open_lesson::OpenLesson;
 use crate::state::playback::Playback;
-use crate::state::progress::{add, story_key};
+use crate::state::progress;
 use crate::text::common;
+
+/// The way in which the run reaches a stop.
+#[derive(Clone, Copy, PartialEq)]
+enum Motion {
+    Jump,
+    /// Plays up to the stop, unless it is in another run or the reader prefers reduced motion.
+    Play,
+}
 
 /// Opens a lesson of the course, or the text of one, at the stop of a route. Returns false if either has a mistake.
 pub fn open(page: Page, route: &Route) -> bool {
     let course = Course::first();
-    let read = match &route.place {
-        Place::Text(text) => of_text(text),
-        Place::Lesson(name) => {
-            let Some(number) = lesson_link::number(name) else {
-                page.show_error(course_text::NO_LESSON, texts::NAMED, name);
-                return false;
-            };
-            of_course(&course, number)
-        }
-        _ => return false,
-    };
-    let Ok(mut lesson) =
-        read.map_err(|mistake| page.show_error(texts::UNREADABLE, texts::mistake(&mistake), mistake.found))
-    else {
-        return false;
-    };
-    if let Some(name) = &route.detour {
-        let Some(trying) = lesson.trying(name) else {
-            page.show_error(course_text::NO_LESSON, texts::NO_DETOUR, ["try=", name].concat());
-            return false;
-        };
-        lesson = trying;
-    }
-    let has_summary = route.detour.is_none() && lesson.number.is_some_and(|number| course.ends_part(number));
-    let count = lesson.stops().len() + usize::from(has_summary);
-    let stop = route.stop.as_deref().unwrap_or("1");
-    let Some(stop) = stop.parse().ok().filter(|stop: &usize| (1..=count).contains(stop)) else {
-        page.show_error(course_text::NO_LESSON, texts::so_many_stops(count), ["stop=", stop].concat());
-        return false;
-    };
-    let lesson = lesson.at(stop - 1, None);
+    let Some(lesson) = read_lesson(page, &course, &route.place) else { return false };
+    let Some(lesson) = at_linked_stop(page, &course, lesson, route) else { return false };
+
     page.enter(Activity::Lesson(lesson.clone()));
-    show(page, lesson, false);
+    show(page, lesson, Motion::Jump);
     page.notice.set(None);
     page.poster.set(false);
     page.tried.update(|tried| tried.course = true);
     true
 }
 
+/// Returns the lesson at its first stop. Shows an error if it is unknown or has a mistake.
+fn read_lesson(page: Page, course: &Course, place: &Place) -> Option<OpenLesson> {
+    let result = match place {
+        Place::Text(text) => of_text(text),
+        Place::Lesson(name) => {
+            let Some(number) = lesson_link::number(name) else {
+                page.show_error(course_text::NO_LESSON, texts::NAMED, name);
+                return None;
+            };
+            of_course(course, number)
+        }
+        _ => return None,
+    };
+
+    match result {
+        Ok(lesson) => Some(lesson),
+        Err(mistake) => {
+            page.show_error(texts::UNREADABLE, texts::mistake(&mistake), mistake.found);
+            None
+        }
+    }
+}
+
+/// Moves a lesson to the detour and the stop of a route. Shows an error if it lacks either.
+fn at_linked_stop(page: Page, course: &Course, mut lesson: OpenLesson, route: &Route) -> Option<OpenLesson> {
+    if let Some(name) = &route.detour {
+        let Some(in_detour) = lesson.trying(name) else {
+            page.show_error(course_text::NO_LESSON, texts::NO_DETOUR, ["try=", name].concat());
+            return None;
+        };
+        lesson = in_detour;
+    }
+
+    // The summary of a part counts as one more stop of its last chapter.
+    let has_summary = route.detour.is_none() && lesson.number.is_some_and(|number| course.ends_part(number));
+    let count = lesson.stops().len() + usize::from(has_summary);
+
+    let stop = route.stop.as_deref().unwrap_or("1");
+    let Some(number) = stop.parse().ok().filter(|number: &usize| (1..=count).contains(number)) else {
+        page.show_error(course_text::NO_LESSON, texts::so_many_stops(count), ["stop=", stop].concat());
+        return None;
+    };
+    Some(lesson.at(number - 1, None))
+}
+
 fn of_course(course: &Course, number: usize) -> Result<OpenLesson, LineMistake> {
-    let lesson = &course.chapters[number - 1];
+    let chapter = &course.chapters[number - 1];
     Ok(OpenLesson {
         number: Some(number),
-        source: Place::Lesson(lesson.scenario.clone()),
+        source: Place::Lesson(chapter.scenario.clone()),
         title: texts::title(course, number),
-        script: Arc::new(lesson.script(&|name| lesson_files::text(name).map(String::from))?),
+        script: Arc::new(chapter.script(&|name| lesson_files::text(name).map(String::from))?),
         ..OpenLesson::default()
     })
 }
@@ -84,29 +109,33 @@ fn of_text(text: &str) -> Result<OpenLesson, LineMistake> {
     if let Some((_, claim)) = script.false_claims().first() {
         return Err(claim.clone());
     }
+
     let title = script.stops().first().map(|stop| stop.run.scenario().title.clone()).filter(|title| !title.is_empty());
     let title = title.map_or(common::UNTITLED_STORY.into(), Into::into);
     Ok(OpenLesson { number: None, source: Place::Text(text.into()), title, script, ..OpenLesson::default() })
 }
 
-/// Goes to the stop of a lesson. With `plays`, the reader sees the way there.
-fn show(page: Page, lesson: OpenLesson, plays: bool) {
+/// Goes to the stop of a lesson, and stores the reader's progress.
+fn show(page: Page, lesson: OpenLesson, motion: Motion) {
     let stop = lesson.stop();
     let is_same_run = page.read(|playback| playback.is_run_of(stop));
     if !is_same_run {
         page.replace_run(Labelled::plain(stop.run.scenario().clone()), Time::ZERO, false);
     }
+
     page.selection.set_if_new(None);
-    let animates = plays && is_same_run && !browser::reduced_motion();
+    let animates = motion == Motion::Play && is_same_run && !browser::reduced_motion();
     page.change(|playback| if animates { playback.play_to_stop(stop) } else { playback.jump_to_stop(stop) });
+
     if let Place::Lesson(name) = &lesson.source
         && !page.is_embed
     {
         chapter_link::remember(&lesson);
         if lesson.is_at_end() {
-            add(name);
+            progress::add(name);
         }
     }
+
     page.advance(Activity::Lesson(lesson));
 }
 
@@ -114,16 +143,23 @@ fn show(page: Page, lesson: OpenLesson, plays: bool) {
 pub fn advance(page: Page, answer: Option<usize>) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
     let course = Course::first();
+
     match lesson.number {
-        _ if page.read(Playback::is_between_stops) => show(page, lesson, false),
-        _ if lesson.ends_detour() => lesson.at_choice().into_iter().for_each(|choice| show(page, choice, false)),
-        _ if !lesson.is_at_end() => show(page, lesson.at(lesson.stop_index + 1, answer), true),
+        _ if page.read(Playback::is_between_stops) => show(page, lesson, Motion::Jump),
+        _ if lesson.ends_detour() => {
+            if let Some(choice) = lesson.at_choice() {
+                show(page, choice, Motion::Jump);
+            }
+        }
+        _ if !lesson.is_at_end() => show(page, lesson.at(lesson.stop_index + 1, answer), Motion::Play),
+
+        // The last stop leads to the part's summary, the next chapter, the game, or else back to the first stop.
         Some(number) if course.ends_part(number) && !lesson.is_summary() => {
-            show(page, lesson.at(lesson.stop_index + 1, None), false);
+            show(page, lesson.at(lesson.stop_index + 1, None), Motion::Jump);
         }
         Some(number) if number < course.chapters.len() => go(page, number + 1),
         Some(_) if !page.is_embed => _ = page.go(Overlay::Map),
-        _ => show(page, lesson.at(0, None), false),
+        _ => show(page, lesson.at(0, None), Motion::Jump),
     }
 }
 
@@ -131,6 +167,7 @@ pub fn advance(page: Page, answer: Option<usize>) {
 pub fn toggle_motion(page: Page) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
     page.selection.set_if_new(None);
+
     page.change(|playback| {
         if playback.is_playing() {
             playback.stand_still();
@@ -145,41 +182,47 @@ pub fn toggle_motion(page: Page) {
 
 /// Closes the card of a server or message, and returns the focus to its button.
 pub fn close_card(page: Page) {
-    browser::find(".inspect-target[aria-expanded=true]").iter().for_each(browser::focus_on);
+    if let Some(button) = browser::find(".inspect-target[aria-expanded=true]") {
+        browser::focus_on(&button);
+    }
     page.clear_selection();
 }
 
 /// Tries a wrong rule of the open lesson.
 pub fn try_rule(page: Page, name: &str) {
     if let Some(lesson) = page.lesson.get_untracked().and_then(|lesson| lesson.trying(name)) {
-        show(page, lesson, false);
+        show(page, lesson, Motion::Jump);
     }
 }
 
 /// Goes from the end of a wrong rule to its control run.
 pub fn watch_control_run(page: Page) {
     if let Some(lesson) = page.lesson.get_untracked().filter(OpenLesson::offers_control_run) {
-        show(page, lesson.at(lesson.stop_index + 1, None), false);
+        show(page, lesson.at(lesson.stop_index + 1, None), Motion::Jump);
     }
 }
 
 /// Goes to the stop before. The first stop leads back to the choice of a rule, or to the lesson before.
 pub fn go_back(page: Page) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
-    match (lesson.stop_index, lesson.at_choice(), lesson.number) {
-        (0, Some(choice), _) => show(page, choice, false),
-        (0, None, Some(number @ 2..)) => go(page, number - 1),
-        (0, ..) => {}
-        (index, ..) => show(page, lesson.at(index - 1, None), false),
+
+    if lesson.stop_index > 0 {
+        show(page, lesson.at(lesson.stop_index - 1, None), Motion::Jump);
+    } else if let Some(choice) = lesson.at_choice() {
+        show(page, choice, Motion::Jump);
+    } else if let Some(number @ 2..) = lesson.number {
+        go(page, number - 1);
     }
 }
 
-/// Executes the command of a key in a lesson. Returns `None` if it has its usual effect.
+/// Executes the command of a key in a lesson. Returns `None` if it has its usual effect, and `Some(false)` if it has
+/// none.
 pub fn command(page: Page, command: Command) -> Option<bool> {
     use Command::{Close, FullScreen, Help, Present, SavedWork, Scenarios, Share};
     let lesson = page.lesson.get_untracked()?;
     let is_at_end = lesson.is_at_end() && !page.read(Playback::is_between_stops);
     let is_at_start = lesson.stop_index == 0 && lesson.detour.is_none();
+
     match command {
         // A clicker leaves an embedded chapter for the next slide, and not for the next chapter.
         Command::NextSection if page.is_embed && is_at_end => return Some(false),
@@ -208,11 +251,13 @@ pub fn watch(page: Page) {
 
 fn watch_scenario(page: Page, name: &'static str) {
     let Some(Ok(parsed)) = page.shipped(name).map(|shipped| scenario::parse(shipped.text)) else { return };
-    let (mut watch, mut is_done) = (Watch::of(parsed.scenario), false);
+    let mut watch = Watch::of(parsed.scenario);
+    let mut is_done = false;
+
     react(move || {
         if !is_done && page.watch(|playback| watch.check(playback.run())) {
             is_done = true;
-            add(&story_key(name));
+            progress::add(&progress::story_key(name));
         }
     });
 }

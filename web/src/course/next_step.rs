@@ -47,9 +47,11 @@ pub struct Hint {
 
 /// Returns the hint for the present moment.
 pub fn hint(playback: &Playback, tried: Tried) -> Hint {
-    let (Caption { text: says, situation, .. }, world) = (playback.caption(), playback.world());
+    let Caption { text: says, situation, .. } = playback.caption();
+    let world = playback.world();
     let cluster = Cluster::of(world);
     let tour_action = next_action(&cluster, tried);
+
     match (situation, cluster.down, world.leading()) {
         (Situation::TooFewUp, Some(server), _) => Hint { says, tour_action: TourAction::Restart(server), is_due: true },
         (Situation::NeedsHealing, ..) => Hint { says, tour_action: TourAction::Heal, is_due: true },
@@ -58,7 +60,11 @@ pub fn hint(playback: &Playback, tried: Tried) -> Hint {
             Hint { says, tour_action, is_due: !matches!(tour_action, TourAction::Restart(_)) }
         }
         (Situation::Elected | Situation::Calm | Situation::Measured, _, Some(leader)) => {
-            let subject = cluster.down.filter(|_| !cluster.has_cuts).map_or(tour_action, TourAction::Restart);
+            // The sentence is about a server that is down, even if the button first offers a write.
+            let subject = match cluster.down {
+                Some(server) if !cluster.has_cuts => TourAction::Restart(server),
+                _ => tour_action,
+            };
             Hint { says: lead_in(&cluster, leader, subject), tour_action, is_due: true }
         }
         _ => Hint { says, tour_action, is_due: situation == Situation::Note },
@@ -80,7 +86,7 @@ fn next_action(cluster: &Cluster<'_>, tried: Tried) -> TourAction {
 /// Describes a cluster that works, in a way that leads to the action.
 fn lead_in(cluster: &Cluster<'_>, leader: &Server, tour_action: TourAction) -> Text {
     let id = leader.id;
-    let said = match (tour_action, leader.store().and_then(|store| store.value("x"))) {
+    let sentence = match (tour_action, leader.store().and_then(|store| store.value("x"))) {
         (TourAction::Write, _) => None,
         (TourAction::CrashLeader, _) => cluster.saved_write(leader).map(|(client, write)| {
             text!("{client} hears “saved”. Does {write} survive a crash of {leader}?", client, write, leader = id)
@@ -96,7 +102,8 @@ fn lead_in(cluster: &Cluster<'_>, leader: &Server, tour_action: TourAction) -> T
         (TourAction::Course, _) => Some("A majority decides, so a minority may fail. The course shows why.".into()),
         (TourAction::Share, _) => Some("Click any server or message for details.".into()),
     };
-    said.unwrap_or_else(|| text!("{leader} leads: every write goes through it.", leader = id))
+
+    sentence.unwrap_or_else(|| text!("{leader} leads: every write goes through it.", leader = id))
 }
 
 /// Returns the action of [`TourAction::Wall`].

@@ -40,8 +40,9 @@ pub fn TourButton(hint: Memo<Hint>) -> impl IntoView {
     // In a paused run, it lets the reader continue until the action is due.
     let continues = move || !is_due() && !page.playing.get();
     let tour_action = move || hint.with(|hint| hint.tour_action);
-    let words = move || if continues() { t(common::CONTINUE) } else { t(words(page, tour_action())) };
-    let waits = move || (!is_due() && !continues()).to_string();
+    let label = move || if continues() { t(common::CONTINUE) } else { t(action_label(page, tour_action())) };
+    let is_disabled = move || (!is_due() && !continues()).to_string();
+
     let press = move |_| {
         if untrack(is_due) {
             carry_out(page, untrack(tour_action));
@@ -49,14 +50,15 @@ pub fn TourButton(hint: Memo<Hint>) -> impl IntoView {
             page.play();
         }
     };
+
     view! {
-        <button class="deed-button primary" aria-disabled=waits on:click=press>
-            {words}
+        <button class="deed-button primary" aria-disabled=is_disabled on:click=press>
+            {label}
         </button>
     }
 }
 
-fn words(page: Page, tour_action: TourAction) -> Text {
+fn action_label(page: Page, tour_action: TourAction) -> Text {
     match tour_action {
         TourAction::Write => page.write_label(),
         TourAction::CrashLeader => text!("Crash the leader"),
@@ -82,5 +84,6 @@ fn carry_out(page: Page, tour_action: TourAction) {
         }
         TourAction::Share => return page.dialog.set(Some(Dialog::Share)),
     }
+
     page.play();
 }

@@ -48,17 +48,19 @@ pub fn words(rule: Rule) -> Vec<String> {
             _ => words.push(input.name.to_owned()),
         }
     }
-    let (can_be_none, has_truth) = (
-        row.inputs.iter().any(|input| matches!(input.kind, Type::MaybeNumber | Type::MaybeServer)),
-        row.inputs.iter().any(|input| input.kind == Type::Truth),
-    );
-    words.extend(can_be_none.then(|| "none".to_owned()));
-    let more: &[&str] = match row.answer {
-        Type::Truth if has_truth => &["and", "or", "not"],
+
+    let can_be_none = row.inputs.iter().any(|input| matches!(input.kind, Type::MaybeNumber | Type::MaybeServer));
+    if can_be_none {
+        words.push("none".to_owned());
+    }
+
+    let has_boolean_input = row.inputs.iter().any(|input| input.kind == Type::Truth);
+    let operators: &[&str] = match row.answer {
+        Type::Truth if has_boolean_input => &["and", "or", "not"],
         Type::Truth => &["=", "!=", "<", "<=", ">", ">=", "and", "or", "not"],
         _ => &["+", "-", "*", "/", "min(a, b)", "max(a, b)"],
     };
-    words.extend(more.iter().map(|word| (*word).to_owned()));
+    words.extend(operators.iter().map(|word| (*word).to_owned()));
     words
 }
 

@@ -1,5 +1,8 @@
 //! The current step of the course "Write Raft", above the picture: the reader writes a rule, and the page answers with
 //! a run in which it fails, or shows that it is right.
+//!
+//! A step is a scenario with a *given* rule, which the reader edits. After a right rule, the step may ask in which run
+//! a *nearly right* rule fails.
 
 use std::cell::RefCell;
 
@@ -24,10 +27,10 @@ use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::course::{Chapter, Course, Nearly};
-use crate::state::progress::{add, done};
+use crate::state::progress;
 use crate::state::quiz::Mark;
 use crate::state::quiz_text;
-use crate::state::rule_failure::{Failure, find};
+use crate::state::rule_failure::{self, Failure};
 use crate::state::scenarios;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -36,6 +39,10 @@ use crate::text::language::{authored, t};
 const FIELD: &str = "rule-answer";
 /// The button that opens the next step.
 const NEXT: &str = "rule-next";
+
+const HINTS_PER_STEP: usize = 3;
+/// The milliseconds between opening a step and focusing its field.
+const FOCUS_DELAY: u64 = 100;
 
 /// The reader's work on the course.
 #[derive(Default)]
@@ -52,33 +59,41 @@ fn work(page: Page) -> RwSignal<Work> {
 
 /// Begins the work on a step, with the rule that the reader has typed there before.
 fn begin(page: Page, step: &'static str) {
-    let (left, mut drafts) = (work(page).get_untracked(), page.state::<CourseWork>().drafts.borrow_mut());
-    if let Some(draft) = left.draft {
-        drafts.insert(left.step, draft);
+    let previous = work(page).get_untracked();
+    let mut drafts = page.state::<CourseWork>().drafts.borrow_mut();
+    if let Some(draft) = previous.draft {
+        drafts.insert(previous.step, draft);
     }
+
     work(page).set(Work { step, draft: drafts.get(step).cloned(), ..Work::default() });
 }
 
 /// Puts a rule into the field and into the URL.
 fn type_rule(page: Page, draft: Option<String>) {
     page.change_sandbox(|sandbox| sandbox.typed_rule.clone_from(&draft));
+
     if work(page).with_untracked(|work| work.draft != draft) {
-        work(page).update(|work| (work.draft, work.is_right, work.guess) = (draft, false, None));
+        work(page).update(|work| {
+            work.draft = draft;
+            work.is_right = false;
+            work.guess = None;
+        });
     }
 }
 
-/// Opens a step, from 1, by its address, so that it can be shared.
+/// Opens a step, from 1, by its URL, so that it can be shared.
 pub fn go(page: Page, step: usize) {
     let Some(name) = Course::rules().chapter(step).and_then(|lesson| scenarios::name(&lesson.scenario)) else { return };
     begin(page, name);
     page.go(Place::Demo(name.into()));
-    scheduler::later(100, || browser::focus(FIELD));
+    scheduler::later(FOCUS_DELAY, || browser::focus(FIELD));
 }
 
 /// Returns true if the open scenario belongs to the course, and subscribes to that.
 pub fn is_step(page: Page) -> bool {
     let has_task = move |name| {
-        page.shipped(name).and_then(|it| parse(it.text).ok()).is_some_and(|it| !it.scenario.rules_to_write.is_empty())
+        let parsed = page.shipped(name).and_then(|shipped| parse(shipped.text).ok());
+        parsed.is_some_and(|parsed| !parsed.scenario.rules_to_write.is_empty())
     };
     !page.is_embed && page.library_scenario.get().is_some_and(has_task)
 }
@@ -100,14 +115,18 @@ pub(super) fn RuleStep() -> impl IntoView {
         let number = course.number(scenario_name)?;
         let given = parse(page.shipped(scenario_name)?.text).ok()?.scenario;
         let rule = *given.rules_to_write.first()?;
+
         if work(page).with_untracked(|work| work.step != scenario_name) {
             begin(page, scenario_name);
         }
+
         // The rule in the URL has priority over the one that this tab remembers.
         page.visit.track();
         let linked = untrack(|| page.activity()).sandbox()?.typed_rule.clone();
         type_rule(page, linked.or(work(page).get_untracked().draft));
-        let (about, is_last) = (given.about.join(" "), number == course.chapters.len());
+
+        let about = given.about.join(" ");
+        let is_last = number == course.chapters.len();
         let given_rules = given.rules.clone();
         let Chapter { hints, nearly, .. } = course.chapters[number - 1].clone();
         Some(view! {
@@ -129,14 +148,18 @@ pub(super) fn RuleStep() -> impl IntoView {
             </section>
         })
     };
+
     view! { <Anew view=card /> }
 }
 
 /// The name of a step, and the ways to other steps.
 #[component]
 fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
-    let (page, lesson, count) = (use_page(), &course.chapters[number - 1], course.chapters.len());
+    let page = use_page();
+    let step = &course.chapters[number - 1];
+    let count = course.chapters.len();
     let work = work(page);
+
     let previous = (number > 1).then(|| {
         view! {
             <button class="small" on:click=move |_| go(page, number - 1)>
@@ -152,13 +175,14 @@ fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
             </button>
         }
     });
+
     view! {
         <div class="lesson-head">
             <h2 id="rule-step-name">
                 <small>{t(texts::step(number, count))}</small>
                 " "
-                <span>{authored(&lesson.title)}</span>
-                <When holds=move || work.with(|work| done().has(work.step))>
+                <span>{authored(&step.title)}</span>
+                <When holds=move || work.with(|work| progress::done().has(work.step))>
                     <DoneSign />
                 </When>
             </h2>
@@ -177,31 +201,38 @@ fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
 /// Closes the step. With all tools, its run stays.
 fn leave(page: Page) {
     match page.layout.get_untracked() {
-        Layout::Tools => page.change_sandbox(|sandbox| (sandbox.library_scenario, sandbox.typed_rule) = (None, None)),
+        Layout::Tools => page.change_sandbox(|sandbox| {
+            sandbox.library_scenario = None;
+            sandbox.typed_rule = None;
+        }),
         _ => _ = page.go(Place::Start),
     }
 }
 
-/// The field for a rule, with the button that checks it. Its children stand after this button.
+/// The field for a rule, with the button that checks it. Its children follow this button.
 #[component]
 fn RuleField(scenario_name: &'static str, rule: Rule, given: Scenario, children: Children) -> impl IntoView {
-    let (page, given) = (use_page(), StoredValue::new_local(given));
+    let page = use_page();
+    let given = StoredValue::new_local(given);
     let work = work(page);
-    let own = move |given: &Scenario| given.rules.first().map(|edited| edited.expression.shown(rule).to_string());
-    let typed = move || work.with(|work| work.draft.clone()).or_else(|| given.with_value(own)).unwrap_or_default();
+    let name = format!("{} =", rule.name());
+
+    // The field shows the given rule until the reader types.
+    let given_expression =
+        move || given.with_value(|given| Some(given.rules.first()?.expression.shown(rule).to_string()));
+    let typed = move || work.with(|work| work.draft.clone()).or_else(given_expression).unwrap_or_default();
+
     let edit = move |event| type_rule(page, Some(event_target_value(&event)));
     let check = move || {
-        if let Ok(edited) = read(rule, &untrack(typed)) {
-            let given = given.get_value();
-            TOOLS.with(move |tools| {
-                // The reader may have left this step by then.
-                if page.library_scenario.get_untracked() == Some(scenario_name) {
-                    (tools.check_rule)(page, scenario_name, given, edited);
-                }
-            });
-        }
+        let Ok(edited) = read(rule, &untrack(typed)) else { return };
+        let given = given.get_value();
+        TOOLS.with(move |tools| {
+            if is_still_open(page, scenario_name) {
+                (tools.check_rule)(page, scenario_name, given, edited);
+            }
+        });
     };
-    let name = format!("{} =", rule.name());
+
     view! {
         <div class="why-row rule-row">
             <label class="rule">
@@ -234,6 +265,7 @@ fn RuleVerdict(rule: Rule, is_last: bool) -> impl IntoView {
             _ => work.says.clone(),
         })
     };
+
     view! {
         <div>
             <p id="rule-step-says" role="status">
@@ -256,13 +288,18 @@ fn RuleVerdict(rule: Rule, is_last: bool) -> impl IntoView {
 /// The question after a right rule: a run in which a rule that is nearly right fails.
 #[component]
 fn NearlyRightQuestion(scenario_name: &'static str, rule: Rule, nearly: Nearly) -> impl IntoView {
-    let (page, is_asked, nearly) = (use_page(), !nearly.rule.is_empty(), StoredValue::new(nearly));
+    let page = use_page();
+    let is_asked = !nearly.rule.is_empty();
+    let nearly = StoredValue::new(nearly);
     let work = work(page);
+
     let guess = move |run: String| {
+        // The course lists the failing run first.
         let is_right = run == nearly.read_value().runs[0];
         view! { <GuessButton run is_right /> }
     };
-    let show = move |_| show(page, scenario_name, rule, &nearly.get_value().rule);
+    let show = move |_| show_failure(page, scenario_name, rule, &nearly.get_value().rule);
+
     view! {
         <div>
             <When holds=move || is_asked && work.with(|work| work.is_right)>
@@ -289,7 +326,8 @@ fn NearlyRightQuestion(scenario_name: &'static str, rule: Rule, nearly: Nearly) 
 /// The button of a run that the reader can expect to fail.
 #[component]
 fn GuessButton(run: String, is_right: bool) -> impl IntoView {
-    let (work, run) = (work(use_page()), StoredValue::new(run));
+    let work = work(use_page());
+    let run = StoredValue::new(run);
     let is_chosen = move || work.with(|work| work.guess == Some(run.get_value()));
     let mark = move || match work.with(|work| work.guess.is_some()) {
         true if is_right => Mark::Right,
@@ -297,6 +335,7 @@ fn GuessButton(run: String, is_right: bool) -> impl IntoView {
         true => Mark::Other,
         false => Mark::Open,
     };
+
     view! {
         <button
             data-right=move || (mark() == Mark::Right).to_string()
@@ -312,14 +351,14 @@ fn GuessButton(run: String, is_right: bool) -> impl IntoView {
 }
 
 /// Opens a run in which a rule fails, and keeps the step open.
-fn show(page: Page, scenario_name: &'static str, rule: Rule, expression: &str) {
+fn show_failure(page: Page, scenario_name: &'static str, rule: Rule, expression: &str) {
     let Ok(edited) = read(rule, expression) else { return };
-    find(page, vec![edited], move |failure| {
-        if page.library_scenario.get_untracked() == Some(scenario_name)
+    rule_failure::find(page, vec![edited], move |failure| {
+        if is_still_open(page, scenario_name)
             && let Failure::Violates(run) | Failure::Stalls(run, _) = failure
         {
             work(page).update(|work| work.shows_other = true);
-            open(page, Scenario { rules_to_write: vec![rule], ..run }, Time::ZERO);
+            open_run(page, Scenario { rules_to_write: vec![rule], ..run }, Time::ZERO);
         }
     });
 }
@@ -345,15 +384,21 @@ fn RuleWords(rule: Rule) -> impl IntoView {
 /// The button that shows the next hint. After the last one, it begins again.
 #[component]
 fn RuleHintButton(hints: Vec<String>) -> impl IntoView {
-    let (page, count) = (use_page(), hints.len());
-    let next = move || work(page).with(|work| work.hints % 3);
+    let page = use_page();
+    let count = hints.len();
+    let next = move || work(page).with(|work| work.hints % HINTS_PER_STEP);
+
     let show = move |_| {
-        let place = untrack(next);
-        if let Some(hint) = hints.get(place) {
+        let index = untrack(next);
+        if let Some(hint) = hints.get(index) {
             page.announcement.set(hint.clone().into());
-            work(page).update(|work| (work.says, work.hints) = (hint.clone().into(), place + 1));
+            work(page).update(|work| {
+                work.says = hint.clone().into();
+                work.hints = index + 1;
+            });
         }
     };
+
     view! { <button on:click=show>{move || t(texts::hint(next() + 1, count))}</button> }
 }
 
@@ -362,36 +407,60 @@ pub(super) fn check(page: Page, scenario_name: &'static str, given: Scenario, ed
     let comparison = edited.compare();
     let with_rule = Scenario { rules: vec![edited.clone()], ..given };
     if comparison == Comparison::Same {
-        add(scenario_name);
-        say(page, texts::RIGHT.into(), true);
-        return open(page, with_rule, Time::ZERO);
+        progress::add(scenario_name);
+        announce(page, Feedback::Right);
+        return open_run(page, with_rule, Time::ZERO);
     }
-    let why = comparison.text(edited.rule);
-    say(page, texts::LOOKS.into(), false);
-    find(page, vec![edited], move |failure| {
-        // The reader may have left the course.
-        if page.library_scenario.get_untracked() != Some(scenario_name) {
+
+    let difference = comparison.text(edited.rule);
+    announce(page, Feedback::Wrong(texts::LOOKS.into()));
+    rule_failure::find(page, vec![edited], move |failure| {
+        if !is_still_open(page, scenario_name) {
             return;
         }
+
         let (result, run, at) = match failure {
             Failure::Violates(run) => (texts::VIOLATES, run, Time::ZERO),
             Failure::Stalls(run, end) => (texts::STALLS, run, end),
             Failure::None => (texts::NO_RUN, with_rule.clone(), Time::ZERO),
         };
-        say(page, Text::sentences([why, result.into()]), false);
+        announce(page, Feedback::Wrong(Text::sentences([difference, result.into()])));
+
         let run = Scenario { title: with_rule.title, rules_to_write: with_rule.rules_to_write, ..run };
-        open(page, run, at);
+        open_run(page, run, at);
     });
 }
 
-fn say(page: Page, says: Text, is_right: bool) {
+/// Returns false if the reader has left a step during a download or a search.
+fn is_still_open(page: Page, scenario_name: &str) -> bool {
+    page.library_scenario.get_untracked() == Some(scenario_name)
+}
+
+/// The page's answer to a checked rule.
+enum Feedback {
+    Right,
+    Wrong(Text),
+}
+
+fn announce(page: Page, feedback: Feedback) {
+    let (says, is_right) = match feedback {
+        Feedback::Right => (Text::from(texts::RIGHT), true),
+        Feedback::Wrong(says) => (says, false),
+    };
+
     page.announcement.set(says.clone());
-    work(page).update(|work| (work.says, work.is_right, work.shows_other) = (says, is_right, false));
+    work(page).update(|work| {
+        work.says = says;
+        work.is_right = is_right;
+        work.shows_other = false;
+    });
 }
 
 /// Opens a run of the step, and keeps the step open.
-fn open(page: Page, run: Scenario, at: Time) {
-    page.replace_run(Labelled::plain(run), at, at == Time::ZERO);
+fn open_run(page: Page, run: Scenario, at: Time) {
+    let plays = at == Time::ZERO;
+    page.replace_run(Labelled::plain(run), at, plays);
+
     let is_right = work(page).with_untracked(|work| work.is_right);
     browser::focus_soon(if is_right { NEXT } else { FIELD });
 }
