@@ -20,17 +20,19 @@ pub fn ExamPaper(rules: &'static str, children: Children) -> impl IntoView {
     }
 }
 
-/// A question with its logs and answers. Its children stand below them.
+/// A question with its logs and answers. Its children appear below them.
 #[component]
 pub fn ExamQuestion(
-    place: usize,
+    position: usize,
     question: SheetQuestion,
     choices: AnyView,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
-    let number = format!("{}. ", place + 1);
+    let number = format!("{}. ", position + 1);
     let class = if matches!(question.field, AnswerField::OneOf(_)) { "exam-choices" } else { "exam-choices short" };
-    let (rows, columns) = (question.rows(), question.columns());
+    let rows = question.rows();
+    let columns = question.columns();
+
     view! {
         <fieldset>
             <legend>
@@ -45,9 +47,11 @@ pub fn ExamQuestion(
     }
 }
 
-/// Returns the number of a term's colour. A released question must look the same on each sheet, so it keeps six colours.
+/// Returns the number of a term's colour, from 1, or 0 for term 0.
 fn tint(term: Term) -> u64 {
-    term.0.checked_sub(1).map_or(0, |earlier| earlier % 6 + 1)
+    /// A released question must look the same on each sheet, so this number stays.
+    const COLOURS: u64 = 6;
+    term.0.checked_sub(1).map_or(0, |index| index % COLOURS + 1)
 }
 
 /// The logs of a question, and what it says about each server.
@@ -56,22 +60,23 @@ fn ExamLogs(rows: Vec<ShownLog>, columns: usize) -> impl IntoView {
     let index = |index: usize| view! { <th scope="col">{index.to_string()}</th> };
     let cell = |term: &Term| view! { <td class=format!("bg{}", tint(*term))>{term.to_string()}</td> };
     let row = |ShownLog { name, terms, facts, .. }: ShownLog| {
-        let rest = (columns + 1 - terms.len()).to_string();
+        let remaining_columns = (columns + 1 - terms.len()).to_string();
+        let facts_cell = (!facts.is_empty()).then(|| {
+            view! {
+                <td class="exam-facts" colspan=remaining_columns>
+                    {facts}
+                </td>
+            }
+        });
         view! {
             <tr>
                 <th scope="row">{name}</th>
                 {terms.iter().map(cell).collect_view()}
-                {(!facts.is_empty())
-                    .then(|| {
-                        view! {
-                            <td class="exam-facts" colspan=rest>
-                                {facts}
-                            </td>
-                        }
-                    })}
+                {facts_cell}
             </tr>
         }
     };
+
     view! {
         <table>
             <tr>

@@ -10,7 +10,7 @@ use super::practice_text::PROOF;
 use super::revision::chapter_for;
 use super::story_question::{self, StoryQuestion};
 
-/// The number of exam questions: two of each kind. They come first, because earlier releases stored rounds of only them.
+/// The number of exam questions: two of each kind. They come first, because rounds of earlier releases had no others.
 const EXAM_QUESTIONS: usize = 10;
 
 /// The number of questions in a round.
@@ -75,12 +75,15 @@ impl Round {
         let mut words = text.split(' ');
         let exam = ExamPlan::read(words.next()?).ok()?;
         let position = words.next()?.parse().ok()?;
+
         let mut round = Round::new(exam.level, exam.seed);
         for word in words {
             round.submit(word.parse().ok()?);
             round.advance();
         }
         round.review(position);
+
+        // The steps above ignore or correct what does not fit, so a damaged text differs from that of the result.
         (round.write() == text).then_some(round)
     }
 

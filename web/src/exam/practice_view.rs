@@ -9,7 +9,7 @@ use super::answer_view::OpenQuestion;
 use super::practice::{QUESTIONS, Question, Round, proof_of};
 use super::practice_text as texts;
 use super::settings_view::ExamSelect;
-use super::story_question_view::{OpenStoryQuestion, said};
+use super::story_question_view::{OpenStoryQuestion, translated};
 use crate::components::modal::Modal;
 use crate::dom::flow::Anew;
 use crate::dom::{browser, scheduler};
@@ -18,37 +18,39 @@ use crate::state::course::Course;
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{t, verbatim};
 
-/// The name of the round in the storage.
-const STORED: &str = "practice";
+const STORAGE_KEY: &str = "practice";
+
 /// The ids of the elements that take the focus: at a new question, and after an answer.
 const HEADING: &str = "practice-heading";
 const VERDICT: &str = "practice-verdict";
 
 /// The round of this tab. It outlives the dialog, which closes for each proof.
-struct Practice(RwSignal<Round>);
+struct Practice {
+    round: RwSignal<Round>,
+}
 
 impl Default for Practice {
     fn default() -> Self {
-        let stored = browser::stored(STORED).and_then(|text| Round::read(&text));
-        Practice(RwSignal::new(stored.unwrap_or_else(|| draw(Level::Easy))))
+        let stored = browser::stored(STORAGE_KEY).and_then(|text| Round::read(&text));
+        Practice { round: RwSignal::new(stored.unwrap_or_else(|| random_round(Level::Easy))) }
     }
 }
 
 impl Practice {
     /// Changes the round, and stores it.
     fn change(&self, change: impl FnOnce(&mut Round)) {
-        self.0.update(change);
-        browser::store(STORED, &self.0.with_untracked(Round::write));
+        self.round.update(change);
+        browser::store(STORAGE_KEY, &self.round.with_untracked(Round::write));
     }
 
     /// Does the same for a button that leaves the screen with the change.
-    fn turn(&self, change: impl FnOnce(&mut Round)) {
+    fn change_and_refocus(&self, change: impl FnOnce(&mut Round)) {
         self.change(change);
         browser::focus(HEADING);
     }
 }
 
-fn draw(level: Level) -> Round {
+fn random_round(level: Level) -> Round {
     Round::new(level, getrandom::u32().unwrap_or_else(|_| scheduler::clock() as u32))
 }
 
@@ -58,10 +60,11 @@ pub fn PracticeDialog() -> impl IntoView {
     let page = use_page();
     page.pause_behind_dialog();
     let practice = page.state::<Practice>();
-    let round = practice.0;
+    let round = practice.round;
     let shown = Memo::new(move |_| {
         round.with(|round| round.question().map(|(position, question)| (position, question.clone())))
     });
+
     let heading = move || {
         round.with(|round| match round.question() {
             Some((position, _)) => texts::position(position + 1, QUESTIONS),
@@ -72,6 +75,7 @@ pub fn PracticeDialog() -> impl IntoView {
         Some((position, question)) => view! { <PracticeQuestion position question /> }.into_any(),
         None => view! { <RoundResult /> }.into_any(),
     };
+
     view! {
         <Modal title=TEST_YOURSELF>
             <div class="exam">
@@ -82,8 +86,8 @@ pub fn PracticeDialog() -> impl IntoView {
                     <ExamSelect
                         name=texts::DIFFICULTY
                         options=Level::NAMES.into()
-                        now=Signal::derive(move || round.with(|round| round.exam().level as usize))
-                        set=move |index| practice.change(|round| *round = draw(Level::ALL[index]))
+                        selected=Signal::derive(move || round.with(|round| round.exam().level as usize))
+                        set=move |index| practice.change(|round| *round = random_round(Level::ALL[index]))
                     />
                 </div>
                 <Anew view=body />
@@ -96,8 +100,9 @@ pub fn PracticeDialog() -> impl IntoView {
 #[component]
 fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
     let practice = use_page().state::<Practice>();
-    let submitted = Memo::new(move |_| practice.0.with(Round::answer));
+    let submitted = Memo::new(move |_| practice.round.with(Round::answer));
     let chosen = RwSignal::new(submitted.get_untracked());
+
     let choose = Callback::new(move |answer| chosen.set(answer));
     let submit = move || {
         if let Some(answer) = chosen.get_untracked() {
@@ -111,9 +116,10 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
             submit();
         }
     };
+
     let is_set_of_servers = matches!(question, Question::Exam(SheetQuestion { field: AnswerField::Servers(_), .. }));
     let asked = question.clone();
-    let outcome = move || match submitted.get() {
+    let verdict_or_button = move || match submitted.get() {
         Some(answer) => view! { <Verdict question=asked.clone() answer /> }.into_any(),
         None => view! {
             <div class="with">
@@ -125,16 +131,18 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
         }
         .into_any(),
     };
-    let rules = practice.0.with_untracked(|round| round.exam().sheet(0).rules());
+
+    let rules = practice.round.with_untracked(|round| round.exam().sheet(0).rules());
     // Only the exam is in English, and has assumptions.
     let is_of_exam = matches!(question, Question::Exam(_));
     let is_checked = Signal::derive(move || submitted.get().is_some());
     let fields = match question {
         Question::Exam(question) => {
-            view! { <OpenQuestion number=position question answer=chosen.into() choose is_checked /> }.into_any()
+            view! { <OpenQuestion position question answer=chosen.into() choose is_checked /> }.into_any()
         }
         Question::Story(question) => view! { <OpenStoryQuestion question chosen is_checked /> }.into_any(),
     };
+
     view! {
         <div class="exam">
             <fieldset
@@ -146,7 +154,7 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
             >
                 {fields}
             </fieldset>
-            <Anew view=outcome />
+            <Anew view=verdict_or_button />
             <details hidden=!is_of_exam open=position == 0>
                 <summary>{t(texts::ASSUMPTIONS)}</summary>
                 <small lang="en">{verbatim(rules)}</small>
@@ -155,34 +163,29 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
     }
 }
 
-/// The verdict on an answer, the reason for the right one, and the ways on.
+/// The verdict on an answer, the reason for the right one, and the buttons that continue.
 #[component]
 fn Verdict(question: Question, answer: usize) -> impl IntoView {
     let page = use_page();
     let practice = page.state::<Practice>();
     let is_right = answer == question.right();
     let revisit = question.chapter_to_revisit(answer).map(|chapter| view! { <RevisitLink chapter /> });
-    let (right, proof, reason) = match question.clone() {
-        Question::Exam(question) => {
-            let right = match &question.field {
-                AnswerField::OneOf(texts) => texts[question.right].clone(),
-                field => field.words(question.right),
-            };
-            (right, question.proof.words(), view! { <ExamReason question answer /> }.into_any())
-        }
-        Question::Story(question) => {
-            let right = said(&question.quiz.answers.listed()[question.right].text);
-            (right, texts::TO_STORY, view! { <p>{said(&question.reason)}</p> }.into_any())
-        }
+
+    let right = right_answer_text(&question);
+    let (proof_label, reason) = match question.clone() {
+        Question::Exam(question) => (question.proof.words(), view! { <ExamReason question answer /> }.into_any()),
+        Question::Story(question) => (texts::TO_STORY, view! { <p>{translated(&question.reason)}</p> }.into_any()),
     };
-    let prove = move |_| {
+    let next_label = if practice.round.with_untracked(Round::is_complete) { texts::TO_RESULT } else { texts::NEXT };
+
+    let show_proof = move |_| {
         let route = match &question {
             Question::Exam(question) => proof_of(question),
             Question::Story(question) => question.route(),
         };
         page.leave_dialog(move || _ = page.go(route));
     };
-    let next = if practice.0.with_untracked(Round::is_complete) { texts::TO_RESULT } else { texts::NEXT };
+
     view! {
         <div class="exam">
             <div id=VERDICT class="exam-reason practice-verdict" tabindex="-1" data-right=is_right.to_string()>
@@ -190,13 +193,23 @@ fn Verdict(question: Question, answer: usize) -> impl IntoView {
                 {reason}
             </div>
             <div class="with">
-                <button class="primary" on:click=move |_| practice.turn(Round::advance)>
-                    {t(next)}
+                <button class="primary" on:click=move |_| practice.change_and_refocus(Round::advance)>
+                    {t(next_label)}
                 </button>
-                <button on:click=prove>{t(proof)}</button>
+                <button on:click=show_proof>{t(proof_label)}</button>
                 {revisit}
             </div>
         </div>
+    }
+}
+
+fn right_answer_text(question: &Question) -> String {
+    match question {
+        Question::Exam(question) => match &question.field {
+            AnswerField::OneOf(options) => options[question.right].clone(),
+            field => field.words(question.right),
+        },
+        Question::Story(question) => translated(&question.quiz.answers.listed()[question.right].text),
     }
 }
 
@@ -208,6 +221,7 @@ fn ExamReason(question: SheetQuestion, answer: usize) -> impl IntoView {
     });
     // A reason often has one sentence for each server.
     let reason = question.reason.split_inclusive(". ").map(|sentence| view! { <p>{verbatim(sentence)}</p> });
+
     view! {
         {belief}
         <div lang="en">{reason.collect_view()}</div>
@@ -222,11 +236,13 @@ fn RevisitLink(chapter: &'static str) -> impl IntoView {
     let course = Course::first();
     let number = course.number(chapter)?;
     let words = t(texts::revisit(number, &course.chapter(number)?.title));
+
     let route = move || Route::from(Place::Lesson(chapter.into()));
     let open = move |event: MouseEvent| {
         event.prevent_default();
         page.leave_dialog(move || _ = page.go(route()));
     };
+
     Some(view! {
         <a class="revisit" href=route().to_string() on:click=open>
             {words}
@@ -244,25 +260,27 @@ fn belief(question: &SheetQuestion, answer: usize) -> Option<String> {
 #[component]
 fn RoundResult() -> impl IntoView {
     let practice = use_page().state::<Practice>();
-    let round = practice.0.get_untracked();
+    let round = practice.round.get_untracked();
+
     let row = |(position, (question, answer)): (usize, (&Question, usize))| {
         let title = match question {
             Question::Exam(question) => t(question.kind.title()),
-            Question::Story(question) => said(&question.quiz.question),
+            Question::Story(question) => translated(&question.quiz.question),
         };
         let sign = if answer == question.right() { '✓' } else { '✕' };
+        let review = move |_| practice.change_and_refocus(|round| round.review(position));
         view! {
             <li>
-                <button on:click=move |_| {
-                    practice.turn(|round| round.review(position))
-                }>{verbatim(format!("{sign} {}. ", position + 1))} {title}</button>
+                <button on:click=review>{verbatim(format!("{sign} {}. ", position + 1))} {title}</button>
                 {question.chapter_to_revisit(answer).map(|chapter| view! { <RevisitLink chapter /> })}
             </li>
         }
     };
-    let restart = move |level| move |_| practice.turn(|round| *round = draw(level));
+
+    let restart = move |level| move |_| practice.change_and_refocus(|round| *round = random_round(level));
     let level = round.exam().level;
     let harder = Level::ALL.get(level as usize + 1).copied();
+
     view! {
         <div class="exam">
             <ol class="practice-results" role="list">

@@ -68,6 +68,7 @@ pub fn chapter_for(question: &SheetQuestion, answer: usize) -> &'static str {
         Proof::Bug(name) => Some(name),
         _ => question.mistakes(answer).first().map(|mistake| mistake.name()),
     };
+
     subject.and_then(chapter_about).unwrap_or(match question.kind {
         QuestionKind::Winner => "who-may-lead",
         QuestionKind::Safe => "still-lost",

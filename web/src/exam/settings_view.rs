@@ -26,23 +26,21 @@ pub fn ExamSettings(
     is_brief: bool,
 ) -> impl IntoView {
     let chosen = use_page().state::<ChosenExam>();
-    let restore = move |link: &str| ExamPlan::read(link).into_iter().for_each(|exam| chosen.choose(exam));
-    let has_edition =
-        Memo::new(move |shown| !is_brief || shown == Some(&true) || chosen.get().edition == Edition::First);
-    let set_edition = move |place: usize| {
-        let mut exam = untrack(|| chosen.get());
-        exam.edition = [Edition::First, Edition::Second][place];
-        if exam.edition == Edition::First && exam.kind == QuestionKind::Rule {
-            exam.kind = QuestionKind::Mixed;
-        }
-        // Edition 1 has no own logs, so the exam with them stays among the stored ones.
-        if std::mem::take(&mut exam.own).is_empty() { chosen.choose(exam.fitted()) } else { chosen.open(exam.fitted()) }
-    };
+    // Once shown, the field stays, so that choosing edition 2 does not hide it.
+    let shows_edition =
+        Memo::new(move |was_shown| !is_brief || was_shown == Some(&true) || chosen.get().edition == Edition::First);
     let lacks_figure_8 = move || {
         let exam = chosen.get();
         exam.level != Level::Hard && matches!(exam.kind, QuestionKind::Safe | QuestionKind::Mixed)
     };
-    let own = move |place| view! { <OwnQuestionRow place /> };
+
+    let restore = move |link: &str| {
+        if let Ok(exam) = ExamPlan::read(link) {
+            chosen.choose(exam);
+        }
+    };
+    let own_row = move |position| view! { <OwnQuestionRow position /> };
+
     view! {
         <div class="exam-stored">
             <VersionCards versions=chosen.stored about=texts::STORED field=FIELDS shown=String::new show=restore />
@@ -51,40 +49,57 @@ pub fn ExamSettings(
                     <ExamSelect
                         name="Kind"
                         options=titles(QuestionKind::ALL)
-                        now=Signal::derive(move || chosen.get().kind as usize)
-                        set=move |place| chosen.change(|exam| exam.kind = QuestionKind::ALL[place])
+                        selected=Signal::derive(move || chosen.get().kind as usize)
+                        set=move |index| chosen.change(|exam| exam.kind = QuestionKind::ALL[index])
                     />
                     <ExamSelect
                         name="Level"
                         options=Level::NAMES.into()
-                        now=Signal::derive(move || chosen.get().level as usize)
-                        set=move |place| chosen.change(|exam| exam.level = Level::ALL[place])
+                        selected=Signal::derive(move || chosen.get().level as usize)
+                        set=move |index| chosen.change(|exam| exam.level = Level::ALL[index])
                     />
                     <ExamNumber
                         name="Questions"
-                        now=Signal::derive(move || chosen.get().count)
+                        value=Signal::derive(move || chosen.get().count)
                         range=move || (chosen.get().least(), chosen.get().kind.most())
                         set=move |count| chosen.change(|exam| exam.count = count)
                     />
                     <ExamNumber
                         name="Seed"
-                        now=Signal::derive(move || chosen.get().seed)
+                        value=Signal::derive(move || chosen.get().seed)
                         range=|| (1, u32::MAX)
                         set=move |seed| chosen.change(|exam| exam.seed = seed)
                     />
-                    <div hidden=move || !has_edition.get()>
+                    <div hidden=move || !shows_edition.get()>
                         <ExamSelect
                             name="Edition"
                             options=texts::EDITIONS.into()
-                            now=Signal::derive(move || chosen.get().edition as usize - 1)
-                            set=set_edition
+                            selected=Signal::derive(move || chosen.get().edition as usize - 1)
+                            set=move |index| set_edition(chosen, [Edition::First, Edition::Second][index])
                         />
                     </div>
                 </div>
                 <small hidden=move || !lacks_figure_8()>{t(texts::LACKS_FIGURE_8)}</small>
-                <Repeat count=move || chosen.get().own.len() children=own />
+                <Repeat count=move || chosen.get().own.len() children=own_row />
             </div>
         </div>
+    }
+}
+
+/// Changes the edition. Edition 1 has no questions about rules, and none about the instructor's own logs.
+fn set_edition(chosen: &ChosenExam, edition: Edition) {
+    let mut exam = untrack(|| chosen.get());
+    exam.edition = edition;
+    if edition == Edition::First && exam.kind == QuestionKind::Rule {
+        exam.kind = QuestionKind::Mixed;
+    }
+
+    if exam.own.is_empty() {
+        chosen.choose(exam.fitted());
+    } else {
+        // Unlike `choose`, `open` keeps the exam with the own logs among the stored ones.
+        exam.own.clear();
+        chosen.open(exam.fitted());
     }
 }
 
@@ -94,59 +109,69 @@ fn titles(kinds: &[QuestionKind]) -> Vec<&'static str> {
 
 /// The question that the sheet asks about the instructor's own logs, and the button that removes them.
 #[component]
-fn OwnQuestionRow(place: usize) -> impl IntoView {
-    let (chosen, wrong) = (use_page().state::<ChosenExam>(), RwSignal::new(Text::default()));
-    let asked = move || chosen.get().own.get(place).map(|own| own.question().clone());
-    let now = Signal::derive(move || {
+fn OwnQuestionRow(position: usize) -> impl IntoView {
+    let chosen = use_page().state::<ChosenExam>();
+    let error = RwSignal::new(Text::default());
+    let asked = move || chosen.get().own.get(position).map(|own| own.question().clone());
+    let selected = Signal::derive(move || {
         // A refused choice sets the list back.
-        wrong.track();
-        OwnQuestion::KINDS.iter().position(|kind| asked().is_some_and(|asked| asked.kind == *kind)).unwrap_or_default()
+        error.track();
+        let Some(asked) = asked() else { return 0 };
+        OwnQuestion::KINDS.iter().position(|kind| *kind == asked.kind).unwrap_or_default()
     });
+
     let set = move |kind: usize| {
         let Some(asked) = untrack(asked) else { return };
-        let new = OwnQuestion::new(OwnQuestion::KINDS[kind], &asked.table);
-        let changed = new.map(|new| chosen.change(|exam| exam.own[place] = new));
-        wrong.set(changed.err().map(|why| common::error(why.into())).unwrap_or_default());
+        match OwnQuestion::new(OwnQuestion::KINDS[kind], &asked.table) {
+            Ok(question) => {
+                chosen.change(|exam| exam.own[position] = question);
+                error.set(Text::default());
+            }
+            Err(why) => error.set(common::error(why.into())),
+        }
     };
     let remove = move |_| {
         browser::focus(FIELDS);
-        wrong.set(Text::default());
-        chosen.change(|exam| _ = exam.own.remove(place));
+        error.set(Text::default());
+        chosen.change(|exam| _ = exam.own.remove(position));
     };
+
     view! {
         <div class="exam-settings">
-            <ExamSelect name=texts::own(place + 1) options=titles(OwnQuestion::KINDS) now set />
-            <button aria-label=t(texts::remove(place + 1)) on:click=remove>
+            <ExamSelect name=texts::own(position + 1) options=titles(OwnQuestion::KINDS) selected set />
+            <button aria-label=t(texts::remove(position + 1)) on:click=remove>
                 {t("Remove")}
             </button>
             <p class="warm" role="alert">
-                {move || t(wrong.get())}
+                {move || t(error.get())}
             </p>
         </div>
     }
 }
 
-/// A list of options. `now` and `set` have the place of the chosen one.
+/// A list of options. `selected` and `set` have the index of the chosen one.
 #[component]
 pub fn ExamSelect(
     #[prop(into)] name: Text,
     options: Vec<&'static str>,
-    now: Signal<usize>,
+    selected: Signal<usize>,
     set: impl Fn(usize) + Send + 'static,
 ) -> impl IntoView {
-    select(name, options, now, Box::new(set))
+    select(name, options, selected, Box::new(set))
 }
 
-fn select(name: Text, options: Vec<&'static str>, now: Signal<usize>, set: Box<dyn Fn(usize) + Send>) -> AnyView {
-    let option = move |(place, words): (usize, &'static str)| {
+/// The body of [`ExamSelect`] without type parameters, so that the download contains it only once.
+fn select(name: Text, options: Vec<&'static str>, selected: Signal<usize>, set: Box<dyn Fn(usize) + Send>) -> AnyView {
+    let option = move |(index, words): (usize, &'static str)| {
         view! {
-            <option value=place.to_string() prop:selected=move || now.get() == place>
+            <option value=index.to_string() prop:selected=move || selected.get() == index>
                 {t(words)}
             </option>
         }
     };
     let options = options.into_iter().enumerate().map(option).collect_view();
-    let change = on_number(move |place| set(place as usize));
+
+    let change = on_number(move |index| set(index as usize));
     view! { <Labelled name>" " <select on:change=change>{options}</select></Labelled> }.into_any()
 }
 
@@ -154,25 +179,38 @@ fn select(name: Text, options: Vec<&'static str>, now: Signal<usize>, set: Box<d
 #[component]
 pub fn ExamNumber(
     name: &'static str,
-    now: Signal<u32>,
+    value: Signal<u32>,
     /// Returns the lowest and the highest number.
     range: impl Fn() -> (u32, u32) + Send + 'static,
     set: impl Fn(u32) + Send + 'static,
 ) -> impl IntoView {
-    number(name, now, Box::new(range), Box::new(set))
+    number(name, value, Box::new(range), Box::new(set))
 }
 
-type Range = dyn Fn() -> (u32, u32) + Send;
+type RangeFn = dyn Fn() -> (u32, u32) + Send;
 
-fn number(name: &'static str, now: Signal<u32>, range: Box<Range>, set: Box<dyn Fn(u32) + Send>) -> AnyView {
-    // The field keeps a wrong text while other fields change.
-    let (now, wrong) = (Memo::new(move |_| now.get()), RwSignal::new(Text::default()));
-    let size = untrack(&range).1.to_string().len().max(3).to_string();
+/// The body of [`ExamNumber`] without type parameters.
+fn number(name: &'static str, value: Signal<u32>, range: Box<RangeFn>, set: Box<dyn Fn(u32) + Send>) -> AnyView {
+    const MIN_DIGITS: usize = 3;
+
+    // With a memo, the field keeps a wrong text while other fields change.
+    let value = Memo::new(move |_| value.get());
+    let error = RwSignal::new(Text::default());
+    let (_, max) = untrack(&range);
+    let size = max.to_string().len().max(MIN_DIGITS).to_string();
+
     let change = move |event| {
-        let (given, (least, most)) = (event_target_value(&event), untrack(&range));
-        let taken = given.trim().parse().ok().filter(|number| (least..=most).contains(number)).map(&set);
-        wrong.set(taken.map_or_else(|| texts::no_number(name, &given, least, most), |()| Text::default()));
+        let typed = event_target_value(&event);
+        let (min, max) = untrack(&range);
+        match typed.trim().parse() {
+            Ok(number) if (min..=max).contains(&number) => {
+                set(number);
+                error.set(Text::default());
+            }
+            _ => error.set(texts::no_number(name, &typed, min, max)),
+        }
     };
+
     view! {
         <div>
             <Labelled name>
@@ -180,13 +218,13 @@ fn number(name: &'static str, now: Signal<u32>, range: Box<Range>, set: Box<dyn 
                 <input
                     type="text"
                     inputmode="numeric"
-                    prop:value=move || now.get().to_string()
+                    prop:value=move || value.get().to_string()
                     size=size
                     on:change=change
                 />
             </Labelled>
             <p class="warm" role="alert">
-                {move || t(wrong.get())}
+                {move || t(error.get())}
             </p>
         </div>
     }

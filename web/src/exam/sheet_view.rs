@@ -1,4 +1,7 @@
 //! The dialog in which a student answers exam questions. It never says which answer is right.
+//!
+//! Answers come from the student, from the link, and from the storage, which all tabs share. A tab stores one answer at
+//! a time and takes over only those that change there, so two tabs never overwrite each other's whole sheet.
 
 use std::cell::RefCell;
 
@@ -40,14 +43,16 @@ pub fn SheetDialog() -> impl IntoView {
 #[component]
 fn SheetForm(given: AnswerSheet) -> impl IntoView {
     let questions = given.questions().into_iter().enumerate();
-    let (rules, answers) = (given.rules(), Answers::of(given));
+    let rules = given.rules();
+    let answers = Answers::of(given);
     let sheet = answers.sheet;
+
     view! {
         <div class="exam">
             <b>{t(texts::TASK)}</b>
             <ExamPaper rules>
                 {questions
-                    .map(|(number, question)| view! { <StoredQuestion answers number question /> })
+                    .map(|(position, question)| view! { <StoredQuestion answers position question /> })
                     .collect_view()}
             </ExamPaper>
             <SheetNotes answers />
@@ -64,10 +69,10 @@ fn SheetForm(given: AnswerSheet) -> impl IntoView {
 
 /// A question whose answer the sheet stores.
 #[component]
-fn StoredQuestion(answers: Answers, number: usize, question: SheetQuestion) -> impl IntoView {
-    let answer = Signal::derive(move || answers.sheet.with(|sheet| sheet.answers[number]));
-    let choose = Callback::new(move |answer| answers.choose(number, answer));
-    view! { <OpenQuestion number question answer choose /> }
+fn StoredQuestion(answers: Answers, position: usize, question: SheetQuestion) -> impl IntoView {
+    let answer = Signal::derive(move || answers.sheet.with(|sheet| sheet.answers[position]));
+    let choose = Callback::new(move |answer| answers.choose(position, answer));
+    view! { <OpenQuestion position question answer choose /> }
 }
 
 /// The notes about the stored answers.
@@ -77,10 +82,11 @@ fn SheetNotes(answers: Answers) -> impl IntoView {
         answers.take_stored();
         browser::focus("sheet-link");
     };
+
     view! {
         <div class="versions sheet-notes">
             <StorageWarning refusal=move || answers.refusal.get() />
-            <When holds=move || answers.followed.get()>
+            <When holds=move || answers.is_from_other_tab.get()>
                 <div class="editor-card" role="status">
                     <p>{t(texts::FOLLOWS)}</p>
                 </div>
@@ -101,49 +107,58 @@ struct Answers {
     sheet: RwSignal<AnswerSheet>,
     stored: RwSignal<Vec<Option<usize>>>,
     /// True if the last change of the sheet came from another tab.
-    followed: RwSignal<bool>,
+    is_from_other_tab: RwSignal<bool>,
     refusal: RwSignal<Option<Refusal>>,
 }
 
 impl Answers {
     /// A link without answers gets those that the student chose earlier in this browser.
     fn of(sheet: AnswerSheet) -> Answers {
-        let (is_blank, stored) = (sheet.answered() == 0, answers_in(&storage::read(&stored_as(&sheet)).text));
-        let (sheet, stored) = (RwSignal::new(sheet), RwSignal::new(stored));
-        let answers = Answers { sheet, stored, followed: RwSignal::new(false), refusal: RwSignal::new(None) };
+        let is_blank = sheet.answered() == 0;
+        let stored = answers_in(&storage::read(&storage_key(&sheet)).text);
+        let sheet = RwSignal::new(sheet);
+        let stored = RwSignal::new(stored);
+        let answers = Answers { sheet, stored, is_from_other_tab: RwSignal::new(false), refusal: RwSignal::new(None) };
+
         if is_blank {
             answers.take_stored();
         }
-        storage::watch(move || answers.follow(&storage::read(&sheet.with_untracked(stored_as))));
+        storage::watch(move || answers.merge_stored_changes(&storage::read(&sheet.with_untracked(storage_key))));
         answers
     }
 
     /// Stores one answer, or takes it back. The other answers of the sheet replace no stored ones.
-    fn choose(self, number: usize, answer: Option<usize>) {
-        self.followed.set_if_new(false);
-        self.sheet.update(|sheet| sheet.answers[number] = answer);
+    fn choose(self, position: usize, answer: Option<usize>) {
+        self.is_from_other_tab.set_if_new(false);
+        self.sheet.update(|sheet| sheet.answers[position] = answer);
+
         let sheet = self.sheet.get_untracked();
-        let value = storage::change(&stored_as(&sheet), move |stored| {
+        let value = storage::change(&storage_key(&sheet), move |stored| {
             let mut sheet = with_answers(&sheet, answers_in(stored));
-            sheet.answers[number] = answer;
+            sheet.answers[position] = answer;
             sheet.link()
         });
-        self.follow(&value);
+
+        self.merge_stored_changes(&value);
         self.refusal.set_if_new(value.refusal);
     }
 
-    /// Takes the answers that have changed in the storage.
-    fn follow(self, value: &Value) {
-        let (before, now) = (self.stored.get_untracked(), answers_in(&value.text));
+    /// Copies to the sheet each answer that has changed in the storage since this tab last read it.
+    fn merge_stored_changes(self, value: &Value) {
+        let before = self.stored.get_untracked();
+        let now = answers_in(&value.text);
+
         let mut sheet = self.sheet.get_untracked();
-        for (place, (own, new)) in sheet.answers.iter_mut().zip(&now).enumerate() {
-            if before.get(place).unwrap_or(&None) != new {
-                *own = *new;
+        for (position, (answer, new)) in sheet.answers.iter_mut().zip(&now).enumerate() {
+            let old = before.get(position).copied().flatten();
+            if old != *new {
+                *answer = *new;
             }
         }
+
         if self.sheet.with_untracked(|old| *old != sheet) {
             self.sheet.set(sheet);
-            self.followed.set_if_new(true);
+            self.is_from_other_tab.set_if_new(true);
         }
         self.stored.set_if_new(now);
     }
@@ -157,7 +172,7 @@ impl Answers {
     }
 }
 
-fn stored_as(sheet: &AnswerSheet) -> String {
+fn storage_key(sheet: &AnswerSheet) -> String {
     format!("sheet.{}.{}", sheet.form(), sheet.name())
 }
 

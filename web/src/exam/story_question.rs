@@ -18,6 +18,9 @@ pub const COUNT: usize = 5;
 /// The number of stops whose captions set the scene.
 const SCENE_STOPS: usize = 3;
 
+/// The number of moves that one call of [`Walk::advance`] simulates.
+const MOVES_PER_CALL: usize = 1_000;
+
 /// The chapters with their stories. A stored round has only its seed, so a change here changes its questions.
 const STORIES: [(&str, &[&str]); 9] = [
     ("applied-twice", &["duplicate-request", "no-dedup"]),
@@ -60,10 +63,12 @@ impl StoryQuestion {
             digits /= options;
             choice
         };
+
         let mut chapters = STORIES.to_vec();
         while chapters.len() > COUNT {
             chapters.remove(choose(chapters.len()));
         }
+
         let questions = chapters.into_iter().map(|(chapter, names)| Self::of(chapter, names[choose(names.len())]));
         questions.map(|question| question.expect("each listed story has a question")).collect()
     }
@@ -74,8 +79,9 @@ impl StoryQuestion {
         let stop = stops.iter().position(|stop| stop.question.is_some())?;
         let quiz = stops[stop].question.clone()?;
         let right = quiz.answers.listed().iter().position(|answer| answer.right)?;
-        let scene =
-            stops[(stop + 1).saturating_sub(SCENE_STOPS)..=stop].iter().flat_map(|it| it.texts.clone()).collect();
+
+        let scene_start = (stop + 1).saturating_sub(SCENE_STOPS);
+        let scene = stops[scene_start..=stop].iter().flat_map(|stop| stop.texts.clone()).collect();
         Some(StoryQuestion { chapter, scene, quiz, right, reason: stops[stop].reason.clone(), name, story, stop })
     }
 
@@ -83,7 +89,7 @@ impl StoryQuestion {
     pub fn walk(&self) -> Walk {
         let mut walk = Walk::new(&self.story);
         loop {
-            match walk.advance(1_000, &mut Vec::new()) {
+            match walk.advance(MOVES_PER_CALL, &mut Vec::new()) {
                 Reached::Stop(index) if index == self.stop => return walk,
                 Reached::End(_) => return walk,
                 _ => {}

@@ -11,7 +11,7 @@ use crate::drawing::still::WidePicture;
 use crate::text::language::in_language;
 
 /// The smallest height of the picture. It grows with its rows.
-const HEIGHT: f64 = 260.0;
+const MIN_HEIGHT: f64 = 260.0;
 
 /// The width of the picture until its box is measured.
 const MIN_WIDTH: f64 = 280.0;
@@ -26,6 +26,7 @@ pub fn OpenStoryQuestion(
     let walk = StoredValue::new_local(question.walk());
     let picture = Box::new(move |width| walk.with_value(|walk| draw(walk, width)));
     let sentences = Box::new(move || walk.with_value(description));
+
     let choice = |(position, answer): (usize, &Answer)| {
         let is_chosen = Signal::derive(move || chosen.get() == Some(position));
         let is_right = position == question.right;
@@ -37,18 +38,19 @@ pub fn OpenStoryQuestion(
                     prop:checked=move || is_chosen.get()
                     on:change=move |_| chosen.set(Some(position))
                 />
-                <span>{said(&answer.text)}</span>
+                <span>{translated(&answer.text)}</span>
                 <AnswerMark is_right is_chosen is_checked />
             </label>
         }
     };
+
     view! {
         <div class="practice-scene">
-            {question.scene.iter().map(|caption| view! { <p>{said(caption)}</p> }).collect_view()}
+            {question.scene.iter().map(|caption| view! { <p>{translated(caption)}</p> }).collect_view()}
             <WidePicture picture sentences />
         </div>
         <fieldset>
-            <legend>{said(&question.quiz.question)}</legend>
+            <legend>{translated(&question.quiz.question)}</legend>
             <div class="exam-choices">
                 {question.quiz.answers.listed().iter().enumerate().map(choice).collect_view()}
             </div>
@@ -57,18 +59,19 @@ pub fn OpenStoryQuestion(
 }
 
 /// Translates a text of the story. The run behind the dialog can have its own names for the servers.
-pub fn said(text: &str) -> String {
+pub fn translated(text: &str) -> String {
     in_language(text.to_owned().into())
 }
 
 fn draw(walk: &Walk, width: f64) -> Picture {
     let moment = moment(walk);
-    let mut view = View::new(width.max(MIN_WIDTH), HEIGHT, Arrangement::Rows).with_eight_hues();
+    let mut view = View::new(width.max(MIN_WIDTH), MIN_HEIGHT, Arrangement::Rows).with_eight_hues();
     view.is_exam = true;
     view.has_key = false;
     view.has_facts = false;
     view.translate = in_language;
     view.height = Seating::of(&moment, &view).height;
+
     raft_sim_picture::picture(&moment, &view)
 }
 

@@ -17,8 +17,12 @@ pub const ADD_OWN: &str = "Add your own logs …";
 pub const PREVIEW: &str = "Preview, with the key";
 /// The title of the part with the links for a class.
 pub const AS_HOMEWORK: &str = "Assign as homework";
-/// The buttons that save the sheet, the key and the file for Moodle.
-pub const FILES: [&str; 3] = ["Save the sheet to print", "Save the key", "Save as Moodle XML"];
+/// The button that saves the questions alone.
+pub const SAVE_SHEET: &str = "Save the sheet to print";
+/// The button that saves them with their answers.
+pub const SAVE_KEY: &str = "Save the key";
+/// The button that exports them.
+pub const SAVE_MOODLE: &str = "Save as Moodle XML";
 /// The button that saves the links of a class.
 pub const LINKS: &str = "Save a link for each student (CSV)";
 /// The way of the links to a class and back.

@@ -22,18 +22,23 @@ use crate::text::common;
 use crate::text::common::SAMPLE_LOGS;
 use crate::text::language::t;
 
+const DEFAULT_STUDENTS: u32 = 30;
+
 /// Takes the exam of a link. Returns false if the link has an error.
 pub fn take_exam(page: Page, link: &str) -> bool {
-    is_taken(page, ExamPlan::read(link).map(|exam| page.state::<ChosenExam>().open(exam)))
+    check_link(page, ExamPlan::read(link).map(|exam| page.state::<ChosenExam>().open(exam)))
 }
 
 /// Takes the sheet of a link. Returns false if the link has an error.
 pub fn take_sheet(page: Page, link: &str) -> bool {
-    is_taken(page, AnswerSheet::read(link).map(|sheet| sheet_view::take(page, sheet)))
+    check_link(page, AnswerSheet::read(link).map(|sheet| sheet_view::take(page, sheet)))
 }
 
-fn is_taken(page: Page, result: Result<(), String>) -> bool {
-    result.map_err(|why| page.show_error("This link could not be opened.", common::error(why.into()), "")).is_ok()
+/// Shows the error of a link. Returns true if it has none.
+fn check_link(page: Page, result: Result<(), String>) -> bool {
+    let Err(why) = result else { return true };
+    page.show_error("This link could not be opened.", common::error(why.into()), "");
+    false
 }
 
 /// The dialog with the fields, the files and the key of an exam.
@@ -42,21 +47,26 @@ pub fn ExamDialog() -> impl IntoView {
     let page = use_page();
     page.pause_behind_dialog();
     let chosen = page.state::<ChosenExam>();
+
     // A new random seed is stored, too.
     chosen.choose(untrack(|| chosen.get()));
     react(move || page.dialog_content.set(Some(Overlay::Exam(chosen.get().link()))));
-    let students = RwSignal::new(30u32);
+    let students = RwSignal::new(DEFAULT_STUDENTS);
+
+    // Returns the click handler for a file, which is built from the exam, the number of students and the page's URL.
     let save = move |name: &'static str, file: fn(&ExamPlan, u32, &str) -> String| {
         move |_| save_file(name, &file(&chosen.get(), students.get_untracked(), &link_base::get()))
     };
     let save_sheet = save("raft-sheet.html", |exam, _, _| exam_files::sheet_page(&exam.sheet(0)));
-    let save_key = save("raft-key.html", |exam, _, page| exam_files::key_page(exam, &exam.sheet(0), page));
-    let save_moodle = save("raft-moodle.xml", |exam, _, page| exam_files::moodle_xml(&exam.sheet(0), page));
+    let save_key = save("raft-key.html", |exam, _, page_url| exam_files::key_page(exam, &exam.sheet(0), page_url));
+    let save_moodle = save("raft-moodle.xml", |exam, _, page_url| exam_files::moodle_xml(&exam.sheet(0), page_url));
     let save_links = save("raft-links.csv", exam_files::class_links);
     let draw_logs = move |_| page.leave_dialog(move || _ = page.go(Overlay::PossibleLogs(SAMPLE_LOGS.into())));
+
     let key = move || view! { <ExamKey sheet=chosen.get().sheet(0) /> };
     // The link of the exam itself would show students the key.
     let file = move || OneFile { title: texts::SHEET.into(), link: page.state::<ChosenExam>().get().sheet(0).link() };
+
     view! {
         <Modal title=texts::TITLE notice=move || view! { <LinkNotice file /> }>
             <div class="exam exam-maker">
@@ -64,10 +74,10 @@ pub fn ExamDialog() -> impl IntoView {
                     <ExamSettings is_brief=true />
                     <div class="with">
                         <button class="primary" on:click=save_sheet>
-                            {t(texts::FILES[0])}
+                            {t(texts::SAVE_SHEET)}
                         </button>
-                        <button on:click=save_key>{t(texts::FILES[1])}</button>
-                        <button on:click=save_moodle>{t(texts::FILES[2])}</button>
+                        <button on:click=save_key>{t(texts::SAVE_KEY)}</button>
+                        <button on:click=save_moodle>{t(texts::SAVE_MOODLE)}</button>
                         <button on:click=draw_logs>{t(texts::ADD_OWN)}</button>
                     </div>
                     <details>
@@ -77,7 +87,7 @@ pub fn ExamDialog() -> impl IntoView {
                             <div class="with">
                                 <ExamNumber
                                     name="Students"
-                                    now=students.into()
+                                    value=students.into()
                                     range=|| (1, MOST_STUDENTS)
                                     set=move |count| students.set(count)
                                 />
