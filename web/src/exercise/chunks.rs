@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::counterfactual::{self, RunSearch};
+use super::counterfactual::{self, SearchStage};
 use super::view::AttemptCard;
 use crate::dom::loading::split_points;
 use crate::state::app_state::Page;
@@ -18,6 +18,6 @@ split_points! {
 split_points! {
     /// The search for a run in which a wrong answer is correct.
     pub(super) static TOOLS: ExerciseTools in Tools {
-        otherwise: fn(Page, RwSignal<RunSearch>, Counterfactual, u64) = counterfactual::look;
+        start_search: fn(Page, RwSignal<SearchStage>, Counterfactual, u64) = counterfactual::start_search;
     }
 }

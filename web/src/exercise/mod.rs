@@ -1,4 +1,7 @@
 //! The state of an exercise on the page. `raftlab grade` uses the same rules.
+//!
+//! An exercise is a scenario with goals and some *given* steps. A solution starts with these steps, and adds the
+//! reader's own.
 
 pub mod text;
 pub mod writing_text;
@@ -34,6 +37,7 @@ pub struct Attempt {
     exercise: Exercise,
     /// The name of a built-in exercise.
     name: Option<&'static str>,
+    /// The run that `verdict` is about.
     judged: Scenario,
     verdict: Verdict,
 }
@@ -56,6 +60,7 @@ impl Attempt {
             let exercise = Exercise::new(parse(shipped.text).ok()?.scenario)?;
             (exercise.scenario().title == opened.title).then_some((Some(shipped.name), exercise))
         });
+
         let (name, exercise) = shipped.unwrap_or((None, own));
         Some(Attempt { verdict: judge(&exercise, opened), exercise, name, judged: opened.clone() })
     }
@@ -63,10 +68,12 @@ impl Attempt {
     /// Returns the run without the reader's actions, and the event at which the reader takes over.
     pub fn start(&self) -> (Arc<Scenario>, u64) {
         let given = self.exercise.scenario();
-        // The reader's copy of the given steps has the written answers.
-        let mut start = if matches!(self.verdict, Verdict::Other(_)) { given } else { &self.judged }.clone();
+        // The reader's copy of the given steps has the written answers, so it is preferred while it is intact.
+        let is_other_run = matches!(self.verdict, Verdict::Other(_));
+        let mut start = if is_other_run { given } else { &self.judged }.clone();
         start.steps.truncate(given.steps.len());
         let start = Arc::new(start);
+
         let trace = &mut Trace::silent();
         let mut run = Run::new(start.clone(), trace);
         let is_preparing = |run: &Run| run.steps_done() < start.steps.len() && !run.is_halted();
@@ -94,6 +101,7 @@ impl Attempt {
         if run.title != self.exercise.scenario().title {
             return false;
         }
+
         self.verdict = judge(&self.exercise, run);
         self.judged = run.clone();
         true
@@ -101,34 +109,41 @@ impl Attempt {
 
     /// Returns the reason why the run cannot reach a single goal any more: the goal names a term that is decided.
     pub fn missed(&self, world: &World) -> Option<Standing> {
-        let ([goal], Verdict::NotReached { .. }) = (&self.exercise.scenario().goals[..], &self.verdict) else {
-            return None;
-        };
+        let Verdict::NotReached { .. } = self.verdict else { return None };
+        let [goal] = &self.exercise.scenario().goals[..] else { return None };
         let Predicate::And(parts) = &goal.predicate else { return None };
+
+        // The goal must ask for a server to be in a certain term.
         let (server, term) = parts.iter().find_map(|part| match *part {
             Predicate::Number { who, field: Field::Term, compare: Compare::Eq, value } => {
                 Some((world.server(world.resolve(who).ok()?)?, Term(value)))
             }
             _ => None,
         })?;
-        let is_split = |part: &Predicate| matches!(part, Predicate::Votes(Compare::Eq, votes) if votes.len() > 1);
-        let winner = world.leading().filter(|leader| leader.term() == term && parts.iter().any(is_split));
-        let reason = match winner {
-            Some(leader) => texts::won(leader.id, term),
-            None => (server.term() > term).then(|| texts::term_over(server.id, term))?,
-        };
-        Some(Standing::Beyond(reason))
+
+        let is_split_vote = |part: &Predicate| matches!(part, Predicate::Votes(Compare::Eq, votes) if votes.len() > 1);
+        if let Some(leader) = world.leading()
+            && leader.term() == term
+            && parts.iter().any(is_split_vote)
+        {
+            return Some(Standing::Beyond(texts::won(leader.id, term)));
+        }
+
+        (server.term() > term).then(|| Standing::Beyond(texts::term_over(server.id, term)))
     }
 
     /// Returns true if the reader can add a caption: a solution starts with all steps of the exercise.
     pub fn takes_marks(&self, run: &Run) -> bool {
-        let (done, given) = (run.steps_done(), &self.exercise.scenario().steps);
-        // The caption of this moment is the exercise's own.
-        let is_given = done == given.len()
-            && given
-                .last()
-                .is_some_and(|step| caption_of(step).is_some() && step.trigger == Trigger::At(run.world().now()));
-        done >= given.len() && !is_given && !matches!(self.verdict, Verdict::Other(_))
+        let given = &self.exercise.scenario().steps;
+        if run.steps_done() < given.len() || matches!(self.verdict, Verdict::Other(_)) {
+            return false;
+        }
+
+        // The reader cannot replace the exercise's own caption of this moment.
+        let now = Trigger::At(run.world().now());
+        let has_given_caption = given.last().is_some_and(|step| caption_of(step).is_some() && step.trigger == now);
+        let has_own_steps = run.steps_done() > given.len();
+        has_own_steps || !has_given_caption
     }
 
     /// Returns the result at a moment.
@@ -156,7 +171,7 @@ impl Standing {
     pub fn says(&self) -> Text {
         match self {
             Standing::Reached(at) => texts::reached(*at),
-            Standing::Beyond(what) => what.clone(),
+            Standing::Beyond(reason) => reason.clone(),
         }
     }
 }

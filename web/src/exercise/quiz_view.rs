@@ -18,45 +18,52 @@ use crate::state::quiz_text as texts;
 use crate::text::common;
 use crate::text::language::{authored, t, verbatim};
 
+/// The look of the button that ends the wait.
+#[derive(Clone, PartialEq)]
+struct ResumeButton {
+    class: &'static str,
+    label: &'static str,
+}
+
 /// The card with a text or a question of the scenario.
 #[component]
 pub fn QuizCard() -> impl IntoView {
     let page = use_page();
     let asked = present_question(page);
-    let said = move || {
-        page.halt.with(|waits| match waits {
-            Some(Halt::Said(text)) => text.clone(),
-            Some(Halt::Asked(asked)) => asked.quiz.question.clone(),
-            Some(Halt::Violated) | None => String::new(),
-        })
-    };
+    let text = move || halt_text(page);
     // Only the error of a program has several lines.
-    let has_traceback = move || said().contains('\n');
-    let open = move || asked.with_some(|asked| !asked.given);
+    let has_traceback = move || text().contains('\n');
+
+    let is_unanswered = move || asked.with_some(|asked| !asked.given);
     let verdict = Memo::new(move |_| asked.with_some(Asked::verdict));
     let reason = move || asked.with_some(Asked::reason).unwrap_or_default();
     // The server of a wrong answer to the question for the leader.
-    let missed = move || asked.with_some(Asked::not_leader);
-    let why_not = move |_| untrack(missed).into_iter().for_each(|id| page.ask_about_server(id));
-    // After the last step of an exercise, the reader has to act, and merely going on can miss the goal.
-    let hands_over = |playback: &Playback| {
-        let scenario = playback.scenario();
-        !scenario.goals.is_empty() && playback.run().steps_done() == scenario.steps.len()
-    };
-    let way_on = Memo::new(move |_| match open() {
-        true => ("quiet", texts::SKIP),
-        false if asked.with(Option::is_none) && page.watch(hands_over) => ("", exercise_text::LET_RUN),
-        false => ("primary", common::CONTINUE),
+    let wrong_leader = move || asked.with_some(Asked::not_leader);
+    let resume = Memo::new(move |_| {
+        if is_unanswered() {
+            ResumeButton { class: "quiet", label: texts::SKIP }
+        } else if asked.with(Option::is_none) && page.watch(is_readers_turn) {
+            ResumeButton { class: "", label: exercise_text::LET_RUN }
+        } else {
+            ResumeButton { class: "primary", label: common::CONTINUE }
+        }
     });
+
+    let why_not = move |_| {
+        if let Some(id) = untrack(wrong_leader) {
+            page.ask_about_server(id);
+        }
+    };
+
     view! {
         <div class="stop-card">
             <span role="status" id="stop-says" class=move || if has_traceback() { "traceback" } else { "" }>
-                <PointingSentence text=move || Text::from(said()) />
+                <PointingSentence text=move || Text::from(text()) />
             </span>
             <When holds=move || asked.with(Option::is_some)>
                 <QuizAnswers asked />
             </When>
-            <When holds=move || open() && asked.with_some(Asked::wants_all)>
+            <When holds=move || is_unanswered() && asked.with_some(Asked::wants_all)>
                 <GiveAnswersButton asked />
             </When>
             <span class="verdict" role="status">
@@ -67,21 +74,35 @@ pub fn QuizCard() -> impl IntoView {
                     <PointingSentence text=reason />
                 </When>
             </span>
-            <When holds=move || page.embed_options.allows(Command::Why) && missed().is_some()>
-                <button on:click=why_not>{move || t(missed().map(texts::why_not).unwrap_or_default())}</button>
+            <When holds=move || page.embed_options.allows(Command::Why) && wrong_leader().is_some()>
+                <button on:click=why_not>{move || t(wrong_leader().map(texts::why_not).unwrap_or_default())}</button>
             </When>
             {(!page.embed_options.readonly).then(|| view! { <CounterfactualOffer asked /> })}
             // The buttons with the answers come before this one.
-            <button class=move || way_on.get().0 on:click=move |_| page.change(Playback::skip)>
-                {move || t(way_on.get().1)}
+            <button class=move || resume.get().class on:click=move |_| page.change(Playback::skip)>
+                {move || t(resume.get().label)}
             </button>
         </div>
     }
 }
 
+fn halt_text(page: Page) -> String {
+    page.halt.with(|halt| match halt {
+        Some(Halt::Said(text)) => text.clone(),
+        Some(Halt::Asked(asked)) => asked.quiz.question.clone(),
+        Some(Halt::Violated) | None => String::new(),
+    })
+}
+
+/// Returns true after the last step of an exercise. The reader has to act then, and merely going on can miss the goal.
+fn is_readers_turn(playback: &Playback) -> bool {
+    let scenario = playback.scenario();
+    !scenario.goals.is_empty() && playback.run().steps_done() == scenario.steps.len()
+}
+
 fn present_question(page: Page) -> Memo<Option<Asked>> {
     Memo::new(move |_| {
-        page.halt.with(|waits| match waits {
+        page.halt.with(|halt| match halt {
             Some(Halt::Asked(asked)) => Some(asked.clone()),
             _ => None,
         })
@@ -95,11 +116,12 @@ pub fn StoryQuestion() -> impl IntoView {
     let page = use_page();
     let asked = present_question(page);
     let has_answers = move || asked.with_some(|asked| !asked.given || asked.written().is_some());
+
     view! {
         <When holds=move || asked.with(Option::is_some)>
             <div class="story-question" class:is-answered=move || !has_answers()>
                 <p id="stop-says">
-                    <Sentence text=move || Text::from(asked.with_some(|it| it.quiz.question.clone())) />
+                    <Sentence text=move || Text::from(asked.with_some(|asked| asked.quiz.question.clone())) />
                 </p>
                 <When holds=has_answers>
                     <QuizAnswers asked />
@@ -128,8 +150,8 @@ pub fn QuizAnswers(asked: Memo<Option<Asked>>) -> impl IntoView {
             <span class="how" id="stop-how">
                 {move || t(asked.with_some(Asked::instruction))}
             </span>
-            <Repeat count let:place>
-                <AnswerButton asked place />
+            <Repeat count let:index>
+                <AnswerButton asked index />
             </Repeat>
             <WrittenAnswer asked />
         </span>
@@ -138,22 +160,23 @@ pub fn QuizAnswers(asked: Memo<Option<Asked>>) -> impl IntoView {
 
 /// The button of one answer.
 #[component]
-fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
+fn AnswerButton(asked: Memo<Option<Asked>>, index: usize) -> impl IntoView {
     let page = use_page();
-    let mark = move || asked.with(|asked| asked.as_ref().map_or(Mark::Open, |asked| asked.mark(place)));
+    let mark = move || asked.with(|asked| asked.as_ref().map_or(Mark::Open, |asked| asked.mark(index)));
     let text = move || {
-        let text = asked.with_some(|asked| asked.answers().into_iter().nth(place));
+        let text = asked.with_some(|asked| asked.answers().into_iter().nth(index));
         authored(text.unwrap_or_default()) + texts::sign(mark())
     };
-    let rank = move || asked.with_some(|asked| asked.rank(place));
+    let rank = move || asked.with_some(|asked| asked.rank(index));
+
     view! {
         <button
             data-right=move || (mark() == Mark::Right).to_string()
             data-wrong=move || (mark() == Mark::Wrong).to_string()
-            aria-pressed=move || asked.with_some(|asked| asked.picked.contains(&place)).to_string()
+            aria-pressed=move || asked.with_some(|asked| asked.picked.contains(&index)).to_string()
             disabled=move || mark() != Mark::Open
             class=move || if mark() == Mark::Open { "" } else { "spent" }
-            on:click=move |_| page.answer(place)
+            on:click=move |_| page.answer(index)
         >
             {move || verbatim(rank().map(texts::rank).unwrap_or_default())}
             {move || directed(verbatim(text()))}

@@ -28,64 +28,86 @@ use crate::text::language::t;
 #[derive(Default)]
 struct CurrentAttempt(RefCell<Option<Attempt>>);
 
+/// The state of the exercise at the present moment.
+#[derive(Clone, PartialEq)]
+struct Status {
+    /// `None` while the task is open.
+    standing: Option<Standing>,
+    takes_caption: bool,
+}
+
 /// The card of the open scenario, if it is an exercise.
 #[component]
 pub fn ExerciseCard() -> impl IntoView {
     let page = use_page();
-    view! {
-        <When holds=move || {
-            page.watch(|playback| !playback.scenario().goals.is_empty())
-        }>{COURSE.view(|course| (course.attempt)())}</When>
-    }
+    let is_exercise = move || page.watch(|playback| !playback.scenario().goals.is_empty());
+    view! { <When holds=is_exercise>{COURSE.view(|course| (course.attempt)())}</When> }
 }
 
 /// The card with the task of an exercise, or with its result.
 #[component]
 pub(super) fn AttemptCard() -> impl IntoView {
     let page = use_page();
-    let standing = Memo::new(move |_| look(page));
+    let status = Memo::new(move |_| update_attempt(page));
+
     let card = move || {
-        let (standing, takes_marks) = standing.get().filter(|_| !page.embed_options.exam)?;
-        if let Some(standing) = &standing {
-            page.announcement.set(result(page, standing));
+        let Status { standing, takes_caption } = status.get()?;
+        if page.embed_options.exam {
+            return None;
         }
-        let mark = (takes_marks && !page.embed_options.readonly && page.layout.get() != Layout::Whiteboard)
-            .then(|| view! { <MomentCaption /> });
+
+        if let Some(standing) = &standing {
+            page.announcement.set(result_text(page, standing));
+        }
+
+        let can_caption = takes_caption && !page.embed_options.readonly && page.layout.get() != Layout::Whiteboard;
+        let caption = can_caption.then(|| view! { <MomentCaption /> });
         Some(match standing {
-            Some(standing) => view! { <ResultCard standing>{mark}</ResultCard> }.into_any(),
+            Some(standing) => view! { <ResultCard standing>{caption}</ResultCard> }.into_any(),
             None => {
                 page.library_scenario.track();
                 let about = page.about.get();
-                view! { <TaskCard about>{mark}</TaskCard> }.into_any()
+                view! { <TaskCard about>{caption}</TaskCard> }.into_any()
             }
         })
     };
+
     view! { <Anew view=card /> }
 }
 
-/// Returns the result of an exercise, and true if the reader can caption the moment. Subscribes to the present moment.
-fn look(page: Page) -> Option<(Option<Standing>, bool)> {
+/// Grades the run if it has changed, and subscribes to the present moment. Returns `None` outside an exercise.
+fn update_attempt(page: Page) -> Option<Status> {
     let CurrentAttempt(attempt) = page.state();
     page.watch(|playback| {
-        let (run, mut attempt) = (playback.scenario(), attempt.borrow_mut());
+        let run = playback.scenario();
         if run.goals.is_empty() {
             return None;
         }
-        if !attempt.as_mut().is_some_and(|attempt| attempt.is_of(run) || attempt.look(run)) {
+
+        let mut attempt = attempt.borrow_mut();
+        let is_same_exercise = match attempt.as_mut() {
+            Some(attempt) if attempt.is_of(run) => true,
+            Some(attempt) => attempt.look(run),
+            None => false,
+        };
+        if !is_same_exercise {
             *attempt = Attempt::of(run);
         }
-        let Some(attempt) = &*attempt else { return Some((None, false)) };
-        Some((
-            attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
-            attempt.takes_marks(playback.run()),
-        ))
+
+        let Some(attempt) = &*attempt else { return Some(Status { standing: None, takes_caption: false }) };
+        Some(Status {
+            standing: attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
+            takes_caption: attempt.takes_marks(playback.run()),
+        })
     })
 }
 
 /// Returns the words of a result. A win also answers the question of the task.
-fn result(page: Page, standing: &Standing) -> Text {
-    let answer = page.state::<CurrentAttempt>().0.borrow().as_ref().and_then(Attempt::answer);
-    let answer = answer.filter(|_| matches!(standing, Standing::Reached(_)));
+fn result_text(page: Page, standing: &Standing) -> Text {
+    let answer = match standing {
+        Standing::Reached(_) => page.state::<CurrentAttempt>().0.borrow().as_ref().and_then(Attempt::answer),
+        Standing::Beyond(_) => None,
+    };
     Text::sentences([standing.says()].into_iter().chain(answer))
 }
 
@@ -96,14 +118,17 @@ fn StartOverButton(class: &'static str) -> impl IntoView {
     let start_over = move || {
         let start = page.state::<CurrentAttempt>().0.borrow().as_ref().map(Attempt::start);
         let Some((scenario, event)) = start else { return };
-        // As a new place, so that the browser's Back button returns to the attempt.
+
+        // A new history entry lets the browser's Back button return to the attempt.
         page.enter(untrack(|| page.activity()));
         page.replace_run(page.labelled().with_scenario(scenario), Time::ZERO, false);
         page.seek_event(event);
         page.change(Playback::halt_at_event);
         browser::focus_soon("play");
     };
-    (!page.embed_options.readonly && page.layout.get_untracked() != Layout::Whiteboard).then(|| {
+
+    let is_offered = !page.embed_options.readonly && page.layout.get_untracked() != Layout::Whiteboard;
+    is_offered.then(|| {
         view! {
             <button class=class on:click=move |_| scheduler::soon(start_over)>
                 {t(texts::START_OVER)}
@@ -119,8 +144,10 @@ fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
     let has_link = !page.is_embed && page.exercise_link().is_some();
     let is_at_start = move |playback: &Playback| {
         let CurrentAttempt(attempt) = page.state();
-        playback.halt().is_some() && attempt.borrow().as_ref().is_none_or(|it| it.is_untouched(playback.scenario()))
+        playback.halt().is_some()
+            && attempt.borrow().as_ref().is_none_or(|attempt| attempt.is_untouched(playback.scenario()))
     };
+
     view! {
         <div class="goal task">
             <b>{t(texts::TASK)}</b>
@@ -140,23 +167,27 @@ fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
 /// The button that copies the link of the exercise, without the reader's own steps.
 #[component]
 fn StudentsLinkButton() -> impl IntoView {
-    let (page, said) = (use_page(), RwSignal::new(""));
+    let page = use_page();
+    let copy_status = RwSignal::new("");
     // Without a clipboard, the reader copies the link from the share dialog.
     react(move || {
-        if said.with(|said| !["", COPIED].contains(said)) {
+        let has_failed = copy_status.with(|status| !["", COPIED].contains(status));
+        if has_failed {
             page.dialog.set(Some(Dialog::Share));
         }
     });
+
     let link = move || page.exercise_link().unwrap_or_default();
     // Students see this card too, so the notice waits for a click.
     let was_clicked = RwSignal::new(false);
     let copy_link = move |_| {
         was_clicked.set(true);
-        copy("students-link", link(), said);
+        copy("students-link", link(), copy_status);
     };
+
     view! {
         <button class="small" on:click=copy_link>
-            {move || t(if said.get() == COPIED { COPIED } else { texts::FOR_STUDENTS })}
+            {move || t(if copy_status.get() == COPIED { COPIED } else { texts::FOR_STUDENTS })}
         </button>
         <When holds=move || was_clicked.get()>
             <LinkNotice file=move || OneFile {
@@ -170,21 +201,23 @@ fn StudentsLinkButton() -> impl IntoView {
 /// The result: the goal is reached, or an action is not allowed.
 #[component]
 fn ResultCard(standing: Standing, children: Children) -> impl IntoView {
-    let (page, is_reached) = (use_page(), matches!(standing, Standing::Reached(_)));
-    let share = move |_| page.dialog.set(Some(Dialog::Share));
+    let page = use_page();
+    let is_reached = matches!(standing, Standing::Reached(_));
     let can_share = is_reached && page.embed_options.allows(Command::Share);
+
+    let share_button = can_share.then(|| {
+        view! {
+            <button class="primary" on:click=move |_| page.dialog.set(Some(Dialog::Share))>
+                {t(texts::SHARE)}
+            </button>
+        }
+    });
+
     view! {
         <div class="goal" data-reached=is_reached.to_string()>
             <b aria-hidden="true">{if is_reached { "✓" } else { "✕" }}</b>
-            <span>{t(result(page, &standing))}</span>
-            {can_share
-                .then(|| {
-                    view! {
-                        <button class="primary" on:click=share>
-                            {t(texts::SHARE)}
-                        </button>
-                    }
-                })}
+            <span>{t(result_text(page, &standing))}</span>
+            {share_button}
             <StartOverButton class=if is_reached { "" } else { "primary" } />
             {children()}
         </div>

@@ -25,22 +25,28 @@ fn WritingField(
     saved: Memo<String>,
     save: impl Fn(&str) + 'static,
 ) -> impl IntoView {
-    let (typed, kept) = (RwSignal::new(String::new()), RwSignal::new(String::new()));
-    // Another branch can have another text at the same place.
+    let typed = RwSignal::new(String::new());
+    // The last saved text as the reader typed it. `saved` is its cleaned form.
+    let submitted = RwSignal::new(String::new());
+
+    // Another branch can have another text at the same moment.
     react(move || {
         let saved = saved.get();
-        if kept.with_untracked(|kept| clean_text(kept, MAX_TEXT) != saved) {
+        if submitted.with_untracked(|submitted| clean_text(submitted, MAX_TEXT) != saved) {
             typed.set(saved.clone());
-            kept.set(saved);
+            submitted.set(saved);
         }
     });
+
     let too_long = Memo::new(move |_| typed.with(|typed| texts::too_long(typed)));
-    let is_spent = move || typed.get().trim() == kept.get().trim() || too_long.with(Option::is_some);
+    let is_disabled = move || typed.get().trim() == submitted.get().trim() || too_long.with(Option::is_some);
+
     let press = move |_| {
         let text = typed.get_untracked();
         save(&text);
-        kept.set(text);
+        submitted.set(text);
     };
+
     view! {
         <div class="writing">
             <textarea
@@ -50,7 +56,7 @@ fn WritingField(
                 prop:value=move || typed.get()
                 on:input=move |event| typed.set(event_target_value(&event))
             />
-            <button class=move || if is_spent() { "primary spent" } else { "primary" } disabled=is_spent on:click=press>
+            <button class=move || if is_disabled() { "primary spent" } else { "primary" } disabled=is_disabled on:click=press>
                 {t(words)}
             </button>
             <small class="warm" role="status">
@@ -65,16 +71,16 @@ fn WritingField(
 pub fn WrittenAnswer(asked: Memo<Option<Asked>>) -> impl IntoView {
     let page = use_page();
     // An answer does not build the field again, because the reader can go on writing.
-    let question = Memo::new(move |_| {
-        let is_written = |asked: &Asked| asked.written().map(|_| asked.quiz.question.clone());
-        asked.with_some(is_written)
-    });
+    let question =
+        Memo::new(move |_| asked.with_some(|asked| asked.written().is_some().then(|| asked.quiz.question.clone())));
+
     let field = move || {
         question.get()?;
         let saved = Memo::new(move |_| asked.with_some(|asked| asked.written().unwrap_or_default().to_owned()));
         let save = move |text: &str| page.change(|playback| playback.write_answer(text));
         Some(view! { <WritingField name=texts::YOUR_ANSWER words=texts::ANSWER saved save /> })
     };
+
     view! { <Anew view=field /> }
 }
 
@@ -84,12 +90,19 @@ pub fn MomentCaption() -> impl IntoView {
     let page = use_page();
     let saved =
         Memo::new(move |_| page.watch(|playback| Some(playback.caption_here()?.1.to_owned())).unwrap_or_default());
+
     let save = move |text: &str| match text.trim() {
         "" => page.change(Playback::remove_stop),
-        text => page.change(|playback| playback.keep_stop(text)).unwrap_or_else(|why| page.refuse(why)),
+        text => {
+            if let Err(why) = page.change(|playback| playback.keep_stop(text)) {
+                page.refuse(why);
+            }
+        }
     };
+
     // Most tasks need no caption, so the field is folded unless the task names its button.
     let is_asked = page.scenario().about.iter().any(|line| line.contains(texts::KEEP));
+
     view! {
         <details class="moment" open=is_asked on:focusin=move |_| page.pause()>
             <summary>{t(texts::EXPLAIN)}</summary>
