@@ -17,6 +17,8 @@ use crate::dom::{browser, focus};
 use crate::state::app_state::{Page, use_page};
 use crate::text::language::t;
 
+type LabelledMove = (Move, Text);
+
 /// The moves of the player, or the card of a win. It covers the picture.
 #[component]
 pub fn GameBoard() -> impl IntoView {
@@ -36,45 +38,59 @@ pub fn GameBoard() -> impl IntoView {
 #[component]
 fn ServerMoves(id: ServerId) -> impl IntoView {
     let page = use_page();
-    let allows = move |next| with_game(page, |game| game.allows(next));
     let is_up = move || with_game(page, |game| game.world().server(id).is_some_and(|server| server.is_up()));
     let leads = move || with_game(page, |game| game.world().server(id).is_some_and(|server| server.leads()));
-    let requests = move || {
-        let all = with_game(page, |game| game.level().cards().iter().map(texts::request).collect::<Vec<_>>());
-        let give = |(card, words)| (Move::Give { card, to: id }, words);
-        all.into_iter().enumerate().map(give).filter(|(next, _)| allows(*next)).collect::<Vec<_>>()
+
+    let timer = move || {
+        let label = if leads() { texts::HEARTBEAT } else { texts::TIME_OUT };
+        (Move::Timer(id), label.into())
     };
-    let request = move |(next, words): (Move, Text)| {
-        view! { <MoveButton id class="request" state=move || (next, words.clone()) /> }
-    };
-    let timer = move || (Move::Timer(id), if leads() { texts::HEARTBEAT } else { texts::TIME_OUT }.into());
     let power = move || if is_up() { (Move::Crash(id), "Crash".into()) } else { (Move::Restart(id), "Restart".into()) };
+    let request_button = move |request: LabelledMove| {
+        view! { <MoveButton id class="request" state=move || request.clone() /> }
+    };
+
     view! {
         <MoveButton id class="timer" state=timer />
         <MoveButton id class="power" state=power />
-        <Each items=requests children=request />
+        <Each items=move || with_game(page, |game| allowed_requests(game, id)) children=request_button />
     }
 }
 
-/// A button of a server, with its present move and words.
+/// Returns the client requests of the level that the player can give to a server now.
+fn allowed_requests(game: &Game, to: ServerId) -> Vec<LabelledMove> {
+    let mut requests = Vec::new();
+    for (card, request) in game.level().cards().iter().enumerate() {
+        let give = Move::Give { card, to };
+        if game.allows(give) {
+            requests.push((give, texts::request(request)));
+        }
+    }
+    requests
+}
+
+/// A button of a server. Its move and its label follow the game.
 #[component]
 fn MoveButton(
     id: ServerId,
     class: &'static str,
-    state: impl Fn() -> (Move, Text) + Send + Sync + 'static,
+    state: impl Fn() -> LabelledMove + Send + Sync + 'static,
 ) -> impl IntoView {
-    let (page, state) = (use_page(), Memo::new(move |_| state()));
-    let (next, words) = (move || state.with(|(next, _)| *next), move || state.with(|(_, words)| words.clone()));
+    let page = use_page();
+    let state = Memo::new(move |_| state());
+    let next = move || state.with(|(next, _)| *next);
+    let label = move || state.with(|(_, label)| label.clone());
+
     view! {
         <button
             class=class
             data-suggested=move || suggested(page) == Some(next())
             hidden=move || !with_game(page, |game| game.allows(next()))
-            aria-label=move || t(of_server(words(), id))
-            title=move || (words() == texts::HEARTBEAT).then(|| t(texts::NO_ELECTION))
+            aria-label=move || t(of_server(label(), id))
+            title=move || (label() == texts::HEARTBEAT).then(|| t(texts::NO_ELECTION))
             on:click=move |_| play(page, untrack(next), id)
         >
-            {move || t(words())}
+            {move || t(label())}
         </button>
     }
 }

@@ -1,4 +1,8 @@
-//! The hint that the player sees. The search for it runs in slices after the frames, so the board always reacts.
+//! The hint that the player sees.
+//!
+//! Help has three sources: a level's *guide* names each move while the player follows it, its *written* hints are fixed
+//! texts, and a *search* looks for a win from the present position. The search runs in slices after the frames, so the
+//! board always reacts.
 
 use std::cell::{Cell, RefCell};
 
@@ -27,7 +31,7 @@ struct LevelHints {
     shown: RwSignal<ShownHint>,
     search: RefCell<Hints>,
     /// The number of the level's own hints that the player has read.
-    read: Cell<usize>,
+    read_count: Cell<usize>,
 }
 
 fn state(page: Page) -> &'static LevelHints {
@@ -50,7 +54,7 @@ pub(super) fn suggested(page: Page) -> Option<Move> {
 /// Forgets the hints of the previous level.
 pub(super) fn forget(page: Page) {
     state(page).search.take();
-    state(page).read.set(0);
+    state(page).read_count.set(0);
 }
 
 /// Removes the hint of the previous position. A dead end gets a new one unasked, and so does a player who has left a
@@ -58,6 +62,7 @@ pub(super) fn forget(page: Page) {
 pub(super) fn follow(page: Page, game: &Game) {
     SEARCH.end();
     state(page).shown.set_if_new(ShownHint::Hidden);
+
     let has_left_guide = game.level().has_guide() && game.guide().is_none();
     if !game.is_won() && (has_left_guide || game.dead_end().is_some()) {
         search(page, game.clone());
@@ -66,11 +71,19 @@ pub(super) fn follow(page: Page, game: &Game) {
 
 /// Shows the next hint: at the start first the level's own ones, and otherwise one for the position.
 pub(super) fn ask(page: Page, game: Game) {
-    let (LevelHints { shown, read, .. }, written) = (state(page), game.level().hints().len());
+    let LevelHints { shown, read_count, .. } = state(page);
+    let written_count = game.level().hints().len();
+
     // A guide already names the move, and correct Raft has no win to search for.
-    let is_needless = game.guide().is_some() || game.allows(Move::GiveUp) && game.level().broken_rule().is_none();
-    if written > 0 && is_needless || game.made().is_empty() && read.get() < written {
-        shown.set(ShownHint::Written(read.replace(read.get() + 1) % written));
+    let is_unwinnable = game.allows(Move::GiveUp) && game.level().broken_rule().is_none();
+    let is_search_needless = game.guide().is_some() || is_unwinnable;
+    let repeats_written = written_count > 0 && is_search_needless;
+    let has_unread_at_start = game.made().is_empty() && read_count.get() < written_count;
+
+    if repeats_written || has_unread_at_start {
+        let index = read_count.get() % written_count;
+        read_count.set(read_count.get() + 1);
+        shown.set(ShownHint::Written(index));
     } else {
         advise(page, game);
     }
@@ -78,10 +91,11 @@ pub(super) fn ask(page: Page, game: Game) {
 
 /// Shows the hint to a position. A player who has not read the idea of the level gets that before any move.
 pub(super) fn advise(page: Page, game: Game) {
-    let LevelHints { shown, read, .. } = state(page);
+    let LevelHints { shown, read_count, .. } = state(page);
     let has_idea = !game.level().hints().is_empty() && !game.level().has_guide();
-    if has_idea && read.get() == 0 && game.dead_end().is_none() {
-        read.set(1);
+
+    if has_idea && read_count.get() == 0 && game.dead_end().is_none() {
+        read_count.set(1);
         shown.set(ShownHint::Written(0));
     } else {
         search(page, game);
@@ -92,9 +106,12 @@ pub(super) fn advise(page: Page, game: Game) {
 fn search(page: Page, game: Game) {
     let LevelHints { shown, search, .. } = state(page);
     shown.set(ShownHint::Searching);
+
     SEARCH.start(move || {
         let found = scheduler::work(|| search.borrow_mut().advance(&game), Option::is_none);
-        found.into_iter().for_each(|hint| shown.set(ShownHint::Found(hint)));
+        if let Some(hint) = found {
+            shown.set(ShownHint::Found(hint));
+        }
         found.is_some() || !page.has_level()
     });
 }

@@ -10,23 +10,24 @@ use super::text as texts;
 use crate::state::app_state::use_page;
 use crate::text::language::t;
 
-/// The hint.
+/// The hint: a bold start, and its rest.
 #[component]
 pub(super) fn HintLine() -> impl IntoView {
     let page = use_page();
-    let says = Memo::new(move |_| {
+    let parts = Memo::new(move |_| {
         let shown = hint::shown(page);
         with_game(page, |game| sentences(game, shown))
     });
+
     view! {
         <p
             id="level-hint"
-            class:told=move || says.with(|says| *says != Default::default())
+            class:told=move || parts.with(|parts| *parts != Default::default())
             aria-busy=move || (hint::shown(page) == ShownHint::Searching).to_string()
         >
-            <b>{move || t(says.get().0)}</b>
+            <b>{move || t(parts.get().0)}</b>
             " "
-            {move || t(says.get().1)}
+            {move || t(parts.get().1)}
         </p>
     }
 }
@@ -35,10 +36,10 @@ pub(super) fn HintLine() -> impl IntoView {
 fn sentences(game: &Game, shown: ShownHint) -> (Text, Text) {
     let written = game.level().hints();
     match (shown, game.dead_end()) {
-        (ShownHint::Written(place), _) => {
-            let is_idea = place == 0 && !game.made().is_empty();
-            let head = if is_idea { texts::IDEA.into() } else { texts::hint(place + 1, written.len()) };
-            (head, written.get(place).map(Text::from).unwrap_or_default())
+        (ShownHint::Written(index), _) => {
+            let is_idea = index == 0 && !game.made().is_empty();
+            let head = if is_idea { texts::IDEA.into() } else { texts::hint(index + 1, written.len()) };
+            (head, written.get(index).map(Text::from).unwrap_or_default())
         }
         (_, Some(reason)) => (texts::DEAD_END.into(), reason),
         (ShownHint::Hidden, _) => Default::default(),
@@ -53,18 +54,29 @@ fn sentences(game: &Game, shown: ShownHint) -> (Text, Text) {
 #[component]
 pub(super) fn HintButton() -> impl IntoView {
     let page = use_page();
-    let back = move || if let ShownHint::Found(Hint::GoBack(moves)) = hint::shown(page) { Some(moves) } else { None };
-    let game = move || page.game.get_untracked().map(|open| open.game.clone());
-    let press = move |_| match untrack(back) {
-        Some(moves) => {
-            table::go_back(page, moves);
-            game().into_iter().filter(|game| game.guide().is_none()).for_each(|game| hint::advise(page, game));
-        }
-        None => game().into_iter().for_each(|game| hint::ask(page, game)),
+    // The number of moves to keep, if the hint is to go back.
+    let back_to = move || match hint::shown(page) {
+        ShownHint::Found(Hint::GoBack(moves)) => Some(moves),
+        _ => None,
     };
+    let game = move || page.game.get_untracked().map(|open| open.game.clone());
+
+    let press = move |_| {
+        if let Some(moves) = untrack(back_to) {
+            table::go_back(page, moves);
+            if let Some(game) = game()
+                && game.guide().is_none()
+            {
+                hint::advise(page, game);
+            }
+        } else if let Some(game) = game() {
+            hint::ask(page, game);
+        }
+    };
+
     view! {
-        <button id="level-hint-button" data-back=move || back().is_some() on:click=press>
-            {move || t(back().map_or(texts::HINT.into(), texts::go_back))}
+        <button id="level-hint-button" data-back=move || back_to().is_some() on:click=press>
+            {move || t(back_to().map_or(texts::HINT.into(), texts::go_back))}
         </button>
     }
 }

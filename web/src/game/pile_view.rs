@@ -1,4 +1,6 @@
-//! The card with all messages on a link, and with their moves.
+//! The card of a *pile*: the messages that wait on the link from one server to another.
+//!
+//! Each message can be delivered, dropped or duplicated. The move *talk* delivers all messages between the two servers.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
@@ -23,19 +25,28 @@ use crate::state::app_state::{Page, use_page};
 use crate::text::language::t;
 
 /// The effect of a pile in a level.
-pub(super) const ACTIONS: PileActions = PileActions {
-    press: |page, pile| {
-        table(page).delivered.set_if_new(None);
-        table(page).pile.update(|open| *open = link_of(pile).filter(|link| *open != Some(*link)));
-        browser::enter(".pile-card");
-    },
-    is_open: |page, pile| table(page).pile.get().is_some_and(|open| Some(open) == link_of(pile)),
-    is_suggested: |page, pile| match suggested(page) {
-        Some(Move::Message { from, to, .. }) => Some((from, to)) == link_of(pile),
-        next => next.is_some() && next == link_of(pile).map(|(from, to)| Move::talk(from, to)),
-    },
-};
+pub(super) const ACTIONS: PileActions = PileActions { press: toggle, is_open, is_suggested };
 
+fn toggle(page: Page, pile: &WaitingPile) {
+    let link = link_of(pile);
+    table(page).delivered.set_if_new(None);
+    table(page).pile.update(|open| *open = if *open == link { None } else { link });
+    browser::enter(".pile-card");
+}
+
+fn is_open(page: Page, pile: &WaitingPile) -> bool {
+    table(page).pile.get().is_some_and(|open| Some(open) == link_of(pile))
+}
+
+fn is_suggested(page: Page, pile: &WaitingPile) -> bool {
+    match (suggested(page), link_of(pile)) {
+        (Some(Move::Message { from, to, .. }), Some(link)) => link == (from, to),
+        (Some(next), Some((from, to))) => next == Move::talk(from, to),
+        _ => false,
+    }
+}
+
+/// Returns the sender and the receiver of a pile, if both are servers.
 fn link_of(pile: &WaitingPile) -> Option<(ServerId, ServerId)> {
     pile.from.server().zip(pile.to.server())
 }
@@ -51,63 +62,77 @@ pub(super) fn close(page: Page, (from, to): (ServerId, ServerId)) {
 pub(super) fn OpenPile() -> impl IntoView {
     let page = use_page();
     let open = table(page).pile;
+
+    // A press anywhere else closes the card.
     on_window("pointerdown", move |event| {
         if browser::target(&event).is_some_and(|target| browser::closest(&target, ".pile, .pile-place").is_none()) {
             open.set_if_new(None);
             table(page).delivered.set_if_new(None);
         }
     });
+
     let card = move || {
         let (from, to) = open.get()?;
         let pile = page.world(WaitingPile::all).into_iter().find(|pile| link_of(pile) == Some((from, to)))?;
-        Some(view! { <PileCard from to cards=pile.messages /> })
+        Some(view! { <PileCard from to messages=pile.messages /> })
     };
+
     view! { <Anew view=card /> }
 }
 
 /// All messages on a link, the latest one first, each with its moves.
 #[component]
-fn PileCard(from: ServerId, to: ServerId, cards: Vec<WaitingMessage>) -> impl IntoView {
+fn PileCard(from: ServerId, to: ServerId, messages: Vec<WaitingMessage>) -> impl IntoView {
     let page = use_page();
-    let (all, guided) = (cards.len(), untrack(|| suggested(page)));
-    let is_own =
-        matches!(guided, Some(Move::Message { from: sender, to: receiver, .. }) if (sender, receiver) == (from, to));
-    // The keyboard starts at the suggested move, and otherwise at the one for all messages.
-    let first = guided.filter(|_| is_own).unwrap_or(Move::talk(from, to));
-    let button = move |next: Move, words: Text, make: Callback<Move>| {
+    let count = messages.len();
+    let talk = Move::talk(from, to);
+    let suggestion = untrack(|| suggested(page));
+    // The keyboard starts at the suggested move if that is in this pile, and otherwise at the one for all messages.
+    let first = match suggestion {
+        Some(next @ Move::Message { from: sender, to: receiver, .. }) if (sender, receiver) == (from, to) => next,
+        _ => talk,
+    };
+
+    let button = move |next: Move, words: Text, on_press: Callback<Move>| {
         view! {
             <button
                 class=if next == first { "primary first" } else { "" }
-                data-suggested=guided == Some(next)
+                data-suggested=suggestion == Some(next)
                 disabled=!untrack(|| with_game(page, |game| game.allows(next)))
-                on:click=move |_| make.run(next)
+                on:click=move |_| on_press.run(next)
             >
                 {t(words)}
             </button>
         }
     };
-    let message = |(place, message): (usize, WaitingMessage)| {
+
+    let message_row = |(index, message): (usize, WaitingMessage)| {
         let id = message.id;
         let is_unfolded = RwSignal::new(false);
-        let make = Callback::new(move |next: Move| match next {
+        let on_press = Callback::new(move |next: Move| match next {
+            // A player who has unfolded the fields also gets the receiver's checks.
             Move::Message { how: Handling::Deliver, .. } if is_unfolded.get_untracked() => {
                 card_view::deliver(page, next, id, to)
             }
             _ => play(page, next, to),
         });
-        let moves =
-            Handling::ALL.map(|how| button(Move::Message { how, from, to, place }, texts::handling(how).into(), make));
-        let (class, is_reply) = (format!("message hue{}", hue_of_eight(message.card.term)), message.card.is_reply);
+        let buttons = Handling::ALL
+            .map(|how| button(Move::Message { how, from, to, place: index }, texts::handling(how).into(), on_press));
+
+        let class = format!("message hue{}", hue_of_eight(message.card.term));
+        let is_reply = message.card.is_reply;
         view! {
-            <div class=class data-reply=is_reply role="group" aria-label=t(texts::message(place + 1, all))>
+            <div class=class data-reply=is_reply role="group" aria-label=t(texts::message(index + 1, count))>
                 <MessageWords message from=Place::Server(from) to=Place::Server(to) older=0 />
-                <div>{moves.collect_view()}</div>
+                <div>{buttons.collect_view()}</div>
                 <FoldedFields id is_unfolded />
             </div>
         }
     };
+
     let is_down = untrack(|| with_game(page, |game| game.world().server(to).is_some_and(|server| !server.is_up())));
     let middle = move || pixels(row(page, to).map_or(0.0, |row| row.inbox.centre().y));
+
     view! {
         <div class="pile-place" style=("--middle", middle)>
             <div class="pile-card" role="dialog" aria-labelledby="pile-title">
@@ -116,9 +141,9 @@ fn PileCard(from: ServerId, to: ServerId, cards: Vec<WaitingMessage>) -> impl In
                     <CloseButton name=texts::CLOSE_PILE close=move || close(page, (from, to)) />
                 </div>
                 {is_down.then(|| view! { <p>{t(texts::is_down(to))}</p> })}
-                {button(Move::talk(from, to), texts::talk(from, to), Callback::new(move |next| play(page, next, to)))}
+                {button(talk, texts::talk(from, to), Callback::new(move |next| play(page, next, to)))}
                 <small>{t(texts::TALK)}</small>
-                {cards.into_iter().enumerate().rev().map(message).collect_view()}
+                {messages.into_iter().enumerate().rev().map(message_row).collect_view()}
             </div>
         </div>
     }

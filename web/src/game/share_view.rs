@@ -17,20 +17,24 @@ use crate::text::language::t;
 #[component]
 pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
     let open = use_page().game.get_untracked()?;
-    let (level, made, source) = (open.game.level(), open.game.made(), open.source.clone());
+    let source = open.source.clone();
+    let title = open.game.level().title().to_owned();
+
     let fragment = Route::from(open.route.place.clone()).to_string();
-    let title = level.title().to_owned();
     let level_link = fragment.clone();
     let file = OneFile { title: title.clone(), link: fragment.clone() };
     let file = Callback::new(move |()| file.clone());
+
     let moves = Route { back: None, ..open.route.clone() }.to_string();
-    let with_moves = (!made.is_empty()).then(|| {
+    let has_moves = !open.game.made().is_empty();
+    let moves_field = has_moves.then(|| {
         view! { <CopyField id="moves-link" name=texts::MOVES_LINK rows=1 text=move || link_base::get() + &moves /> }
     });
+
     Some(view! {
         <Modal title=texts::SHARE has_fields=true notice=move || view! { <LinkNotice file /> }>
             <CopyField id="share-link" name=texts::LEVEL_LINK text=move || link_base::get() + &level_link />
-            {with_moves}
+            {moves_field}
             <SolutionsField />
             {embed(fragment[1..].into(), title)}
             <CopyField id="share-text" name=texts::AS_TEXT rows=7 text=move || source.to_string() />
@@ -41,14 +45,19 @@ pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
 /// The link with all wins of this browser, if it has one.
 #[component]
 pub(super) fn SolutionsField(#[prop(optional)] has_notice: bool) -> impl IntoView {
-    let fragment = Some(solutions()).filter(|all| !all.is_empty())?.link();
+    let solutions = solutions();
+    if solutions.is_empty() {
+        return None;
+    }
+
+    let fragment = solutions.link();
+    let text = move || link_base::get() + &fragment;
     let notes = move || {
         view! {
             <small>{t(texts::HAND_IN)}</small>
             {has_notice.then(|| view! { <LinkNotice is_hand_in=true /> })}
         }
     };
-    Some(
-        view! { <CopyField id="solutions-link" name=texts::SOLUTIONS rows=2 text=move || link_base::get() + &fragment notes /> },
-    )
+
+    Some(view! { <CopyField id="solutions-link" name=texts::SOLUTIONS rows=2 text notes /> })
 }

@@ -36,6 +36,7 @@ pub fn LevelHead() -> impl IntoView {
         .into_any(),
         None => view! { <CloseButton name=texts::LEAVE close=move || _ = page.go(Place::Start) /> }.into_any(),
     };
+
     view! {
         <div class="talk-head">
             <button class="chooser" aria-haspopup="dialog" on:click=move |_| open_map(page)>
@@ -65,10 +66,6 @@ fn chapter(page: Page) -> Option<Route> {
     page.game.with_some(|open| open.route.back.as_deref().cloned())
 }
 
-fn number(game: &Game) -> Option<usize> {
-    levels::number(game.level().name())
-}
-
 fn open_map(page: Page) {
     page.go(Overlay::Map);
 }
@@ -78,7 +75,8 @@ fn open_map(page: Page) {
 pub fn LevelTask() -> impl IntoView {
     let page = use_page();
     let about = Memo::new(move |_| with_game(page, |game| game.level().about().to_vec()));
-    let more = move || about.with(|about| Text::sentences(about.iter().skip(1).cloned().map(Text::from)));
+    let details = move || about.with(|about| Text::sentences(about.iter().skip(1).cloned().map(Text::from)));
+
     view! {
         <section class="level-task" aria-labelledby="level-goal">
             <div>
@@ -86,7 +84,7 @@ pub fn LevelTask() -> impl IntoView {
                 <h2 id="level-goal">
                     {move || directed(authored(about.with(|about| about.first().cloned().unwrap_or_default())))}
                 </h2>
-                <p>{move || t(more())}</p>
+                <p>{move || t(details())}</p>
             </div>
             <RuleOfLevel />
         </section>
@@ -98,15 +96,18 @@ pub fn LevelTask() -> impl IntoView {
 fn RuleOfLevel() -> impl IntoView {
     let page = use_page();
     let rule = Memo::new(move |_| {
-        let is_kept = page.game.with_some(|it| matches!(it.scene, GameScene::Replay { has_rule: true, .. }));
-        with_game(page, |game| game.level().broken_rule()).map(|rule| (t(rule.sentence), is_kept))
+        let has_rule = page.game.with_some(|open| matches!(open.scene, GameScene::Replay { has_rule: true, .. }));
+        with_game(page, |game| game.level().broken_rule()).map(|rule| (t(rule.sentence), has_rule))
     });
+
     let line = move || {
-        let Some((sentence, is_kept)) = rule.get() else {
+        let Some((sentence, has_rule)) = rule.get() else {
             return view! { <p class="level-rule">{t(texts::NONE_BROKEN)}</p> }.into_any();
         };
+
+        // The paper's rule reads `start right end`, and the broken one `start wrong end`.
         let [start, right, wrong, end] = rule_parts(&sentence).unwrap_or([&sentence, "", "", ""]).map(String::from);
-        let middle = match is_kept {
+        let middle = match has_rule {
             true => view! { <strong>{right}</strong> }.into_any(),
             false => view! {
                 <span class="unseen">{t(texts::NO_LONGER)} " "</span>
@@ -117,9 +118,10 @@ fn RuleOfLevel() -> impl IntoView {
             }
             .into_any(),
         };
+
         view! {
-            <p class="level-rule" data-broken=!is_kept>
-                <b>{t(if is_kept { texts::CORRECT } else { texts::BROKEN })}</b>
+            <p class="level-rule" data-broken=!has_rule>
+                <b>{t(if has_rule { texts::CORRECT } else { texts::BROKEN })}</b>
                 " "
                 {start}
                 {middle}
@@ -128,6 +130,7 @@ fn RuleOfLevel() -> impl IntoView {
         }
         .into_any()
     };
+
     view! { <Anew view=line /> }
 }
 
@@ -135,18 +138,18 @@ fn RuleOfLevel() -> impl IntoView {
 #[component]
 pub fn LevelStrip() -> impl IntoView {
     let page = use_page();
-    let made = Memo::new(move |_| with_game(page, |game| game.made().len()));
-    let (best, is_won) = (
-        move || with_game(page, |game| game.level().best().filter(|_| game.guide().is_none())),
-        move || with_game(page, Game::is_won),
-    );
-    let back = move |name: &'static str, is_all: bool| {
+    let move_count = Memo::new(move |_| with_game(page, |game| game.made().len()));
+    let best = move || with_game(page, |game| if game.guide().is_none() { game.level().best() } else { None });
+    let is_won = move || with_game(page, Game::is_won);
+
+    let undo_button = move |name: &'static str, undo: fn(Page)| {
         view! {
-            <button aria-disabled=move || (made.get() == 0).to_string() on:click=move |_| table::undo(page, is_all)>
+            <button aria-disabled=move || (move_count.get() == 0).to_string() on:click=move |_| undo(page)>
                 {t(name)}
             </button>
         }
     };
+
     view! {
         <section class="level-strip" aria-label=t(texts::STRIP)>
             <div class="level-says" role="status" tabindex="0">
@@ -156,47 +159,56 @@ pub fn LevelStrip() -> impl IntoView {
                 <HintLine />
             </div>
             <p id="level-count">
-                <b>{move || t(texts::moves(made.get()))}</b>
+                <b>{move || t(texts::moves(move_count.get()))}</b>
                 " "
                 <span>{move || t(best().map(texts::best).unwrap_or_default())}</span>
             </p>
             <div class="level-buttons">
                 <When holds=move || !is_won()>
                     <HintButton />
-                    {back(texts::UNDO, false)}
+                    {undo_button(texts::UNDO, table::undo)}
                 </When>
-                {back(texts::START_OVER, true)}
+                {undo_button(texts::START_OVER, |page| table::go_back(page, 0))}
                 <When holds=move || with_game(page, |game| game.allows(Move::GiveUp))>
                     <button on:click=move |_| table::play(page, Move::GiveUp)>{t(texts::GIVE_UP)}</button>
                 </When>
                 <When holds=is_won>
-                    <WayOnButton />
+                    <ContinueButton />
                 </When>
             </div>
         </section>
     }
 }
 
+/// Returns the sentence about the present position.
 fn news(game: &Game) -> Text {
-    match (game.guide(), game.made().len(), game.news()) {
-        (_, made, _) if game.is_won() => texts::score(made, game.level().best(), game.has_followed_guide()),
-        (Some((_, says)), ..) => says.to_owned().into(),
-        (None, 0, _) => texts::FIRST_MOVE.into(),
-        (None, _, news) if news.is_empty() => texts::YOUR_MOVE.into(),
-        (None, _, news) => news,
+    let move_count = game.made().len();
+    if game.is_won() {
+        return texts::score(move_count, game.level().best(), game.has_followed_guide());
     }
+    if let Some((_, instruction)) = game.guide() {
+        return instruction.to_owned().into();
+    }
+    if move_count == 0 {
+        return texts::FIRST_MOVE.into();
+    }
+
+    let news = game.news();
+    if news.is_empty() { texts::YOUR_MOVE.into() } else { news }
 }
 
 /// The button that leads on from a won level: back to the course, to the next one, or to the map. An embed stays at its
 /// level.
 #[component]
-pub(super) fn WayOnButton(#[prop(optional)] id: Option<&'static str>) -> impl IntoView {
+pub(super) fn ContinueButton(#[prop(optional)] id: Option<&'static str>) -> impl IntoView {
     let page = use_page();
     if page.is_embed {
         return view! { <ShareButton /> }.into_any();
     }
-    let next = move || with_game(page, |game| levels::NAMES.get(number(game)?));
-    let go_on = move |_| match untrack(|| (chapter(page), next())) {
+
+    // Numbers start at 1, so that of this level is the index of the next one.
+    let next = move || with_game(page, |game| levels::NAMES.get(levels::number(game.level().name())?));
+    let advance = move |_| match untrack(|| (chapter(page), next())) {
         (Some(route), _) => _ = page.go(route),
         (None, Some(name)) => {
             page.go(link::shipped(name));
@@ -209,8 +221,9 @@ pub(super) fn WayOnButton(#[prop(optional)] id: Option<&'static str>) -> impl In
         (None, Some(_)) => texts::NEXT,
         (None, None) => texts::ALL_LEVELS,
     };
+
     view! {
-        <button id=id on:click=go_on>
+        <button id=id on:click=advance>
             {move || t(words())}
         </button>
     }

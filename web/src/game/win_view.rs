@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use raft_sim_classroom::game::Move;
+use raft_sim_classroom::game::{Game, Move, Replay};
 use raft_sim_scenario::text::Text;
 
 use super::table::go_to;
 use super::text as texts;
-use super::view::WayOnButton;
+use super::view::ContinueButton;
 use crate::components::sentence::Sentence;
 use crate::dom::flow::When;
 use crate::dom::signal::{WithSome as _, react};
@@ -36,47 +36,72 @@ struct WinWords {
     other: Option<Text>,
 }
 
-/// Returns the words of the present scene.
+/// A button of the card, as in [`WinWords`].
+#[derive(Clone, Copy, PartialEq)]
+enum Button {
+    Main,
+    Other,
+}
+
 fn words_of(open: &OpenGame) -> WinWords {
-    let (game, level) = (&open.game, open.game.level());
-    if let GameScene::Replay { replay, moves, has_rule } = &open.scene {
-        let heading = texts::replay(*moves, *has_rule);
-        if *moves < replay.correct.made().len() {
-            let (facts, main) = (replay.correct.until(*moves).news(), Some(texts::TO_RESULT.into()));
-            return WinWords { heading, facts, main, ..WinWords::default() };
-        }
-        let refusal = if *has_rule { replay.refusal.clone() } else { Text::default() };
-        let facts = Text::sentences([refusal, replay.difference.clone()]);
-        let sources = level.broken_rule().as_ref().map(texts::sources).unwrap_or_default();
-        let other = Some(if *has_rule { texts::WITHOUT_RULE } else { texts::WITH_RULE }.into());
-        return WinWords { heading, facts, sources, other, ..WinWords::default() };
-    }
-    let Some(harm) = game.harm() else { return WinWords::default() };
-    let (heading, facts, other) = match (harm.read, &open.scene) {
-        (Some((button, _)), GameScene::Moves) => (harm.heading, Text::default(), Some(button)),
-        (Some((_, read)), _) => (read.heading.clone(), read.facts.clone(), None),
-        (None, _) => (harm.heading, harm.facts, None),
-    };
-    WinWords {
-        banner: if game.made().last() == Some(&Move::GiveUp) { texts::FINISHED_GAME } else { texts::WON }.into(),
-        teaches: level.teaches().map(|sentence| sentence.to_owned().into()).unwrap_or_default(),
-        main: level.broken_rule().map(|_| texts::REPLAY.into()),
-        sources: Text::default(),
-        heading,
-        facts,
-        other,
+    match &open.scene {
+        GameScene::Replay { replay, moves, has_rule } => replay_words(&open.game, replay, *moves, *has_rule),
+        scene => harm_words(&open.game, scene),
     }
 }
 
-/// Returns the scene after the main button, or after the other one.
-fn next_scene(open: &OpenGame, is_main: bool) -> Option<GameScene> {
-    Some(match &open.scene {
-        GameScene::Replay { replay, has_rule, .. } => {
-            let moves = replay.correct.made().len();
-            GameScene::Replay { replay: replay.clone(), moves, has_rule: is_main || !has_rule }
+/// Announces the win, and says how it harms a client.
+fn harm_words(game: &Game, scene: &GameScene) -> WinWords {
+    let Some(harm) = game.harm() else { return WinWords::default() };
+    let level = game.level();
+    let has_given_up = game.made().last() == Some(&Move::GiveUp);
+    let mut words = WinWords {
+        banner: if has_given_up { texts::FINISHED_GAME } else { texts::WON }.into(),
+        heading: harm.heading,
+        teaches: level.teaches().map(|sentence| sentence.to_owned().into()).unwrap_or_default(),
+        main: level.broken_rule().is_some().then(|| texts::REPLAY.into()),
+        ..WinWords::default()
+    };
+
+    // If it takes a read to show the harm, the card first offers that read, and then has its facts.
+    match (harm.read, scene) {
+        (None, _) => words.facts = harm.facts,
+        (Some((label, _)), GameScene::Moves) => words.other = Some(label),
+        (Some((_, read)), _) => {
+            words.heading = read.heading.clone();
+            words.facts = read.facts.clone();
         }
-        _ if !is_main => GameScene::Read,
-        _ => {
+    }
+    words
+}
+
+/// Describes the latest move of a replay, or at its end the difference from the player's game.
+fn replay_words(game: &Game, replay: &Replay, moves: usize, has_rule: bool) -> WinWords {
+    let heading = texts::replay(moves, has_rule);
+    if moves < replay.correct.made().len() {
+        let facts = replay.correct.until(moves).news();
+        return WinWords { heading, facts, main: Some(texts::TO_RESULT.into()), ..WinWords::default() };
+    }
+
+    let refusal = if has_rule { replay.refusal.clone() } else { Text::default() };
+    WinWords {
+        heading,
+        facts: Text::sentences([refusal, replay.difference.clone()]),
+        sources: game.level().broken_rule().as_ref().map(texts::sources).unwrap_or_default(),
+        other: Some(if has_rule { texts::WITHOUT_RULE } else { texts::WITH_RULE }.into()),
+        ..WinWords::default()
+    }
+}
+
+fn next_scene(open: &OpenGame, button: Button) -> Option<GameScene> {
+    Some(match (&open.scene, button) {
+        // The main button skips to the end, where the other one switches between the two games.
+        (GameScene::Replay { replay, has_rule, .. }, _) => {
+            let moves = replay.correct.made().len();
+            GameScene::Replay { replay: replay.clone(), moves, has_rule: button == Button::Main || !has_rule }
+        }
+        (_, Button::Other) => GameScene::Read,
+        (_, Button::Main) => {
             let replay = Arc::new(open.game.replay()?);
             let moves = if browser::reduced_motion() { replay.correct.made().len() } else { 0 };
             GameScene::Replay { replay, moves, has_rule: true }
@@ -84,43 +109,48 @@ fn next_scene(open: &OpenGame, is_main: bool) -> Option<GameScene> {
     })
 }
 
-/// The card.
+/// The card of a win. It takes the focus whenever a button comes or goes.
 #[component]
 pub(super) fn WinCard() -> impl IntoView {
     let page = use_page();
-    let says = Memo::new(move |_| page.game.with_some(|open| words_of(open)));
-    let buttons = Memo::new(move |_| says.with(|says| (says.main.is_some(), says.other.is_some())));
+    let words = Memo::new(move |_| page.game.with_some(|open| words_of(open)));
+    let buttons = Memo::new(move |_| words.with(|words| (words.main.is_some(), words.other.is_some())));
+    let has_main = move || buttons.get().0;
+    let has_other = move || buttons.get().1;
+
     react(move || {
         buttons.track();
         scheduler::soon(move || take_focus(page));
     });
-    let advance = move |is_main| {
-        if let Some(next) = page.game.with_untracked(|open| next_scene(open.as_ref()?, is_main)) {
+
+    let advance = move |button| {
+        if let Some(next) = page.game.with_untracked(|open| next_scene(open.as_ref()?, button)) {
             go_to(page, next);
         }
     };
+
     view! {
         <section class="win-card" aria-labelledby="win-heading">
             <div role="status">
-                <p id="win-banner">{move || t(says.get().banner)}</p>
-                <h2 id="win-heading">{move || t(says.get().heading)}</h2>
-                <p id="win-teaches">{move || t(says.get().teaches)}</p>
-                <p id="win-facts" hidden=move || says.with(|says| says.facts.is_empty())>
-                    <Sentence text=move || says.get().facts />
+                <p id="win-banner">{move || t(words.get().banner)}</p>
+                <h2 id="win-heading">{move || t(words.get().heading)}</h2>
+                <p id="win-teaches">{move || t(words.get().teaches)}</p>
+                <p id="win-facts" hidden=move || words.with(|words| words.facts.is_empty())>
+                    <Sentence text=move || words.get().facts />
                 </p>
-                <small>{move || t(says.get().sources)}</small>
+                <small>{move || t(words.get().sources)}</small>
             </div>
-            <When holds=move || buttons.get().0>
-                <button id=CONTINUE on:click=move |_| advance(true)>
-                    {move || t(says.get().main.unwrap_or_default())}
+            <When holds=has_main>
+                <button id=CONTINUE on:click=move |_| advance(Button::Main)>
+                    {move || t(words.get().main.unwrap_or_default())}
                 </button>
             </When>
-            <When holds=move || !buttons.get().0 && !page.is_embed>
-                <WayOnButton id=CONTINUE />
+            <When holds=move || !has_main() && !page.is_embed>
+                <ContinueButton id=CONTINUE />
             </When>
-            <When holds=move || buttons.get().1>
-                <button id="win-other" on:click=move |_| advance(false)>
-                    {move || t(says.get().other.unwrap_or_default())}
+            <When holds=has_other>
+                <button id="win-other" on:click=move |_| advance(Button::Other)>
+                    {move || t(words.get().other.unwrap_or_default())}
                 </button>
             </When>
         </section>
