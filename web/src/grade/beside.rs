@@ -1,4 +1,4 @@
-//! Two texts beside each other, line by line.
+//! A side-by-side diff of two texts, by the longest common subsequence of their lines.
 
 /// The lines of both texts in one row. Equal lines share a row.
 pub type Pair<'a> = [Option<&'a str>; 2];
@@ -9,60 +9,71 @@ const MAX_WORK: usize = 4_000_000;
 
 /// Aligns the lines of two texts, with as many equal lines as possible.
 pub fn beside<'a>(first: &'a str, second: &'a str) -> Vec<Pair<'a>> {
-    let (first, second): (Vec<&str>, Vec<&str>) = (first.lines().collect(), second.lines().collect());
-    let is_same = |pair: &(&&str, &&str)| pair.0 == pair.1;
-    let start = first.iter().zip(&second).take_while(is_same).count();
-    let (left, right) = (&first[start..], &second[start..]);
-    let end = left.iter().rev().zip(right.iter().rev()).take_while(is_same).count();
-    let (left, right) = (&left[..left.len() - end], &right[..right.len() - end]);
+    let first: Vec<&str> = first.lines().collect();
+    let second: Vec<&str> = second.lines().collect();
 
-    let same = |line: &&'a str| [Some(*line), Some(*line)];
-    let mut pairs: Vec<Pair> = first[..start].iter().map(same).collect();
-    let (mut i, mut j) = (0, 0);
-    for (at, other) in common(left, right) {
-        differ(&left[i..at], &right[j..other], &mut pairs);
-        pairs.push(same(&left[at]));
-        (i, j) = (at + 1, other + 1);
+    // The search is quadratic, so it gets only the lines between the common prefix and the common suffix.
+    let is_same = |(a, b): &(&&str, &&str)| a == b;
+    let prefix = first.iter().zip(&second).take_while(is_same).count();
+    let suffix = first[prefix..].iter().rev().zip(second[prefix..].iter().rev()).take_while(is_same).count();
+    let left = &first[prefix..first.len() - suffix];
+    let right = &second[prefix..second.len() - suffix];
+
+    let on_both_sides = |line: &&'a str| [Some(*line), Some(*line)];
+    let mut pairs: Vec<Pair> = first[..prefix].iter().map(on_both_sides).collect();
+
+    let (mut next_left, mut next_right) = (0, 0);
+    for (i, j) in longest_common_subsequence(left, right) {
+        push_different(&left[next_left..i], &right[next_right..j], &mut pairs);
+        pairs.push(on_both_sides(&left[i]));
+        (next_left, next_right) = (i + 1, j + 1);
     }
-    differ(&left[i..], &right[j..], &mut pairs);
-    pairs.extend(first[first.len() - end..].iter().map(same));
+    push_different(&left[next_left..], &right[next_right..], &mut pairs);
+
+    pairs.extend(first[first.len() - suffix..].iter().map(on_both_sides));
     pairs
 }
 
-/// Adds the different lines between two equal ones.
-fn differ<'a>(left: &[&'a str], right: &[&'a str], pairs: &mut Vec<Pair<'a>>) {
-    pairs.extend((0..left.len().max(right.len())).map(|n| [left.get(n).copied(), right.get(n).copied()]));
+/// Adds the lines between two equal ones. The shorter side is padded with `None`.
+fn push_different<'a>(left: &[&'a str], right: &[&'a str], pairs: &mut Vec<Pair<'a>>) {
+    let rows = left.len().max(right.len());
+    pairs.extend((0..rows).map(|row| [left.get(row).copied(), right.get(row).copied()]));
 }
 
-/// Returns the positions of the longest common subsequence.
-fn common(left: &[&str], right: &[&str]) -> Vec<(usize, usize)> {
-    let width = right.len() + 1;
+/// Returns the index of each common line in `left` and in `right`.
+fn longest_common_subsequence(left: &[&str], right: &[&str]) -> Vec<(usize, usize)> {
     if left.len().saturating_mul(right.len()) > MAX_WORK {
         return Vec::new();
     }
-    // The length of the longest common subsequence from each pair of positions on.
+
+    // `length[cell(i, j)]` is the length of the longest common subsequence of `left[i..]` and `right[j..]`.
+    let width = right.len() + 1;
+    let cell = |i: usize, j: usize| i * width + j;
     let mut length = vec![0_u16; (left.len() + 1) * width];
     for i in (0..left.len()).rev() {
         for j in (0..right.len()).rev() {
-            length[i * width + j] = if left[i] == right[j] {
-                length[(i + 1) * width + j + 1].saturating_add(1)
+            length[cell(i, j)] = if left[i] == right[j] {
+                length[cell(i + 1, j + 1)].saturating_add(1)
             } else {
-                length[(i + 1) * width + j].max(length[i * width + j + 1])
+                length[cell(i + 1, j)].max(length[cell(i, j + 1)])
             };
         }
     }
-    let (mut i, mut j, mut all) = (0, 0, Vec::new());
+
+    // Where two lines differ, skip the one without which the subsequence stays longer.
+    let mut common = Vec::new();
+    let (mut i, mut j) = (0, 0);
     while i < left.len() && j < right.len() {
         if left[i] == right[j] {
-            all.push((i, j));
+            common.push((i, j));
             (i, j) = (i + 1, j + 1);
-        } else if length[(i + 1) * width + j] >= length[i * width + j + 1] {
+        } else if length[cell(i + 1, j)] >= length[cell(i, j + 1)] {
             i += 1;
         } else {
             j += 1;
         }
     }
-    all
+    common
 }
 
 #[cfg(test)]

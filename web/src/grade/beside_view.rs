@@ -29,12 +29,12 @@ impl ChosenRows {
         self.open.set(false);
         // The focus brings the row back into view.
         if let Some(row) = self.rows.with_untracked(|rows| rows.last().copied()) {
-            scheduler::soon(move || browser::focus(&id(row)));
+            scheduler::soon(move || browser::focus(&button_id(row)));
         }
     }
 }
 
-fn id(row: usize) -> String {
+fn button_id(row: usize) -> String {
     format!("compare-{row}")
 }
 
@@ -47,10 +47,11 @@ pub fn CompareButton(chosen: ChosenRows, row: usize, student: String) -> impl In
             rows.drain(..rows.len().saturating_sub(2));
         })
     };
+
     view! {
         <button
             class="small"
-            id=id(row)
+            id=button_id(row)
             aria-label=t(texts::choose(&student))
             aria-pressed=move || chosen.rows.with(|rows| rows.contains(&row)).to_string()
             on:click=change
@@ -64,10 +65,12 @@ pub fn CompareButton(chosen: ChosenRows, row: usize, student: String) -> impl In
 #[component]
 pub fn ChosenTexts(chosen: ChosenRows) -> impl IntoView {
     let page = use_page();
-    let names =
-        move || chosen.rows.with(|rows| rows.iter().map(|row| name(page, *row)).collect::<Vec<_>>().join(" · "));
+    let names = move || {
+        chosen.rows.with(|rows| rows.iter().map(|row| student_name(page, *row)).collect::<Vec<_>>().join(" · "))
+    };
     let label = move || t(if chosen.rows.with(|rows| rows.len() == 2) { texts::BOTH } else { texts::WITH_EXERCISE });
     let has_choice = move || !chosen.is_open() && chosen.rows.with(|rows| !rows.is_empty());
+
     view! {
         <div class="beside">
             <When holds=has_choice>
@@ -85,8 +88,7 @@ pub fn ChosenTexts(chosen: ChosenRows) -> impl IntoView {
     }
 }
 
-/// Returns the name of a row.
-fn name(page: Page, row: usize) -> String {
+fn student_name(page: Page, row: usize) -> String {
     with_class(page, |class| Some(class.name(row))).unwrap_or_default()
 }
 
@@ -94,24 +96,28 @@ fn name(page: Page, row: usize) -> String {
 #[component]
 fn TextsSideBySide(chosen: ChosenRows) -> impl IntoView {
     let page = use_page();
+    // The row of each column's student, or `None` for the exercise.
     let mut columns: Vec<Option<usize>> = chosen.rows.get_untracked().into_iter().map(Some).collect();
     if columns.len() < 2 {
         columns.insert(0, None);
     }
+
     let [first, second] =
         [0, 1].map(|side| with_class(page, |class| Some(class.text(columns[side]))).unwrap_or_default());
     let pairs = beside(&first, &second);
-    let different = pairs.iter().filter(|[left, right]| left != right).count();
+    let different_count = pairs.iter().filter(|[left, right]| left != right).count();
+
     let head = |row: Option<usize>| {
-        view! { <th scope="col">{row.map_or_else(|| t(texts::THE_EXERCISE), |row| name(page, row))}</th> }
+        view! { <th scope="col">{row.map_or_else(|| t(texts::THE_EXERCISE), |row| student_name(page, row))}</th> }
     };
     let line = |pair: Pair| view! { <LinePair lines=pair.map(|line| line.map(String::from)) /> };
+
     view! {
         <div>
             <button id="back-to-results" on:click=move |_| chosen.close()>
                 {t(texts::BACK)}
             </button>
-            <p role="status">{t(texts::different(different))}</p>
+            <p role="status">{t(texts::different(different_count))}</p>
             <div class="texts">
                 <table>
                     <thead>
@@ -137,6 +143,7 @@ fn LinePair(lines: [Option<String>; 2]) -> impl IntoView {
         let class = line.is_none().then_some("lacks");
         view! { <td class=class>{line}</td> }
     };
+
     view! {
         <tr class=is_different.then_some("changed")>
             <td>{is_different.then_some("≠")}</td>

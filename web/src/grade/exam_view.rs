@@ -3,10 +3,11 @@
 use leptos::prelude::*;
 use raft_sim_classroom::class_list::Count;
 use raft_sim_classroom::exam_files;
+use raft_sim_classroom::possible_logs::exam::ExamPlan;
 
 use super::results_view::{SaveResults, identity_cells, identity_heads};
 use super::view::with_class;
-use super::{Assignment, text as texts};
+use super::{Assignment, Class, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::NamedTable;
 use crate::dom::take_away::save_file;
@@ -20,57 +21,72 @@ pub fn ExamResults() -> impl IntoView {
     with_class(use_page(), |class| {
         let Assignment::Exam(exam) = &class.assignment else { return None };
         let results = &class.results;
-        let students = results.rows().iter().enumerate().map(|(n, row)| {
-            let name = class.name(n);
-            let report = row.sheet_marks().map(|marks| {
-                let (exam, sheet) = (exam.clone(), marks.sheet.clone());
-                let save = move |_| {
-                    let report = exam_files::key_page(&exam, &sheet, &link_base::get());
-                    save_file(&format!("report-{}.html", n + 1), &report);
-                };
-                view! {
-                    <button class="small" aria-label=t(texts::report(&name)) on:click=save>
-                        {t(texts::REPORT)}
-                    </button>
-                }
-            });
-            let word = if class.has_other_exam(n) { texts::OF_OTHER_EXAM } else { texts::result(row.word()) };
-            let points = row.sheet_marks().map_or_else(|| t(word), |marks| marks.points.to_string());
-            view! {
-                <tr>
-                    <th scope="row">{name}</th>
-                    <td class="result">{points}</td>
-                    <td class="reason">{row.reason().to_string()}</td>
-                    <td class="same">{results.same_run(n).join(", ")}</td>
-                    <td>{report}</td>
-                    {identity_cells(results, row)}
-                </tr>
-            }
-        });
-        let counts = results.misconceptions().into_iter().map(|Count { misconception, students, chosen, offered }| {
-            view! {
-                <tr>
-                    <th scope="row">{misconception.name()}</th>
-                    {[students, chosen, offered].map(|count| view! { <td>{count.to_string()}</td> }).collect_view()}
-                    <td class="reason">{misconception.belief()}</td>
-                </tr>
-            }
-        });
+        let misconceptions = results.misconceptions().into_iter().map(misconception_row);
+        let students = (0..results.rows().len()).map(|index| student_row(class, exam, index));
         let heads = [texts::EXAM_COLUMNS.map(String::from).into(), identity_heads(results)].concat();
+
         Some(view! {
             <div class="compare">
                 <FilledTable
                     name=texts::MISCONCEPTIONS
                     heads=texts::COUNTS.map(String::from).into()
-                    rows=counts.map(IntoAny::into_any).collect()
+                    rows=misconceptions.collect()
                 />
-                <FilledTable name=texts::RESULTS heads rows=students.map(IntoAny::into_any).collect() />
+                <FilledTable name=texts::RESULTS heads rows=students.collect() />
                 <SaveResults />
                 // Each report links to the proofs of its answers.
                 <LinkNotice />
             </div>
         })
     })
+}
+
+fn misconception_row(Count { misconception, students, chosen, offered }: Count) -> AnyView {
+    view! {
+        <tr>
+            <th scope="row">{misconception.name()}</th>
+            {[students, chosen, offered].map(|count| view! { <td>{count.to_string()}</td> }).collect_view()}
+            <td class="reason">{misconception.belief()}</td>
+        </tr>
+    }
+    .into_any()
+}
+
+fn student_row(class: &Class, exam: &ExamPlan, index: usize) -> AnyView {
+    let results = &class.results;
+    let row = &results.rows()[index];
+    let name = class.name(index);
+    let result = match row.sheet_marks() {
+        Some(marks) => marks.points.to_string(),
+        None if class.has_other_exam(index) => t(texts::OF_OTHER_EXAM),
+        None => t(texts::result(row.word())),
+    };
+
+    let report_button = row.sheet_marks().map(|marks| {
+        let exam = exam.clone();
+        let sheet = marks.sheet.clone();
+        let save = move |_| {
+            let report = exam_files::key_page(&exam, &sheet, &link_base::get());
+            save_file(&format!("report-{}.html", index + 1), &report);
+        };
+        view! {
+            <button class="small" aria-label=t(texts::report(&name)) on:click=save>
+                {t(texts::REPORT)}
+            </button>
+        }
+    });
+
+    view! {
+        <tr>
+            <th scope="row">{name}</th>
+            <td class="result">{result}</td>
+            <td class="reason">{row.reason().to_string()}</td>
+            <td class="same">{results.same_run(index).join(", ")}</td>
+            <td>{report_button}</td>
+            {identity_cells(results, row)}
+        </tr>
+    }
+    .into_any()
 }
 
 /// A table, if it has rows. It takes the focus, so that keys can scroll it on a narrow screen.

@@ -1,4 +1,4 @@
-//! The results of a homework: a row for each student, and a column for each level.
+//! The results of homework: a row for each student, and a column for each level.
 
 use std::sync::Arc;
 
@@ -22,19 +22,24 @@ use crate::text::language::t;
 pub fn HomeworkResults() -> impl IntoView {
     with_class(use_page(), |class| {
         let Assignment::Levels(homework) = &class.assignment else { return None };
-        let mut heads: Vec<String> = texts::COLUMNS[..3].iter().map(|name| name.to_string()).collect();
+
+        let [student, result, reason, _same_run] = texts::COLUMNS;
+        let mut heads: Vec<String> = [student, result, reason].map(String::from).into();
         heads.extend_from_slice(class.results.levels());
         heads.extend(identity_heads(&class.results));
-        let students = class.results.rows().iter().enumerate().map(|(n, row)| {
-            let cell = |(place, (heading, level)): (usize, &(String, Arc<Level>))| {
-                let (mark, name) = (row.levels().get(place).cloned(), texts::show_level(&class.name(n), heading));
-                let level = levels::number(level.name());
-                view! { <LevelCell mark level name /> }
+
+        let students = class.results.rows().iter().enumerate().map(|(row_index, row)| {
+            let cell = |(column, (heading, level)): (usize, &(String, Arc<Level>))| {
+                let mark = row.levels().get(column).cloned();
+                let name = texts::show_level(&class.name(row_index), heading);
+                let level_number = levels::number(level.name());
+                view! { <LevelCell mark level_number name /> }
             };
             let cells = homework.levels().iter().enumerate().map(cell).collect_view();
+
             view! {
                 <tr>
-                    <th scope="row">{class.name(n)}</th>
+                    <th scope="row">{class.name(row_index)}</th>
                     <td class="result">{t(texts::result(row.word()))}</td>
                     <td class="reason">{row.reason()}</td>
                     {cells}
@@ -43,6 +48,7 @@ pub fn HomeworkResults() -> impl IntoView {
             }
         });
         let students = students.collect_view();
+
         Some(view! {
             <div class="wide" tabindex="0">
                 <div>
@@ -58,11 +64,11 @@ pub fn HomeworkResults() -> impl IntoView {
 
 /// The mark of a level. The number of moves opens the win in a shipped level, which has a number.
 #[component]
-fn LevelCell(mark: Option<LevelMark>, level: Option<usize>, name: Text) -> impl IntoView {
+fn LevelCell(mark: Option<LevelMark>, level_number: Option<usize>, name: Text) -> impl IntoView {
     let page = use_page();
-    let content = match (mark, level) {
-        (Some(LevelMark::Won(moves)), Some(level)) => {
-            let route = Route { moves: Some(Move::write_all(&moves)), ..Place::Level(level.to_string()).into() };
+    let content = match (mark, level_number) {
+        (Some(LevelMark::Won(moves)), Some(level_number)) => {
+            let route = Route { moves: Some(Move::write_all(&moves)), ..Place::Level(level_number.to_string()).into() };
             let open = move |_| {
                 let route = route.clone();
                 page.leave_dialog(move || _ = page.go(route));
@@ -78,5 +84,6 @@ fn LevelCell(mark: Option<LevelMark>, level: Option<usize>, name: Text) -> impl 
         (Some(LevelMark::NotWon(_)), _) => "✕".into_any(),
         _ => "–".into_any(),
     };
+
     view! { <td>{content}</td> }
 }

@@ -14,9 +14,7 @@ pub(crate) mod view;
 pub mod text;
 
 use raft_core::compact;
-use raft_sim_classroom::class_list::{
-    Homework, Results, Roster, Solution, Student, Submission, account_of, student_of,
-};
+use raft_sim_classroom::class_list::{Homework, Results, Roster, Solution, Student, account_of, student_of};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::ExamPlan;
@@ -56,11 +54,12 @@ impl Class {
 
     /// Judges the next submission. Returns true at the end.
     pub fn go_on(&mut self) -> bool {
-        if let Some(Student { identity, submission: next, .. }) = self.roster.students.get(self.results.rows().len()) {
+        let judged = self.results.rows().len();
+        if let Some(Student { identity, submission, .. }) = self.roster.students.get(judged) {
             match &self.assignment {
-                Assignment::Exercise(exercise) => self.results.add(exercise, next),
-                Assignment::Exam(exam) => self.results.add_answers(exam, next),
-                Assignment::Levels(homework) => self.results.add_levels(homework, next),
+                Assignment::Exercise(exercise) => self.results.add(exercise, submission),
+                Assignment::Exam(exam) => self.results.add_answers(exam, submission),
+                Assignment::Levels(homework) => self.results.add_levels(homework, submission),
             }
             self.results.identify(identity);
         }
@@ -79,13 +78,15 @@ impl Class {
 
     /// Returns the solution that counts for a student.
     pub fn solution(&self, row: usize) -> Option<&Solution> {
-        self.roster.students.get(row)?.submission.solutions.get(self.results.rows().get(row)?.best)
+        let best = self.results.rows().get(row)?.best;
+        self.roster.students.get(row)?.submission.solutions.get(best)
     }
 
     /// Returns true if a student has handed in a whole sheet that got no marks.
     pub fn has_other_exam(&self, row: usize) -> bool {
-        matches!(self.solution(row), Some(Solution::Link(link)) if read_sheet(link).is_ok())
-            && self.results.rows().get(row).is_some_and(|row| row.sheet_marks().is_none() && row.reason() != DAMAGED)
+        let Some(Solution::Link(link)) = self.solution(row) else { return false };
+        let Some(result) = self.results.rows().get(row) else { return false };
+        read_sheet(link).is_ok() && result.sheet_marks().is_none() && result.reason() != DAMAGED
     }
 
     /// Returns the name of a student, or the number of the row.
@@ -112,36 +113,47 @@ impl Class {
     pub fn text(&self, row: Option<usize>) -> String {
         let Assignment::Exercise(exercise) = &self.assignment else { return String::new() };
         let Some(row) = row else { return scenario::format(exercise.scenario()) };
-        let run = self.run(row).map(|run| run.format());
-        run.unwrap_or_else(|| match self.solution(row) {
+        if let Some(run) = self.run(row) {
+            return run.format();
+        }
+
+        match self.solution(row) {
             Some(Solution::Link(text) | Solution::Text(text)) => text.clone(),
             None => String::new(),
-        })
+        }
     }
 }
 
 /// Returns the submissions in files: one file is a class list. Several files, or the files of a folder, have one
-/// student each. A file has its text and its path, which starts with the chosen folder.
+/// student each. A file is its path, which starts with the chosen folder, and its text.
 pub fn submissions(files: &[(String, String)]) -> Roster {
     if let [(file, text)] = files
         && !file.contains('/')
     {
-        let mut found = Roster::of_file(file, text).merged();
-        found.notes.extend(found.guessed_header.as_deref().map(text::guessed_header));
-        if let [Student { submission: Submission { name, file: of_one, .. }, .. }] = &mut *found.students
-            && name.is_empty()
-        {
-            of_one.clone_from(file);
-        }
-        return found;
+        return read_class_list(file, text);
     }
+
     let mut files: Vec<&(String, String)> = files.iter().filter(|(path, _)| !is_hidden(path)).collect();
     // The order of `raftlab grade`: folder by folder.
     compact::sort_by(&mut files, |(a, _), (b, _)| a.split('/').cmp(b.split('/')));
+
     let of_file = |(path, text): &(String, String)| {
         Roster::of_file(path, text).of_owner(student_of(owner(path)), account_of(owner(path)))
     };
     files.into_iter().flat_map(of_file).collect::<Roster>().merged()
+}
+
+fn read_class_list(file: &str, text: &str) -> Roster {
+    let mut roster = Roster::of_file(file, text).merged();
+    roster.notes.extend(roster.guessed_header.as_deref().map(text::guessed_header));
+
+    // A single solution without a name is known by its file.
+    if let [student] = &mut *roster.students
+        && student.submission.name.is_empty()
+    {
+        student.submission.file = file.into();
+    }
+    roster
 }
 
 /// Returns true if most solutions are sheets of an exam.
@@ -151,8 +163,7 @@ pub fn are_sheets(roster: &Roster) -> bool {
 
 /// Returns true if a solution is a sheet of this exam.
 pub fn has_sheet_of(exam: &ExamPlan, roster: &Roster) -> bool {
-    let mut all = roster.students.iter().flat_map(|student| &student.submission.solutions);
-    all.any(|(Solution::Link(link) | Solution::Text(link))| exam.grade(link).is_ok())
+    solutions(roster).any(|(Solution::Link(link) | Solution::Text(link))| exam.grade(link).is_ok())
 }
 
 /// Returns true if most solutions are those of levels.
@@ -161,16 +172,21 @@ pub fn are_games(roster: &Roster) -> bool {
 }
 
 fn are_most(roster: &Roster, fits: fn(&str) -> bool) -> bool {
-    let all = || roster.students.iter().flat_map(|student| &student.submission.solutions);
-    2 * all().filter(|solution| matches!(solution, Solution::Link(link) if fits(link))).count() > all().count()
+    let fitting = solutions(roster).filter(|solution| matches!(solution, Solution::Link(link) if fits(link))).count();
+    2 * fitting > solutions(roster).count()
 }
 
+fn solutions(roster: &Roster) -> impl Iterator<Item = &Solution> {
+    roster.students.iter().flat_map(|student| &student.submission.solutions)
+}
+
+/// Returns true if a name below the chosen folder starts with a dot.
 fn is_hidden(path: &str) -> bool {
     let inside = path.split_once('/').map_or(path, |(_, inside)| inside);
     inside.split('/').any(|part| part.starts_with('.'))
 }
 
-/// Returns the name of a student's folder, or of the file without its ending.
+/// Returns the part of a path that names the student: `Ada` for `class/Ada/link.txt`, and for `class/Ada.txt`.
 fn owner(path: &str) -> &str {
     match path.split('/').collect::<Vec<_>>()[..] {
         [_, folder, _, ..] => folder,

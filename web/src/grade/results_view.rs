@@ -21,7 +21,9 @@ const MAX_EVENTS: usize = 300_000;
 #[component]
 pub fn ExerciseResults() -> impl IntoView {
     let (heads, count) = with_class(use_page(), |class| {
-        let (Assignment::Exercise(_), results) = (&class.assignment, &class.results) else { return None };
+        let Assignment::Exercise(_) = class.assignment else { return None };
+        let results = &class.results;
+
         let mut heads: Vec<String> = texts::COLUMNS.map(String::from).into();
         heads.extend_from_slice(results.questions());
         heads.extend(results.has_explanations().then(|| texts::EXPLANATIONS.into()));
@@ -30,6 +32,7 @@ pub fn ExerciseResults() -> impl IntoView {
         Some((heads, results.rows().len()))
     })?;
     let chosen = ChosenRows::default();
+
     Some(view! {
         <div>
             <div hidden=move || chosen.is_open()>
@@ -87,36 +90,42 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
     with_class(page, |class| {
         let results = &class.results;
         let result = results.rows().get(row)?;
-        let (name, has_solution) = (class.name(row), class.solution(row).is_some());
-        let (answers, explanations) = (&result.written.answers, &result.written.explanations);
-        let written = |text: String| view! { <td class="written">{text}</td> };
-        let answer = |n: usize| written(answers.get(n).cloned().unwrap_or_default());
-        let same = results.same_run(row);
-        let same = if same.is_empty() { String::new() } else { format!("= {}", same.join(", ")) };
-        let open = has_solution.then(|| {
+        let name = class.name(row);
+        let has_solution = class.solution(row).is_some();
+
+        let answers = &result.written.answers;
+        let explanations = &result.written.explanations;
+        let written_cell = |text: String| view! { <td class="written">{text}</td> };
+        let answer_cell = |index: usize| written_cell(answers.get(index).cloned().unwrap_or_default());
+
+        let same_run = results.same_run(row);
+        let same_run = if same_run.is_empty() { String::new() } else { format!("= {}", same_run.join(", ")) };
+
+        let open_button = has_solution.then(|| {
             view! {
-                <button class="small" aria-label=t(texts::show(&name)) on:click=move |_| show(page, row)>
+                <button class="small" aria-label=t(texts::show(&name)) on:click=move |_| open_solution(page, row)>
                     {t(texts::SHOW)}
                 </button>
             }
         });
-        let report = (!explanations.is_empty()).then(|| {
+        let report_button = (!explanations.is_empty()).then(|| {
             view! {
                 <button class="small" aria-label=t(texts::report(&name)) on:click=move |_| save_report(page, row)>
                     {t(texts::REPORT)}
                 </button>
             }
         });
+
         Some(view! {
             <tr>
                 <th scope="row">{name.clone()}</th>
                 <td class="result">{t(texts::result(result.word()))}</td>
                 <td class="reason">{result.reason().to_string()}</td>
-                <td class="same">{same}</td>
-                {(0..results.questions().len()).map(answer).collect_view()}
-                {results.has_explanations().then(|| written(explanations.join("\n")))}
+                <td class="same">{same_run}</td>
+                {(0..results.questions().len()).map(answer_cell).collect_view()}
+                {results.has_explanations().then(|| written_cell(explanations.join("\n")))}
                 <td>{has_solution.then(|| view! { <CompareButton chosen row student=name.clone() /> })}</td>
-                <td class="opens">{open} {report}</td>
+                <td class="opens">{open_button} {report_button}</td>
                 {identity_cells(results, result)}
             </tr>
         })
@@ -124,16 +133,16 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
 }
 
 /// Saves a web page with the explanations of a student, and with pictures of the marked moments.
-fn save_report(page: Page, n: usize) {
-    let run = with_class(page, |class| class.run(n));
+fn save_report(page: Page, row: usize) {
+    let run = with_class(page, |class| class.run(row));
     if let Some(run) = run {
-        save_file(&format!("report-{}.html", n + 1), &export::story_report(&run, None, MAX_EVENTS));
+        save_file(&format!("report-{}.html", row + 1), &export::story_report(&run, None, MAX_EVENTS));
     }
 }
 
 /// Opens the solution of a student. The results are there again when the dialog opens.
-fn show(page: Page, n: usize) {
-    let solution = with_class(page, |class| class.solution(n).cloned());
+fn open_solution(page: Page, row: usize) {
+    let solution = with_class(page, |class| class.solution(row).cloned());
     page.leave_dialog(move || {
         match solution {
             Some(Solution::Link(link)) => page.dispatch(Task::OpenLink(link)),

@@ -1,4 +1,8 @@
 //! The dialog that judges the solutions of a class. The results stay while the instructor looks at a run.
+//!
+//! Pasted text and files become a [`Roster`]. [`start_grading`] pairs it with the chosen assignment, and judges the
+//! submissions in slices after each frame. Exam sheets can be graded only with the instructor's link to their exam, so
+//! they may have to wait for it.
 
 use js_sys::Uint8Array;
 use leptos::attr::custom::custom_attribute;
@@ -38,27 +42,56 @@ const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
 /// The most submissions, as in `raftlab grade`.
 const MAX_SUBMISSIONS: usize = 10_000;
 
-/// The place of the exam in the list of exercises.
-const EXAM: usize = usize::MAX;
-
-/// The place of the levels of the game in this list.
-const LEVELS: usize = EXAM - 1;
-
 /// The levels of a homework, until the instructor names others.
 const ALL_LEVELS: &str = "1-16";
 
 /// The judgement of the class: a new one ends the old one.
 static JUDGE: Job = Job::idle();
 
+/// An option in the list of assignments.
+#[derive(Clone, Copy, PartialEq, Default)]
+enum Choice {
+    /// The exercise or the level that is open on the page.
+    #[default]
+    Open,
+    /// An index into [`library_exercises`].
+    Library(usize),
+    Levels,
+    Exam,
+}
+
+impl Choice {
+    // These values of `<option>` are above any index.
+    const EXAM_VALUE: usize = usize::MAX;
+    const LEVELS_VALUE: usize = usize::MAX - 1;
+
+    fn option_value(self) -> String {
+        match self {
+            Choice::Open => String::new(),
+            Choice::Library(index) => index.to_string(),
+            Choice::Levels => Self::LEVELS_VALUE.to_string(),
+            Choice::Exam => Self::EXAM_VALUE.to_string(),
+        }
+    }
+
+    fn from_option_value(value: &str) -> Choice {
+        match value.parse() {
+            Ok(Self::EXAM_VALUE) => Choice::Exam,
+            Ok(Self::LEVELS_VALUE) => Choice::Levels,
+            Ok(index) => Choice::Library(index),
+            Err(_) => Choice::Open,
+        }
+    }
+}
+
 /// The state of the dialog.
 #[derive(Default)]
 struct Grading {
     class: RwSignal<Option<Class>>,
-    /// The chosen exercise: a place in the list of the page, [`EXAM`], [`LEVELS`], or else the run on the page.
-    exercise: RwSignal<Option<usize>>,
+    choice: RwSignal<Choice>,
     /// The numbers of the levels.
     levels: RwSignal<String>,
-    wrong: RwSignal<Text>,
+    error: RwSignal<Text>,
     /// The sheets that wait for the link to their exam.
     waiting: RwSignal<Roster>,
 }
@@ -82,18 +115,27 @@ pub fn GradeDialog(
 ) -> impl IntoView {
     let page = use_page();
     page.pause_behind_dialog();
+
     let has_goal = !page.scenario().goals.is_empty();
-    let here = if own_level(page).is_some() { Some(texts::THIS_LEVEL) } else { has_goal.then_some(texts::THIS_RUN) };
-    let &Grading { class, exercise, levels, wrong, waiting } = page.state();
-    exercise.set(if is_exam { Some(EXAM) } else { here.is_none().then_some(LEVELS) });
+    let open_label =
+        if own_level(page).is_some() { Some(texts::THIS_LEVEL) } else { has_goal.then_some(texts::THIS_RUN) };
+
+    let &Grading { class, choice, levels, error, waiting } = page.state();
+    choice.set(match open_label {
+        _ if is_exam => Choice::Exam,
+        Some(_) => Choice::Open,
+        None => Choice::Levels,
+    });
     waiting.set(Roster::default());
-    wrong.set(Text::default());
+    error.set(Text::default());
+
     let progress = |class: &Class| match class.assignment {
         Assignment::Exercise(_) if class.is_over() => texts::solved(class.results.solved(), class.size()),
         Assignment::Levels(_) if class.is_over() => texts::won(class.results.solved(), class.size()),
         _ => texts::progress(class.results.rows().len(), class.size()),
     };
-    let check = move |text| begin(page, submissions(&[(String::new(), text)]));
+    let grade_pasted = move |text| start_grading(page, submissions(&[(String::new(), text)]));
+
     view! {
         <Modal title=texts::TITLE>
             <div class="compare grade">
@@ -101,8 +143,8 @@ pub fn GradeDialog(
                 <details class="class-source" open=move || class.with(Option::is_none)>
                     <summary>{t(texts::SOURCE)}</summary>
                     <p>{t(texts::ABOUT)}</p>
-                    <ExerciseField exercise here />
-                    <div hidden=move || exercise.get() != Some(LEVELS)>
+                    <ExerciseField choice open_label />
+                    <div hidden=move || choice.get() != Choice::Levels>
                         <Labelled name=texts::WHICH_LEVELS>
                             " "
                             <input
@@ -113,7 +155,7 @@ pub fn GradeDialog(
                             />
                         </Labelled>
                     </div>
-                    <div hidden=move || exercise.get() != Some(EXAM)>{children()}</div>
+                    <div hidden=move || choice.get() != Choice::Exam>{children()}</div>
                     <div class="trace-source">
                         <SolutionsField name=texts::FILES />
                         <SolutionsField name=texts::FOLDER is_folder=true />
@@ -122,12 +164,12 @@ pub fn GradeDialog(
                             title=texts::PASTE
                             button=texts::CHECK
                             example="Ada\t#s2.…"
-                            take=check
+                            take=grade_pasted
                         />
                     </div>
                 </details>
                 <p class="warm" role="alert">
-                    {move || t(wrong.get())}
+                    {move || t(error.get())}
                 </p>
                 <When holds=move || waiting.with(|sheets| !sheets.students.is_empty())>
                     <ExamLinkField />
@@ -147,18 +189,21 @@ pub fn GradeDialog(
 /// The field for the instructor's link to an exam, and the button that grades the waiting sheets with it.
 #[component]
 fn ExamLinkField() -> impl IntoView {
-    let (page, link) = (use_page(), RwSignal::new(String::new()));
-    let &Grading { wrong, waiting, .. } = page.state();
+    let page = use_page();
+    let link = RwSignal::new(String::new());
+    let &Grading { error, waiting, .. } = page.state();
+
     let grade = move |event: SubmitEvent| {
         event.prevent_default();
         match ExamPlan::read(link.get_untracked().trim()) {
             Ok(exam) => {
                 page.state::<ChosenExam>().open(exam);
-                begin(page, waiting.get_untracked());
+                start_grading(page, waiting.get_untracked());
             }
-            Err(why) => wrong.set(common::error(why.into())),
+            Err(why) => error.set(common::error(why.into())),
         }
     };
+
     view! {
         <form class="exam-link-field" on:submit=grade>
             <Labelled name=texts::EXAM_LINK>
@@ -169,27 +214,29 @@ fn ExamLinkField() -> impl IntoView {
     }
 }
 
-/// The list of the exercises, the game and the exam. It starts with the exercise or level `here` on the page.
+/// The list of the exercises, the game and the exam. With an `open_label`, it starts with [`Choice::Open`].
 #[component]
-fn ExerciseField(exercise: RwSignal<Option<usize>>, here: Option<&'static str>) -> impl IntoView {
-    let shipped = library_exercises().enumerate().map(|(place, shipped)| {
+fn ExerciseField(choice: RwSignal<Choice>, open_label: Option<&'static str>) -> impl IntoView {
+    let open = open_label.map(|label| (Choice::Open, label.into()));
+    let shipped = library_exercises().enumerate().map(|(index, shipped)| {
         let title = parse(shipped.text).map(|parsed| parsed.scenario.title).unwrap_or_default();
-        (Some(place), Text::from(title))
+        (Choice::Library(index), Text::from(title))
     });
-    let here = here.map(|name| (None, name.into()));
-    let others = [(Some(LEVELS), texts::LEVELS.into()), (Some(EXAM), texts::EXAM.into())];
-    let options = here.into_iter().chain(shipped).chain(others).map(move |(place, name)| {
-        let value = place.map(|place| place.to_string()).unwrap_or_default();
+    let others = [(Choice::Levels, texts::LEVELS.into()), (Choice::Exam, texts::EXAM.into())];
+
+    let option = move |(option, label): (Choice, Text)| {
         view! {
-            <option value=value prop:selected=move || exercise.get() == place>
-                {t(name)}
+            <option value=option.option_value() prop:selected=move || choice.get() == option>
+                {t(label)}
             </option>
         }
-    });
-    let options = options.collect_view();
+    };
+    let options = open.into_iter().chain(shipped).chain(others).map(option).collect_view();
+    let choose = move |event| choice.set(Choice::from_option_value(&event_target_value(&event)));
+
     view! {
         <Labelled name=texts::EXERCISE>
-            " " <select on:change=move |event| exercise.set(event_target_value(&event).parse().ok())>{options}</select>
+            " " <select on:change=choose>{options}</select>
         </Labelled>
     }
 }
@@ -198,15 +245,16 @@ fn ExerciseField(exercise: RwSignal<Option<usize>>, here: Option<&'static str>) 
 #[component]
 fn SolutionsField(name: &'static str, #[prop(optional)] is_folder: bool) -> impl IntoView {
     let page = use_page();
-    let taken = move |event: Event| {
+    let take_files = move |event: Event| {
         let input: HtmlInputElement = event_target(&event);
-        read(page, chosen(&input));
+        read_files(page, selected_files(&input));
         // The same files can be selected again.
         input.set_value("");
     };
+
     view! {
         <Labelled name>
-            " " <input type="file" {..custom_attribute("webkitdirectory", is_folder)} multiple on:change=taken />
+            " " <input type="file" {..custom_attribute("webkitdirectory", is_folder)} multiple on:change=take_files />
         </Labelled>
     }
 }
@@ -214,53 +262,58 @@ fn SolutionsField(name: &'static str, #[prop(optional)] is_folder: bool) -> impl
 /// Takes the files and folders of a drop while the dialog is open.
 pub fn take_drop(page: Page, event: &Event) {
     let entries = entries(event);
-    leptos::task::spawn_local(async move { read(page, files(entries).await) });
+    leptos::task::spawn_local(async move { read_files(page, files(entries).await) });
 }
 
 /// Returns the files of a field, with their paths below the chosen folder.
-fn chosen(input: &HtmlInputElement) -> Vec<Located> {
+fn selected_files(input: &HtmlInputElement) -> Vec<Located> {
     let located = |file: File| {
         let path = js::get(&file, "webkitRelativePath").as_string();
         (path.filter(|path| !path.is_empty()).unwrap_or_else(|| file.name()), file)
     };
-    let files = input.files().map(|all| (0..all.length()).filter_map(|n| all.get(n)).map(located).collect());
-    files.unwrap_or_default()
+    let Some(files) = input.files() else { return Vec::new() };
+    (0..files.length()).filter_map(|index| files.get(index)).map(located).collect()
 }
 
-fn read(page: Page, files: Vec<Located>) {
-    let wrong = page.state::<Grading>().wrong;
+/// Reads and decodes files, and grades them. If one file is unusable, none is graded.
+fn read_files(page: Page, files: Vec<Located>) {
+    let error = page.state::<Grading>().error;
     if files.is_empty() {
         return;
     }
     if files.len() > MAX_FILES {
-        return wrong.set(texts::TOO_MANY.into());
+        return error.set(texts::TOO_MANY.into());
     }
     if files.iter().map(|(_, file)| file.size()).sum::<f64>() > MAX_FILE_BYTES {
-        return wrong.set(texts::TOO_LARGE.into());
+        return error.set(texts::TOO_LARGE.into());
     }
+
     leptos::task::spawn_local(async move {
-        let mut texts = Vec::new();
+        let mut contents = Vec::new();
         let mut notes = Vec::new();
         for (path, file) in files {
             let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
-                return wrong.set(texts::unreadable(&path));
+                return error.set(texts::unreadable(&path));
             };
+
             let bytes = Uint8Array::new(&buffer).to_vec();
             if is_workbook(&bytes) {
-                return wrong.set(texts::workbook(&path));
+                return error.set(texts::workbook(&path));
             }
             if is_mail(&bytes) {
-                return wrong.set(texts::mail(&path));
+                return error.set(texts::mail(&path));
             }
+
             let (text, encoding) = decode(&bytes);
             if encoding == Encoding::Windows1252 && notes.is_empty() {
                 notes.push(texts::not_unicode(&path));
             }
-            texts.push((path, text.into_owned()));
+            contents.push((path, text.into_owned()));
         }
-        let mut roster = submissions(&texts);
+
+        let mut roster = submissions(&contents);
         roster.notes.extend(notes);
-        begin(page, roster);
+        start_grading(page, roster);
     });
 }
 
@@ -273,59 +326,78 @@ fn own_level(page: Page) -> Option<Level> {
     page.read(|playback| playback.level().filter(|level| levels::number(level.name()).is_none()).cloned())
 }
 
-/// Returns the chosen work, or the mistake in the numbers of its levels.
-fn assignment(page: Page, exercise: Option<usize>) -> Result<Option<Assignment>, Text> {
-    let scenario = match (exercise, own_level(page)) {
-        (Some(EXAM), _) => return Ok(Some(Assignment::Exam(untrack(|| page.state::<ChosenExam>().get())))),
-        (Some(LEVELS), _) => {
-            let list = page.state::<Grading>().levels.get_untracked();
+/// Returns the chosen work, or the mistake in the numbers of its levels. Returns `None` if a scenario is no exercise.
+fn assignment(page: Page, choice: Choice) -> Result<Option<Assignment>, Text> {
+    let exercise = |scenario| Exercise::new(scenario).map(|exercise| Assignment::Exercise(exercise.into()));
+
+    Ok(match (choice, own_level(page)) {
+        (Choice::Exam, _) => Some(Assignment::Exam(untrack(|| page.state::<ChosenExam>().get()))),
+        (Choice::Levels, _) => {
+            let list = chosen_levels(page).get_untracked();
             let homework = levels::homework(if list.trim().is_empty() { ALL_LEVELS } else { &list })?;
-            return Ok(Some(Assignment::Levels(homework)));
+            Some(Assignment::Levels(homework))
         }
-        (None, Some(level)) => {
+        (Choice::Library(index), _) => {
+            library_exercises().nth(index).and_then(|shipped| exercise(parse(shipped.text).ok()?.scenario))
+        }
+        (Choice::Open, Some(level)) => {
             let mut homework = Homework::default();
             homework.add(level.title().into(), level.into());
-            return Ok(Some(Assignment::Levels(homework)));
+            Some(Assignment::Levels(homework))
         }
-        (Some(place), _) => library_exercises().nth(place).and_then(|it| Some(parse(it.text).ok()?.scenario)),
-        (None, None) => Some(page.read(|playback| Scenario::clone(playback.scenario()))),
-    };
-    Ok(scenario.and_then(Exercise::new).map(|exercise| Assignment::Exercise(exercise.into())))
+        (Choice::Open, None) => exercise(page.read(|playback| Scenario::clone(playback.scenario()))),
+    })
 }
 
-fn begin(page: Page, submissions: Roster) {
-    let &Grading { class, exercise, wrong, waiting, .. } = page.state();
+/// Starts to judge a class. If most solutions are exam sheets or games, the choice of the assignment follows them.
+fn start_grading(page: Page, roster: Roster) {
+    let &Grading { class, choice, error, waiting, .. } = page.state();
     waiting.set(Roster::default());
     JUDGE.end();
-    if submissions.students.is_empty() || submissions.students.len() > MAX_SUBMISSIONS {
+
+    let size = roster.students.len();
+    if size == 0 || size > MAX_SUBMISSIONS {
         class.set(None);
-        return wrong.set(if submissions.students.is_empty() { texts::NOTHING } else { texts::TOO_MANY }.into());
+        return error.set(if size == 0 { texts::NOTHING } else { texts::TOO_MANY }.into());
     }
-    if are_sheets(&submissions) {
-        exercise.set(Some(EXAM));
-        let chosen = page.state::<ChosenExam>();
-        let exam = untrack(|| chosen.get());
-        if !has_sheet_of(&exam, &submissions) {
-            class.set(None);
-            waiting.set(submissions);
-            // An exam that is not stored has a random seed, which nobody has chosen.
-            return wrong.set(if chosen.stored.has(&exam.link()) { texts::OTHER_EXAM } else { texts::NO_EXAM }.into());
+
+    if are_sheets(&roster) {
+        choice.set(Choice::Exam);
+        let exam = untrack(|| page.state::<ChosenExam>().get());
+        if !has_sheet_of(&exam, &roster) {
+            return ask_for_exam(page, &exam, roster);
         }
-    } else if are_games(&submissions) && (exercise.get_untracked().is_some() || own_level(page).is_none()) {
-        exercise.set(Some(LEVELS));
+    } else if are_games(&roster) {
+        let grades_own_level = choice.get_untracked() == Choice::Open && own_level(page).is_some();
+        if !grades_own_level {
+            choice.set(Choice::Levels);
+        }
     }
-    let assignment = match assignment(page, exercise.get_untracked()) {
+
+    let assignment = match assignment(page, choice.get_untracked()) {
         Ok(Some(assignment)) => assignment,
         Ok(None) => return,
-        Err(why) => return wrong.set(common::error(why)),
+        Err(why) => return error.set(common::error(why)),
     };
-    wrong.set(Text::default());
-    class.set(Some(Class::new(assignment, submissions)));
-    JUDGE.start(move || go_on(class));
+
+    error.set(Text::default());
+    class.set(Some(Class::new(assignment, roster)));
+    JUDGE.start(move || judge_slice(class));
+}
+
+/// Sets aside sheets of which none belongs to the chosen exam, and asks for the link to theirs.
+fn ask_for_exam(page: Page, chosen: &ExamPlan, sheets: Roster) {
+    let &Grading { class, error, waiting, .. } = page.state();
+    class.set(None);
+    waiting.set(sheets);
+
+    // An exam that is not stored has a random seed, which nobody has chosen.
+    let is_stored = page.state::<ChosenExam>().stored.has(&chosen.link());
+    error.set(if is_stored { texts::OTHER_EXAM } else { texts::NO_EXAM }.into());
 }
 
 /// Judges some submissions after every frame. Returns true at the end.
-fn go_on(class: RwSignal<Option<Class>>) -> bool {
+fn judge_slice(class: RwSignal<Option<Class>>) -> bool {
     let mut is_over = true;
     class.update(|class| {
         if let Some(class) = class {
