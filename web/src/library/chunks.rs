@@ -10,7 +10,8 @@ use crate::state::app_state::Page;
 split_points! {
     /// The search in the library.
     pub(super) static TOOLS: LibraryTools in Tools {
-        results: fn(RwSignal<Inquiry>, &'static str) -> AnyView = |asked, id| view! { <SearchResults asked id /> }.into_any();
+        results: fn(RwSignal<Inquiry>, &'static str) -> AnyView =
+            |inquiry, id| view! { <SearchResults inquiry id /> }.into_any();
         offers: fn(Page, &str) -> Vec<Offer> = search_view::offers_for;
         open_offer: fn(Page, RwSignal<Inquiry>, Opens) = search_view::open;
     }

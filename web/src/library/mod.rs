@@ -1,4 +1,4 @@
-//! The sections of the library, and the links and pictures of a topic. Plain data; `library_view` shows it.
+//! The sections of the library, and the links and pictures of a topic. Plain data; `view` shows it.
 
 pub mod search;
 pub mod search_text;
@@ -106,16 +106,22 @@ pub fn chapters(topic: Topic) -> Vec<(Text, Place)> {
 /// Returns the levels of a topic, then its exercises, then its rules to write.
 pub fn practice(topic: Topic) -> Vec<(Text, Place)> {
     let title = |source: &'static str| source.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or_default();
+
     let related_levels = topic.related(Related::Level);
     let levels = levels::NAMES.iter().copied().filter(|name| related_levels.contains(name)).filter_map(|name| {
         let n = levels::number(name)?;
         let title = title(levels::source(name)?);
         Some((raft_sim_scenario::text!("Level {n}: {title}", n, title), Place::Level(name.into())))
     });
+
     let related_exercises = topic.related(Related::Exercise);
-    let exercises = scenarios::EXERCISES.iter().chain(scenarios::RULES);
-    let exercises = exercises.filter(|exercise| related_exercises.contains(&exercise.name));
-    levels.chain(exercises.map(|exercise| (title(exercise.text).into(), Place::Demo(exercise.name.into())))).collect()
+    let exercises = scenarios::EXERCISES
+        .iter()
+        .chain(scenarios::RULES)
+        .filter(|exercise| related_exercises.contains(&exercise.name))
+        .map(|exercise| (title(exercise.text).into(), Place::Demo(exercise.name.into())));
+
+    levels.chain(exercises).collect()
 }
 
 /// Returns the frequent questions that a story of this topic answers.
@@ -131,13 +137,16 @@ pub fn questions(topic: Topic) -> Vec<Answer> {
 /// Returns the picture of a stop for a card, in the format 4:3.
 pub fn card_picture(stop: &Walk, translate: fn(Text) -> String) -> Picture {
     let mut moment = stop.moment();
-    let arrangement = Surface::Embed.arrangement(stop.story(), true);
+    let is_of_library = true;
+    let arrangement = Surface::Embed.arrangement(stop.story(), is_of_library);
     if arrangement == Arrangement::Ring {
         moment.hide_values();
     }
+
     let mut view = View::new(400.0, 300.0, arrangement).with_eight_hues();
     view.has_key = false;
     view.translate = translate;
+
     // The card shrinks a picture with many rows, which therefore gets the width to match.
     view.height = Seating::of(&moment, &view).height;
     view.width = view.height * 4.0 / 3.0;

@@ -26,6 +26,7 @@ struct Card {
 #[component]
 pub fn RelatedCards() -> impl IntoView {
     let page = use_page();
+
     let link = |Card { title, about, place }| {
         view! {
             <PlaceLink route=place.into() class="button">
@@ -35,11 +36,13 @@ pub fn RelatedCards() -> impl IntoView {
             </PlaceLink>
         }
     };
+
     let cards = move || {
         let story = page.library_scenario.get().and_then(Story::find);
         let related = [story.and_then(counterpart), story.and_then(practice), story.and_then(chapter)];
         related.into_iter().flatten().chain([more_stories(story)]).map(link).collect_view()
     };
+
     (!page.is_embed).then(|| view! { <Anew view=cards /> })
 }
 
@@ -71,6 +74,7 @@ fn chapter(story: Story) -> Option<Card> {
     let name = story.related(Related::Lesson).next()?;
     let course = Course::first();
     let n = course.number(name)?;
+
     let about = if n <= course.chapter_count() {
         text!("Chapter {n} of the course", n)
     } else {

@@ -1,9 +1,9 @@
 //! The search field of the page: what a reader types, pastes or drops, and what the page offers for it. Plain data;
-//! `question_view` shows it.
+//! `search_view` shows it.
 
 use raft_library::answers::Answer;
 use raft_library::bottleneck::{self, Obstacle};
-use raft_library::search::Library;
+use raft_library::search::{Hit, Library};
 use raft_library::trials::{self, Trial};
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_engine::world::World;
@@ -44,6 +44,18 @@ pub struct Offer {
     pub opens: Opens,
 }
 
+impl Offer {
+    /// Returns a row that is not about a line of a log.
+    fn new(title: Text, text: Text, opens: Opens) -> Offer {
+        Offer { title, text, line: None, advice: None, opens }
+    }
+
+    /// Returns a row that has only a title.
+    fn action(title: &'static str, opens: Opens) -> Offer {
+        Offer::new(title.into(), Text::default(), opens)
+    }
+}
+
 /// The target of a row.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Opens {
@@ -79,84 +91,90 @@ pub fn tool_for(answer: &Answer) -> Option<Opens> {
     }
 }
 
-/// Returns the rows for a text, the best first. No row means that nothing was found.
-pub fn offers(library: &Library, text: &str, translate: fn(Text) -> String) -> Vec<Offer> {
-    let text = text.trim();
-    let of_reader = |title: &'static str, opens: Opens| Offer {
-        title: title.into(),
-        text: Text::default(),
-        line: None,
-        advice: None,
-        opens,
-    };
-    if Route::is_link(text) || scenario::has_opening(text) {
-        return vec![of_reader(texts::OPEN, Opens::Given(text.into()))];
+/// Returns the rows for a query, the best first. No row means that nothing was found.
+pub fn offers(library: &Library, query: &str, translate: fn(Text) -> String) -> Vec<Offer> {
+    let query = query.trim();
+    if Route::is_link(query) || scenario::has_opening(query) {
+        return vec![Offer::action(texts::OPEN, Opens::Given(query.into()))];
     }
-    let mut offers: Vec<Offer> = Vec::new();
-    let hits = library.search(text);
+
+    let hits = library.search(query);
     let has_answer = hits.first().is_some_and(|hit| hit.fits);
-    for hit in hits.into_iter().take(MAX_RESULTS) {
+    let mut offers: Vec<Offer> = Vec::new();
+    for hit in hits.iter().take(MAX_RESULTS) {
         let is_first = offers.is_empty();
-        if let Some(diagnosis) = &hit.diagnosis {
-            offers.push(Offer {
-                title: diagnosis.meaning.clone().capital(),
-                text: hit.found.map(|found| texts::mechanism(&found.entry.title)).unwrap_or_default(),
-                line: hit.quoted_line(text),
-                advice: Some(diagnosis.advice.clone()),
-                opens: diagnosis.advice.scenario.map_or_else(|| Opens::Log(text.into()), Opens::Scenario),
-            });
-            continue;
+        if let Some(offer) = diagnosis_offer(hit, query).or_else(|| scenario_offer(hit, is_first)) {
+            offers.push(offer);
         }
-        let Some(found) = hit.found else { continue };
-        let text = match (is_first, hit.fits) {
-            (true, true) => found.text().to_owned().into(),
-            (true, false) => Text::sentences([texts::NEAR.into(), found.text().to_owned().into()]),
-            (false, _) => Text::default(),
-        };
-        let title = found.answer.map_or(found.entry.title.as_str(), |answer| answer.question);
-        let opens = match found.answer {
-            Some(answer) => tool_for(answer).unwrap_or(Opens::Answer(answer.name)),
-            None => Opens::Scenario(found.entry.shipped.name),
-        };
-        offers.push(Offer { title: title.to_owned().into(), text, line: None, advice: None, opens });
     }
+
     // Trials follow an answer, and come before scenarios that have only some of the words.
     let position = usize::from(has_answer);
-    offers.splice(position..position, trials::search(text).into_iter().map(trial_offer));
-    if let Some(definition) = glossary::look_up(text, translate) {
+    offers.splice(position..position, trials::search(query).into_iter().map(trial_offer));
+
+    if let Some(definition) = glossary::look_up(query, translate) {
         // A written answer says more than a definition, and a mere scenario less.
         let has_written_answer = has_answer && matches!(offers.first(), Some(Offer { opens: Opens::Answer(_), .. }));
         offers.insert(usize::from(has_written_answer), term_offer(definition));
     }
-    if OWN_RAFT.iter().any(|words| format!(" {}", text.to_lowercase()).contains(words)) {
-        offers.insert(0, of_reader(texts::OWN_RAFT, Opens::Program));
+
+    // The space lets " own raft" match at the start, too.
+    let padded = format!(" {}", query.to_lowercase());
+    if OWN_RAFT.iter().any(|words| padded.contains(words)) {
+        offers.insert(0, Offer::action(texts::OWN_RAFT, Opens::Program));
     }
-    if text.contains('\n') {
-        offers.push(of_reader(texts::CHECK_LOG, Opens::Log(text.into())));
+
+    if query.contains('\n') {
+        offers.push(Offer::action(texts::CHECK_LOG, Opens::Log(query.into())));
     }
     offers
 }
 
-/// Returns the row for a text that asks what limits the open run, if that has a load.
-pub fn speed_offer(text: &str, world: &World) -> Option<Offer> {
-    (Obstacle::of(world).is_none() && bottleneck::is_asked(text)).then(|| Offer {
-        title: bottleneck::QUESTION.into(),
-        text: scenario::text!("Replays your run to find the cause, and shows which changes help."),
-        line: None,
-        advice: None,
-        opens: Opens::SlowWrites,
+/// Returns the row for a known problem in a line of a log.
+fn diagnosis_offer(hit: &Hit<'_>, query: &str) -> Option<Offer> {
+    let diagnosis = hit.diagnosis.as_ref()?;
+    Some(Offer {
+        title: diagnosis.meaning.clone().capital(),
+        text: hit.found.map(|found| texts::mechanism(&found.entry.title)).unwrap_or_default(),
+        line: hit.quoted_line(query),
+        advice: Some(diagnosis.advice.clone()),
+        opens: diagnosis.advice.scenario.map_or_else(|| Opens::Log(query.into()), Opens::Scenario),
     })
+}
+
+/// Returns the row for a scenario, or for the written answer that it shows.
+fn scenario_offer(hit: &Hit<'_>, is_first: bool) -> Option<Offer> {
+    let found = hit.found?;
+    let text = match (is_first, hit.fits) {
+        (true, true) => found.text().to_owned().into(),
+        (true, false) => Text::sentences([texts::NEAR.into(), found.text().to_owned().into()]),
+        (false, _) => Text::default(),
+    };
+    let (title, opens) = match found.answer {
+        Some(answer) => (answer.question, tool_for(answer).unwrap_or(Opens::Answer(answer.name))),
+        None => (found.entry.title.as_str(), Opens::Scenario(found.entry.shipped.name)),
+    };
+    Some(Offer::new(title.to_owned().into(), text, opens))
+}
+
+/// Returns the row for a query that asks what limits the open run, if that has a load.
+pub fn speed_offer(query: &str, world: &World) -> Option<Offer> {
+    if Obstacle::of(world).is_some() || !bottleneck::is_asked(query) {
+        return None;
+    }
+    let text = scenario::text!("Replays your run to find the cause, and shows which changes help.");
+    Some(Offer::new(bottleneck::QUESTION.into(), text, Opens::SlowWrites))
 }
 
 fn term_offer(definition: &glossary::Definition) -> Offer {
     let title =
         scenario::text!("Glossary: {term} ({source})", term = definition.title, source = definition.source.words());
-    Offer { title, text: definition.means.into(), line: None, advice: None, opens: Opens::Scenario(definition.story) }
+    Offer::new(title, definition.means.into(), Opens::Scenario(definition.story))
 }
 
 fn trial_offer(trial: &'static Trial) -> Offer {
     let title = scenario::text!("Try this: {title}", title = trial.title);
-    Offer { title, text: trial.about.into(), line: None, advice: None, opens: Opens::Trial(trial.name) }
+    Offer::new(title, trial.about.into(), Opens::Trial(trial.name))
 }
 
 #[cfg(test)]

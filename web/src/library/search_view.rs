@@ -28,28 +28,33 @@ use crate::text::language::{in_language, t, verbatim};
 pub(crate) struct Inquiry {
     text: String,
     offers: Vec<Offer>,
-    /// The place of the chosen row. The field keeps the focus.
+    /// The index of the chosen row. The field keeps the focus.
     chosen: usize,
     is_open: bool,
 }
 
-/// The field for questions, lines of logs and links. Its results stand below it, over the page.
+/// The field for questions, lines of logs and links. Its results appear below it, over the page.
 #[component]
 pub fn SearchField(
     id: &'static str,
     /// The text in the empty field without the focus.
     resting: &'static str,
 ) -> impl IntoView {
-    let (page, asked, input) = (use_page(), RwSignal::new(Inquiry::default()), NodeRef::<html::Input>::new());
-    let is_open = move || asked.with(|asked| asked.is_open && !asked.offers.is_empty());
+    let page = use_page();
+    let inquiry = RwSignal::new(Inquiry::default());
+    let input = NodeRef::<html::Input>::new();
+    let has_rows = move || inquiry.with(|inquiry| inquiry.is_open && !inquiry.offers.is_empty());
+    let has_query = move || inquiry.with(|inquiry| inquiry.is_open && !inquiry.text.is_empty());
+
     react(move || {
         // Setting the same value again would disturb an input method.
-        asked.with(|asked| {
-            if let Some(input) = input.get_untracked().filter(|input| input.value() != asked.text) {
-                input.set_value(&asked.text)
+        inquiry.with(|inquiry| {
+            if let Some(input) = input.get_untracked().filter(|input| input.value() != inquiry.text) {
+                input.set_value(&inquiry.text)
             }
         });
     });
+
     view! {
         <div class="question" role="search">
             <input
@@ -61,18 +66,16 @@ pub fn SearchField(
                 aria-label=t(texts::FIELD)
                 aria-autocomplete="list"
                 aria-controls=list_id(id)
-                aria-expanded=move || is_open().to_string()
-                aria-activedescendant=move || is_open().then(|| asked.with(|asked| row_id(id, asked.chosen)))
-                placeholder=move || t(if asked.with(|asked| asked.is_open) { texts::FIELD } else { resting })
-                on:input=move |event| ask(page, asked, event_target_value(&event))
-                on:paste=move |event| paste(page, asked, &event)
-                on:keydown=move |event| key(page, asked, &event)
-                on:focus=move |_| asked.update(|asked| asked.is_open = true)
-                on:blur=move |_| asked.update(|asked| asked.is_open = false)
+                aria-expanded=move || has_rows().to_string()
+                aria-activedescendant=move || has_rows().then(|| inquiry.with(|inquiry| row_id(id, inquiry.chosen)))
+                placeholder=move || t(if inquiry.with(|inquiry| inquiry.is_open) { texts::FIELD } else { resting })
+                on:input=move |event| search(page, inquiry, event_target_value(&event))
+                on:paste=move |event| paste(page, inquiry, &event)
+                on:keydown=move |event| handle_key(page, inquiry, &event)
+                on:focus=move |_| inquiry.update(|inquiry| inquiry.is_open = true)
+                on:blur=move |_| inquiry.update(|inquiry| inquiry.is_open = false)
             />
-            <When holds=move || {
-                asked.with(|asked| asked.is_open && !asked.text.is_empty())
-            }>{TOOLS.view(move |tools| (tools.results)(asked, id))}</When>
+            <When holds=has_query>{TOOLS.view(move |tools| (tools.results)(inquiry, id))}</When>
         </div>
     }
 }
@@ -81,24 +84,29 @@ fn list_id(field: &str) -> String {
     format!("{field}-answers")
 }
 
-fn row_id(field: &str, place: usize) -> String {
-    format!("{field}-{place}")
+fn row_id(field: &str, index: usize) -> String {
+    format!("{field}-{index}")
 }
 
-fn ask(page: Page, asked: RwSignal<Inquiry>, text: String) {
-    asked.set(Inquiry { text: text.clone(), is_open: true, ..Inquiry::default() });
+fn search(page: Page, inquiry: RwSignal<Inquiry>, text: String) {
+    inquiry.set(Inquiry { text: text.clone(), is_open: true, ..Inquiry::default() });
     TOOLS.with(move |tools| {
-        // Of the texts that were typed during a wait, only the last one is searched.
-        if asked.try_with_untracked(|asked| asked.text == text) == Some(true) {
-            asked.update(|asked| asked.offers = (tools.offers)(page, &text));
+        if is_current(inquiry, &text) {
+            inquiry.update(|inquiry| inquiry.offers = (tools.offers)(page, &text));
         }
     });
+}
+
+/// Returns false if the field has got another text, or has disappeared, while the tools were loading.
+fn is_current(inquiry: RwSignal<Inquiry>, text: &str) -> bool {
+    inquiry.try_with_untracked(|inquiry| inquiry.text == text) == Some(true)
 }
 
 pub(super) fn offers_for(page: Page, text: &str) -> Vec<Offer> {
     if text.trim().is_empty() {
         return Vec::new();
     }
+
     // The library keeps the run of the sandbox behind it.
     let is_in_sandbox = matches!(page.layout.get_untracked(), Layout::Tools | Layout::Library);
     let about_run = if is_in_sandbox { page.world(|world| speed_offer(text, world)) } else { None };
@@ -106,62 +114,61 @@ pub(super) fn offers_for(page: Page, text: &str) -> Vec<Offer> {
 }
 
 /// Takes a text with several lines: the field itself would join them.
-fn paste(page: Page, asked: RwSignal<Inquiry>, event: &Event) {
+fn paste(page: Page, inquiry: RwSignal<Inquiry>, event: &Event) {
     let data = js::get(event, "clipboardData");
     let text = data.dyn_ref::<DataTransfer>().and_then(|data| data.get_data("text").ok()).unwrap_or_default();
     if text.trim().contains('\n') {
         event.prevent_default();
-        ask(page, asked, text);
+        search(page, inquiry, text);
     }
 }
 
-fn key(page: Page, asked: RwSignal<Inquiry>, event: &Event) {
-    let count = asked.with_untracked(|asked| asked.offers.len());
-    let to = |place: fn(usize, usize) -> usize| {
-        event.prevent_default();
-        asked.update(|asked| asked.chosen = place(asked.chosen, count));
-    };
+fn handle_key(page: Page, inquiry: RwSignal<Inquiry>, event: &Event) {
+    let count = inquiry.with_untracked(|inquiry| inquiry.offers.len());
+    let move_down = |rows: usize| inquiry.update(|inquiry| inquiry.chosen = (inquiry.chosen + rows) % count);
+
     match browser::key(event).as_str() {
-        "ArrowDown" if count > 0 => to(|here, count| (here + 1) % count),
-        "ArrowUp" if count > 0 => to(|here, count| (here + count - 1) % count),
+        "ArrowDown" if count > 0 => move_down(1),
+        // The choice wraps around.
+        "ArrowUp" if count > 0 => move_down(count - 1),
         "Enter" if count > 0 => {
-            event.prevent_default();
-            let chosen = asked.with_untracked(|asked| asked.offers[asked.chosen].opens.clone());
-            TOOLS.with(move |tools| (tools.open_offer)(page, asked, chosen));
+            let chosen = inquiry.with_untracked(|inquiry| inquiry.offers[inquiry.chosen].opens.clone());
+            TOOLS.with(move |tools| (tools.open_offer)(page, inquiry, chosen));
         }
         // A quick reader presses Enter before the search has loaded.
-        "Enter" if TOOLS.get().is_none() => {
-            event.prevent_default();
-            let text = asked.with_untracked(|asked| asked.text.clone());
-            TOOLS.with(move |tools| {
-                let is_same = asked.try_with_untracked(|asked| asked.text == text) == Some(true);
-                if is_same && let Some(first) = (tools.offers)(page, &text).into_iter().next() {
-                    (tools.open_offer)(page, asked, first.opens);
-                }
-            });
-        }
+        "Enter" if TOOLS.get().is_none() => open_first_once_loaded(page, inquiry),
         // A second Escape closes the library around the field.
-        "Escape" if asked.with_untracked(|asked| !asked.text.is_empty()) => {
-            event.prevent_default();
-            asked.set(Inquiry::default());
-        }
-        _ => {}
+        "Escape" if inquiry.with_untracked(|inquiry| !inquiry.text.is_empty()) => inquiry.set(Inquiry::default()),
+        _ => return,
     }
+    event.prevent_default();
+}
+
+fn open_first_once_loaded(page: Page, inquiry: RwSignal<Inquiry>) {
+    let text = inquiry.with_untracked(|inquiry| inquiry.text.clone());
+    TOOLS.with(move |tools| {
+        if is_current(inquiry, &text)
+            && let Some(first) = (tools.offers)(page, &text).into_iter().next()
+        {
+            (tools.open_offer)(page, inquiry, first.opens);
+        }
+    });
 }
 
 /// The rows below the search field with an id.
 #[component]
-pub(super) fn SearchResults(asked: RwSignal<Inquiry>, id: &'static str) -> impl IntoView {
+pub(super) fn SearchResults(inquiry: RwSignal<Inquiry>, id: &'static str) -> impl IntoView {
     let page = use_page();
-    let row = move |(place, Offer { title, text, line, advice, opens })| {
+
+    let row = move |(index, Offer { title, text, line, advice, opens })| {
         view! {
             <li
                 role="option"
-                id=row_id(id, place)
-                aria-selected=move || asked.with(|asked| asked.chosen == place).to_string()
+                id=row_id(id, index)
+                aria-selected=move || inquiry.with(|inquiry| inquiry.chosen == index).to_string()
                 // The field keeps the focus.
                 on:mousedown=|event| event.prevent_default()
-                on:click=move |_| open(page, asked, opens.clone())
+                on:click=move |_| open(page, inquiry, opens.clone())
             >
                 <b>{t(title)}</b>
                 {line.map(|line| view! { <code>{verbatim(line)}</code> })}
@@ -170,15 +177,22 @@ pub(super) fn SearchResults(asked: RwSignal<Inquiry>, id: &'static str) -> impl 
             </li>
         }
     };
-    let offers = Memo::new(move |_| asked.with(|asked| asked.offers.clone()));
+
+    let offers = Memo::new(move |_| inquiry.with(|inquiry| inquiry.offers.clone()));
     let list = move || {
-        let rows = Some(offers.get()).filter(|offers| !offers.is_empty())?.into_iter().enumerate().map(row);
+        let offers = offers.get();
+        if offers.is_empty() {
+            return None;
+        }
+
+        let rows = offers.into_iter().enumerate().map(row);
         Some(view! {
             <ul role="listbox" id=list_id(id) aria-label=t(texts::RESULTS)>
                 {rows.collect_view()}
             </ul>
         })
     };
+
     view! {
         <div class="question-results">
             <Anew view=list />
@@ -187,19 +201,23 @@ pub(super) fn SearchResults(asked: RwSignal<Inquiry>, id: &'static str) -> impl 
     }
 }
 
-pub(super) fn open(page: Page, asked: RwSignal<Inquiry>, opens: Opens) {
-    own_cluster::read_log(page, &asked.with_untracked(|asked| asked.text.clone()));
-    asked.set(Inquiry::default());
+pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
+    own_cluster::read_log(page, &inquiry.with_untracked(|inquiry| inquiry.text.clone()));
+    inquiry.set(Inquiry::default());
+
     // From now on, the keys belong to the run.
-    if let Some(field) = browser::document().active_element().and_then(|at| at.dyn_into::<HtmlElement>().ok()) {
+    if let Some(field) = browser::document().active_element().and_then(|element| element.dyn_into::<HtmlElement>().ok())
+    {
         let _ = field.blur();
     }
+
     // The event must leave the field before the layout changes.
     page.leave_dialog(move || match opens {
-        Opens::Answer(name) => answers()
-            .iter()
-            .filter(|answer| answer.name == name)
-            .for_each(|answer| _ = page.go(answer_link::route(answer))),
+        Opens::Answer(name) => {
+            if let Some(answer) = answers().iter().find(|answer| answer.name == name) {
+                page.go(answer_link::route(answer));
+            }
+        }
         Opens::Scenario(name) => _ = page.go(Place::Demo(name.into())),
         Opens::Trial(name) => _ = page.go(Place::Trial(name.into())),
         Opens::Given(given) => _ = page.dispatch(Task::OpenGiven(given)),

@@ -23,7 +23,7 @@ use crate::state::share_form::Form;
 use crate::text::language::{in_language, t};
 
 /// The number of moves between two looks at the clock.
-const MOVES: usize = 100;
+const MOVES_PER_CALL: usize = 100;
 
 /// The picture of a key stop with its caption, once the story is simulated that far.
 type KeyStop = RwSignal<Option<(Picture, String)>>;
@@ -43,11 +43,13 @@ pub fn StoryCards(stories: Vec<Story>) -> impl IntoView {
         Some(Pending { story, walk: Walk::new(&run), key_stop: RwSignal::new(None) })
     };
     let pending: Vec<Pending> = stories.into_iter().filter_map(begin).collect();
+
     let card = |Pending { story, walk, key_stop }: &Pending| {
         view! { <StoryCard story=*story run=walk.story().clone() stops=walk.stops().len() key_stop=*key_stop /> }
     };
     let cards = pending.iter().map(card).collect_view();
     draw_in_slices(pending);
+
     view! {
         <ul class="library-cards" role="list">
             {cards}
@@ -66,15 +68,17 @@ fn draw_in_slices(mut pending: Vec<Pending>) {
 /// Simulates a piece of the first story. Returns false if none is left, or if the reader has left the cards.
 fn advance(pending: &mut Vec<Pending>) -> bool {
     let Some(next) = pending.first_mut().filter(|next| !next.key_stop.is_disposed()) else { return false };
-    match next.walk.advance(MOVES, &mut Vec::new()) {
+
+    match next.walk.advance(MOVES_PER_CALL, &mut Vec::new()) {
+        // A story counts its stops from 1.
         Reached::Stop(index) if index + 1 == next.story.key_stop => {
             let caption = in_language(next.walk.stops()[index].caption());
             next.key_stop.set(Some((card_picture(&next.walk, in_language), caption)));
+            pending.remove(0);
         }
-        Reached::End(_) => {}
-        _ => return true,
+        Reached::End(_) => _ = pending.remove(0),
+        _ => {}
     }
-    pending.remove(0);
     true
 }
 
@@ -85,10 +89,12 @@ fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> im
     // The run behind the library can have its own names for the servers.
     let title = in_language(run.scenario.title.clone().into());
     let about = in_language(run.scenario.about.first().cloned().unwrap_or_default().into());
+
     let picture = move || {
         let (picture, label) = key_stop.get()?;
         Some(view! { <StillPicture picture=Box::new(move || picture.clone()) label /> })
     };
+
     let titled = story.counterpart().and_then(|(kind, name)| Some((texts::counterpart(kind)?, name)));
     let counterpart = titled.map(|(title, name)| {
         view! {
@@ -97,11 +103,13 @@ fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> im
             </PlaceLink>
         }
     });
+
     let embed_label = in_language(text!("Embed: {title}", title = run.scenario.title.clone()));
     let embed = move |_| {
         page.go(Place::Demo(story.name.into()));
         page.share_as(Form::Frame);
     };
+
     view! {
         <li class="library-card" data-story=story.name>
             <h3>

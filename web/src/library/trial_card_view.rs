@@ -28,9 +28,11 @@ fn TrialCard(trial: &'static Trial) -> impl IntoView {
         page.go(place());
         page.share_as(Form::Frame);
     };
+
     // The run behind the library can have its own names for the servers.
     let about = in_language(trial.about.into());
     let embed_label = t(text!("Embed: {title}", title = trial.title));
+
     view! {
         <li class="library-card" data-trial=trial.name>
             <h3>

@@ -45,12 +45,13 @@ pub fn LibraryPage(
 ) -> impl IntoView {
     let page = use_page();
     // The view outlives its activity by a frame.
-    let open = Memo::new(move |last: Option<&Section>| {
+    let open_section = Memo::new(move |last: Option<&Section>| {
         let named = page.activity().library().and_then(|library| Section::named(library.section));
         named.or(last.copied()).unwrap_or(Section::Start)
     });
+
     let content = move || {
-        let section = open.get();
+        let section = open_section.get();
         let (title, about) = section.words();
         let action = match section {
             // The log of a cluster says more than a symptom.
@@ -66,6 +67,7 @@ pub fn LibraryPage(
             Section::Exercises => view! { <AllExercises /> }.into_any(),
             Section::SavedWork => saved_work.run(),
         };
+
         scroll_to_top();
         view! {
             <div class="library-head">
@@ -78,21 +80,24 @@ pub fn LibraryPage(
             {body}
         }
     };
-    let item = move |section: Section| {
-        let is_current = Signal::derive(move || open.get() == section);
+
+    let section_link = move |section: Section| {
+        let is_current = Signal::derive(move || open_section.get() == section);
         view! {
             <PlaceLink route=section.place().into() class="button" is_current>
                 {t(section.words().0)}
             </PlaceLink>
         }
     };
-    scheduler::soon(move || place_focus(page));
+
+    scheduler::soon(move || set_initial_focus(page));
     on_cleanup(scroll_to_top);
+
     view! {
         <div class="library">
             <SearchField id=SEARCH resting=search_text::IN_LIBRARY />
             <nav class="topics" aria-label=t("Topics")>
-                {Section::all().map(item).collect_view()}
+                {Section::all().map(section_link).collect_view()}
             </nav>
             <main aria-labelledby="library-section">
                 <Anew view=content />
@@ -106,23 +111,26 @@ fn scroll_to_top() {
 }
 
 /// Focuses the story or the chapter that the reader has left, or else the search.
-fn place_focus(page: Page) {
+fn set_initial_focus(page: Page) {
+    let is_focus_taken = browser::find(".library :focus:not([data-holds-focus]), dialog[open]").is_some();
+    if is_focus_taken {
+        return;
+    }
+
     let story = untrack(|| page.activity()).library().and_then(|library| library.last_story);
     let card = story.and_then(|name| browser::find(&format!("[data-story={name}] .card-title")));
-    let is_focus_taken = browser::find(".library :focus:not([data-holds-focus]), dialog[open]").is_some();
     match card.or_else(|| browser::find(".library .first")) {
-        _ if is_focus_taken => {}
-        Some(left) => browser::focus_on(&left),
+        Some(last_visited) => browser::focus_on(&last_visited),
         // On a phone, a focused field opens the keyboard.
         None if !browser::coarse() => browser::focus(SEARCH),
         None => {}
     }
 }
 
-/// The first stories, the courses, and the ways for players, instructors and operators.
+/// The first stories, the courses, and the entry points for players, instructors and operators.
 #[component]
 fn StartHere(courses: ViewFn) -> impl IntoView {
-    let way = |(route, (name, about)): (Route, (&'static str, &'static str))| {
+    let link = |(route, (name, about)): (Route, (&'static str, &'static str))| {
         view! {
             <PlaceLink route class="button">
                 <b>{t(name)}</b>
@@ -131,15 +139,17 @@ fn StartHere(courses: ViewFn) -> impl IntoView {
             </PlaceLink>
         }
     };
-    let ways = [
+
+    let entry_points = [
         (Section::Topic(OPERATION).place().into(), texts::PROBLEMS),
         (Overlay::Teach.into(), texts::FOR_CLASS),
         (Overlay::Map.into(), texts::PLAY),
         (Place::FreePlay.into(), texts::SANDBOX),
     ];
+
     view! {
         <StoryCards stories=FIRST_STORIES.into_iter().filter_map(Story::find).collect() />
-        <div class="library-ways">{ways.map(way).collect_view()}</div>
+        <div class="library-ways">{entry_points.map(link).collect_view()}</div>
         {courses.run()}
     }
 }
@@ -148,9 +158,11 @@ fn StartHere(courses: ViewFn) -> impl IntoView {
 #[component]
 fn LearnLink(topic: Topic) -> impl IntoView {
     let course = Course::first();
-    let lesson = course.chapter(course.number(topic.related(Related::Lesson).first()?)?)?;
-    let label = t(text!("Learn it: {title}", title = lesson.title.clone()));
-    let route = Place::Lesson(lesson.scenario.clone()).into();
+    let number = course.number(topic.related(Related::Lesson).first()?)?;
+    let chapter = course.chapter(number)?;
+    let label = t(text!("Learn it: {title}", title = chapter.title.clone()));
+    let route = Place::Lesson(chapter.scenario.clone()).into();
+
     Some(view! {
         <PlaceLink route class="button primary">
             {label}
@@ -164,6 +176,7 @@ fn TopicContent(topic: Topic) -> impl IntoView {
     let (bugs, stories): (Vec<_>, Vec<_>) = topic.stories().partition(|story| Bug::find(story.name).is_some());
     let questions = library::questions(topic);
     let questions = questions.iter().map(|answer| (answer.question.into(), answer_link::route(answer))).collect();
+
     let bugs = (!bugs.is_empty()).then(|| {
         view! {
             <div class="library-head">
@@ -175,6 +188,7 @@ fn TopicContent(topic: Topic) -> impl IntoView {
             <StoryCards stories=bugs />
         }
     });
+
     view! {
         <StoryCards stories />
         <div class="library-lists">
@@ -207,6 +221,7 @@ fn LinkList(
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let done = progress::done();
+
     let item = |(label, route): (Text, Route)| {
         let is_done = matches!(&route.place, Place::Demo(name) | Place::Lesson(name) if done.has(name));
         let sign = (is_done && route.answer.is_none()).then(|| view! { <DoneSign /> });
@@ -220,6 +235,7 @@ fn LinkList(
             </li>
         }
     };
+
     (!links.is_empty()).then(|| {
         view! {
             <section aria-label=t(title)>
