@@ -34,7 +34,8 @@ pub const OPEN: &str = "Open this run";
 
 /// The settings of etcd that fit the cluster, and what they cost.
 pub fn settings(numbers: Numbers) -> Text {
-    let (heartbeat, timeout) = (numbers.heartbeat.0 / 1_000, numbers.election_timeout);
+    let timeout = numbers.election_timeout;
+    let heartbeat = numbers.heartbeat.0 / 1_000;
     text!(
         "For etcd: {settings}. The price: after a crash of the leader, there is usually none for {shortest} to {longest}.",
         settings = Text::verbatim(format!("--heartbeat-interval={heartbeat} --election-timeout={}", timeout.0 / 1_000)),
@@ -50,57 +51,68 @@ pub fn progress(percent: usize) -> Text {
 
 /// The result of all runs with one fault.
 pub fn result(numbers: Numbers, summary: &Summary) -> Text {
-    let runs = summary.runs;
-    match (summary.fault, summary.half) {
-        (Fault::None, None) => "No server becomes the leader with these numbers.".into(),
-        (Fault::None, _) if summary.unsteady == 0 => {
-            text!("Nothing fails: the leader stays in all {runs} runs of {time}.", runs, time = length(CALM))
-        }
-        (Fault::None, _) => text!(
-            "Nothing fails, but the leader changes in {n} of {runs} runs of {time}.",
-            n = summary.unsteady,
-            runs,
-            time = length(CALM)
-        ),
-        (Fault::Leader, half) => Text::sentences([
-            match half {
-                Some(half) => text!("The leader crashes: {wait}", wait = wait(half, summary)),
-                None => text!("The leader crashes: there is no new leader within {time}.", time = length(PATIENCE)),
-            },
-            match summary.unsteady * 100 / runs.max(1) {
-                0 => Text::default(),
-                percent => text!("{percent} % of the elections fail, and the next term begins.", percent),
-            },
-        ]),
-        (Fault::Site(site), half) => {
-            let servers: Vec<ServerId> = numbers.servers_of(site).map(|server| ServerId(server as u32)).collect();
-            let (left, all) = (numbers.servers - servers.len() as u64, numbers.servers);
-            let costs = match half {
-                Some(half) => wait(half, summary),
-                None if left * 2 <= all => text!(
-                    "the cluster stops until the site is back, because {left} of {all} servers are no majority.",
-                    left,
-                    all
-                ),
-                None => text!("there is no new leader within {time}.", time = length(PATIENCE)),
-            };
-            text!("Site {n} fails ({servers}): {costs}", n = site + 1, servers = list(&servers), costs)
-        }
+    match summary.fault {
+        Fault::None => without_fault(summary),
+        Fault::Leader => after_leader_crash(summary),
+        Fault::Site(site) => after_site_failure(numbers, site, summary),
     }
 }
 
+fn without_fault(summary: &Summary) -> Text {
+    if summary.half.is_none() {
+        return "No server becomes the leader with these numbers.".into();
+    }
+
+    let runs = summary.runs;
+    let time = length(CALM);
+    match summary.unsteady {
+        0 => text!("Nothing fails: the leader stays in all {runs} runs of {time}.", runs, time),
+        n => text!("Nothing fails, but the leader changes in {n} of {runs} runs of {time}.", n, runs, time),
+    }
+}
+
+fn after_leader_crash(summary: &Summary) -> Text {
+    let outage = match summary.half {
+        Some(median) => text!("The leader crashes: {wait}", wait = wait(median, summary)),
+        None => text!("The leader crashes: there is no new leader within {time}.", time = length(PATIENCE)),
+    };
+    let failed_elections = match summary.unsteady * 100 / summary.runs.max(1) {
+        0 => Text::default(),
+        percent => text!("{percent} % of the elections fail, and the next term begins.", percent),
+    };
+    Text::sentences([outage, failed_elections])
+}
+
+fn after_site_failure(numbers: Numbers, site: u64, summary: &Summary) -> Text {
+    let failed: Vec<ServerId> = numbers.servers_of(site).map(|server| ServerId(server as u32)).collect();
+    let all = numbers.servers;
+    let left = all - failed.len() as u64;
+    let has_majority = left * 2 > all;
+
+    let costs = match summary.half {
+        Some(median) => wait(median, summary),
+        None if !has_majority => text!(
+            "the cluster stops until the site is back, because {left} of {all} servers are no majority.",
+            left,
+            all
+        ),
+        None => text!("there is no new leader within {time}.", time = length(PATIENCE)),
+    };
+    text!("Site {n} fails ({servers}): {costs}", n = site + 1, servers = list(&failed), costs)
+}
+
 /// The time without a leader, as the end of a sentence.
-fn wait(half: Time, summary: &Summary) -> Text {
+fn wait(median: Time, summary: &Summary) -> Text {
     match summary.longest {
         Some(longest) => text!(
             "there is no leader for {half} in the median run, and for {longest} in the worst of {runs} runs.",
-            half = length(half),
+            half = length(median),
             longest = length(longest),
             runs = summary.runs
         ),
         None => text!(
             "there is no leader for {half} in the median run, and {n} of {runs} runs have none within {time}.",
-            half = length(half),
+            half = length(median),
             n = summary.never,
             runs = summary.runs,
             time = length(PATIENCE)

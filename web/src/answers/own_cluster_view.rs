@@ -1,5 +1,5 @@
 //! The card above the picture for a problem of real clusters: the run with the fix, and a form for the numbers of the
-//! reader's own cluster. The runs with these numbers go on in slices after each frame.
+//! reader's own cluster. A *forecast* simulates faults with these numbers, in slices after each frame.
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -22,8 +22,11 @@ use crate::state::own_cluster::OwnNumbers;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
-/// The runs with the numbers of the form. After a change, older runs end.
-static RUNS: Job = Job::idle();
+/// The highest number in a field.
+const MAX_VALUE: u64 = 60_000;
+
+/// The running forecast. A change in the form replaces it.
+static FORECAST: Job = Job::idle();
 
 /// The results so far.
 #[derive(Clone, PartialEq, Default)]
@@ -38,12 +41,17 @@ struct ForecastResults {
 pub fn OwnClusterCard() -> impl IntoView {
     let page = use_page();
     let card = move || {
-        scenarios::fix_name(page.library_scenario.get().filter(|_| !page.is_embed)?)?;
+        let scenario = page.library_scenario.get()?;
+        if page.is_embed || scenarios::fix_name(scenario).is_none() {
+            return None;
+        }
+
         let has_numbers = page.state::<OwnNumbers>().0.get().is_some();
-        let is_open =
-            RwSignal::new(matches!(page.layout.get_untracked(), Layout::Answer | Layout::Viewer) && has_numbers);
+        let has_room = matches!(page.layout.get_untracked(), Layout::Answer | Layout::Viewer);
+        let is_open = RwSignal::new(has_room && has_numbers);
         let is_closed = RwSignal::new(false);
         let compare = move |_| _ = page.dispatch(Task::CompareBranch(0));
+
         Some(view! {
             <section class="lesson" hidden=move || is_closed.get() aria-label=t(texts::TITLE)>
                 <div class="lesson-head">
@@ -58,51 +66,56 @@ pub fn OwnClusterCard() -> impl IntoView {
             </section>
         })
     };
+
     view! { <Anew view=card /> }
 }
 
 /// The fields, and the results below them.
 #[component]
 pub(super) fn OwnClusterForm() -> impl IntoView {
-    let OwnNumbers(kept) = use_page().state();
-    let numbers = RwSignal::new(kept.get().unwrap_or_default());
-    let known = RwSignal::new(ForecastResults::default());
+    let OwnNumbers(remembered) = use_page().state();
+    let cluster = RwSignal::new(remembered.get().unwrap_or_default());
+    let results = RwSignal::new(ForecastResults::default());
+
     Effect::new(move |_| {
-        let numbers = numbers.get();
-        kept.set(Some(numbers));
+        let cluster = cluster.get();
+        remembered.set(Some(cluster));
         // The results of other numbers would mislead.
-        known.set(ForecastResults::default());
-        begin(Forecast::of(numbers), known);
+        results.set(ForecastResults::default());
+        start_forecast(Forecast::of(cluster), results);
     });
-    on_cleanup(|| RUNS.end());
-    let field = |place: usize| {
+    on_cleanup(|| FORECAST.end());
+
+    let field = |index: usize| {
         let set = move |value: u64| {
             // A number outside the valid range becomes the nearest valid one, and the field shows it.
-            numbers.update(|numbers| *numbers = changed(*numbers, place, value).valid());
+            cluster.update(|cluster| *cluster = with_field(*cluster, index, value).valid());
         };
-        let name = texts::FIELDS[place];
+        let name = texts::FIELDS[index];
         view! {
             <Labelled name>
-                <NumberField name most=60_000 value=move || value(numbers.get(), place) set />
+                <NumberField name most=MAX_VALUE value=move || field_value(cluster.get(), index) set />
             </Labelled>
         }
     };
+
     let item = move |summary: &Summary| {
-        let numbers = numbers.get_untracked();
-        let href = encode(&numbers.scenario(summary.fault, summary.seed), &View::default());
-        view! { <li>{t(texts::result(numbers.numbers, summary))} " " <OuterLink href>{t(texts::OPEN)}</OuterLink></li> }
+        let cluster = cluster.get_untracked();
+        let href = encode(&cluster.scenario(summary.fault, summary.seed), &View::default());
+        view! { <li>{t(texts::result(cluster.numbers, summary))} " " <OuterLink href>{t(texts::OPEN)}</OuterLink></li> }
     };
-    let results = move || view! { <ul>{known.get().summaries.iter().map(item).collect_view()}</ul> };
-    let progress = move || match known.get().percent {
+    let result_list = move || view! { <ul>{results.get().summaries.iter().map(item).collect_view()}</ul> };
+    let progress = move || match results.get().percent {
         100 => Text::default(),
         percent => texts::progress(percent),
     };
+
     view! {
         <div class="own-cluster">
             <div class="hunt-form">{(0..texts::FIELDS.len()).map(field).collect_view()}</div>
-            <Anew view=results />
+            <Anew view=result_list />
             <p role="status">{move || t(progress())}</p>
-            <EtcdSettings numbers />
+            <EtcdSettings cluster />
             <p class="why">{t(texts::ABOUT)}</p>
         </div>
     }
@@ -110,54 +123,56 @@ pub(super) fn OwnClusterForm() -> impl IntoView {
 
 /// The settings of etcd for this cluster, and the button that tries them.
 #[component]
-fn EtcdSettings(numbers: RwSignal<Cluster>) -> impl IntoView {
+fn EtcdSettings(cluster: RwSignal<Cluster>) -> impl IntoView {
     let settings = move || {
-        let fitting = numbers.get().with_settings_for_etcd();
-        let apply = || {
+        let recommended = cluster.get().with_settings_for_etcd();
+        let try_button = || {
             view! {
-                <button class="small" on:click=move |_| numbers.set(fitting)>
+                <button class="small" on:click=move |_| cluster.set(recommended)>
                     {t(texts::TRY)}
                 </button>
             }
         };
-        view! { <p>{t(texts::settings(fitting.numbers))} " " {(numbers.get() != fitting).then(apply)}</p> }
+        let differs = cluster.get() != recommended;
+        view! { <p>{t(texts::settings(recommended.numbers))} " " {differs.then(try_button)}</p> }
     };
+
     view! { <Anew view=settings /> }
 }
 
-/// A slice of the runs after every frame.
-fn begin(mut runs: Forecast, known: RwSignal<ForecastResults>) {
+/// Advances a forecast after every frame, and publishes its results so far.
+fn start_forecast(mut forecast: Forecast, results: RwSignal<ForecastResults>) {
     /// The number of events between two checks of the time. They take less than a millisecond.
     const EVENTS: usize = 100;
-    RUNS.start(move || {
-        let over = scheduler::work(|| runs.go(EVENTS), |over| !over);
-        known.set_if_new(ForecastResults { percent: runs.percent(), summaries: runs.summaries() });
-        over
+
+    FORECAST.start(move || {
+        let is_over = scheduler::work(|| forecast.go(EVENTS), |is_over| !is_over);
+        results.set_if_new(ForecastResults { percent: forecast.percent(), summaries: forecast.summaries() });
+        is_over
     });
 }
 
-/// Returns the number of a field: a count, or milliseconds.
-fn value(mut cluster: Cluster, place: usize) -> u64 {
-    match place {
+/// Returns a count or milliseconds, by the field's index in [`texts::FIELDS`].
+fn field_value(mut cluster: Cluster, index: usize) -> u64 {
+    match index {
         0 => cluster.numbers.servers,
         1 => cluster.numbers.sites,
-        _ => time(&mut cluster, place).0 / 1_000,
+        _ => time_field(&mut cluster, index).0 / 1_000,
     }
 }
 
-fn changed(mut cluster: Cluster, place: usize, value: u64) -> Cluster {
-    match place {
+fn with_field(mut cluster: Cluster, index: usize, value: u64) -> Cluster {
+    match index {
         0 => cluster.numbers.servers = value,
         1 => cluster.numbers.sites = value,
-        _ => *time(&mut cluster, place) = Time::millis(value.min(60_000)),
+        _ => *time_field(&mut cluster, index) = Time::millis(value.min(MAX_VALUE)),
     }
     cluster
 }
 
-/// Returns the time of a field.
-fn time(cluster: &mut Cluster, place: usize) -> &mut Time {
+fn time_field(cluster: &mut Cluster, index: usize) -> &mut Time {
     let numbers = &mut cluster.numbers;
-    match place {
+    match index {
         2 => &mut numbers.round_trip,
         3 => &mut numbers.disk_write,
         4 => &mut cluster.disk_stall,

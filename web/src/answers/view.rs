@@ -20,30 +20,34 @@ use crate::text::language::t;
 /// The end of the name of an answer that refutes what many people think.
 const WHY_NOT: &str = ".why-not";
 
-/// Returns the answer that a URL names.
+/// Returns the answer that a URL names. For [`ABOUT`], that is the title and the description of the library scenario.
 pub fn find(name: &str, library_scenario: Option<&'static str>) -> Option<ShownAnswer> {
-    let (question, text, scenario) = if name == ABOUT {
+    if name == ABOUT {
         let shipped = scenarios::find(library_scenario?)?;
-        let said = |word| shipped.text.lines().find_map(|line| line.strip_prefix(word)).unwrap_or_default();
-        (said("title "), said("about "), shipped.name)
-    } else {
-        let refuted = name.strip_suffix(WHY_NOT);
-        let answer = answers().into_iter().find(|answer| answer.name == refuted.unwrap_or(name))?;
-        (answer.question, if refuted.is_some() { answer.correction } else { answer.text }, answer.moment.scenario)
-    };
-    Some(ShownAnswer { name: name.into(), question, text, lesson: Course::first().number(scenario) })
+        let header = |keyword| shipped.text.lines().find_map(|line| line.strip_prefix(keyword)).unwrap_or_default();
+        let lesson = Course::first().number(shipped.name);
+        return Some(ShownAnswer { name: name.into(), question: header("title "), text: header("about "), lesson });
+    }
+
+    let refuted = name.strip_suffix(WHY_NOT);
+    let answer = answers().into_iter().find(|answer| answer.name == refuted.unwrap_or(name))?;
+    let text = if refuted.is_some() { answer.correction } else { answer.text };
+    let lesson = Course::first().number(answer.moment.scenario);
+    Some(ShownAnswer { name: name.into(), question: answer.question, text, lesson })
 }
 
 /// Opens the run that refutes what many people think.
 fn refute(page: Page, answer: &Answer) {
-    page.go(with_answer(&[answer.name, WHY_NOT].concat(), moment_route(answer.refuted.scenario, answer.refuted.at)));
+    let refutation = moment_route(answer.refuted.scenario, answer.refuted.at);
+    page.go(with_answer(&[answer.name, WHY_NOT].concat(), refutation));
 }
 
-/// The parts of the viewer for an answer: its text, and the ways into the story of its run and into the course.
+/// The parts of the viewer for an answer: its text, and the buttons that open its story and its chapter.
 #[component]
 pub fn AnswerParts() -> impl IntoView {
     let page = use_page();
-    let said = move || {
+
+    let content = move || {
         let shown = page.answer.get()?;
         Some(view! {
             <div>
@@ -60,9 +64,10 @@ pub fn AnswerParts() -> impl IntoView {
         page.version.track();
         !page.can_open_in_viewer()
     };
+
     view! {
         <section class="talk-text" id="answer" tabindex="0" aria-label=t(texts::ANSWER)>
-            <Anew view=said />
+            <Anew view=content />
         </section>
         <div class="talk-buttons">
             <button class="primary" hidden=has_no_story on:click=move |_| page.open_in_viewer(0)>
@@ -78,6 +83,7 @@ pub fn AnswerParts() -> impl IntoView {
 fn AnswerText(words: &'static str) -> impl IntoView {
     let page = use_page();
     let is_paused = Memo::new(move |_| !page.playing.get());
+
     view! {
         <p>
             <PointingSentence text=move || words leads=is_paused />
@@ -90,10 +96,11 @@ fn AnswerText(words: &'static str) -> impl IntoView {
 fn CommonBelief(answer: &'static str) -> impl IntoView {
     let page = use_page();
     let answer = answers().into_iter().find(|known| known.text == answer && !known.belief.is_empty())?;
-    let thought = texts::many_think(answer.belief);
+    let belief = texts::many_think(answer.belief);
+
     Some(view! {
         <p class="doubt">
-            <span>{t(thought)}</span>
+            <span>{t(belief)}</span>
             <button class="small" on:click=move |_| refute(page, &answer)>
                 {t(texts::WHY_NOT)}
             </button>
@@ -116,7 +123,11 @@ fn ToChapterButton(shown: ShownAnswer) -> impl IntoView {
 pub fn AnswerNotice() -> impl IntoView {
     let page = use_page();
     let notice = move || {
-        let shown = page.answer.get().filter(|_| page.layout.get() == Layout::Tools)?;
+        let shown = page.answer.get()?;
+        if page.layout.get() != Layout::Tools {
+            return None;
+        }
+
         Some(view! {
             <div class="notice calm" role="status">
                 <b>{t(shown.question)}</b>
@@ -126,5 +137,6 @@ pub fn AnswerNotice() -> impl IntoView {
             </div>
         })
     };
+
     view! { <Anew view=notice /> }
 }
