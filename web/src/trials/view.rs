@@ -30,6 +30,7 @@ const HEADING: &str = "trial-title";
 pub fn TrialMenu() -> impl IntoView {
     let page = use_page();
     let open = RwSignal::new(false);
+
     let item = move |trial: &'static Trial| {
         let choose = move |_| {
             open.set(false);
@@ -43,6 +44,7 @@ pub fn TrialMenu() -> impl IntoView {
             </button>
         }
     };
+
     (!page.is_embed).then(|| {
         view! {
             <Dropdown name="Try this" open>
@@ -89,6 +91,7 @@ fn TrialCard(trial: &'static Trial) -> impl IntoView {
         scheduler::soon(move || close_trial(page));
     };
     let control = |control: &Control| view! { <TrialControl control=*control /> };
+
     view! {
         <section class="trial" aria-labelledby=HEADING>
             <div class="trial-question">
@@ -113,13 +116,13 @@ fn TrialCard(trial: &'static Trial) -> impl IntoView {
 
 #[component]
 fn TrialControl(control: Control) -> impl IntoView {
-    let row = |name| Setting::find(name).expect("a trial names only known settings");
+    let find_setting = |name| Setting::find(name).expect("a trial names only known settings");
     match control {
-        Control::Setting(name) => view! { <SettingControl setting=row(name) /> }.into_any(),
+        Control::Setting(name) => view! { <SettingControl setting=find_setting(name) /> }.into_any(),
         Control::Latency(from, to) => {
             let on = vec![Scope::Link { from, to }, Scope::Link { from: to, to: from }];
             let label = text!("Latency {from}–{to}", from, to);
-            view! { <SettingControl setting=row("latency") on label /> }.into_any()
+            view! { <SettingControl setting=find_setting("latency") on label /> }.into_any()
         }
         Control::MoveLeader => view! { <MoveLeader /> }.into_any(),
     }
@@ -141,7 +144,9 @@ fn Results(trial: &'static Trial) -> impl IntoView {
     let periods = Memo::new(move |_| page.watch(|playback| Periods::of(playback.run())));
     let before = measure(page, Memo::new(move |_| periods.get().before));
     let after = measure(page, Memo::new(move |_| periods.get().after));
-    let elections = Memo::new(move |_| trial.unexpected_elections(&before.get()?, &after.get()?));
+    let elections_note = Memo::new(move |_| trial.unexpected_elections(&before.get()?, &after.get()?));
+    let status = Memo::new(move |_| status_line(page, trial, &periods.get(), elections_note));
+
     let row = move |&figure: &Figure| {
         view! {
             <tr>
@@ -151,18 +156,9 @@ fn Results(trial: &'static Trial) -> impl IntoView {
             </tr>
         }
     };
-    // `None` after a change that the trial's reason does not cover.
-    let status = Memo::new(move |_| {
-        let periods = periods.get();
-        if !periods.has_change {
-            return Some(texts::MAKE_CHANGE);
-        }
-        if periods.after.is_none() {
-            return Some(if page.playing.get() { texts::MEASURING } else { texts::PLAY_TO_MEASURE });
-        }
-        let has_reason = page.watch(|playback| trial.explains_latest_change(playback.run()));
-        (has_reason && elections.with(Option::is_none) && !page.embed_options.exam).then_some(trial.why)
-    });
+
+    let status_text = move || status.get().map(Text::from).or_else(|| elections_note.get()).unwrap_or_default();
+
     view! {
         <div class="trial-results">
             <table>
@@ -176,14 +172,32 @@ fn Results(trial: &'static Trial) -> impl IntoView {
                 <tbody>{trial.figures.iter().map(row).collect_view()}</tbody>
             </table>
             <small>{t(texts::PERIODS)}</small>
-            <p role="status">
-                {move || t(status.get().map(Text::from).or_else(|| elections.get()).unwrap_or_default())}
-            </p>
+            <p role="status">{move || t(status_text())}</p>
             <When holds=move || trial.has_load() && status.get().is_none()>
                 <SlowWritesLink />
             </When>
         </div>
     }
+}
+
+/// Returns the next thing to do, or the trial's reason. An exam hides the reason, and so do unexpected elections and a
+/// change that it does not cover.
+fn status_line(
+    page: Page,
+    trial: &Trial,
+    periods: &Periods,
+    elections_note: Memo<Option<Text>>,
+) -> Option<&'static str> {
+    if !periods.has_change {
+        return Some(texts::MAKE_CHANGE);
+    }
+    if periods.after.is_none() {
+        return Some(if page.playing.get() { texts::MEASURING } else { texts::PLAY_TO_MEASURE });
+    }
+
+    let has_reason = page.watch(|playback| trial.explains_latest_change(playback.run()));
+    let shows_reason = has_reason && elections_note.with(Option::is_none) && !page.embed_options.exam;
+    shows_reason.then_some(trial.why)
 }
 
 /// Removes the trial's card, and keeps its run.
