@@ -153,7 +153,7 @@ fn draw(page: Page, printout: &Printout) {
 
     printout.draw(page.arrangement(), screen.size, translated, |moment, mut view| {
         view.has_key = page.embed_options.shows(Part::Legend);
-        screen.shrink_to_fit(moment, &mut view);
-        screen.show(moment, &view, Pass { real: 0, slides: false, has_logs: true, has_servers: true });
+        let fitted = screen.shrink_to_fit(moment, &mut view);
+        screen.show(moment, &view, Some(fitted), Pass { real: 0, slides: false, has_logs: true, has_servers: true });
     });
 }

@@ -9,7 +9,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_picture::description::message_in_words;
 use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::stop::Surface;
-use raft_sim_picture::{Arrangement, Moment, Picture, View};
+use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View};
 
 use super::{names, server_middles, text as texts};
 use crate::components::board::BoardState;
@@ -57,13 +57,13 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     view.message_notes = &message_notes;
 
     if screen.is_visible() {
-        fit_to_screen(&mut view, screen, page, playback, &moment);
+        let fitted = fit_to_screen(&mut view, screen, page, playback, &moment);
 
         // `motion` links this frame to the previous one and to the coming stop. Only a copy of the view borrows it.
         steer(motion, playback, &view, &|stop| page.adjust_moment(playback, stop));
         let mut view_in_motion = view;
         view_in_motion.motion = motion;
-        screen.show(&moment, &view_in_motion, pass);
+        screen.show(&moment, &view_in_motion, fitted, pass);
         motion.remember(&moment, &screen.picture);
     }
 
@@ -78,16 +78,23 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     }
 }
 
-/// Sets the size of the view, and the scale of the screen.
-fn fit_to_screen(view: &mut View<'_>, screen: &mut Screen, page: Page, playback: &Playback, moment: &Moment<'_>) {
+/// Sets the size of the view, and the scale of the screen. Returns the seating, if that has needed it.
+fn fit_to_screen(
+    view: &mut View<'_>,
+    screen: &mut Screen,
+    page: Page,
+    playback: &Playback,
+    moment: &Moment<'_>,
+) -> Option<Seating> {
     (view.width, view.height) = screen.size;
     view.is_phone = screen.is_phone;
     view.is_board = playback.is_board(view.width);
 
     if shrinks_to_fit(page, playback) {
-        screen.shrink_to_fit(moment, view);
+        Some(screen.shrink_to_fit(moment, view))
     } else {
         screen.reset_scale();
+        None
     }
 }
 

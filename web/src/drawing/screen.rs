@@ -115,11 +115,14 @@ impl Screen {
 
     /// Enlarges a view until all rows fit, so that the picture is smaller instead of scrolling. It does not grow back
     /// when a wall goes, because that would move everything again.
-    pub fn shrink_to_fit(&mut self, moment: &Moment<'_>, view: &mut View<'_>) {
+    ///
+    /// Returns the seating in the final view.
+    pub fn shrink_to_fit(&mut self, moment: &Moment<'_>, view: &mut View<'_>) -> Seating {
         loop {
             (view.width, view.height) = (self.size.0 * self.scale(), self.size.1 * self.scale());
-            if self.shrink_steps == MAX_SHRINK_STEPS || Seating::of(moment, view).height <= view.height {
-                return;
+            let seating = Seating::of(moment, view);
+            if self.shrink_steps == MAX_SHRINK_STEPS || seating.height <= view.height {
+                return seating;
             }
             self.shrink_steps += 1;
         }
@@ -130,8 +133,8 @@ impl Screen {
         self.shrink_steps = 0;
     }
 
-    /// Shows a moment.
-    pub fn show(&mut self, moment: &Moment<'_>, view: &View<'_>, mut pass: Pass) {
+    /// Shows a moment. `fitted` is the result of [`Screen::shrink_to_fit`], if the caller has used it.
+    pub fn show(&mut self, moment: &Moment<'_>, view: &View<'_>, fitted: Option<Seating>, mut pass: Pass) {
         let was_sliding = self.slide.is_some();
 
         // A crowd of messages can move without drawing the rest of the picture.
@@ -144,7 +147,8 @@ impl Screen {
             return canvas.paint_one(index, &self.picture.marks[index], Some(&before));
         }
 
-        let seating = self.slide_towards(Seating::of(moment, view), pass);
+        let resting = fitted.unwrap_or_else(|| Seating::of(moment, view));
+        let seating = self.slide_towards(resting, pass);
         let has_moved = was_sliding || seating != self.picture.seating;
         if has_moved {
             pass.has_logs = true;
