@@ -235,7 +235,7 @@ fn point_at_link(page: Page, link: Option<Link>) {
 fn fact_in_diagram(page: Page, model: &Model, point: Point) -> Option<Fact> {
     let playback = &model.playback;
     let listed = &playback.history.listed[..playback.history.current(playback.record_count())];
-    at(point, &spacetime::view::now_in(page, playback), playback.world(), playback.records(), listed)
+    at(point, &spacetime::view::current_frame(page, playback), playback.world(), playback.records(), listed)
 }
 
 fn fact_of_element(target: &Element) -> Option<Fact> {

@@ -9,7 +9,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::When;
-use crate::dom::{browser, scheduler, take_away};
+use crate::dom::{browser, copy_and_save, scheduler};
 use crate::text::file_name::file_name;
 use crate::text::language::{authored, t, verbatim};
 
@@ -95,7 +95,7 @@ async fn save(file: OneFile) -> Option<Saving> {
     let url = Url::create_object_url_with_blob(&blob).ok()?;
 
     let name = file_name(&authored(file.title), ".html");
-    take_away::download(&name, &url);
+    copy_and_save::download(&name, &url);
     scheduler::later(DOWNLOAD_START_MILLIS, move || _ = Url::revoke_object_url(&url));
     Some(Saving::Saved(name))
 }

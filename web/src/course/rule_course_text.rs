@@ -14,7 +14,7 @@ pub const CHECK: &str = "Check this rule";
 /// The label of the words that an expression can have.
 pub const WORDS: &str = "You can use numbers, parentheses and these words:";
 /// The message while a run is searched.
-pub const LOOKS: &str = "Searching for a run in which your rule fails …";
+pub const SEARCHING: &str = "Searching for a run in which your rule fails …";
 /// The message about a run that violates a safety property.
 pub const VIOLATES: &str = "This run has your rule, and violates a safety property.";
 /// The message about a run without progress.

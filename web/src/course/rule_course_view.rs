@@ -413,7 +413,7 @@ pub(super) fn check(page: Page, scenario_name: &'static str, given: Scenario, ed
     }
 
     let difference = comparison.text(edited.rule);
-    announce(page, Feedback::Wrong(texts::LOOKS.into()));
+    announce(page, Feedback::Wrong(texts::SEARCHING.into()));
     rule_failure::find(page, vec![edited], move |failure| {
         if !is_still_open(page, scenario_name) {
             return;

@@ -161,7 +161,7 @@ pub fn reduced_motion() -> bool {
 }
 
 /// Returns true if the reader's main pointer is a finger and not a mouse.
-pub fn coarse() -> bool {
+pub fn has_coarse_pointer() -> bool {
     matches_media("(pointer: coarse)")
 }
 

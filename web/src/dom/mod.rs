@@ -16,7 +16,7 @@ pub(crate) mod widgets;
 pub(crate) mod dropdown;
 pub(crate) mod fields;
 pub(crate) mod charts;
-pub(crate) mod take_away;
+pub(crate) mod copy_and_save;
 pub(crate) mod dropped;
 pub(crate) mod lazy_script;
 pub(crate) mod loading;

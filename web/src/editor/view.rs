@@ -95,7 +95,7 @@ fn editor_texts(page: Page) -> &'static EditorTexts {
 }
 
 /// Records that a run is opened from a text.
-pub fn came_as(page: Page, text: &str) {
+pub fn set_opened_text(page: Page, text: &str) {
     editor_texts(page).opened_text.replace(Some(text.to_owned()));
 }
 
@@ -342,7 +342,7 @@ impl Editor {
         let errors = editor_texts(self.page).with_draft(|draft| draft.errors().to_vec()).unwrap_or_default();
         self.field.draw(&self.field.text(), &errors);
         if let Some((first, others)) = errors.split_first() {
-            let sentences = [common::mistake_there(first), texts::more_errors(others.len())];
+            let sentences = [common::parse_error_with_position(first), texts::more_errors(others.len())];
             self.page.announcement.set(Text::sentences(sentences));
         }
         self.errors.set_if_new(errors);

@@ -50,7 +50,7 @@ pub enum Request {
 }
 
 /// The types of messages that the page sends.
-pub const OURS: [&str; 6] = ["ready", "reply", "state", "event", "resize", "error"];
+pub const OUTGOING_TYPES: [&str; 6] = ["ready", "reply", "state", "event", "resize", "error"];
 
 /// The maximum number of events in one step.
 const MAX_STEPS: f64 = 4_000.0;
@@ -64,7 +64,7 @@ pub fn kind(field: &dyn Fn(&str) -> Field) -> Option<String> {
         return None;
     }
     match field("type") {
-        Field::Text(kind) if !OURS.contains(&kind.as_str()) => Some(kind),
+        Field::Text(kind) if !OUTGOING_TYPES.contains(&kind.as_str()) => Some(kind),
         _ => None,
     }
 }

@@ -57,7 +57,7 @@ pub fn start_at_first_change(page: Page) {
 /// Shows the mistake in the text of an embed, with the whole line for its author.
 pub fn show_mistake(page: Page, text: &str, mistake: &ParseError) {
     let line = text.lines().nth((mistake.line as usize).saturating_sub(1)).unwrap_or_default();
-    page.show_error("This scenario cannot be read.", common::mistake_there(mistake), line.trim());
+    page.show_error("This scenario cannot be read.", common::parse_error_with_position(mistake), line.trim());
 }
 
 /// Marks an embed whose own text did not open, so that it shows the notice instead of a run.

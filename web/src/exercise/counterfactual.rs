@@ -76,7 +76,7 @@ pub fn CounterfactualOffer(asked: Memo<Option<Asked>>) -> impl IntoView {
 
         Some(match stage.get() {
             SearchStage::Idle => view! { <button on:click=start>{t(texts::HOW)}</button> }.into_any(),
-            SearchStage::Searching => view! { <SearchStatus words=common::LOOKS /> }.into_any(),
+            SearchStage::Searching => view! { <SearchStatus words=common::SEARCHING /> }.into_any(),
             SearchStage::Failed(words) => view! { <SearchStatus words /> }.into_any(),
         })
     };

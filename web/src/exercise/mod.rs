@@ -133,7 +133,7 @@ impl Attempt {
     }
 
     /// Returns true if the reader can add a caption: a solution starts with all steps of the exercise.
-    pub fn takes_marks(&self, run: &Run) -> bool {
+    pub fn takes_caption(&self, run: &Run) -> bool {
         let given = &self.exercise.scenario().steps;
         if run.steps_done() < given.len() || matches!(self.verdict, Verdict::Other(_)) {
             return false;

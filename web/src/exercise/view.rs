@@ -13,10 +13,10 @@ use super::writing_view::MomentCaption;
 use super::{Attempt, Standing};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
+use crate::dom::copy_and_save::{COPIED, copy};
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
-use crate::dom::take_away::{COPIED, copy};
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -97,7 +97,7 @@ fn update_attempt(page: Page) -> Option<Status> {
         let Some(attempt) = &*attempt else { return Some(Status { standing: None, takes_caption: false }) };
         Some(Status {
             standing: attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
-            takes_caption: attempt.takes_marks(playback.run()),
+            takes_caption: attempt.takes_caption(playback.run()),
         })
     })
 }

@@ -8,7 +8,7 @@ use super::text as texts;
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::Modal;
 use crate::components::one_file::OneFile;
-use crate::dom::take_away::CopyField;
+use crate::dom::copy_and_save::CopyField;
 use crate::state::app_state::use_page;
 use crate::state::link_base;
 use crate::text::language::t;

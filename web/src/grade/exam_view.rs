@@ -10,7 +10,7 @@ use super::view::with_class;
 use super::{Assignment, Class, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::NamedTable;
-use crate::dom::take_away::save_file;
+use crate::dom::copy_and_save::save_file;
 use crate::state::app_state::use_page;
 use crate::state::link_base;
 use crate::text::language::t;

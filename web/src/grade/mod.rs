@@ -53,7 +53,7 @@ impl Class {
     }
 
     /// Judges the next submission. Returns true at the end.
-    pub fn go_on(&mut self) -> bool {
+    pub fn judge_next(&mut self) -> bool {
         let judged = self.results.rows().len();
         if let Some(Student { identity, submission, .. }) = self.roster.students.get(judged) {
             match &self.assignment {
@@ -212,7 +212,7 @@ mod tests {
     fn judged(files: &[(&str, &str)]) -> Vec<(String, &'static str)> {
         let files: Vec<_> = files.iter().map(|(path, text)| (path.to_string(), text.to_string())).collect();
         let mut class = Class::new(exercise(), submissions(&files));
-        while !class.go_on() {}
+        while !class.judge_next() {}
         class.results.rows().iter().map(|row| (row.name.clone(), row.word())).collect()
     }
 
@@ -246,7 +246,7 @@ mod tests {
         let link = LINK.lines().next().expect("a link");
         let list = format!("name,link\nAda,{link}\nBen,#s2.broken\nEve,\n");
         let mut class = Class::new(exercise(), submissions(&[("class.csv".into(), list)]));
-        while !class.go_on() {}
+        while !class.judge_next() {}
         let (given, text) = (class.text(None), class.text(Some(0)));
         let pairs = beside::beside(&given, &text).into_iter();
         let added: Vec<&str> = pairs.filter(|[left, right]| left != right).filter_map(|[_, right]| right).collect();
@@ -259,7 +259,7 @@ mod tests {
         let link = LINK.lines().next().expect("a link");
         let list = format!("name,link\nAda,#s2.broken {link}\n");
         let mut class = Class::new(exercise(), submissions(&[("class.csv".into(), list)]));
-        assert!(class.go_on());
+        assert!(class.judge_next());
         assert_eq!(class.solution(0), Some(&Solution::Link(link.into())));
         assert_eq!(class.size(), 1);
     }

@@ -9,7 +9,7 @@ use super::beside_view::{ChosenRows, ChosenTexts, CompareButton};
 use super::view::with_class;
 use super::{Assignment, text as texts};
 use crate::dom::charts::NamedTable;
-use crate::dom::take_away::save_file;
+use crate::dom::copy_and_save::save_file;
 use crate::state::app_state::{Page, use_page};
 use crate::state::tasks::Task;
 use crate::text::language::t;

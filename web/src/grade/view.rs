@@ -401,7 +401,7 @@ fn judge_slice(class: RwSignal<Option<Class>>) -> bool {
     let mut is_over = true;
     class.update(|class| {
         if let Some(class) = class {
-            is_over = scheduler::work(|| class.go_on(), |is_over| !is_over);
+            is_over = scheduler::work(|| class.judge_next(), |is_over| !is_over);
         }
     });
     is_over

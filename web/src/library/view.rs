@@ -122,7 +122,7 @@ fn set_initial_focus(page: Page) {
     match card.or_else(|| browser::find(".library .first")) {
         Some(last_visited) => browser::focus_on(&last_visited),
         // On a phone, a focused field opens the keyboard.
-        None if !browser::coarse() => browser::focus(SEARCH),
+        None if !browser::has_coarse_pointer() => browser::focus(SEARCH),
         None => {}
     }
 }

@@ -19,8 +19,8 @@ use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
 use super::{Servers, Test, stored, text as texts};
+use crate::dom::copy_and_save::save_file;
 use crate::dom::signal::SetIfNew as _;
-use crate::dom::take_away::save_file;
 use crate::dom::{browser, js, lazy_script, scheduler};
 use crate::state::app_state::Page;
 use crate::state::tasks::Task;

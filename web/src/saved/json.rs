@@ -19,13 +19,13 @@ use raft_sim_engine::share_link;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::value::Value;
 
-use super::{Book, LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, clean, saved_branch};
+use super::{LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList, clean, saved_branch};
 use crate::state::progress::Done;
 
 /// The end of the year 9999, in milliseconds since 1970. No real clock is past it.
 const TIMESTAMP_LIMIT: u64 = 253_402_300_800_000;
 
-impl Book {
+impl SavedRunList {
     /// Returns the text form: JSON with one line for each run.
     pub fn text(&self) -> String {
         let mut out = String::from("{\"raftPlayground\": 1, \"runs\": [");
@@ -45,7 +45,7 @@ impl Book {
     }
 
     /// Parses the text form. Every link in it must be valid.
-    pub fn read(text: &str) -> Result<Book, BookError> {
+    pub fn read(text: &str) -> Result<SavedRunList, BookError> {
         if text.len() > MAX_FILE_BYTES {
             return Err(BookError::TooLarge);
         }
@@ -63,7 +63,7 @@ impl Book {
         for (index, item) in items.iter().enumerate() {
             runs.push(read_run(item).map_err(|error| BookError::Run(index + 1, error))?);
         }
-        Ok(Book { runs, done: read_done(json.field("done"))? })
+        Ok(SavedRunList { runs, done: read_done(json.field("done"))? })
     }
 }
 
@@ -100,29 +100,29 @@ pub(super) fn write_string(out: &mut String, text: &str) {
     out.push('"');
 }
 
-fn read_run(item: &Value<'_>) -> Result<SavedRun, Wrong> {
+fn read_run(item: &Value<'_>) -> Result<SavedRun, SavedRunError> {
     let string_field = |name: &str| item.field(name).and_then(read_string);
 
-    let raw_name = string_field("name").ok_or(Wrong::Name)?;
+    let raw_name = string_field("name").ok_or(SavedRunError::Name)?;
     let name = clean(raw_name);
     if name.is_empty() || raw_name.chars().count() > LONGEST_NAME {
-        return Err(Wrong::Name);
+        return Err(SavedRunError::Name);
     }
 
-    let Some(Value::Number(at)) = item.field("at") else { return Err(Wrong::Time) };
-    let at = u64::try_from(*at).ok().filter(|at| *at < TIMESTAMP_LIMIT).ok_or(Wrong::Time)?;
+    let Some(Value::Number(at)) = item.field("at") else { return Err(SavedRunError::Time) };
+    let at = u64::try_from(*at).ok().filter(|at| *at < TIMESTAMP_LIMIT).ok_or(SavedRunError::Time)?;
 
     let link = string_field("link").unwrap_or_default();
     if !link.starts_with('#') {
-        return Err(Wrong::Link("it begins with #".into()));
+        return Err(SavedRunError::Link("it begins with #".into()));
     }
-    share_link::decode_ignoring_labels(link).map_err(|error| Wrong::Link(error.text()))?;
+    share_link::decode_ignoring_labels(link).map_err(|error| SavedRunError::Link(error.text()))?;
 
-    let branches = saved_branch::read(link, item.field("futures")).map_err(Wrong::Futures)?;
+    let branches = saved_branch::read(link, item.field("futures")).map_err(SavedRunError::Futures)?;
     let branch = string_field("future").map(clean).unwrap_or_default();
 
     let run = SavedRun { name, at, link: link.to_owned(), branch, branches, ..SavedRun::default() };
-    run.with_story_of(item).ok_or(Wrong::Story)
+    run.with_story_of(item).ok_or(SavedRunError::Story)
 }
 
 /// Reads the completed scenarios and chapters of a file. It omits unknown names.
@@ -157,14 +157,14 @@ pub enum BookError {
     /// The file has too many runs.
     TooMany(usize),
     /// This run, counted from 1, has an error.
-    Run(usize, Wrong),
+    Run(usize, SavedRunError),
     /// The completed scenarios are not a list of names.
     Done,
 }
 
 /// The error in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Wrong {
+pub enum SavedRunError {
     /// Its name is missing or too long.
     Name,
     /// Its time is missing.
@@ -190,17 +190,19 @@ impl BookError {
                 raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MAX_RUNS)
             }
             BookError::Done => "the list of finished scenarios is not a list of names".into(),
-            BookError::Run(n, Wrong::Name) => {
+            BookError::Run(n, SavedRunError::Name) => {
                 raft_sim_scenario::text!("run {n} needs a name of at most {most} characters", n, most = LONGEST_NAME)
             }
-            BookError::Run(n, Wrong::Story) => raft_sim_scenario::text!("the id or the draft of run {n} is damaged", n),
-            BookError::Run(n, Wrong::Time) => {
+            BookError::Run(n, SavedRunError::Story) => {
+                raft_sim_scenario::text!("the id or the draft of run {n} is damaged", n)
+            }
+            BookError::Run(n, SavedRunError::Time) => {
                 raft_sim_scenario::text!("run {n} needs the time at which it was saved", n)
             }
-            BookError::Run(n, Wrong::Link(why)) => {
+            BookError::Run(n, SavedRunError::Link(why)) => {
                 raft_sim_scenario::text!("the link of run {n} cannot be opened: {why}", n, why)
             }
-            BookError::Run(n, Wrong::Futures(why)) => {
+            BookError::Run(n, SavedRunError::Futures(why)) => {
                 raft_sim_scenario::text!("the other branches of run {n} cannot be read: {why}", n, why = why.clone())
             }
         }

@@ -1,4 +1,4 @@
-//! The saved runs as plain data. Their list is a [`Book`]: `json` has its text form, and `store` keeps it in the
+//! The saved runs as plain data. Their list is a [`SavedRunList`]: `json` has its text form, and `store` keeps it in the
 //! browser.
 
 mod json;
@@ -23,7 +23,7 @@ use raft_sim_engine::share_link::MAX_LINK;
 
 use crate::state::progress::Done;
 
-pub use self::json::{BookError, Wrong};
+pub use self::json::{BookError, SavedRunError};
 pub use self::saved_branch::{SavedBranch, fitting};
 
 /// The maximum number of saved runs.
@@ -56,7 +56,7 @@ pub struct SavedRun {
 
 /// All saved runs, the latest first.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Book {
+pub struct SavedRunList {
     /// The runs.
     pub runs: Vec<SavedRun>,
     /// The completed scenarios of the library. Only a file contains them: the browser stores them separately.
@@ -89,7 +89,7 @@ pub fn clean(name: &str) -> String {
     truncated.trim_end().to_owned()
 }
 
-impl Book {
+impl SavedRunList {
     /// Saves a run. A run with the same link and name is replaced.
     pub fn save(&mut self, run: SavedRun) -> Result<(), Full> {
         self.runs.retain(|known| !known.has_content_of(&run));
@@ -115,7 +115,7 @@ impl Book {
     }
 
     /// Adds the runs of a file.
-    pub fn merge(&mut self, file: Book) -> Merged {
+    pub fn merge(&mut self, file: SavedRunList) -> Merged {
         let mut merged = Merged::default();
         for run in file.runs {
             if self.runs.iter().any(|known| known.has_content_of(&run)) {
@@ -163,15 +163,18 @@ mod tests {
         assert!(run.name.ends_with("a… (copy)"), "{}", run.name);
     }
 
-    fn book(names: &[&str]) -> Book {
-        Book { runs: names.iter().zip(1..).map(|(name, at)| saved_run(name, at)).collect(), ..Book::default() }
+    fn book(names: &[&str]) -> SavedRunList {
+        SavedRunList {
+            runs: names.iter().zip(1..).map(|(name, at)| saved_run(name, at)).collect(),
+            ..SavedRunList::default()
+        }
     }
 
     #[test]
     fn saved_runs_are_read_as_they_were_written() {
         for names in [&[][..], &["one"], &["a \"quoted\" \\ name", "二", "<b>bold</b>", "emoji 🗳️"]] {
             let book = book(names);
-            assert_eq!(Book::read(&book.text()), Ok(book));
+            assert_eq!(SavedRunList::read(&book.text()), Ok(book));
         }
     }
 
@@ -181,27 +184,28 @@ mod tests {
             let branches = names.iter().zip(1..).map(|(name, server)| branch(name, server)).collect();
             let mut book = book(&["a", "b"]);
             book.runs[1] = SavedRun { branch: "the first".into(), branches, ..book.runs[1].clone() };
-            assert_eq!(Book::read(&book.text()), Ok(book));
+            assert_eq!(SavedRunList::read(&book.text()), Ok(book));
         }
     }
 
     #[test]
     fn the_latest_run_comes_first_and_equal_runs_are_stored_once() {
-        let mut book = Book::default();
+        let mut book = SavedRunList::default();
         for (name, at) in [("a", 1), ("b", 2), ("a", 3)] {
             book.save(saved_run(name, at)).expect("there is room");
         }
         assert_eq!(book.runs, [saved_run("a", 3), saved_run("b", 2)]);
-        let merged = book.merge(Book { runs: vec![saved_run("b", 9), saved_run("c", 2)], ..Book::default() });
+        let merged =
+            book.merge(SavedRunList { runs: vec![saved_run("b", 9), saved_run("c", 2)], ..SavedRunList::default() });
         assert_eq!((merged, book.runs.len()), (Merged { new: 1, known: 1, left: 0 }, 3));
     }
 
     #[test]
     fn completed_scenarios_are_exported_and_merged() {
-        let done = |names: &str| Book { done: Done::read(names), ..book(&["one"]) };
-        assert_eq!(Book::read(&done("terms one-vote").text()), Ok(done("terms one-vote")));
+        let done = |names: &str| SavedRunList { done: Done::read(names), ..book(&["one"]) };
+        assert_eq!(SavedRunList::read(&done("terms one-vote").text()), Ok(done("terms one-vote")));
         let file = r#"{"raftPlayground": 1, "runs": [], "done": ["figure-8", "nothing", "a b"]}"#;
-        let file = Book::read(file).expect("a file");
+        let file = SavedRunList::read(file).expect("a file");
         assert_eq!((file.done.write().as_str(), file.runs.len()), ("figure-8", 0));
         let mut here = done("terms");
         here.merge(file);
@@ -218,7 +222,7 @@ mod tests {
 
     #[test]
     fn the_number_of_saved_runs_is_limited() {
-        let mut book = Book::default();
+        let mut book = SavedRunList::default();
         for n in 0..MAX_RUNS as u64 {
             assert_eq!(book.save(saved_run(&n.to_string(), n)), Ok(()));
         }
@@ -226,7 +230,7 @@ mod tests {
         assert_eq!(book.save(saved_run("7", 1_000)), Ok(()), "it was there");
         assert_eq!(book.restore(0, &saved_run("one more", 0)), Err(Full));
         assert_eq!((book.restore(0, &saved_run("7", 7)), book.runs.len()), (Ok(()), MAX_RUNS), "it is there");
-        let merged = book.merge(Book { runs: vec![saved_run("one more", 0)], ..Book::default() });
+        let merged = book.merge(SavedRunList { runs: vec![saved_run("one more", 0)], ..SavedRunList::default() });
         assert_eq!(merged, Merged { new: 0, known: 0, left: 1 });
         assert!(book.text().len() < MAX_FILE_BYTES);
     }
@@ -239,14 +243,14 @@ mod tests {
 
     #[track_caller]
     fn check_refused(text: &str, expected: &str) {
-        assert_eq!(Book::read(text).map_err(|error| error.to_string()), Err(expected.into()), "{text:.100}");
+        assert_eq!(SavedRunList::read(text).map_err(|error| error.to_string()), Err(expected.into()), "{text:.100}");
     }
 
     #[test]
     fn a_wrong_file_is_refused_completely_with_the_place_of_the_error() {
         let file = |runs: &str| format!("{{\"raftPlayground\": 1, \"runs\": [{runs}]}}");
         let good = r##"{"name": "a", "at": 1, "link": "#demo=figure-8"}"##;
-        assert_eq!(Book::read(&file(good)).map(|book| book.runs.len()), Ok(1));
+        assert_eq!(SavedRunList::read(&file(good)).map(|book| book.runs.len()), Ok(1));
         check_refused("", "the file is not valid JSON at byte 0");
         check_refused("{\"raftPlayground\": 1, \"runs\": [", "the file is not valid JSON at byte 31");
         check_refused(&"[".repeat(100_000), "the file is not valid JSON at byte 17");
@@ -283,7 +287,7 @@ mod tests {
         check_refused(&branches(r##"[{"name": "", "from": 1, "link": "#demo=terms"}]"##), needs);
         let mut one = String::new();
         branch("", 1).write(&mut one);
-        assert!(Book::read(&branches(&format!("[{one}]"))).is_ok());
+        assert!(SavedRunList::read(&branches(&format!("[{one}]"))).is_ok());
         check_refused(
             &branches(&format!("[{}]", vec![one; 17].join(","))),
             "the other branches of run 2 cannot be read: they are too many or too long",

@@ -16,7 +16,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::parse;
 use raft_sim_scenario::pointer::caption_of;
 
-use super::{Book, SavedBranch, SavedRun};
+use super::{SavedBranch, SavedRun, SavedRunList};
 use crate::state::activity::{END, Layout};
 use crate::state::playback::Playback;
 
@@ -265,7 +265,8 @@ impl Author {
             draft: stored.draft,
             ..SavedRun::default()
         };
-        let book = Book::read(&Book { runs: vec![run, story], ..Book::default() }.text()).expect("the saved work");
+        let book = SavedRunList::read(&SavedRunList { runs: vec![run, story], ..SavedRunList::default() }.text())
+            .expect("the saved work");
 
         self.check_link(&book.runs[0].link, "a saved run");
         let branches = book.runs[0].branches.iter().filter_map(SavedBranch::branch).map(|it| (it.scenario, it.end));

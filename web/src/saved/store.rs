@@ -8,7 +8,7 @@ use raft_sim_engine::share_link::decode_ignoring_labels;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::{Book, MAX_FILE_BYTES, SavedRun, clean, text as texts};
+use super::{MAX_FILE_BYTES, SavedRun, SavedRunList, clean, text as texts};
 use crate::dom::browser;
 use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
@@ -18,7 +18,7 @@ const UNREADABLE_KEY: &str = "saved.unread";
 
 /// Moves unreadable saved runs to another key, so that they are not overwritten. Returns true if there are any.
 pub(super) fn set_aside_unreadable() -> bool {
-    let Some(text) = browser::stored(SAVED_KEY).filter(|text| Book::read(text).is_err()) else { return false };
+    let Some(text) = browser::stored(SAVED_KEY).filter(|text| SavedRunList::read(text).is_err()) else { return false };
 
     // The text is removed first, because a full storage has no room for a copy.
     let moved = storage::set(SAVED_KEY, None).and_then(|()| storage::set(UNREADABLE_KEY, Some(&text)));
@@ -32,16 +32,16 @@ pub(super) fn set_aside_unreadable() -> bool {
 #[derive(Default)]
 struct Cache {
     text: String,
-    book: Book,
+    book: SavedRunList,
 }
 
 /// Returns the runs that are saved at this moment; `None` if they cannot be read.
-pub(super) fn book(page: Page) -> Option<Book> {
+pub(super) fn book(page: Page) -> Option<SavedRunList> {
     let text = storage::read(SAVED_KEY).text;
 
     let mut cache = page.state::<RefCell<Cache>>().borrow_mut();
     if cache.text != text {
-        cache.book = if text.is_empty() { Book::default() } else { Book::read(&text).ok()? };
+        cache.book = if text.is_empty() { SavedRunList::default() } else { SavedRunList::read(&text).ok()? };
         cache.text = text;
     }
     Some(cache.book.clone())

@@ -6,7 +6,7 @@ use raft_sim_scenario::hasher::Digest;
 use raft_sim_traces::value::Value;
 
 use super::json::{read_string, write_string};
-use super::{Book, Full, MAX_RUNS, SavedRun, clean};
+use super::{Full, MAX_RUNS, SavedRun, SavedRunList, clean};
 
 const MAX_ID_LENGTH: usize = 32;
 
@@ -91,7 +91,7 @@ fn write_lines(out: &mut String, field: &str, lines: &[String]) {
     out.push(']');
 }
 
-impl Book {
+impl SavedRunList {
     /// Returns the story with an id.
     pub fn story(&self, id: &str) -> Option<&SavedRun> {
         self.runs.iter().find(|run| run.id.as_deref() == Some(id))

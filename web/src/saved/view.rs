@@ -15,7 +15,7 @@ use super::autosave::fragment;
 use super::store::{SAVED_KEY, set_aside_unreadable};
 use super::stories_view::time_of;
 use super::text as texts;
-use super::{Book, BookError, Full, MAX_FILE_BYTES, SavedBranch, SavedRun, clean, fitting};
+use super::{BookError, Full, MAX_FILE_BYTES, SavedBranch, SavedRun, SavedRunList, clean, fitting};
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::fields::{Labelled, on_file};
@@ -29,8 +29,8 @@ use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
 
-fn parse_or_empty(text: &str) -> Book {
-    Book::read(text).unwrap_or_default()
+fn parse_or_empty(text: &str) -> SavedRunList {
+    SavedRunList::read(text).unwrap_or_default()
 }
 
 /// Returns the reason why saved runs last only as long as the page.
@@ -55,7 +55,7 @@ impl Status {
 #[derive(Clone, Copy)]
 struct DialogState {
     page: Page,
-    book: RwSignal<Book>,
+    book: RwSignal<SavedRunList>,
     /// The completed scenarios, which the exported file contains.
     done: RwSignal<Done>,
     status: RwSignal<Status>,
@@ -65,7 +65,7 @@ struct DialogState {
 
 impl DialogState {
     /// Changes the runs that are saved at this moment, and shows the result.
-    fn change(self, change: impl Fn(&mut Book) -> Status + 'static) {
+    fn change(self, change: impl Fn(&mut SavedRunList) -> Status + 'static) {
         set_aside_unreadable();
 
         // A dry run finds the status and the new size.
@@ -176,10 +176,10 @@ impl DialogState {
         leptos::task::spawn_local(async move {
             let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
             let Some(text) = text else { return self.show_error(texts::NO_FILE) };
-            match Book::read(&text) {
+            match SavedRunList::read(&text) {
                 Ok(mut imported) => {
                     storage::ask_to_persist();
-                    let has_new_progress = progress::take_in(&std::mem::take(&mut imported.done));
+                    let has_new_progress = progress::import(&std::mem::take(&mut imported.done));
                     self.change(move |book| Status::of(texts::merged(book.merge(imported.clone()), has_new_progress)));
                 }
                 Err(error) => self.show_error(texts::refused(error.text())),
@@ -415,8 +415,8 @@ fn RenameRunForm(state: DialogState, run: SavedRun) -> impl IntoView {
 #[component]
 fn SavedRunFiles(state: DialogState) -> impl IntoView {
     let export = move || {
-        let book = Book { done: state.done.get(), ..state.book.get() };
-        (book != Book::default()).then(|| {
+        let book = SavedRunList { done: state.done.get(), ..state.book.get() };
+        (book != SavedRunList::default()).then(|| {
             let url = format!("data:application/json,{}", js_sys::encode_uri_component(&book.text()));
             view! {
                 <a class="button" href=url download="raft-playground-runs.json">

@@ -14,9 +14,9 @@ use raft_sim_traces as foreign_traces;
 
 use super::raster_export::{GifMaker, PngMaker};
 use super::{subject_view, text as texts};
+use crate::dom::copy_and_save::{CopyField, url_of};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
-use crate::dom::take_away::{CopyField, url_of};
 use crate::state::app_state::{Page, use_page};
 use crate::state::link_base;
 use crate::text::language::t;

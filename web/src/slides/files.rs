@@ -9,7 +9,7 @@ use raft_sim_classroom::slides::{Deck, Paragraph, Slide, SlideText, TextRole};
 use raft_sim_picture::geometry::Rect;
 use raft_sim_scenario::characters::reads_right_to_left;
 
-use crate::dom::{js, lazy_script, take_away};
+use crate::dom::{copy_and_save, js, lazy_script};
 use crate::text::language;
 
 /// The bundle of the script and its libraries.
@@ -46,7 +46,7 @@ pub fn save(deck: &Deck, title: &str, name: &str, extension: &'static str, savin
         let progress = match field("type").as_str() {
             "goes" => Saving::Drawing(js::number(&report, "done") as usize),
             "done" => {
-                take_away::download(&file, &field("url"));
+                copy_and_save::download(&file, &field("url"));
                 Saving::Saved(file.clone())
             }
             _ => Saving::Failed(field("what")),

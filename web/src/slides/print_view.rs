@@ -4,7 +4,7 @@ use leptos::portal::Portal;
 use leptos::prelude::*;
 use raft_sim_classroom::slides::{Deck, Slide};
 
-use crate::dom::take_away::url_of;
+use crate::dom::copy_and_save::url_of;
 use crate::dom::{browser, js};
 
 /// All slides, which only a print shows. It opens the browser's dialog when they have loaded.

@@ -7,8 +7,8 @@ use raft_sim_scenario::text::Text;
 use super::files::{self, Saving};
 use super::print_view::PrintedSlides;
 use super::text as texts;
+use crate::dom::copy_and_save::url_of;
 use crate::dom::flow::Anew;
-use crate::dom::take_away::url_of;
 use crate::dom::widgets::NotLoaded;
 use crate::text::language::{t, verbatim};
 

@@ -195,7 +195,7 @@ fn go_to_click(page: Page, event: &MouseEvent) {
 
     let svg: Element = event.current_target().map(JsCast::unchecked_into).expect("a listener has a target");
     let at = point_in(&svg, event.client_x(), event.client_y());
-    let frame = page.read(|playback| now_in(page, playback));
+    let frame = page.read(|playback| current_frame(page, playback));
     // This part of the diagram contains names and no times.
     if at.x < frame.across.start {
         return;
@@ -255,7 +255,7 @@ fn choose_lines(page: Page, servers: &[ServerId], clients: &[ClientId], max_line
 }
 
 /// Returns the frame around the current moment.
-pub fn now_in(page: Page, playback: &Playback) -> Frame {
+pub fn current_frame(page: Page, playback: &Playback) -> Frame {
     let state = page.state::<DiagramState>();
     let world = playback.world();
     let servers: Vec<_> = world.ids().collect();
@@ -267,5 +267,5 @@ pub fn now_in(page: Page, playback: &Playback) -> Frame {
 /// Returns the frame around the current moment if the diagram is visible.
 pub fn shown_frame(page: Page, playback: &Playback) -> Option<Frame> {
     let (width, _) = page.state::<DiagramState>().size.get();
-    (width > 0.0).then(|| now_in(page, playback))
+    (width > 0.0).then(|| current_frame(page, playback))
 }

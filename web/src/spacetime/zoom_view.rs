@@ -7,7 +7,7 @@ use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, PointerEvent, WheelEvent};
 use raft_core::Time;
 
-use super::view::{DiagramState, now_in};
+use super::view::{DiagramState, current_frame};
 use super::zoom::Zoom;
 use crate::drawing::geometry::scrub;
 use crate::drawing::painter::point_in;
@@ -120,7 +120,7 @@ fn zoom_by(page: Page, pixels: f64, x: f64) {
     unused_pixels.set(total - steps as f64 * PIXELS_PER_STEP);
 
     if steps != 0 {
-        let anchor = page.read(|playback| now_in(page, playback).time(x));
+        let anchor = page.read(|playback| current_frame(page, playback).time(x));
         zoom(page, steps, Some(anchor));
     }
 }

@@ -37,7 +37,7 @@ impl Page {
 
     /// Goes to another place, which adds an entry to the browser's history. Call it before the run changes.
     pub fn enter(&self, activity: Activity) {
-        self.enter_with(activity, &Playback::end_staging);
+        self.enter_with(activity, &Playback::release_to_clock);
     }
 
     /// Goes to another place. `release` ends the control of a lesson, a level or the viewer over the run. It runs after

@@ -95,7 +95,7 @@ pub fn done() -> Done {
 
 /// Adds the progress in a file. Returns true if any of it is new.
 #[cfg(target_arch = "wasm32")]
-pub fn take_in(other: &Done) -> bool {
+pub fn import(other: &Done) -> bool {
     let is_new = done().join(other);
     if is_new {
         let other = other.clone();
@@ -112,7 +112,7 @@ pub fn take_in(other: &Done) -> bool {
 /// Adds a completed scenario.
 #[cfg(target_arch = "wasm32")]
 pub fn add(name: &str) {
-    take_in(&Done(SortedSet::from_iter([name.to_owned()])));
+    import(&Done(SortedSet::from_iter([name.to_owned()])));
 }
 
 #[cfg(test)]

@@ -39,7 +39,7 @@ pub const UNTITLED_STORY: &str = "A story about Raft";
 /// The name of the panel with answers, and of the buttons that open it.
 pub const WHY: &str = "Why?";
 /// The message during a search for steps.
-pub const LOOKS: &str = "Searching for steps …";
+pub const SEARCHING: &str = "Searching for steps …";
 /// The button that continues the run.
 pub const CONTINUE: &str = "Continue";
 /// The name of the branch with the rules before a change.
@@ -303,7 +303,7 @@ pub fn error(text: Text) -> Text {
 }
 
 /// Returns a parse error with its position.
-pub fn mistake_there(parse_error: &ParseError) -> Text {
+pub fn parse_error_with_position(parse_error: &ParseError) -> Text {
     let ParseError { line, column, .. } = *parse_error;
     text!("Line {line}, column {column}: {error}", line, column, error = mistake(parse_error))
 }

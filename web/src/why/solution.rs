@@ -27,7 +27,7 @@ pub fn start_search(page: Page) {
     let mut search = page.world(|world| Search::new(Goal::of(reply.question, world), world));
 
     set_solution(page, Solution::Searching);
-    page.announcement.set(common::LOOKS.into());
+    page.announcement.set(common::SEARCHING.into());
     browser::focus_soon("why-stop");
 
     SEARCH.start(move || search_slice(page, &reply, &mut search));

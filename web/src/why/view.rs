@@ -295,7 +295,7 @@ fn SolutionSearch() -> impl IntoView {
             Solution::Unasked => view! { <div class="why-row">{search_button()}</div> }.into_any(),
             Solution::Searching => view! {
                 <div class="why-row">
-                    <p>{t(common::LOOKS)}</p>
+                    <p>{t(common::SEARCHING)}</p>
                     {stop_button()}
                 </div>
             }

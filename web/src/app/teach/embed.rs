@@ -9,10 +9,10 @@ use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::slides::FIGURE_8;
 use super::{TaskCard, text as texts};
+use crate::dom::copy_and_save::CopyButton;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
-use crate::dom::take_away::CopyButton;
 use crate::share::embed_snippets::{Run, Theme};
 use crate::share::preview_view::EmbedPreview;
 use crate::state::answer_link;

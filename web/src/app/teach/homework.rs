@@ -7,8 +7,8 @@ use raft_sim_engine::share_link::route::{Overlay, Route};
 
 use super::{TaskCard, text as texts};
 use crate::components::modal::DialogButton;
+use crate::dom::copy_and_save::CopyButton;
 use crate::dom::fields::Labelled;
-use crate::dom::take_away::CopyButton;
 use crate::library::Section;
 use crate::state::app_state::{Dialog, use_page};
 use crate::state::link_base;

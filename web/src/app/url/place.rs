@@ -178,7 +178,7 @@ fn opened(is_open: bool) -> Result<(), Obstacle> {
 
 /// Returns the run in a text.
 fn parse_run(page: Page, text: &str) -> Result<Labelled, Obstacle> {
-    editor::view::came_as(page, text);
+    editor::view::set_opened_text(page, text);
     let document = Document::parse(text).map_err(|mut mistakes| {
         Obstacle::Refused(Refusal::Mistake { text: text.into(), mistake: Box::new(mistakes.swap_remove(0)) })
     })?;

@@ -17,7 +17,7 @@ pub fn repair(page: Page, text: &str) -> Option<String> {
         Ok(repaired) => Some(repaired),
         Err(mistakes) => {
             let first = &mistakes[0];
-            page.show_error(heading, common::mistake_there(first), first.found.clone());
+            page.show_error(heading, common::parse_error_with_position(first), first.found.clone());
             None
         }
     }

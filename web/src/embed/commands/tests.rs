@@ -19,7 +19,7 @@ fn messages_of_other_protocols_are_ignored() {
     assert_eq!(kind(Field::Number(2.0), text("play")), None, "another version");
     assert_eq!(kind(text("1"), text("play")), None);
     assert_eq!(kind(Field::Number(1.0), Field::Other), None);
-    for ours in OURS {
+    for ours in OUTGOING_TYPES {
         assert_eq!(kind(Field::Number(1.0), text(ours)), None, "{ours} is what the figure says itself");
     }
 }

@@ -53,7 +53,7 @@ impl Playback {
     }
 
     /// Hands the run back to the clock, as in the sandbox.
-    pub fn end_staging(&mut self) {
+    pub fn release_to_clock(&mut self) {
         self.drive = Drive::FREE;
     }
 

@@ -95,7 +95,7 @@ fn clients_wait_as_long_as_the_captions_say() {
             Some(call.result.as_ref()?.0.since(call.invoked))
         };
         if waited(&playback).is_none() {
-            playback.end_staging();
+            playback.release_to_clock();
             playback.seek(Time::seconds(1));
         }
         assert_eq!(waited(&playback), Some(Time::millis(milliseconds)), "{name} {stop}");
