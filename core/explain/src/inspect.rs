@@ -35,7 +35,7 @@ pub use self::history::HistoryLine;
 use self::inspector::Inspector;
 pub use self::reason::{Claim, Reason};
 use crate::exchange::Followed;
-use crate::why::{Question, meant};
+use crate::why::{Question, entry_at_index};
 
 /// Something that has a reason and a history.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -68,7 +68,9 @@ impl Subject {
         match question {
             Question::NoLeader => Subject::Cluster,
             Question::NotLeader(server) => Subject::Server(server),
-            Question::NotCommitted(index) | Question::NotKnown(_, index) => Subject::Entry(meant(world, index)),
+            Question::NotCommitted(index) | Question::NotKnown(_, index) => {
+                Subject::Entry(entry_at_index(world, index))
+            }
             Question::Waits(client, _) => Subject::Client(client),
         }
     }
@@ -96,7 +98,9 @@ pub fn answer(question: Question, timeline: &Timeline) -> Option<Reason> {
     let inspector = Inspector::new(timeline);
     let world = inspector.world;
     inspector.qualified(match question {
-        Question::NotKnown(server, index) => Some(inspector.knowledge(world.server(server)?, meant(world, index))),
+        Question::NotKnown(server, index) => {
+            Some(inspector.knowledge(world.server(server)?, entry_at_index(world, index)))
+        }
         Question::Waits(client, Some(serial)) => inspector.request(world.client(client)?, serial),
         _ => inspector.reason(Subject::of(question, world)),
     })

@@ -129,7 +129,7 @@ impl Font {
 }
 
 /// The widths of `Font` are those of a wide font, and a slide names Arial, which needs at most this share of them.
-pub(crate) const NARROWER: f64 = 0.94;
+pub(crate) const ARIAL_WIDTH_RATIO: f64 = 0.94;
 
 /// Breaks a text into lines: at spaces, and between Chinese characters.
 pub(crate) fn wrapped(mut text: &str, font: Font, width: f64) -> Vec<&str> {
@@ -154,7 +154,7 @@ fn end_of_first_line(text: &str, font: Font, width: f64) -> usize {
             last_break = Some(offset);
         }
 
-        let scale = if letter.is_ascii() { NARROWER } else { 1.0 };
+        let scale = if letter.is_ascii() { ARIAL_WIDTH_RATIO } else { 1.0 };
         used_width += font.width(letter.encode_utf8(&mut [0; 4])) * scale;
         if used_width > width && offset > 0 {
             return last_break.unwrap_or(offset);

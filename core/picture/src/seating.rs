@@ -63,7 +63,7 @@ pub struct Seating {
     /// The groups of a partition from the top, or one group of all servers.
     pub(crate) islands: Vec<Island>,
     /// True if the servers stand on a ring, with or without logs, and false if they stand above each other.
-    pub(crate) is_spread: bool,
+    pub(crate) is_on_ring: bool,
     /// 1 for a ring without logs, 0 for rows, and a number between them during a slide.
     pub(crate) ring: f64,
     /// 0 at rest, and up to 1 in the middle of a slide in which rows pass each other.
@@ -73,7 +73,7 @@ pub struct Seating {
     /// Half the width and half the height of a server.
     pub(crate) half: Point,
     /// True if the servers are discs with two lines of text, and false if they are pills.
-    pub(crate) is_round: bool,
+    pub(crate) has_discs: bool,
     /// True if the servers are small discs without words, because long logs need the width of a phone.
     pub(crate) is_compact: bool,
     /// The distance between two rows.
@@ -238,7 +238,7 @@ impl Seating {
                 continue;
             }
 
-            let mut seating = Seating { is_spread: true, ..Seating::blank(view, client_place) };
+            let mut seating = Seating { is_on_ring: true, ..Seating::blank(view, client_place) };
             let rows = seating.divide_height(moment, view);
             let overhang = seating.size_discs(moment, view, &rows);
             seating.size_servers(moment, view);
@@ -290,7 +290,7 @@ impl Seating {
     /// Returns true if the servers stand on a ring, and their logs beside it.
     #[doc(hidden)]
     pub fn has_ring_beside_logs(&self) -> bool {
-        self.is_spread && self.arrangement == Arrangement::Rows
+        self.is_on_ring && self.arrangement == Arrangement::Rows
     }
 
     fn shows_messages_in_rows(&self, view: &View<'_>) -> bool {

@@ -16,7 +16,7 @@ use crate::card::{MessageFacts, line_to_entry};
 use crate::description::in_words;
 use crate::extent::Extent;
 use crate::geometry::{Rect, point, tenths};
-use crate::lettering::{Font, NARROWER, wrapped};
+use crate::lettering::{ARIAL_WIDTH_RATIO, Font, wrapped};
 use crate::link::linked;
 use crate::marks::{Colour, Group, Picture, Subject};
 use crate::mentions::{Mention, stressed};
@@ -333,7 +333,7 @@ impl SlideText {
 
     fn lines(&self) -> Vec<Line<'_>> {
         // Without Arial, a line may pass its area, but must stay on the slide.
-        let width = self.area.width().min((WIDTH - self.area.left) * NARROWER);
+        let width = self.area.width().min((WIDTH - self.area.left) * ARIAL_WIDTH_RATIO);
 
         let mut lines = Vec::new();
         let mut bottom = 0.0;

@@ -126,7 +126,7 @@ impl Lemmas {
     }
 
     /// Records the statement of a message.
-    pub(crate) fn tells(&mut self, now: Time, envelope: &Envelope) {
+    pub(crate) fn record_message(&mut self, now: Time, envelope: &Envelope) {
         let Envelope { from: server, term, to, .. } = *envelope;
         let claims = self.claims_of(server);
         if term < claims.term {
@@ -158,7 +158,7 @@ impl Lemmas {
     }
 
     /// Records that the commit index of a running server decreases.
-    pub(crate) fn takes_back(&mut self, now: Time, server: ServerId, from: Index, to: Index) {
+    pub(crate) fn record_commit_decrease(&mut self, now: Time, server: ServerId, from: Index, to: Index) {
         self.report(now, LemmaViolation::CommitWentBack { server, from, to });
     }
 
@@ -276,14 +276,27 @@ mod tests {
 
     #[test]
     fn a_vote_is_for_one_candidate_in_a_term() {
-        check(|lemmas| [says(1, 2, 3, false), says(1, 2, 3, false)].iter().for_each(|e| lemmas.tells(Time(1), e)), &[]);
-        check(|lemmas| [says(1, 2, 3, false), says(1, 3, 3, true)].iter().for_each(|e| lemmas.tells(Time(1), e)), &[]);
-        check(|lemmas| [says(1, 2, 3, false), says(1, 3, 4, false)].iter().for_each(|e| lemmas.tells(Time(1), e)), &[]);
-        let twice = [says(1, 2, 3, false), says(1, 3, 3, false), says(1, 2, 3, false)];
-        check(|lemmas| twice.iter().for_each(|e| lemmas.tells(Time(1), e)), &["voted-twice"]);
         check(
             |lemmas| {
-                lemmas.tells(Time(1), &says(1, 2, 3, false));
+                [says(1, 2, 3, false), says(1, 2, 3, false)].iter().for_each(|e| lemmas.record_message(Time(1), e))
+            },
+            &[],
+        );
+        check(
+            |lemmas| [says(1, 2, 3, false), says(1, 3, 3, true)].iter().for_each(|e| lemmas.record_message(Time(1), e)),
+            &[],
+        );
+        check(
+            |lemmas| {
+                [says(1, 2, 3, false), says(1, 3, 4, false)].iter().for_each(|e| lemmas.record_message(Time(1), e))
+            },
+            &[],
+        );
+        let twice = [says(1, 2, 3, false), says(1, 3, 3, false), says(1, 2, 3, false)];
+        check(|lemmas| twice.iter().for_each(|e| lemmas.record_message(Time(1), e)), &["voted-twice"]);
+        check(
+            |lemmas| {
+                lemmas.record_message(Time(1), &says(1, 2, 3, false));
                 lemmas.votes(Time(2), ServerId(1), Term(3), ServerId(1));
             },
             &["voted-twice"],
@@ -294,16 +307,16 @@ mod tests {
     fn each_kind_is_stored_once_for_each_server_up_to_a_limit() {
         let mut lemmas = Lemmas::default();
         for server in [1, 1, 2, 2].into_iter().chain(3..=12) {
-            lemmas.takes_back(Time(1), ServerId(server), Index(4), Index(3));
+            lemmas.record_commit_decrease(Time(1), ServerId(server), Index(4), Index(3));
         }
-        lemmas.tells(Time(2), &says(1, 2, 3, false));
+        lemmas.record_message(Time(2), &says(1, 2, 3, false));
         let servers: Vec<_> = lemmas.broken_lemmas().iter().filter_map(|report| report.what.server()).collect();
         assert_eq!(servers, (1..=8).map(ServerId).collect::<Vec<_>>());
         // Another kind of broken lemma on the same server is recorded separately.
         let mut lemmas = Lemmas::default();
-        lemmas.takes_back(Time(1), ServerId(1), Index(4), Index(3));
-        lemmas.tells(Time(1), &says(1, 2, 3, false));
-        lemmas.tells(Time(1), &says(1, 2, 2, false));
+        lemmas.record_commit_decrease(Time(1), ServerId(1), Index(4), Index(3));
+        lemmas.record_message(Time(1), &says(1, 2, 3, false));
+        lemmas.record_message(Time(1), &says(1, 2, 2, false));
         assert_eq!(lemmas.broken_lemmas().len(), 2);
     }
 
@@ -320,30 +333,30 @@ mod tests {
 
     #[test]
     fn terms_and_commit_indexes_do_not_decrease() {
-        let tells = |all: Vec<Envelope>, names: &[&str]| {
+        let record_message = |all: Vec<Envelope>, names: &[&str]| {
             check(
                 |lemmas| {
                     for envelope in &all {
                         if !lemmas.knows(envelope) {
-                            lemmas.tells(Time(1), envelope);
+                            lemmas.record_message(Time(1), envelope);
                         }
                     }
                 },
                 names,
             );
         };
-        tells([asks(1, 3), acknowledges(1, 2), asks(1, 1), asks(2, 1)].into(), &["term-went-back"]);
-        tells([acknowledges(1, 3), says(1, 2, 2, false)].into(), &["term-went-back"]);
-        tells([acknowledges(1, 3), says(1, 2, 2, true)].into(), &[]);
-        tells([says(1, 2, 3, true), asks(1, 2)].into(), &[]);
-        check(|lemmas| lemmas.takes_back(Time(1), ServerId(1), Index(4), Index(3)), &["commit-went-back"]);
+        record_message([asks(1, 3), acknowledges(1, 2), asks(1, 1), asks(2, 1)].into(), &["term-went-back"]);
+        record_message([acknowledges(1, 3), says(1, 2, 2, false)].into(), &["term-went-back"]);
+        record_message([acknowledges(1, 3), says(1, 2, 2, true)].into(), &[]);
+        record_message([says(1, 2, 3, true), asks(1, 2)].into(), &[]);
+        check(|lemmas| lemmas.record_commit_decrease(Time(1), ServerId(1), Index(4), Index(3)), &["commit-went-back"]);
     }
 
     #[test]
     fn messages_without_news_are_recognised() {
         let mut lemmas = Lemmas::default();
         assert!(!lemmas.knows(&asks(1, 1)));
-        lemmas.tells(Time(1), &asks(1, 1));
+        lemmas.record_message(Time(1), &asks(1, 1));
         assert!(lemmas.knows(&acknowledges(1, 1)) && lemmas.knows(&says(1, 3, 2, true)));
         assert!(!lemmas.knows(&says(1, 3, 1, false)) && !lemmas.knows(&asks(1, 2)) && !lemmas.knows(&asks(1, 0)));
     }

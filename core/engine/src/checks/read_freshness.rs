@@ -57,7 +57,7 @@ impl Freshness {
     }
 
     /// Records that a client received the answer to an attempt of a request.
-    pub(crate) fn told(&mut self, client: ClientId, serial: u64, tries: u32) {
+    pub(crate) fn record_reply(&mut self, client: ClientId, serial: u64, tries: u32) {
         // The request was a write or a read, and the serial number tells which.
         for write in [self.written.get(&client), self.read.get(&(client, tries))] {
             let Some(write) = write.filter(|write| write.serial == serial) else { continue };
@@ -113,7 +113,7 @@ mod tests {
             fresh.asks(client, 1, &read);
             fresh.answers(AttemptId { client, tries: 1, serial: 1 }, &key, Index(1));
             fresh.answers(AttemptId { client, tries: 2, serial: 1 }, &key, Index(2));
-            fresh.told(client, 1, answered_try);
+            fresh.record_reply(client, 1, answered_try);
             fresh.asks(client, 2, &read);
             assert_eq!(fresh.answers(AttemptId { client, tries: 1, serial: 2 }, &key, Index(1)), missed);
         }
@@ -128,7 +128,7 @@ mod tests {
         let mut fresh = Freshness::default();
         fresh.applied(&request, Index(2));
         fresh.applied(&request, Index(5));
-        fresh.told(writer, 1, 1);
+        fresh.record_reply(writer, 1, 1);
         fresh.asks(reader, 1, &Operation::Get { key: key.clone() });
         assert_eq!(fresh.answers(AttemptId { client: reader, tries: 1, serial: 1 }, &key, Index(1)), Some(Index(2)));
         assert_eq!(fresh.answers(AttemptId { client: reader, tries: 1, serial: 1 }, &key, Index(2)), None);

@@ -469,7 +469,7 @@ impl Checker {
     }
 
     /// Records a server's snapshot with the digest of its image.
-    pub(crate) fn imaged(&mut self, now: Time, server: ServerId, last: Position, image: u64) {
+    pub(crate) fn record_snapshot(&mut self, now: Time, server: ServerId, last: Position, image: u64) {
         let first = *self.images.get_or_insert_with(last.index, || image);
         let is_committed = match self.committed_at(last.index) {
             Some(committed) => committed.entry.term == last.term || self.is_paxos(),
@@ -486,15 +486,15 @@ impl Checker {
     }
 
     /// Records a message between servers.
-    pub(crate) fn tells(&mut self, now: Time, envelope: &Envelope) {
+    pub(crate) fn record_message(&mut self, now: Time, envelope: &Envelope) {
         if !self.lemmas.knows(envelope) {
-            Arc::make_mut(&mut self.lemmas).tells(now, envelope);
+            Arc::make_mut(&mut self.lemmas).record_message(now, envelope);
         }
     }
 
     /// Records that the commit index of a running server decreases.
-    pub(crate) fn takes_back(&mut self, now: Time, server: ServerId, from: Index, to: Index) {
-        Arc::make_mut(&mut self.lemmas).takes_back(now, server, from, to);
+    pub(crate) fn record_commit_decrease(&mut self, now: Time, server: ServerId, from: Index, to: Index) {
+        Arc::make_mut(&mut self.lemmas).record_commit_decrease(now, server, from, to);
     }
 
     /// Records a configuration that a server is about to apply. The first one follows the configuration at the start.

@@ -31,7 +31,7 @@ pub use series::{Column, Series, ServerColumn};
 pub use writes::{WriteFigures, Writes};
 
 use crate::world::network::{Flight, Parcel};
-use crate::world::standing::Standing;
+use crate::world::server_summary::ServerSummary;
 
 /// The number of kinds of messages.
 const KINDS: usize = MessageKind::Answer as usize + 1;
@@ -410,7 +410,7 @@ impl Metrics {
     }
 
     /// Counts the election that a server starts, loses or wins with a change of its role or term.
-    fn record_transition(&mut self, now: Time, before: Standing, after: Standing) {
+    fn record_transition(&mut self, now: Time, before: ServerSummary, after: ServerSummary) {
         if matches!(after.role, RoleName::PreCandidate | RoleName::Candidate) {
             self.election_since.get_or_insert(now);
         }

@@ -1,7 +1,7 @@
 //! The hooks through which a world updates its metrics.
 //!
-//! `measure` follows each step of a server. `look_around` checks the whole cluster for a leader and candidates, and
-//! `turn_columns` advances the time series. A *gauge* is a value at one moment, such as the length of a queue.
+//! `measure` follows each step of a server. `measure_cluster` checks the whole cluster for a leader and candidates, and
+//! `complete_columns` advances the time series. A *gauge* is a value at one moment, such as the length of a queue.
 
 use raft_core::{Index, RoleName, Rules, ServerId, Time};
 use raft_sim_scenario::Protocol;
@@ -10,7 +10,7 @@ use super::{AppendedEntry, Column, LeaderContact, Metrics, ServerColumn};
 use crate::world::World;
 use crate::world::node_host::{Condition, Host, Server};
 use crate::world::progress::Progress;
-use crate::world::standing::Standing;
+use crate::world::server_summary::ServerSummary;
 
 impl World {
     /// Returns the metrics.
@@ -47,14 +47,14 @@ impl World {
     }
 
     /// Completes the columns that end before a time.
-    pub(crate) fn turn_columns(&mut self, until: Time) {
+    pub(crate) fn complete_columns(&mut self, until: Time) {
         if self.metrics.is_off {
             return;
         }
 
         // After a write, a server handles all that waited for its disk. Only the result counts.
         if until > self.now && core::mem::take(&mut self.metrics.has_blocking_changed) {
-            self.look_around();
+            self.measure_cluster();
         }
 
         while self.metrics.series.open_until() <= until {
@@ -124,8 +124,8 @@ impl World {
     pub(crate) fn measure(
         &mut self,
         id: ServerId,
-        before: Standing,
-        after: Standing,
+        before: ServerSummary,
+        after: ServerSummary,
         heartbeat_from: Option<ServerId>,
     ) {
         if self.metrics.is_off {
@@ -148,7 +148,7 @@ impl World {
         }
 
         if has_new_role_or_term || before.members != after.members {
-            self.look_around();
+            self.measure_cluster();
         } else if has_committed {
             self.measure_next_commit();
         }
@@ -156,7 +156,7 @@ impl World {
 
     /// Records the entries that a leader has inherited and appended. It is *steady* once it has committed the inherited
     /// ones and its no-op.
-    fn measure_leader_log(&mut self, id: ServerId, before: Standing, after: Standing) {
+    fn measure_leader_log(&mut self, id: ServerId, before: ServerSummary, after: ServerSummary) {
         let Some(leader) = self.metrics.server_mut(id) else { return };
         let no_op_entries = u64::from(self.settings.no_op());
 
@@ -178,7 +178,13 @@ impl World {
     }
 
     /// Records that a server has heard from its leader, or no longer follows it.
-    fn measure_contact(&mut self, id: ServerId, before: Standing, after: Standing, heartbeat_from: Option<ServerId>) {
+    fn measure_contact(
+        &mut self,
+        id: ServerId,
+        before: ServerSummary,
+        after: ServerSummary,
+        heartbeat_from: Option<ServerId>,
+    ) {
         let followed = if after.role == RoleName::Follower { after.leader } else { None };
         if let Some(leader) = followed
             && heartbeat_from == followed
@@ -204,7 +210,7 @@ impl World {
     }
 
     /// Records which servers lead, are candidates, or run.
-    pub(crate) fn look_around(&mut self) {
+    pub(crate) fn measure_cluster(&mut self) {
         if self.metrics.is_off {
             return;
         }

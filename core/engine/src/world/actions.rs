@@ -121,7 +121,7 @@ impl World {
     /// Updates the stall detection and the metrics after an action, and returns the deliveries that follow it.
     fn end_action(&mut self, action: &Action) -> Deliveries {
         self.progress.acted(self.now, action);
-        self.look_around();
+        self.measure_cluster();
 
         let is_manual = self.settings.network() == scenario::Network::Manual;
         Deliveries::Due { remaining: if is_manual { MAX_DELIVERIES } else { 0 } }

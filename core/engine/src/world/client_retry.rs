@@ -180,7 +180,7 @@ impl World {
 
         match reply {
             Reply::Outcome(outcome) => {
-                self.checker.fresh().told(id, serial, tries);
+                self.checker.fresh().record_reply(id, serial, tries);
                 self.receive_outcome(id, attempt, outcome, &mut trace.recorder);
             }
             Reply::NotLeader(leader) => self.receive_refusal(id, attempt, leader, &mut trace.recorder),

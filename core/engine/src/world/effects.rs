@@ -10,7 +10,7 @@ use super::event_log::{Trace, What};
 use super::network::{Parcel, Place};
 use super::node_host::Server;
 use super::participant::Participant;
-use super::standing::{Standing, heartbeat_sender};
+use super::server_summary::{ServerSummary, heartbeat_sender};
 use crate::world::{World, server_index};
 
 impl World {
@@ -37,11 +37,11 @@ impl World {
             let Some(process) = server.and_then(Server::process_mut) else { break };
             let heartbeat_from = heartbeat_sender(&input);
             // Only the server's own steps change this state, so it need not be read again between two of them.
-            let before = after_last_step.unwrap_or_else(|| Standing::of(&process.node));
+            let before = after_last_step.unwrap_or_else(|| ServerSummary::of(&process.node));
 
             let Participant::Raft(node) = &mut process.node else { break };
             node.step(input, &self.setup.in_force.rules, &mut trace.outbox);
-            let after = Standing::of(&process.node);
+            let after = ServerSummary::of(&process.node);
             after_last_step = Some(after);
             self.after_server_step(id, before, after, heartbeat_from, trace);
         }
@@ -60,7 +60,7 @@ impl World {
             match effect {
                 Effect::Send(envelope) => {
                     // The checker compares the message with the sender's earlier ones: its term must not decrease.
-                    self.checker.tells(self.now, &envelope);
+                    self.checker.record_message(self.now, &envelope);
                     self.send_envelope(envelope);
                 }
                 Effect::Arm(timer, range) => self.arm(id, timer.into(), &range),

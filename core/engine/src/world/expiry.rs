@@ -16,7 +16,7 @@ use super::event_log::{Trace, What};
 use super::event_queue::{Event, Expiry};
 use super::kv_store::{Applied, Limit, Operation, Outcome, Request, Sessions};
 use super::node_host::{Host, Server};
-use super::standing::Standing;
+use super::server_summary::ServerSummary;
 use crate::world::World;
 
 /// The removal of a key, for the check of the clients' answers.
@@ -123,5 +123,5 @@ impl World {
 
 /// Returns the term of a server if it is a leader.
 fn leading_term(server: &Server) -> Option<Term> {
-    Standing::of(&server.process()?.node).leads()
+    ServerSummary::of(&server.process()?.node).leads()
 }

@@ -28,7 +28,7 @@ pub mod broken_rules;
 pub mod rules_in_force;
 pub mod event_log;
 pub(crate) mod event_queue;
-pub(crate) mod standing;
+pub(crate) mod server_summary;
 pub(crate) mod progress;
 pub mod node_host;
 pub mod digest;
@@ -343,7 +343,7 @@ impl World {
         }
 
         // The metrics close their finished time intervals before the clock moves.
-        self.turn_columns(time);
+        self.complete_columns(time);
         self.now = self.now.max(time);
     }
 

@@ -1,6 +1,6 @@
 //! Reports to the safety checker and the metrics: the data that servers store, and the changes of their state.
 //!
-//! A *step* is a server's handling of one input. A [`Standing`] summarises its state before or after a step.
+//! A *step* is a server's handling of one input. A [`ServerSummary`] summarises its state before or after a step.
 
 use alloc::boxed::Box;
 
@@ -9,7 +9,7 @@ use raft_sim_scenario::hasher::Digest;
 
 use super::event_log::{Trace, What};
 use super::node_host::Server;
-use super::standing::Standing;
+use super::server_summary::ServerSummary;
 use crate::world::{World, server_index};
 
 impl World {
@@ -30,7 +30,7 @@ impl World {
             Write::Log { first, entries } => self.check_log_write(id, *first, entries),
             Write::Snapshot { snapshot, .. } => {
                 // A snapshot's image is its serialised state machine. The checker needs only a hash of it.
-                self.checker.imaged(self.now, id, snapshot.last, Digest::of(&snapshot.image));
+                self.checker.record_snapshot(self.now, id, snapshot.last, Digest::of(&snapshot.image));
                 self.forget_compacted_entries();
             }
             Write::State(_) => {}
@@ -60,8 +60,8 @@ impl World {
     pub(super) fn after_server_step(
         &mut self,
         id: ServerId,
-        before: Standing,
-        after: Standing,
+        before: ServerSummary,
+        after: ServerSummary,
         heartbeat_from: Option<ServerId>,
         trace: &Trace,
     ) {
@@ -75,10 +75,10 @@ impl World {
 
     /// Tells the checker about a new leader, a leader that changes its own log, and a server whose commit index
     /// decreases.
-    fn check_standing(&mut self, id: ServerId, before: Standing, after: Standing, trace: &Trace) {
+    fn check_standing(&mut self, id: ServerId, before: ServerSummary, after: ServerSummary, trace: &Trace) {
         let now = self.now;
         if after.commit < before.commit {
-            self.checker.takes_back(now, id, before.commit, after.commit);
+            self.checker.record_commit_decrease(now, id, before.commit, after.commit);
         }
 
         let Some(term) = after.leads() else { return };

@@ -15,7 +15,7 @@ use super::actions::ActError;
 use super::event_log::{Trace, What};
 use super::network::{Parcel, Place};
 use super::participant::Participant;
-use super::standing::{Standing, heartbeat_sender};
+use super::server_summary::{ServerSummary, heartbeat_sender};
 use crate::world::World;
 
 impl World {
@@ -41,11 +41,11 @@ impl World {
 
             let Some(process) = self.process_mut(id) else { break };
             let heartbeat_from = if let Input::Common(input) = &input { heartbeat_sender(input) } else { None };
-            let before = Standing::of(&process.node);
+            let before = ServerSummary::of(&process.node);
 
             let Participant::Paxos(node) = &mut process.node else { break };
             node.step(input, &rules, &mut out);
-            let after = Standing::of(&process.node);
+            let after = ServerSummary::of(&process.node);
             self.after_server_step(id, before, after, heartbeat_from, trace);
             self.forward_effects(id, &mut out, trace);
         }
@@ -61,7 +61,7 @@ impl World {
                 Effect::Common(effect) => trace.outbox.push(effect),
                 Effect::Vote(vote) => {
                     self.execute_effects(id, trace);
-                    self.checker.tells(self.now, &vote.envelope());
+                    self.checker.record_message(self.now, &vote.envelope());
                     self.send_with(
                         Place::Server(id),
                         Place::Server(vote.to),

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Time};
 use raft_sim_scenario::Action;
 
-use super::standing::Standing;
+use super::server_summary::ServerSummary;
 use crate::world::World;
 
 /// The time of the last progress. No digest contains it.
@@ -49,7 +49,7 @@ impl Progress {
 
 impl World {
     /// Restarts the stopwatches after a server has handled an input, given its state before and after.
-    pub(crate) fn record_progress(&mut self, id: ServerId, before: Standing, after: Standing) {
+    pub(crate) fn record_progress(&mut self, id: ServerId, before: ServerSummary, after: ServerSummary) {
         let leadership_changed = before.leads() != after.leads();
         let commits = after.commit > before.commit;
         let log_end_changed = before.last != after.last;

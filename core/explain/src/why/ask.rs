@@ -10,7 +10,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_scenario::text::Text;
 
-use super::{Question, meant};
+use super::{Question, entry_at_index};
 
 /// The forms of a question, each as an example.
 pub const ASKED: [&str; 5] = [
@@ -132,7 +132,7 @@ fn parse_entry(word: &str, question: &str, world: &World) -> Result<Position, As
     validate(Question::NotCommitted(index), world)?;
 
     match term.map(str::parse) {
-        None => Ok(meant(world, index)),
+        None => Ok(entry_at_index(world, index)),
         Some(Ok(0) | Err(_)) => Err(not_understood(question)),
         Some(Ok(term)) => Ok(Position { term: Term(term), index }),
     }

@@ -14,7 +14,7 @@ use raft_sim_engine::world::node_host::{Server, Waiting};
 use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::fact::{Counted, Fact, Reason, Since};
-use super::goal::{meant, stored};
+use super::goal::{entry_at_index, stored};
 use super::past::{Past, decision};
 use crate::figure_2::commit_after;
 
@@ -52,7 +52,7 @@ impl Past<'_> {
 
         let Some(leader) = self.world.leading() else {
             let mut reasons: Vec<Reason> = [Fact::NobodyLeads.alone()].into();
-            reasons.extend(self.count_copies(meant(self.world, index)));
+            reasons.extend(self.count_copies(entry_at_index(self.world, index)));
             reasons.extend(self.no_leader());
             return reasons;
         };

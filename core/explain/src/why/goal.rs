@@ -36,8 +36,8 @@ impl Goal {
         match question {
             Question::NotLeader(id) => Goal::Leads(id),
             Question::NoLeader => Goal::SomeLeader,
-            Question::NotCommitted(index) => Goal::Committed(meant(world, index)),
-            Question::NotKnown(id, index) => Goal::Known(id, meant(world, index)),
+            Question::NotCommitted(index) => Goal::Committed(entry_at_index(world, index)),
+            Question::NotKnown(id, index) => Goal::Known(id, entry_at_index(world, index)),
             Question::Waits(client, serial) => Goal::Answered(client, serial),
         }
     }
@@ -93,7 +93,7 @@ impl Goal {
 
 /// Returns the entry that a question about an index means: the committed one, otherwise the leader's, otherwise the
 /// newest.
-pub(crate) fn meant(world: &World, index: Index) -> Position {
+pub(crate) fn entry_at_index(world: &World, index: Index) -> Position {
     // The next leader of Multi-Paxos gives the entry another term.
     if world.protocol() == Protocol::MultiPaxos {
         return Position { index, ..Position::default() };

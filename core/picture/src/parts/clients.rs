@@ -76,7 +76,7 @@ fn idle_line(sheet: &Sheet<'_>, client: &ClientState<'_>) -> Option<Curve> {
     let seating = sheet.seating;
     // A line from above the servers would cross the picture and its walls, so such a card names the server.
     let is_beside = seating.client_place != ClientPlace::Above && !sheet.view.is_board;
-    if !is_beside || (client.verdict.is_some() && seating.is_spread) {
+    if !is_beside || (client.verdict.is_some() && seating.is_on_ring) {
         return None;
     }
     seating.route(Place::Client(client.id), Place::Server(client.asked?), false)

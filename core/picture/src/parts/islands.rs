@@ -79,7 +79,7 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
     let Sheet { moment, seating, .. } = *sheet;
     let left = seating.client_column() + 5.0;
     let right =
-        if seating.is_spread { seating.width - 5.0 } else { seating.logs.0 - seating.reserved.before_logs() - 2.0 };
+        if seating.is_on_ring { seating.width - 5.0 } else { seating.logs.0 - seating.reserved.before_logs() - 2.0 };
 
     for site in moment.sites {
         for island in 0..seating.islands.len() {
@@ -110,7 +110,7 @@ fn draw_site_name(sheet: &mut Sheet<'_>, name: &str, band: Rect, first_row_y: f6
     let above_line = bounded(first_row_y - 19.5, seating.heading.y + 19.0, band.top + 10.0);
     let lane_end = seating.message_area().right;
     // In straight rows, the lines of messages run down on the left.
-    let sides = if seating.is_spread {
+    let sides = if seating.is_on_ring {
         [(band.left + 12.0, Anchor::Start), (lane_end - 8.0, Anchor::End)]
     } else {
         [(lane_end, Anchor::End), (band.right - 6.0, Anchor::End)]

@@ -283,7 +283,7 @@ impl<'s> Sheet<'s> {
             refusals: Vec::new(),
             labelled_copies: Vec::new(),
             counts: Vec::new(),
-            askers: if seating.is_spread { Vec::new() } else { tracks::askers(moment, view.is_moving) },
+            askers: if seating.is_on_ring { Vec::new() } else { tracks::askers(moment, view.is_moving) },
             spots: Vec::new(),
             layers: Default::default(),
         }

@@ -98,7 +98,7 @@ fn draw_cuts(sheet: &mut Sheet<'_>) {
     let Sheet { moment, seating, .. } = *sheet;
     let cuts = cuts_inside_islands(sheet);
     // In straight rows, cuts share one vertical line, so only a name tells their ends.
-    let has_names = cuts.len() <= MAX_NAMED_CUTS && !seating.is_spread;
+    let has_names = cuts.len() <= MAX_NAMED_CUTS && !seating.is_on_ring;
 
     for Cut { from, to, is_two_way } in cuts {
         // A lost message already shows where its link is cut.

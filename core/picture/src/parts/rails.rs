@@ -248,7 +248,7 @@ pub fn draw_reads(sheet: &mut Sheet<'_>) {
         // The lines of messages end at the middle of the server, so the read waits above them.
         let up = (seating.pitch / 2.0 - 12.0).min(26.0);
         let across = seating.half.x + 3.0 + width / 2.0;
-        let sides: &[f64] = if seating.is_spread { &[-1.0, 1.0] } else { &[-1.0] };
+        let sides: &[f64] = if seating.is_on_ring { &[-1.0, 1.0] } else { &[-1.0] };
         for side in sides {
             let area = Rect::around(seat.at.plus(side * across, -up), width, 22.0);
             if !sheet.claim(area) {

@@ -109,7 +109,7 @@ fn is_cramped(sheet: &Sheet<'_>, line_count: usize) -> bool {
     let seating = sheet.seating;
     let has_mechanisms = !sheet.moment.mechanisms.set.is_empty();
     let fills_row = line_count > 2 && seating.words.y < 4.0 * line_height(sheet);
-    let has_low_pills = !seating.is_round && seating.pitch < 44.0;
+    let has_low_pills = !seating.has_discs && seating.pitch < 44.0;
     (has_mechanisms && fills_row) || has_low_pills
 }
 

@@ -182,7 +182,7 @@ enum Content {
 
 fn add_content(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content, ink: Colour) {
     let half = sheet.seating.half;
-    let is_disc = sheet.seating.is_round;
+    let is_disc = sheet.seating.has_discs;
     let (name_size, value_size) = font_sizes(sheet, server, content);
     let mut name = name_label(sheet, server, content, name_size, ink);
     if content == Content::Name {
@@ -221,7 +221,7 @@ fn font_sizes(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content) -> 
     if sheet.view.is_whiteboard && server.store.is_none() && content != Content::NameAndCross {
         return (smallest + 4.0, smallest);
     }
-    if !sheet.seating.is_round {
+    if !sheet.seating.has_discs {
         return (smallest, smallest);
     }
 
@@ -239,7 +239,7 @@ fn name_label(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content, siz
     let half = sheet.seating.half;
     let room = match content {
         Content::Name => 2.0 * half.x - 12.0,
-        _ if sheet.seating.is_round => half.x * 1.5,
+        _ if sheet.seating.has_discs => half.x * 1.5,
         Content::NameAndValue => half.x * 0.8,
         Content::NameAndCross => 2.0 * half.x - 34.0,
     };
@@ -255,7 +255,7 @@ fn name_label(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content, siz
 
 /// Returns the values of a server, with a font of at most `size` in which they fit into a width.
 fn fitted_values(sheet: &Sheet<'_>, server: &ServerState<'_>, size: f64, room: f64) -> (String, Font) {
-    let is_disc = sheet.seating.is_round;
+    let is_disc = sheet.seating.has_discs;
     // Other keys never make the value smaller than this.
     let plain = Font::regular(size.min(16.0));
     let (words, is_set) = values(sheet, server, &|text| plain.width(text) <= room);
@@ -281,7 +281,7 @@ fn value_beside(sheet: &Sheet<'_>, server: &ServerState<'_>, lines: &[Words]) ->
     let key = sheet.moment.key;
     let words = [key, "=", server.store?.value(key)?].concat();
     let width = Font::regular(sheet.view.smallest()).width(&words);
-    let room_inside = if seating.is_round { room_in_disc(seating.half) } else { seating.half.x };
+    let room_inside = if seating.has_discs { room_in_disc(seating.half) } else { seating.half.x };
     let is_beside = room_inside < width && width <= seating.words.x && shows_value(sheet, server);
     is_beside.then_some(Words::plain("value", words, Colour::Ink))
 }

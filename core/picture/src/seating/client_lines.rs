@@ -25,7 +25,7 @@ const BEND_SHARES: [f64; 5] = [0.3, 0.42, 0.5, 0.58, 0.7];
 impl Seating {
     /// Returns the line from a client's card to a server.
     pub(super) fn client_line(&self, card: Rect, seat: &Seat, track: Track) -> Curve {
-        if !self.is_spread {
+        if !self.is_on_ring {
             return self.along_lane(card, seat, track);
         }
 

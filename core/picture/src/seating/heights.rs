@@ -298,8 +298,8 @@ impl Seating {
         if self.width < TIGHT {
             if view.is_whiteboard || self.shows_messages_in_rows(view) { 25.0 } else { 29.0 }
         } else if self.is_bare(moment) {
-            if self.is_spread { 46.0 } else { 64.0 }
-        } else if self.is_spread {
+            if self.is_on_ring { 46.0 } else { 64.0 }
+        } else if self.is_on_ring {
             // Smaller discs leave longer lines for the messages.
             if self.width_without_clients() < LARGE_DISCS_BESIDE_LOGS { 26.0 } else { 33.0 }
         } else if view.is_whiteboard {
@@ -312,7 +312,7 @@ impl Seating {
     /// Sets the shape and the height of a server, and returns its overhang: the part of it that is above its row.
     pub(super) fn size_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) -> f64 {
         if self.is_compact {
-            self.is_round = true;
+            self.has_discs = true;
             self.half.y = COMPACT_DISC;
             return 0.0;
         }
@@ -321,7 +321,7 @@ impl Seating {
         let islands = frame.islands as f64;
         let gap = if self.is_bare(moment) { self.pitch / 12.0 } else { 3.0 };
         let mut radius = self.pitch / 2.0 - gap;
-        if self.is_spread && rows > islands && self.can_stagger(rows) {
+        if self.is_on_ring && rows > islands && self.can_stagger(rows) {
             // The overhang takes height from the logs, so it only serves to reach the smallest disc. The room holds a
             // step between each two rows of an island, and one radius at both its ends.
             let overhanging = (room / ((rows - islands) / RING_DISC + 2.0 * islands)).min(SMALLEST_DISC);
@@ -329,9 +329,9 @@ impl Seating {
         }
 
         // A disc leaves more room for the logs than a pill, and a whiteboard seldom has values in it.
-        self.is_round = radius >= smallest_disc(view);
+        self.has_discs = radius >= smallest_disc(view);
         self.half.y =
-            if self.is_round { radius.min(self.largest_radius(moment, view)) } else { pill_half_height(self.pitch) };
+            if self.has_discs { radius.min(self.largest_radius(moment, view)) } else { pill_half_height(self.pitch) };
         if 2.0 * self.half.y <= self.pitch {
             return 0.0;
         }

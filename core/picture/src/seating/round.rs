@@ -142,7 +142,7 @@ impl Seating {
 
         // On a phone, words beside the servers would leave a narrow ellipse.
         let is_polygon = per_level == 2 && rows.groups.len() == 1 && levels.len() > 1;
-        if seating.width < TIGHT && seating.is_round && is_polygon {
+        if seating.width < TIGHT && seating.has_discs && is_polygon {
             let mut lifted = seating.clone();
             lifted.words.y = lifted.words.y.min(LIFTED_WORDS);
             lifted.spread_levels(&levels, &rows, Words::Lifted);
@@ -163,12 +163,12 @@ impl Seating {
 
         let (seating, rows) = Seating::sized_for_ring(ClientPlace::Column, moment, view);
         let is_wide_enough = 2.0 * seating.reach_with_words_beside() >= ROUND_ENOUGH * rows.room.min(AMPLE_RING);
-        (seating.is_round && is_wide_enough).then_some((seating, rows))
+        (seating.has_discs && is_wide_enough).then_some((seating, rows))
     }
 
     /// Returns a seating with sizes, but without positions.
     fn sized_for_ring(client_place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -> (Seating, Rows) {
-        let mut seating = Seating { is_spread: true, ring: 1.0, ..Seating::blank(view, client_place) };
+        let mut seating = Seating { is_on_ring: true, ring: 1.0, ..Seating::blank(view, client_place) };
         let rows = seating.divide_height(moment, view);
         seating.size_ring_discs(moment, view, &rows);
         seating.size_servers(moment, view);
@@ -187,8 +187,8 @@ impl Seating {
         let radii_per_step = if is_staggered { CLOSE_SPACING } else { WIDE_SPACING };
         let fitting_radius = (rows.room / (steps * radii_per_step + 2.0 * islands)).min(self.width / (seats + 5.0));
 
-        self.is_round = fitting_radius >= smallest_disc(view);
-        self.half.y = if self.is_round {
+        self.has_discs = fitting_radius >= smallest_disc(view);
+        self.half.y = if self.has_discs {
             // Smaller discs leave longer lines for the messages.
             let largest = match self.width < TIGHT {
                 true if seats > MAX_LARGE_ON_PHONE => SMALLEST_DISC,

@@ -45,7 +45,7 @@ impl Seating {
                 let (_, card) = self.clients.iter().find(|(client, _)| *client == self.owner_of_card(id))?;
                 self.client_line(*card, asked, track)
             }
-            Place::Server(id) if self.is_spread => {
+            Place::Server(id) if self.is_on_ring => {
                 self.moved_aside(self.across_ring(self.seat(id)?, asked), track.aside)
             }
             Place::Server(id) => self.over_trunk(self.seat(id)?, asked, track),
@@ -116,13 +116,13 @@ impl Seating {
         let is_clear = |x| line.distance(seat.at.plus(x, 0.0)) > self.half.y + 3.0;
         // A pill is covered by a disc in its middle and one at each end.
         let straight = self.half.x - self.half.y;
-        is_clear(0.0) && (self.is_round || is_clear(-straight) && is_clear(straight))
+        is_clear(0.0) && (self.has_discs || is_clear(-straight) && is_clear(straight))
     }
 
     /// Returns the point just outside a server in the direction of another point.
     pub(super) fn rim(&self, seat: &Seat, towards: Point) -> Point {
         let direction = seat.at.heading(towards);
-        let reach = if self.is_round {
+        let reach = if self.has_discs {
             self.half.y + CLEAR
         } else {
             ((self.half.x + CLEAR) / direction.x.abs()).min((self.half.y + CLEAR) / direction.y.abs())

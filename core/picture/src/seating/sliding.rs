@@ -52,7 +52,7 @@ impl Seating {
         if self.arrangement == earlier.arrangement {
             self.logs.0 = mix(earlier.logs.0, self.logs.0, share);
         }
-        if self.is_round == earlier.is_round {
+        if self.has_discs == earlier.has_discs {
             self.half = earlier.half.towards(self.half, share);
         }
         self
@@ -96,7 +96,7 @@ impl Seating {
             seat.lift = mix(before.lift, seat.lift, share);
 
             // A server that moves up takes the inside of the ring, so that it passes one that moves down.
-            let rises = self.is_spread && seat.row < before.row;
+            let rises = self.is_on_ring && seat.row < before.row;
             let inwards = (self.oval.centre().x - mix(before.at.x, seat.at.x, 0.5)).signum();
             let swerve = if rises { inwards * midway * SWERVE * self.half.x } else { 0.0 };
 

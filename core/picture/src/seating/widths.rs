@@ -98,7 +98,7 @@ impl Seating {
     }
 
     fn server_half_width(&self) -> f64 {
-        if self.is_round {
+        if self.has_discs {
             self.half.y
         } else if self.width < TIGHT || self.has_ring_beside_logs() {
             40.0
@@ -119,7 +119,7 @@ impl Seating {
             Arrangement::Ring => self.half.y >= LARGE_DISC,
             _ => 2.0 * self.half.y + 6.0 <= self.pitch,
         };
-        self.is_round && is_high_enough && self.width_without_clients() >= min_width
+        self.has_discs && is_high_enough && self.width_without_clients() >= min_width
     }
 
     fn width_for_words(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
@@ -145,7 +145,7 @@ impl Seating {
     fn width_for_names(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         let names = moment.servers.iter().map(|server| view.name_of(server));
         let longest = names.map(|name| Font::bold(self.word_size).width(&name)).fold(0.0, f64::max);
-        let room_in_server = if self.is_round { 1.5 * self.half.x } else { 0.8 * self.half.x };
+        let room_in_server = if self.has_discs { 1.5 * self.half.x } else { 0.8 * self.half.x };
         let is_cut = longest > room_in_server;
 
         let least_width = if view.is_board { ROOMY } else { NAMES_BESIDE_LOGS };

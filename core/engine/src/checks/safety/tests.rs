@@ -98,8 +98,8 @@ fn snapshots_with_the_same_last_entry_are_equal() {
     #[track_caller]
     fn check(last: Position, image: u64, broken: &[SafetyProperty]) {
         let mut checker = applied(&[(1, 1), (1, 1)]);
-        checker.imaged(Time::ZERO, ServerId(1), at(2, 1), 7);
-        checker.imaged(Time::ZERO, ServerId(2), last, image);
+        checker.record_snapshot(Time::ZERO, ServerId(1), at(2, 1), 7);
+        checker.record_snapshot(Time::ZERO, ServerId(2), last, image);
         assert_eq!(promises(&checker), broken, "{last}, {image}");
     }
     check(at(2, 1), 7, &[]);
@@ -112,7 +112,8 @@ fn snapshots_with_the_same_last_entry_are_equal() {
 #[test]
 fn the_latest_snapshots_are_remembered() {
     let mut checker = applied(&vec![(1, 1); 2 * KEPT_IMAGES]);
-    (1..=2 * KEPT_IMAGES as u64).for_each(|index| checker.imaged(Time::ZERO, ServerId(1), at(index, 1), index));
+    (1..=2 * KEPT_IMAGES as u64)
+        .for_each(|index| checker.record_snapshot(Time::ZERO, ServerId(1), at(index, 1), index));
     assert_eq!((checker.images.len(), promises(&checker)), (KEPT_IMAGES, vec![]));
     assert_eq!(checker.images.first(), Some(&(Index(KEPT_IMAGES as u64 + 1), KEPT_IMAGES as u64 + 1)));
 }
@@ -163,7 +164,7 @@ fn each_violation_is_stored_once_up_to_a_limit() {
 #[test]
 fn a_broken_lemma_is_reported_and_is_no_violation() {
     let mut checker = applied(&[(1, 1), (1, 1)]);
-    checker.takes_back(Time::ZERO, ServerId(2), Index(2), Index(1));
+    checker.record_commit_decrease(Time::ZERO, ServerId(2), Index(2), Index(1));
     assert_eq!(checker.broken_lemmas().len(), 1);
     assert_eq!(promises(&checker), []);
 }

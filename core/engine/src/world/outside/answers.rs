@@ -3,7 +3,7 @@
 //! A program answers each input with effects and a *report* of its role, term, vote and log. Unlike a built-in server,
 //! it does not explain its decisions, so this module infers the [`Note`]s for the event list from successive reports.
 //!
-//! A program's [`Promise`] is the term and vote that it reported last. A [`Standing`] summarises its state.
+//! A program's [`Promise`] is the term and vote that it reported last. A [`ServerSummary`] summarises its state.
 
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
@@ -19,15 +19,15 @@ use crate::world::World;
 use crate::world::event_log::{Trace, What};
 use crate::world::node_host::{Host, Server};
 use crate::world::participant::{LogChange, Participant, Program, ProgramDisk};
-use crate::world::standing::Standing;
+use crate::world::server_summary::ServerSummary;
 
 /// The change of a program's state by one input.
 struct Transition {
     /// The sender, if the input was a message.
     from: Option<ServerId>,
     old_promise: Promise,
-    before: Standing,
-    after: Standing,
+    before: ServerSummary,
+    after: ServerSummary,
 }
 
 impl Transition {
@@ -60,7 +60,7 @@ impl World {
         let Some(outside) = &mut self.outside else { return Ok(()) };
         let server = self.servers.iter_mut().find(|server| server.id == id);
         let Some(Server { host: Host::Up(process), stored: Some(stored), .. }) = server else { return Ok(()) };
-        let before = Standing::of(&process.node);
+        let before = ServerSummary::of(&process.node);
         let Participant::Program(program) = &mut process.node else { return Ok(()) };
 
         let old_promise = program.promise;
@@ -87,7 +87,7 @@ impl World {
         }
 
         let from = if let Input::Message { from, .. } = input { Some(*from) } else { None };
-        let after = Standing::of(&process.node);
+        let after = ServerSummary::of(&process.node);
         let transition = Transition { from, old_promise, before, after };
         let has_decided = self.record_decisions(id, &transition, log_notes, trace);
 
@@ -99,7 +99,7 @@ impl World {
         }
 
         // The inferred decisions may have changed the leader that the program follows.
-        let after = self.server(id).and_then(Server::process).map_or(after, |process| Standing::of(&process.node));
+        let after = self.server(id).and_then(Server::process).map_or(after, |process| ServerSummary::of(&process.node));
         self.measure(id, before, after, from);
         checked
     }

@@ -17,7 +17,7 @@ use crate::world::kv_store::Request;
 use crate::world::network::Reply;
 use crate::world::node_host::{Server, Waiting};
 use crate::world::participant::{OpenRequest, Program};
-use crate::world::standing::Standing;
+use crate::world::server_summary::ServerSummary;
 
 impl World {
     /// Checks that a program may apply a command, applies it to the server's store, and replies to the waiting client.
@@ -41,7 +41,7 @@ impl World {
             return Err(Problem::NotRestored { server: id, snapshot });
         }
 
-        let before = Standing::of(&process.node);
+        let before = ServerSummary::of(&process.node);
         let Some(program) = process.node.program_mut() else { return Ok(()) };
         let Some(request) = Request::decode(&encoded) else { return Ok(()) };
         outside.check_apply(id, program, index, command)?;
@@ -52,7 +52,7 @@ impl World {
         let first = process.applied.next();
         process.applied = index;
 
-        let after = Standing::of(&process.node);
+        let after = ServerSummary::of(&process.node);
         self.measure(id, before, after, None);
         self.track_commit(position, command, &request);
 

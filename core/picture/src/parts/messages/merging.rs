@@ -16,7 +16,7 @@ use crate::parts::Sheet;
 
 /// Lets one token with a count stand for equal ones that touch it.
 pub fn merge_on_trunks(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
-    if !sheet.view.is_phone || sheet.seating.is_spread {
+    if !sheet.view.is_phone || sheet.seating.is_on_ring {
         return;
     }
 

@@ -34,7 +34,7 @@ impl Placed<'_> {
         let track = self.queue.track;
         let Some(earlier) = &mut self.earlier else { return };
         let has_moved = (earlier.track.trunk, earlier.track.at_asker) != (track.trunk, track.at_asker);
-        if !has_moved || message.is_held || sheet.seating.is_spread {
+        if !has_moved || message.is_held || sheet.seating.is_on_ring {
             return;
         }
 
@@ -60,7 +60,7 @@ impl Placed<'_> {
         // ends so close to the right limit that a small token must get nearer.
         let room = sheet.seating.message_area();
         let half_width = self.token.size.x / 2.0;
-        let right_margin = if sheet.seating.is_spread { half_width } else { half_width * self.scale };
+        let right_margin = if sheet.seating.is_on_ring { half_width } else { half_width * self.scale };
         let x = bounded(at.x, room.left + half_width, room.right - right_margin);
         self.area = self.token.area(point(x, at.y), self.scale);
     }

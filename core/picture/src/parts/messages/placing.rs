@@ -172,13 +172,13 @@ fn largest_form(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> Form {
 
 /// Returns true if a still has a message that a wall stops on its trunk, where words would not say whose they are.
 fn rests_on_trunk(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> bool {
-    let is_still_in_rows = !sheet.view.is_moving && !sheet.seating.is_spread;
+    let is_still_in_rows = !sheet.view.is_moving && !sheet.seating.is_on_ring;
     is_still_in_rows && way.ends_at_cross() && wall_ahead(sheet, queue.first()).is_some()
 }
 
 fn widest_token(sheet: &Sheet<'_>, form: Form) -> f64 {
     let seating = sheet.seating;
-    let room = if seating.is_spread { (seating.oval.width() * 0.6).max(116.0) } else { seating.lane - 14.0 };
+    let room = if seating.is_on_ring { (seating.oval.width() * 0.6).max(116.0) } else { seating.lane - 14.0 };
     // Hiding the arrowhead is better than having no words.
     if form == Form::Brief { room + 10.0 } else { room }
 }

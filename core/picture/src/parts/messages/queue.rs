@@ -1,6 +1,6 @@
 //! A *queue* is messages of one kind that are close together on one link. They share a token, which has their count.
 //!
-//! Each queue also gets its [`Track`], which keeps its line apart from the others. On a ring (`is_spread`), the two
+//! Each queue also gets its [`Track`], which keeps its line apart from the others. On a ring (`is_on_ring`), the two
 //! directions of a link part like the lanes of a road. In straight rows, the sender of the requests, the *asker*, has a
 //! vertical *trunk*, and the horizontal *branches* from there to each row move apart.
 
@@ -79,7 +79,7 @@ impl<'m> Queue<'m> {
         }
 
         let side = if own.asker() == own.from { 1.0 } else { -1.0 };
-        if sheet.seating.is_spread {
+        if sheet.seating.is_on_ring {
             let width = DIRECTION_GAP.max(0.7 * sheet.seating.half.y);
             self.track.aside += side * opening * width / 2.0;
             self.direction_gap = Some(DirectionGap { width, opening });
@@ -115,7 +115,7 @@ impl<'m> Queue<'m> {
 /// Returns true if the tokens of two messages on one line would touch.
 fn are_close(sheet: &Sheet<'_>, one: &MessageState<'_>, other: &MessageState<'_>) -> bool {
     let apart = (one.share - other.share).abs();
-    if !sheet.seating.is_spread {
+    if !sheet.seating.is_on_ring {
         // A branch has room for only one resting token, and a trunk for few moving ones. In a narrow lane, their count
         // would leave no room for their words.
         let has_room_for_count = sheet.seating.lane >= LANE_WITH_BRANCHES || sheet.is_busy();
@@ -143,7 +143,7 @@ fn opening(sheet: &Sheet<'_>, own: &MessageState<'_>, messages: &[&MessageState<
     };
     // Between rivals and under load, the lines would part and join all the time.
     let are_rivals = campaigns(own.from) && campaigns(own.to);
-    if are_rivals || (sheet.is_busy() && sheet.seating.is_spread) {
+    if are_rivals || (sheet.is_busy() && sheet.seating.is_on_ring) {
         return 1.0;
     }
 
@@ -164,7 +164,7 @@ pub fn track(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Track {
     if is_cut_one_way && sheet.view.is_moving {
         let mut track = sheet.track_of_cut();
         // A reply runs against the direction of its line, so its right is the line's left.
-        if sheet.seating.is_spread && message.asker() != message.from {
+        if sheet.seating.is_on_ring && message.asker() != message.from {
             track.aside = -track.aside;
         }
         track
@@ -193,7 +193,7 @@ pub fn all<'m>(sheet: &Sheet<'_>, messages: &[&'m MessageState<'m>]) -> Vec<Queu
     if !sheet.moment.streams.is_empty() {
         return queues;
     }
-    if sheet.seating.is_spread || sheet.view.is_moving {
+    if sheet.seating.is_on_ring || sheet.view.is_moving {
         for queue in &mut queues {
             queue.keep_right(sheet, messages);
         }

@@ -170,7 +170,7 @@ fn cheapest_free_area(sheet: &Sheet<'_>, all: &[Placed<'_>], index: usize, taken
     let length = way.curve.length();
     let wanted = wanted_share(sheet, &all[index]);
     // In straight rows, words stay near their row. On the vertical line that all share, they would have no clear owner.
-    let may_use_whole_line = sheet.seating.is_spread || token.form == Form::Dot;
+    let may_use_whole_line = sheet.seating.is_on_ring || token.form == Form::Dot;
     let max_distance = if may_use_whole_line { length } else { sheet.seating.lane / 2.0 };
     let shifts = shifts(token.size);
 
@@ -239,7 +239,7 @@ fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], index: usize, area: Rec
         if area.overlaps(Rect::around(other.way.curve.end(), ARROWHEAD, ARROWHEAD)) {
             cost += 2.0 * DETOUR;
         }
-        if sheet.seating.is_spread && !other.queue.shares_line_with(&own.queue) && seems_to_be_on(area, other) {
+        if sheet.seating.is_on_ring && !other.queue.shares_line_with(&own.queue) && seems_to_be_on(area, other) {
             cost += DETOUR;
         }
     }

@@ -54,7 +54,7 @@ impl Token {
     /// Widens a dot to a pill with a tick or cross and the words of a form.
     fn with_words(self, sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, answer: Option<Glyph>) -> Token {
         let ink = self.ink();
-        let is_large = sheet.seating.word_size >= 15.0 && sheet.seating.is_spread && form != Form::Brief;
+        let is_large = sheet.seating.word_size >= 15.0 && sheet.seating.is_on_ring && form != Form::Brief;
         let font = Font::bold(if is_large { 14.0 } else { sheet.view.smallest() });
         let padding = if is_large { 8.0 } else { 5.0 };
 

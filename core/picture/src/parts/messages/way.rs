@@ -74,7 +74,7 @@ impl Way {
             duration: 1.0,
             last_time: 1.0,
             returns_to_asker,
-            has_branch: !sheet.seating.is_spread || message.asker().server().is_none(),
+            has_branch: !sheet.seating.is_on_ring || message.asker().server().is_none(),
         };
         if message.never_arrives() { whole.cut_short(sheet, message, earlier) } else { whole }
     }
@@ -195,7 +195,7 @@ fn share_of_loss(sheet: &Sheet<'_>, message: &MessageState<'_>, curve: Curve) ->
     // A cut link that is drawn already has a cross. Otherwise, a longer line leaves room for the token.
     let is_cut_drawn = sheet.view.is_moving || !message.replaces_cut();
     let ends_at_cut = is_cut_drawn && is_link_cut(sheet, message.from, message.to);
-    if ends_at_cut || !sheet.seating.is_spread {
+    if ends_at_cut || !sheet.seating.is_on_ring {
         share_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from))
     } else {
         LOST_AT
@@ -204,7 +204,7 @@ fn share_of_loss(sheet: &Sheet<'_>, message: &MessageState<'_>, curve: Curve) ->
 
 /// Returns the share of a line that has the cross, if it is cut.
 pub fn share_of_cut(sheet: &Sheet<'_>, curve: Curve, is_cut_both_ways: bool) -> f64 {
-    if !sheet.seating.is_spread {
+    if !sheet.seating.is_on_ring {
         // On a trunk, a cross would not say whose link it is.
         1.0 - 7.0 / curve.length()
     } else if !is_cut_both_ways {

@@ -6,7 +6,7 @@ use super::participant::Participant;
 
 /// A summary of a server's state. A *step* is the handling of one input.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Standing {
+pub(crate) struct ServerSummary {
     pub(crate) role: RoleName,
     pub(crate) term: Term,
     pub(crate) leader: Option<ServerId>,
@@ -17,10 +17,10 @@ pub(crate) struct Standing {
     pub(crate) members: Index,
 }
 
-impl Standing {
-    pub(crate) fn of(node: &Participant) -> Standing {
+impl ServerSummary {
+    pub(crate) fn of(node: &Participant) -> ServerSummary {
         let Brief { role, term, leader, last, commit, members_index } = node.brief();
-        Standing { role, term, leader, last: last.index, commit, members: members_index }
+        ServerSummary { role, term, leader, last: last.index, commit, members: members_index }
     }
 
     /// Returns the term if the server is the leader.
