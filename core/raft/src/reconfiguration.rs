@@ -5,6 +5,10 @@
 //! larger change takes two: the first enters *joint consensus*, in which decisions need a majority of both sets, and
 //! the second *leaves* it.
 //!
+//! A removed server can join again with an empty disk, so its late replies from before must not count. The leader dates
+//! replies by *rounds*: it numbers its heartbeats, each AppendEntries carries the latest number, and the reply repeats
+//! it. The counter is `reads.round()`, because reads use the same rounds to confirm the leader.
+//!
 //! `catch_up.rs` prepares a new server, and `removal.rs` informs a removed one. `rules` answers as the paper does,
 //! unless the host has replaced a rule to show a bug (a *broken rule*). `out.note` only reports a decision.
 
@@ -27,9 +31,9 @@ use crate::step::{Answer, Effect, ProposalId, Sink, Timer};
 pub enum Change {
     /// Sets the voters and the learners (§6).
     Become {
-        /// The voters.
+        /// All voters after the change.
         voters: Vec<ServerId>,
-        /// The learners.
+        /// All learners after the change. A server in both lists becomes a voter.
         learners: Vec<ServerId>,
         /// The way to the new configuration.
         way: Way,
@@ -55,7 +59,6 @@ pub enum Way {
     JointUntilLeave,
 }
 
-/// Changes of the configuration.
 impl Node {
     /// Handles a request to change the cluster.
     pub(crate) fn reconfigure(&mut self, id: ProposalId, change: Change, rules: &impl RuleSet, out: &mut impl Sink) {
@@ -129,9 +132,9 @@ impl Node {
     /// Checks that the previous change is committed, and an entry of the leader's own term (thesis §4.1, corrected in
     /// 2015).
     pub(crate) fn may_change(&self, rules: &impl RuleSet) -> Result<(), NoChange> {
-        // A 0 in either error means that only a broken rule refuses the change.
         let index = self.storage.memberships().latest_index();
         if !rules.may_change_again(index, self.commit) {
+            // If that change is committed, only a broken rule refuses, and index 0 tells the host so.
             return Err(NoChange::Pending { index: if index <= self.commit { Index(0) } else { index } });
         }
 
@@ -140,6 +143,7 @@ impl Node {
         let committed = self.committed_term();
         let term = self.term();
         if !rules.may_change_in_term(committed, term) {
+            // Likewise, term 0 stands for a refusal that the paper's rule would not make.
             return Err(NoChange::TooEarly { term: if committed == term { Term(0) } else { term } });
         }
         Ok(())
@@ -153,7 +157,7 @@ impl Node {
     /// Appends a configuration, which is active at once (thesis §4.1).
     pub(crate) fn append_members(&mut self, membership: Membership, rules: &impl RuleSet, out: &mut impl Sink) {
         let membership = Arc::new(membership);
-        // Only a broken rule changes the configuration without a log entry.
+        // Only a broken rule changes the configuration without a log entry. The note then has index 0.
         if !rules.changes_by_log() {
             self.storage.replace_membership(membership.clone());
             out.note(|| Note::HasMembers { index: Index(0), membership });
@@ -179,9 +183,12 @@ impl Node {
                 continue;
             }
 
-            // The first message then has an entry, so replication starts without waiting for a heartbeat.
+            // With the last entry as `nextIndex`, replication starts without waiting for a heartbeat.
             let mut progress = Progress::new(server, last.previous());
-            // A server that joins again may have a new disk, so its replies from before must not count.
+
+            // A server that joins again gets the two limits that `release_removed_followers` set at its removal.
+            // Replies below `first_valid_round` are dropped. Those to snapshots and streams have no round, and are
+            // known to be new only if they acknowledge an index above `last_index_at_reset` (see `is_current_ack`).
             if let Some(position) = self.former_followers.iter().position(|former| former.server == server) {
                 let former = self.former_followers.swap_remove(position);
                 progress.first_valid_round = former.first_valid_round;
@@ -192,11 +199,12 @@ impl Node {
         }
         compact::sort_by_key(followers, |progress| progress.server);
 
-        // The leader no longer waits for removed servers.
         self.cancel_obsolete_waits(out);
+        // The replies so far may already be a majority of the new voters.
         self.confirm_reads(rules, out);
 
-        // A server left and joined within one round. Its replies count only from the next one on.
+        // A server left and joined within one round, so its replies to that round would be dropped. The next round must
+        // start before the caller sends it entries. It does no harm if `confirm_reads` has started one, too.
         if needs_new_round {
             self.begin_round(RoundCause::Confirmation, rules, out);
         }
@@ -226,7 +234,7 @@ impl Node {
 
             let last_index_at_reset = self.log().last_index();
             if let Role::Leader { followers, reads, .. } = &mut self.role {
-                // If it joins again, its disk can be a new one. Replies to earlier requests then prove nothing.
+                // Every request that it has been sent has a lower round, and no entry after `last_index_at_reset`.
                 let first_valid_round = reads.round() + 1;
                 let former = Progress { first_valid_round, last_index_at_reset, ..followers.remove(slot) };
                 self.former_followers.push(former);
@@ -253,8 +261,10 @@ impl Node {
             return;
         }
 
-        // A leader that removes itself leads until the change is committed, and then steps down (§6).
-        if is_committed && !current.votes(self.id) && !rules.leads_unelectable(is_committed) {
+        // A leader that removes itself leads until the change is committed, and then steps down (§6). Only a broken
+        // rule lets it lead longer, and no rule makes it step down earlier.
+        let has_lost_vote = is_committed && !current.votes(self.id);
+        if has_lost_vote && !rules.leads_unelectable(is_committed) {
             // The other servers learn the commit index with its last heartbeats.
             self.heartbeat(rules, out);
             self.note_step_down(StepDown::Removed, out);

@@ -39,8 +39,8 @@ impl FollowerStream {
 /// The maximum number of doublings of a minimum election timeout for which a follower waits: some seconds.
 const MAX_DOUBLINGS: u32 = 5;
 
-/// The minimum election timeouts for which a follower first waits on an open stream. A request for a stream is short
-/// and gets only one, but a batch can be long, and it arrives after earlier ones.
+/// The follower's initial timeout for a batch, as a multiple of the minimum election timeout. A request for a stream
+/// needs no such factor, but a batch can be long, and it queues behind earlier ones.
 const BATCH_TIMEOUT_FACTOR: u64 = 4;
 
 const FIRST_EPOCH: u64 = 1;
