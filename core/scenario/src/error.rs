@@ -27,16 +27,6 @@ pub struct ParseError {
     pub nearest: Option<String>,
 }
 
-impl ParseError {
-    /// Returns the expected word or value at this place, if it has a name.
-    pub fn wanted(&self) -> Option<&'static str> {
-        match self.problem {
-            Problem::Expected(what) => Some(what),
-            _ => None,
-        }
-    }
-}
-
 /// A kind of mistake.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Problem {
@@ -119,6 +109,14 @@ impl fmt::Display for ParseError {
 impl core::error::Error for ParseError {}
 
 impl ParseError {
+    /// Returns the expected word or value at this place, if it has a name.
+    pub fn wanted(&self) -> Option<&'static str> {
+        match self.problem {
+            Problem::Expected(what) => Some(what),
+            _ => None,
+        }
+    }
+
     /// Returns the mistake and its correction, without the place.
     pub fn text(&self) -> Text {
         let mistake = self.problem.mistake(&self.found);
@@ -246,7 +244,8 @@ impl Problem {
     }
 }
 
-/// Returns a valid word of a kind.
+/// Returns a valid example for the text of a [`Problem::Unknown`]. That text is released, and must match exactly: a
+/// kind that is missing here gets no example.
 fn example(what: &str) -> Option<&'static str> {
     Some(match what {
         "statement" => "servers 3",

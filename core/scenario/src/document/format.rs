@@ -16,6 +16,9 @@ use super::{DocumentRun, Extras, OnLine};
 use crate::format::{header, trigger};
 use crate::{Action, format_action, sites};
 
+/// The statement for the button that ends a run.
+const SWITCH: &str = "switch";
+
 /// A line with the runs that have it. A trigger has the lines of its step below it.
 struct SharedLine {
     text: String,
@@ -129,7 +132,7 @@ fn step_lines(run: &DocumentRun, step: usize) -> Vec<String> {
     lines.extend(run.extras.labels.pointers.get(&run.scenario, step).map(|pointer| format!("{pointer}")));
 
     for button in run.extras.buttons.iter().map(|button| &button.value).filter(|button| button.step == step) {
-        lines.push(format!("{} {}", if button.is_switch { "switch" } else { "press" }, button.words));
+        lines.push(format!("{} {}", if button.is_switch { SWITCH } else { "press" }, button.words));
     }
     for option in run.extras.options.iter().map(|option| &option.value).filter(|option| option.step == step) {
         lines.push(format!("option {}: {}", option.detour, option.words));
@@ -144,7 +147,7 @@ fn merge(shared: &mut Vec<SharedLine>, own: Vec<SharedLine>) {
     let mut unmatched = Vec::new();
     for line in own {
         // The number of `switch` lines gives the number of runs, so none is shared.
-        let is_same = |other: &SharedLine| other.text == line.text && !line.text.starts_with("switch ");
+        let is_same = |other: &SharedLine| other.text == line.text && !line.is_switch();
         let Some(skipped) = earlier.as_slice().iter().position(is_same) else {
             unmatched.push(line);
             continue;
@@ -174,6 +177,10 @@ impl SharedLine {
             prefix += &format!("{run} ");
         }
         prefix + &self.text
+    }
+
+    fn is_switch(&self) -> bool {
+        self.text.split_once(' ').is_some_and(|(word, _)| word == SWITCH)
     }
 
     /// Returns true for a statement that is no action, and so cannot stand on the line of a trigger.

@@ -223,6 +223,7 @@ fn preset(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     let preset = Preset::find(word.text).ok_or_else(unknown)?;
 
     scenario.preset = Some(preset.name);
+    // At the front, any `set` line overrides them. `refused_by_paxos` and `beside_preset` look for them there.
     scenario.settings.splice(0..0, preset.sets());
     Ok(())
 }
@@ -298,15 +299,20 @@ pub(crate) fn names_of(lines: &[Line<'_>]) -> Result<Roster> {
     // Each group of lines needs the names of the group before it.
     for group in [&["servers", "clients"][..], &["protocol", "learners", "spares"], &["site"]] {
         for (word, mut line) in header().filter(|(word, _)| group.contains(&word.text)) {
+            // There can be many sites, and the second pass refuses a second `protocol`.
+            if given.contains(&word.text) && !matches!(word.text, "site" | "protocol") {
+                return Err(line.error(word, Problem::Twice("the line")));
+            }
+
             match word.text {
                 // A wrong name is reported with the other lines of the header.
                 "protocol" => names.protocol = protocol(&mut line).unwrap_or_default(),
                 "site" => names.sites.push(site(&mut line, &names)?),
-                _ if given.contains(&word.text) => return Err(line.error(word, Problem::Twice("the line"))),
                 "servers" => names.servers = parse_servers(&mut line)?,
                 "clients" => names.clients = last_number(&mut line, "the number of clients", MAX_CLIENTS)?,
                 "learners" => names.learners = new_servers(&mut line, &names)?,
-                _ => names.spares = new_servers(&mut line, &names)?,
+                "spares" => names.spares = new_servers(&mut line, &names)?,
+                _ => {}
             }
             given.push(word.text);
         }

@@ -6,7 +6,7 @@ use alloc::string::String;
 use super::{ACTIONS, HEADER, ParseAction, Statement, is_trigger};
 use crate::characters::shown;
 use crate::error::{ParseError, Problem};
-use crate::lex::{CURSOR, Line, Word};
+use crate::lex::{Line, Word};
 use crate::parse_time;
 
 /// Corrects an error at a second statement, as in `crash S1 and heal`, if the next line may have that statement.
@@ -30,10 +30,7 @@ pub(super) fn of_second_statement(line: &Line<'_>, error: &ParseError, in_steps:
 /// Corrects an error at a second server, as in `crash S1 S2`. Returns any other error as it is.
 pub(super) fn of_second_server(action: &Statement<ParseAction>, mut line: Line<'_>, error: ParseError) -> ParseError {
     let takes_one = matches!(action.parse, ParseAction::Who(_) | ParseAction::Each(_) | ParseAction::EachOrClient(..));
-    // At the cursor, `who` would make the completion offer servers.
-    let is_word = line.peek().is_some_and(|word| word.text != CURSOR);
-
-    if takes_one && is_word && line.who().is_ok() {
+    if takes_one && line.who().is_ok() {
         let problem = Problem::NextLine([action.word, &error.found].join(" "));
         return ParseError { problem, ..error };
     }
