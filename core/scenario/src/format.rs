@@ -139,7 +139,7 @@ fn start(start: &Start, out: &mut String) {
     for (term, write) in &start.log {
         match write {
             Some(Operation::Set { key, value }) => push_text(out, format_args!(" {term}:{key}={value}")),
-            // Reads and compare-and-sets change nothing, so an initial disk does not contain them.
+            // A `start` line has no syntax for other operations.
             _ => push_text(out, format_args!(" {term}")),
         }
     }

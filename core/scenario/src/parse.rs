@@ -265,7 +265,7 @@ pub(crate) struct Parser {
     /// The statements that were given and may occur only once.
     given: Vec<&'static str>,
     action_count: usize,
-    /// True after `ask`.
+    /// True after `ask`, and wherever the previous line is invalid or unknown and may have been a question.
     allows_because: bool,
     /// The earliest possible time of the last step.
     earliest: Time,

@@ -37,7 +37,7 @@ impl History {
 
 /// The servers of a scenario: the Raft of this project, or programs with these answers.
 ///
-/// A scenario's text does not contain them. They are only a cache, so comparisons and hashes ignore its contents.
+/// A scenario's text does not contain them. The answers are only a cache, so comparisons and hashes ignore them.
 #[derive(Clone, Default)]
 pub struct Answers {
     /// `None` for the Raft of this project.

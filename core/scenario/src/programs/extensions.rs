@@ -16,7 +16,8 @@ pub const WAKE: &str = "wake";
 /// The timer that the action `timeout` of a scenario fires.
 pub const ELECTION: &str = "election";
 
-/// The words of `supports` that are no optional input.
+/// The extensions that a program lists under `supports` in its first answer. The optional inputs in that list (`read`,
+/// `change` and `snapshot`) are stored in [`Answer::supports`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[non_exhaustive]
 pub struct Extensions {
@@ -24,7 +25,8 @@ pub struct Extensions {
     pub clock: bool,
     /// True if the program starts an election on request, without a running timer.
     pub timeout: bool,
-    /// True if the program is the adapter around the Raft of a Go lab, whose author knows no effects.
+    /// True if the program is the adapter around the Raft of a Go lab. The student never sees this contract, so
+    /// problems are reported in the terms of the lab.
     #[doc(hidden)]
     pub lab: bool,
 }

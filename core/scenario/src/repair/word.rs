@@ -32,7 +32,7 @@ pub(super) fn replacements(written: &[char], at: usize) -> Vec<Replacement> {
     let line: Vec<char> = written.iter().copied().map(plain).collect();
     let line = line.as_slice();
     let end = word_end(line, at);
-    // In a partition, commas and other signs define the groups, so no repair may simply remove them.
+    // In a partition, commas and other signs define the groups, so the repairs for lists and signs are skipped.
     let is_partition = groups_start(line, at).is_some();
     let mut all = Vec::new();
 
