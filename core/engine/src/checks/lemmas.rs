@@ -139,12 +139,11 @@ impl Lemmas {
             claims.voted = None;
         }
         if grants_vote(envelope) {
-            self.votes(now, server, term, to);
+            self.record_vote(now, server, term, to);
         }
     }
 
-    /// Records a server's vote for a candidate.
-    pub(crate) fn votes(&mut self, now: Time, server: ServerId, term: Term, candidate: ServerId) {
+    pub(crate) fn record_vote(&mut self, now: Time, server: ServerId, term: Term, candidate: ServerId) {
         let claims = self.claims_of(server);
         if let Some(first) = claims.voted
             && claims.term == term
@@ -297,7 +296,7 @@ mod tests {
         check(
             |lemmas| {
                 lemmas.record_message(Time(1), &says(1, 2, 3, false));
-                lemmas.votes(Time(2), ServerId(1), Term(3), ServerId(1));
+                lemmas.record_vote(Time(2), ServerId(1), Term(3), ServerId(1));
             },
             &["voted-twice"],
         );
@@ -333,7 +332,7 @@ mod tests {
 
     #[test]
     fn terms_and_commit_indexes_do_not_decrease() {
-        let record_message = |all: Vec<Envelope>, names: &[&str]| {
+        let check_messages = |all: Vec<Envelope>, names: &[&str]| {
             check(
                 |lemmas| {
                     for envelope in &all {
@@ -345,10 +344,10 @@ mod tests {
                 names,
             );
         };
-        record_message([asks(1, 3), acknowledges(1, 2), asks(1, 1), asks(2, 1)].into(), &["term-went-back"]);
-        record_message([acknowledges(1, 3), says(1, 2, 2, false)].into(), &["term-went-back"]);
-        record_message([acknowledges(1, 3), says(1, 2, 2, true)].into(), &[]);
-        record_message([says(1, 2, 3, true), asks(1, 2)].into(), &[]);
+        check_messages([asks(1, 3), acknowledges(1, 2), asks(1, 1), asks(2, 1)].into(), &["term-went-back"]);
+        check_messages([acknowledges(1, 3), says(1, 2, 2, false)].into(), &["term-went-back"]);
+        check_messages([acknowledges(1, 3), says(1, 2, 2, true)].into(), &[]);
+        check_messages([says(1, 2, 3, true), asks(1, 2)].into(), &[]);
         check(|lemmas| lemmas.record_commit_decrease(Time(1), ServerId(1), Index(4), Index(3)), &["commit-went-back"]);
     }
 

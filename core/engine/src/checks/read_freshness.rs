@@ -22,8 +22,7 @@ pub(crate) struct Freshness {
     applied: SortedMap<Arc<str>, SortedSet<Index>>,
     /// The latest write of each key that a client knows, because it was acknowledged or read.
     known: SortedMap<Arc<str>, Index>,
-    /// The latest read of each client.
-    open_reads: SortedMap<ClientId, OpenRead>,
+    latest_reads: SortedMap<ClientId, StartedRead>,
 }
 
 /// A write that a client knows once it receives the answer to its request `serial`.
@@ -35,7 +34,7 @@ struct RevealedWrite {
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct OpenRead {
+struct StartedRead {
     serial: u64,
     /// The latest write of its key that any client knew when the read started.
     must_see: Index,
@@ -71,24 +70,24 @@ impl Freshness {
     }
 
     /// Records the first attempt of a request.
-    pub(crate) fn asks(&mut self, client: ClientId, serial: u64, operation: &Operation) {
+    pub(crate) fn record_request(&mut self, client: ClientId, serial: u64, operation: &Operation) {
         if let Operation::Get { key } = operation {
             let must_see = self.known.get(key).copied().unwrap_or_default();
             self.read.retain(|(reader, _), _| *reader != client);
-            self.open_reads.insert(client, OpenRead { serial, must_see });
+            self.latest_reads.insert(client, StartedRead { serial, must_see });
         }
     }
 
     /// Records the answer to a read by a server that has applied entries up to an index. Returns the write that the
     /// answer misses.
-    pub(crate) fn answers(&mut self, attempt: AttemptId, key: &Arc<str>, applied: Index) -> Option<Index> {
+    pub(crate) fn check_answer(&mut self, attempt: AttemptId, key: &Arc<str>, applied: Index) -> Option<Index> {
         let AttemptId { client, tries, serial } = attempt;
         let returned_write = self.applied.get(key).and_then(|writes| writes.highest_up_to(&applied));
         if let Some(&index) = returned_write {
             self.read.insert((client, tries), RevealedWrite { serial, key: key.clone(), index });
         }
 
-        let read = self.open_reads.get(&client)?;
+        let read = self.latest_reads.get(&client)?;
         let is_stale = read.serial == serial && applied < read.must_see;
         is_stale.then_some(read.must_see)
     }
@@ -110,12 +109,12 @@ mod tests {
             let write =
                 Request { client: Some(ClientId(1)), serial: 1, operation: operation.clone(), sessions: Sessions::All };
             fresh.applied(&write, Index(2));
-            fresh.asks(client, 1, &read);
-            fresh.answers(AttemptId { client, tries: 1, serial: 1 }, &key, Index(1));
-            fresh.answers(AttemptId { client, tries: 2, serial: 1 }, &key, Index(2));
+            fresh.record_request(client, 1, &read);
+            fresh.check_answer(AttemptId { client, tries: 1, serial: 1 }, &key, Index(1));
+            fresh.check_answer(AttemptId { client, tries: 2, serial: 1 }, &key, Index(2));
             fresh.record_reply(client, 1, answered_try);
-            fresh.asks(client, 2, &read);
-            assert_eq!(fresh.answers(AttemptId { client, tries: 1, serial: 2 }, &key, Index(1)), missed);
+            fresh.record_request(client, 2, &read);
+            assert_eq!(fresh.check_answer(AttemptId { client, tries: 1, serial: 2 }, &key, Index(1)), missed);
         }
     }
 
@@ -129,8 +128,11 @@ mod tests {
         fresh.applied(&request, Index(2));
         fresh.applied(&request, Index(5));
         fresh.record_reply(writer, 1, 1);
-        fresh.asks(reader, 1, &Operation::Get { key: key.clone() });
-        assert_eq!(fresh.answers(AttemptId { client: reader, tries: 1, serial: 1 }, &key, Index(1)), Some(Index(2)));
-        assert_eq!(fresh.answers(AttemptId { client: reader, tries: 1, serial: 1 }, &key, Index(2)), None);
+        fresh.record_request(reader, 1, &Operation::Get { key: key.clone() });
+        assert_eq!(
+            fresh.check_answer(AttemptId { client: reader, tries: 1, serial: 1 }, &key, Index(1)),
+            Some(Index(2))
+        );
+        assert_eq!(fresh.check_answer(AttemptId { client: reader, tries: 1, serial: 1 }, &key, Index(2)), None);
     }
 }

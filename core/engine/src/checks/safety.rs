@@ -7,6 +7,9 @@
 //! In Multi-Paxos, an entry gets a new term from each new leader. Its entries are therefore compared by index and
 //! command, and Leader Append-Only and Log Matching do not apply.
 //!
+//! To bound its memory, the checker *forgets* the entries that no log and no message has any more: the prefix that all
+//! servers have compacted, and each *gap* between the log of a server that is far behind and the other logs.
+//!
 //! Log indexes and serial numbers count from 1, and their *offsets* in the checker's lists from 0.
 
 mod history;
@@ -44,7 +47,7 @@ pub struct Violation {
 pub enum Conflict {
     /// Two leaders of one term.
     TwoLeaders {
-        /// The term.
+        /// The term that both have led.
         term: Term,
         /// The first leader.
         first: ServerId,
@@ -78,9 +81,9 @@ pub enum Conflict {
     },
     /// Two servers have different state machines at the same index.
     StatesDiffer {
-        /// The index.
+        /// The last index of the snapshot that shows the difference.
         index: Index,
-        /// The server.
+        /// The server that stored this snapshot.
         server: ServerId,
     },
     /// A request took effect at two indexes of the log.
@@ -98,7 +101,7 @@ pub enum Conflict {
     },
     /// Two servers applied different entries at one index.
     AppliedDifferently {
-        /// The index.
+        /// The index of both entries.
         index: Index,
         /// The server that applied the second entry.
         server: ServerId,
@@ -159,12 +162,12 @@ pub struct Checker {
     created: History<EntriesAtIndex>,
     /// For each index, the entry that was applied first.
     committed: History<CommittedEntry>,
-    /// The end of the last range that was forgotten although a server is behind it.
+    /// The index after the highest gap; 0 without a gap.
     gaps_end: Index,
-    /// For each last index of a snapshot, the digest of its first image.
+    /// For each last index of a snapshot, the digest of the first *image* (encoded state machine) stored for it.
     images: SortedMap<Index, u64>,
     /// For each client in order, the index at which each serial number took effect first, or [`NOT_APPLIED`].
-    done: Vec<(ClientId, Chunked<Index>)>,
+    request_indexes: Vec<(ClientId, Chunked<Index>)>,
     /// Rarely changes, so copies of the world share it.
     fresh: Arc<Freshness>,
     /// Changes only with terms, votes and configurations.
@@ -181,7 +184,7 @@ clone_by_field!(Checker {
     committed,
     gaps_end,
     images,
-    done,
+    request_indexes,
     fresh,
     lemmas,
     violations,
@@ -238,6 +241,11 @@ impl Checker {
         self.protocol == Protocol::MultiPaxos
     }
 
+    /// Returns true if two copies of one entry can have these terms.
+    fn terms_agree(&self, first: Term, second: Term) -> bool {
+        first == second || self.is_paxos()
+    }
+
     /// Returns the violations so far, in order.
     pub fn violations(&self) -> &[Violation] {
         &self.violations
@@ -278,8 +286,8 @@ impl Checker {
     /// Returns the index at which a client's request took effect first.
     #[doc(hidden)]
     pub fn first_applied(&self, client: ClientId, serial: u64) -> Option<Index> {
-        let (_, done) = self.done.iter().find(|(other, _)| *other == client)?;
-        done.at(offset_of(serial)?).copied().filter(|index| *index != NOT_APPLIED)
+        let (_, first_indexes) = self.request_indexes.iter().find(|(other, _)| *other == client)?;
+        first_indexes.at(offset_of(serial)?).copied().filter(|index| *index != NOT_APPLIED)
     }
 
     /// Records the new leader of a term, and checks Election Safety and Leader Completeness.
@@ -302,7 +310,7 @@ impl Checker {
         }
 
         // A leader has voted for itself, which no message shows.
-        Arc::make_mut(&mut self.lemmas).votes(now, leader, term, leader);
+        Arc::make_mut(&mut self.lemmas).record_vote(now, leader, term, leader);
 
         if self.elections.len() == KEPT_ELECTIONS {
             self.elections.remove(0);
@@ -380,13 +388,13 @@ impl Checker {
     pub fn applied(&mut self, now: Time, server: ServerId, term: Term, index: Index, entry: &Entry) {
         match self.committed_at(index) {
             Some(CommittedEntry { entry: first, .. }) => {
-                let is_same = first.payload == entry.payload && (first.term == entry.term || self.is_paxos());
+                let is_same = first.payload == entry.payload && self.terms_agree(first.term, entry.term);
                 if !is_same {
                     let first = first.term;
                     self.violate(now, Conflict::AppliedDifferently { index, server, first, second: entry.term });
                 }
             }
-            // Only snapshots still contain this entry, and they were equal.
+            // The committed entry is forgotten, or precedes the start of the checker, so nothing can be compared.
             None if index <= self.committed() => {}
             None => {
                 self.committed.push(CommittedEntry { entry: entry.clone(), committed_in: term });
@@ -413,8 +421,8 @@ impl Checker {
         }
     }
 
-    /// Records that a server applied a request as new, and not as a retry.
-    pub(crate) fn done(&mut self, now: Time, server: ServerId, index: Index, request: &Request) {
+    /// Records that a server applied a request as new, and not as a retry. A write may take effect at one index only.
+    pub(crate) fn record_execution(&mut self, now: Time, server: ServerId, index: Index, request: &Request) {
         let Some(client) = request.client else { return };
         let Some(offset) = offset_of(request.serial) else { return };
         let first = self.record_first_application(client, offset, index);
@@ -422,7 +430,7 @@ impl Checker {
             return;
         }
 
-        // All servers apply the same entries, and one request stands for the client's others.
+        // Every server would report the same duplicate, so only the first violation of each client is stored.
         let is_reported = self
             .violations
             .iter()
@@ -434,14 +442,14 @@ impl Checker {
 
     /// Returns the index at which a client's request took effect first. If there is none yet, it becomes `index`.
     fn record_first_application(&mut self, client: ClientId, offset: usize, index: Index) -> Index {
-        let position = match self.done.binary_search_by_key(&client, |(client, _)| *client) {
+        let position = match self.request_indexes.binary_search_by_key(&client, |(client, _)| *client) {
             Ok(position) => position,
             Err(position) => {
-                self.done.insert(position, (client, Chunked::default()));
+                self.request_indexes.insert(position, (client, Chunked::default()));
                 position
             }
         };
-        let (_, first_indexes) = &mut self.done[position];
+        let (_, first_indexes) = &mut self.request_indexes[position];
         while first_indexes.len() <= offset {
             first_indexes.push(NOT_APPLIED);
         }
@@ -458,8 +466,8 @@ impl Checker {
         index
     }
 
-    /// Returns the requests on the disks at the start of the scenario, in the order of the log.
-    pub(crate) fn given(&self) -> impl Iterator<Item = Request> {
+    /// Returns the stored requests from `start` lines, from the load and for expired keys, in the order of the log.
+    pub(crate) fn requests_without_client(&self) -> impl Iterator<Item = Request> {
         let entries = self.created.iter().flat_map(EntriesAtIndex::iter);
         let requests = entries.filter_map(|created| match &created.payload {
             Payload::Command(command) => Request::decode(command),
@@ -468,15 +476,16 @@ impl Checker {
         requests.filter(|request| request.client.is_none())
     }
 
-    /// Records a server's snapshot with the digest of its image.
-    pub(crate) fn record_snapshot(&mut self, now: Time, server: ServerId, last: Position, image: u64) {
-        let first = *self.images.get_or_insert_with(last.index, || image);
+    /// Records a server's snapshot. It must end with a committed entry, and equal all other snapshots that end there.
+    pub(crate) fn record_snapshot(&mut self, now: Time, server: ServerId, last: Position, digest: u64) {
+        let first_digest = *self.images.get_or_insert_with(last.index, || digest);
         let is_committed = match self.committed_at(last.index) {
-            Some(committed) => committed.entry.term == last.term || self.is_paxos(),
-            // A delayed snapshot can end in a gap. Its last entry was checked when its sender stored it.
+            Some(committed) => self.terms_agree(committed.entry.term, last.term),
+            // An unknown entry is uncommitted or forgotten. A delayed snapshot can end in a gap, and was checked when
+            // its sender stored it. The forgotten prefix needs no such exception: every server has a later snapshot.
             None => last.index < self.gaps_end,
         };
-        if first != image || !is_committed {
+        if first_digest != digest || !is_committed {
             self.violate(now, Conflict::StatesDiffer { index: last.index, server });
         }
 
@@ -497,7 +506,8 @@ impl Checker {
         Arc::make_mut(&mut self.lemmas).record_commit_decrease(now, server, from, to);
     }
 
-    /// Records a configuration that a server is about to apply. The first one follows the configuration at the start.
+    /// Checks a newly committed configuration against the previous one, or against `start`. Call it before
+    /// [`Checker::applied`] gets the entry, after which the index is no longer new.
     pub(crate) fn reconfigured(&mut self, now: Time, index: Index, start: &Membership, members: &Membership) {
         if index > self.committed() {
             Arc::make_mut(&mut self.lemmas).reconfigured(now, index, start, members);
@@ -511,7 +521,7 @@ impl Checker {
 
     /// Checks the answer of a server to a client's read, given the last index that the server has applied.
     pub(crate) fn read(&mut self, now: Time, server: ServerId, applied: Index, attempt: AttemptId, key: &Arc<str>) {
-        if let Some(missed) = self.fresh().answers(attempt, key, applied) {
+        if let Some(missed) = self.fresh().check_answer(attempt, key, applied) {
             self.violate(now, Conflict::StaleRead { server, client: attempt.client, applied, missed });
         }
     }
@@ -541,7 +551,6 @@ impl Checker {
         self.forget_range(Index(0)..before);
     }
 
-    /// Removes the data of entries that are in no log and no message, although a server is still behind them.
     pub(crate) fn forget_gap(&mut self, gap: Range<Index>) {
         self.gaps_end = self.gaps_end.max(gap.end);
         self.forget_range(gap);

@@ -409,7 +409,7 @@ impl Metrics {
         server.last_contact = contact;
     }
 
-    /// Counts the election that a server starts, loses or wins with a change of its role or term.
+    /// Counts the election that a server starts, loses or wins. Call it only if its role or term has changed.
     fn record_transition(&mut self, now: Time, before: ServerSummary, after: ServerSummary) {
         if matches!(after.role, RoleName::PreCandidate | RoleName::Candidate) {
             self.election_since.get_or_insert(now);

@@ -147,7 +147,7 @@ impl World {
             self.metrics.record_transition(self.now, before, after);
         }
 
-        if has_new_role_or_term || before.members != after.members {
+        if has_new_role_or_term || before.members_index != after.members_index {
             self.measure_cluster();
         } else if has_committed {
             self.measure_next_commit();

@@ -140,8 +140,8 @@ pub fn setup(scenario: &Scenario, done: usize) -> Scenario {
     }
 }
 
-const ABOUT_CRASH: &str = "The leader crashes right after a heartbeat to every server. The others wait, start an election \
-    and vote (§5.2, §9.3).";
+const ABOUT_CRASH: &str = "The leader crashes right after a heartbeat to every server. The others wait, start an \
+    election and vote (§5.2, §9.3).";
 const ABOUT_START: &str = "The servers start. They wait, start an election and vote (§5.2).";
 
 /// Returns true if the leader can crash: a majority of three or more servers remains.

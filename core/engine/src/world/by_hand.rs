@@ -19,8 +19,8 @@ const STRETCHED_TIMEOUT: Time = Time::seconds(5);
 /// A heartbeat interval of at least this length counts as stretched if the election timeout does.
 const STRETCHED_HEARTBEAT: Time = Time::seconds(1);
 
-/// The timer of a stream doubles with each attempt, and never lasts longer than this many election timeouts.
-const MAX_STREAM_BACKOFF: u64 = 64;
+/// The timer of a stream counts as stretched only beyond this many election timeouts. Its own backoff reaches 32.
+const STRETCHED_STREAM_FACTOR: u64 = 64;
 
 impl World {
     /// Returns the actions after which messages flow and no timer is stretched; none if that is already so.
@@ -112,7 +112,7 @@ impl World {
                 // A lease must end before the shortened promises of the followers do.
                 Timer::ReadLease | Timer::OtherReadLease => (timeout.start, exactly(Time::ZERO)),
                 Timer::Stream => {
-                    (STRETCHED_TIMEOUT.max(Time(MAX_STREAM_BACKOFF * timeout.end.0)), exactly(timeout.start))
+                    (STRETCHED_TIMEOUT.max(Time(STRETCHED_STREAM_FACTOR * timeout.end.0)), exactly(timeout.start))
                 }
                 _ => (timeout.start, exactly(timeout.start)),
             };

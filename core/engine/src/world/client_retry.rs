@@ -49,7 +49,7 @@ impl World {
             attempt.max_tries = MOST_TRIES;
         }
 
-        self.checker.fresh().asks(id, serial, &operation);
+        self.checker.fresh().record_request(id, serial, &operation);
         self.send_request(id, attempt, asked, recorder);
     }
 

@@ -95,7 +95,9 @@ impl World {
 
         let operation = Operation::Expire { key, written };
         let request = Request { client: None, serial: 0, operation, sessions: Sessions::All };
-        self.feed(id, Input::Propose(ProposalId(written.0), request.encode(0)), trace);
+        // The IDs of clients and of the load have a top byte above 0, and the operator's is 0, so no index collides.
+        let proposal = ProposalId(written.0);
+        self.feed(id, Input::Propose(proposal, request.encode(Request::UNPADDED)), trace);
     }
 
     /// A leader that transfers its leadership accepts no entries. If it stays the leader, it tries again.

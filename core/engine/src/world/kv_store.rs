@@ -13,7 +13,7 @@ pub use raft_sim_scenario::operation::{ClientId, Operation, Outcome, Sessions, T
 /// One command in the log: the client, the serial number of the request, and the operation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Request {
-    /// The client; `None` for entries from the `start` line of a scenario.
+    /// The client; `None` for an entry of a `start` line, a write of the load, and the removal of an expired key.
     pub client: Option<ClientId>,
     /// The number of the client's operation. A retry has the same number (thesis §6.3).
     pub serial: u64,

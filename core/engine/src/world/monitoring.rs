@@ -1,6 +1,6 @@
 //! Reports to the safety checker and the metrics: the data that servers store, and the changes of their state.
 //!
-//! A *step* is a server's handling of one input. A [`ServerSummary`] summarises its state before or after a step.
+//! A *step* is a server's handling of one input.
 
 use alloc::boxed::Box;
 
@@ -65,7 +65,7 @@ impl World {
         heartbeat_from: Option<ServerId>,
         trace: &Trace,
     ) {
-        self.check_standing(id, before, after, trace);
+        self.check_step(id, before, after, trace);
         let became_leader = after.leads().is_some() && after.leads() != before.leads();
         if became_leader {
             self.measure_every_ttl(id);
@@ -75,7 +75,7 @@ impl World {
 
     /// Tells the checker about a new leader, a leader that changes its own log, and a server whose commit index
     /// decreases.
-    fn check_standing(&mut self, id: ServerId, before: ServerSummary, after: ServerSummary, trace: &Trace) {
+    fn check_step(&mut self, id: ServerId, before: ServerSummary, after: ServerSummary, trace: &Trace) {
         let now = self.now;
         if after.commit < before.commit {
             self.checker.record_commit_decrease(now, id, before.commit, after.commit);

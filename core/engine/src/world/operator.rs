@@ -13,11 +13,14 @@ use super::node_host::Server;
 use super::proposals::OPERATOR;
 use crate::world::World;
 
+/// The term of a request that waits for the first leader that is ready. It is below the term of every leader.
+const NOT_SENT: Term = Term(0);
+
 /// A request to make a server a voter. It stays open until the change is committed or a leader gives up.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Join {
     server: ServerId,
-    /// The term of the leader that accepted it; 0 while it waits for the first leader that is ready.
+    /// The term of the leader that accepted it, or [`NOT_SENT`].
     term: Term,
 }
 
@@ -38,7 +41,7 @@ impl World {
     /// Adds a server as soon as a leader is ready for another change.
     pub(crate) fn join_when_ready(&mut self, server: ServerId, trace: &mut Trace) {
         // The requests are served from the end of the list.
-        self.joins.insert(0, Join { server, term: Term(0) });
+        self.joins.insert(0, Join { server, term: NOT_SENT });
         if let Some(leader) = self.leader() {
             self.continue_joins(leader, trace);
         }
@@ -47,7 +50,7 @@ impl World {
     /// Returns the servers that wait for a leader that is ready to add them.
     #[doc(hidden)]
     pub fn waiting_newcomers(&self) -> impl Iterator<Item = ServerId> {
-        self.joins.iter().rev().filter(|join| join.term == Term(0)).map(|join| join.server)
+        self.joins.iter().rev().filter(|join| join.term == NOT_SENT).map(|join| join.server)
     }
 
     /// Stores a request to add a server if the leader accepted it.
@@ -116,7 +119,7 @@ impl World {
     /// Asks a leader to add a server, for the first time or again.
     fn send_join(&mut self, leader: ServerId, join: Join, trace: &mut Trace) {
         self.record(&mut trace.recorder, || match join.term {
-            Term(0) => What::Wants(leader, alloc::format!("add {}", join.server)),
+            NOT_SENT => What::Wants(leader, alloc::format!("add {}", join.server)),
             _ => What::Repeats(leader, join.server),
         });
         self.feed(leader, Input::Reconfigure(OPERATOR, Change::Add(join.server)), trace);

@@ -102,7 +102,7 @@ impl World {
             self.track_expiry(id, index, &request.operation, &applied);
             // `done` is false for a retry that the client's session recognised.
             if applied.done {
-                self.checker.done(self.now, id, index, &request);
+                self.checker.record_execution(self.now, id, index, &request);
                 self.checker.fresh().applied(&request, index);
             }
 
@@ -129,6 +129,7 @@ impl World {
         entry: &Entry,
         request: Option<&Request>,
     ) {
+        // `checker.applied` comes last, because it advances the commit index that the other two steps read.
         if let Payload::Membership(members) = &entry.payload {
             self.checker.reconfigured(self.now, index, &self.setup.members, members);
         }

@@ -17,7 +17,7 @@ use super::kv_store::ClientId;
 use crate::world::World;
 
 /// If the servers are a user's programs, a client ignores the redirect after each multiple of this many attempts.
-const MAX_REDIRECTS: u32 = 4;
+const IGNORE_REDIRECT_EVERY: u32 = 4;
 
 /// The redirects that a client has received for one operation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -57,8 +57,9 @@ impl World {
         }
         attempt.redirects.add(attempt.asked, leader);
 
+        // A recording of programs from version 0.1.9 or earlier replays only if its clients stay in the loop.
         let is_old_recording = self.outside.as_ref().is_some_and(|outside| outside.answers.has_looping_clients());
-        if attempt.redirects.has_loop_through(leader) && self.is_superseded_leader(leader) && !is_old_recording {
+        if attempt.redirects.has_loop_through(leader) && self.is_outdated_leader(leader) && !is_old_recording {
             let client = self.client_mut(id)?;
             let ignored = IgnoredRedirect { serial: client.serial, tries: attempt.tries, leader };
             client.ignored_redirects.push(ignored);
@@ -66,14 +67,14 @@ impl World {
         }
 
         // Two faulty programs can name each other as the leader. A client that never gives up must then ask the others.
-        if self.has_programs() && attempt.tries.is_multiple_of(MAX_REDIRECTS) {
+        if self.has_programs() && attempt.tries.is_multiple_of(IGNORE_REDIRECT_EVERY) {
             return None;
         }
         Some(leader)
     }
 
     /// Returns true if a server still leads, and another one leads in a higher term.
-    fn is_superseded_leader(&self, id: ServerId) -> bool {
+    fn is_outdated_leader(&self, id: ServerId) -> bool {
         let (Some(server), Some(newest_leader)) = (self.server(id), self.leading()) else { return false };
         server.leads() && server.term() < newest_leader.term()
     }

@@ -1,6 +1,6 @@
 //! The state of a server that metrics and checks compare before and after each of its steps.
 
-use raft_core::{Brief, Index, Input, Kind, Message, RoleName, ServerId, Term};
+use raft_core::{Brief, Index, Input, Kind, RoleName, ServerId, Term};
 
 use super::participant::Participant;
 
@@ -14,13 +14,13 @@ pub(crate) struct ServerSummary {
     pub(crate) last: Index,
     pub(crate) commit: Index,
     /// The index of the entry with its current configuration.
-    pub(crate) members: Index,
+    pub(crate) members_index: Index,
 }
 
 impl ServerSummary {
     pub(crate) fn of(node: &Participant) -> ServerSummary {
         let Brief { role, term, leader, last, commit, members_index } = node.brief();
-        ServerSummary { role, term, leader, last: last.index, commit, members: members_index }
+        ServerSummary { role, term, leader, last: last.index, commit, members_index }
     }
 
     /// Returns the term if the server is the leader.
@@ -32,13 +32,9 @@ impl ServerSummary {
 /// Returns the sender of an input that shows a follower that its leader is alive.
 #[inline]
 pub(crate) fn heartbeat_sender(input: &Input) -> Option<ServerId> {
-    match input {
-        Input::Message(envelope) if counts_as_heartbeat(&envelope.message) => Some(envelope.from),
+    let Input::Message(envelope) = input else { return None };
+    match envelope.message.kind() {
+        Kind::Append | Kind::Heartbeat | Kind::Snapshot | Kind::Stream => Some(envelope.from),
         _ => None,
     }
-}
-
-/// Returns true if a message shows a follower that its leader is alive.
-fn counts_as_heartbeat(message: &Message) -> bool {
-    matches!(message.kind(), Kind::Append | Kind::Heartbeat | Kind::Snapshot | Kind::Stream)
 }

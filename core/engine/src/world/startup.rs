@@ -34,6 +34,7 @@ impl World {
         compact::sort(&mut ids);
         ids.dedup();
 
+        // Pictures and texts use this term to tell the entries of `start` lines from the no-ops of later leaders.
         let last_entries = scenario.starts.iter().filter_map(|start| start.log.last());
         let given_term = last_entries.map(|(term, _)| *term).max().unwrap_or_default();
         let mut world = World {
@@ -108,7 +109,8 @@ impl World {
     /// Returns the protocol settings of a server, after the scenario's bugs have changed them.
     pub(crate) fn config_of(&self, id: ServerId) -> Config {
         let mut config = self.settings.of_server(id).config();
-        (self.setup.in_force.habits.sets)(&mut config);
+        let apply_bugs = self.setup.in_force.habits.sets;
+        apply_bugs(&mut config);
         config
     }
 }
@@ -125,7 +127,8 @@ fn initial_disk(members: Membership, start: Option<&Start>) -> Durable {
             None => Payload::Noop,
             Some(operation) => {
                 let operation = operation.clone();
-                Payload::Command(Request { client: None, serial: 0, operation, sessions: Sessions::All }.encode(0))
+                let request = Request { client: None, serial: 0, operation, sessions: Sessions::All };
+                Payload::Command(request.encode(Request::UNPADDED))
             }
         };
         disk.log.append(Entry { term: *term, payload });

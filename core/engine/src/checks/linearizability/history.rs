@@ -18,8 +18,8 @@ impl World {
     pub fn history(&self) -> Vec<Asked> {
         let mut history = Vec::new();
 
-        // The commands that the scenario has put into the logs may take effect at any time.
-        for request in self.checker.given() {
+        // The commands of `start` lines and of the load get no answer, so they may take effect at any time.
+        for request in self.checker.requests_without_client() {
             if !matches!(request.operation, Operation::Expire { .. }) {
                 history.push(Asked { client: None, operation: request.operation, invoked: Time::ZERO, told: None });
             }

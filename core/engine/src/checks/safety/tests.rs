@@ -88,7 +88,7 @@ fn initial_entries_have_no_client() {
         checker.stored(Time::ZERO, ServerId(1), at(index, 1), Term(1), &payload);
     }
     checker.stored(Time::ZERO, ServerId(1), at(3, 1), Term(1), &Payload::Noop);
-    assert_eq!(checker.given().map(|request| request.client).collect::<Vec<_>>(), [None]);
+    assert_eq!(checker.requests_without_client().map(|request| request.client).collect::<Vec<_>>(), [None]);
     assert_eq!(checker.stored_up_to(), Index(3));
 }
 

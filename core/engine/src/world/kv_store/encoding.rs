@@ -31,6 +31,9 @@ const SESSION_LIMIT_SHIFT: u32 = 8;
 const USUAL_BYTES: usize = 24;
 
 impl Request {
+    /// The `size` with which a command counts only as its own bytes.
+    pub(crate) const UNPADDED: u32 = 0;
+
     /// Encodes the command for the log. A command that is shorter than `size` counts as `size` bytes.
     pub fn encode(&self, size: u32) -> Command {
         let client = self.client.map_or(0, |client| client.0);

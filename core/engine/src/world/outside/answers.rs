@@ -3,7 +3,7 @@
 //! A program answers each input with effects and a *report* of its role, term, vote and log. Unlike a built-in server,
 //! it does not explain its decisions, so this module infers the [`Note`]s for the event list from successive reports.
 //!
-//! A program's [`Promise`] is the term and vote that it reported last. A [`ServerSummary`] summarises its state.
+//! A program's [`Promise`] is the term and vote that it reported last.
 
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
@@ -104,7 +104,8 @@ impl World {
         checked
     }
 
-    /// Records the decisions about terms and elections, and then `log_notes`. Returns true if it has inferred a note.
+    /// Records the decisions about terms and elections, and then `log_notes`. Returns true if it has inferred a note
+    /// besides `log_notes`.
     fn record_decisions(
         &mut self,
         id: ServerId,

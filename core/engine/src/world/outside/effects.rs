@@ -71,7 +71,7 @@ impl World {
             return Err(Problem::Program { server: id, fault: Fault { kind: "unknown receiver", text } });
         }
 
-        // A *storm* is a message that a program repeats far too often.
+        // In a *storm*, a program sends far too many messages to one server, whatever their content.
         if let Some(outside) = &mut self.outside {
             let is_storm = outside.storms.count(self.now, id, Repeated::Messages(to));
             if is_storm {
