@@ -1,7 +1,9 @@
-//! The recording of a run with programs: its scenario, and each input with its answer, as lines of JSON among the events
-//! of the run. It opens like any other run, although no program is there.
+//! The recording of a run with programs. It opens like any other run, although no program is there.
 //!
-//! An input has no context here: the scenario determines it.
+//! Each line is a JSON object. The first one has the scenario, and each *step* has one input with its answer. The
+//! other lines are events of the run. To read a recording, the scenario is played again with the recorded answers.
+//!
+//! A step has no [`InputContext`], because the scenario determines it.
 
 use alloc::borrow::ToOwned;
 use alloc::collections::VecDeque;
@@ -11,7 +13,7 @@ use alloc::string::{String, ToString};
 use raft_core::{ServerId, Time};
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::programs::answers::Answers;
-use raft_sim_scenario::programs::contract::{Answer, Fault, Input, OF_RUN as EVENTS, Programs};
+use raft_sim_scenario::programs::contract::{Answer, Fault, Input, OF_RUN, Programs};
 use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::{Scenario, format as text_of, parse, units};
 use serde_json::{Value, json};
@@ -19,19 +21,25 @@ use serde_json::{Value, json};
 use super::protocol;
 use super::run::{Played, Until, play_on};
 
-/// The fault of a program whose recorded inputs are others.
+/// The `event` of the first line.
+const RUN_EVENT: &str = OF_RUN[0];
+const STEP_EVENT: &str = OF_RUN[1];
+
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// The kind of fault for an input that differs from the recorded one.
 const OTHER_INPUT: &str = "other input";
 
 /// Returns the first line of a recording.
 pub fn first_line(scenario: &Scenario) -> String {
-    json!({"event": EVENTS[0], "protocol": protocol::VERSION, "scenario": text_of(scenario)}).to_string()
+    json!({"event": RUN_EVENT, "protocol": protocol::VERSION, "scenario": text_of(scenario)}).to_string()
 }
 
 /// Returns the line of an input. `answer` is the line of the program; without one, the program failed.
 pub fn step_line(at: Time, server: ServerId, input: &Input, answer: Option<&str>) -> String {
-    let place = format!(r#""event":"{}","t":{},"server":"{server}""#, EVENTS[1], protocol::millis(at));
+    let header = format!(r#""event":"{STEP_EVENT}","t":{},"server":"{server}""#, protocol::millis(at));
     let answer = answer.map(|answer| format!(r#","answer":{answer}"#)).unwrap_or_default();
-    format!(r#"{{{place},"input":{}{answer}}}"#, protocol::line(input))
+    format!(r#"{{{header},"input":{}{answer}}}"#, protocol::line(input))
 }
 
 /// Returns the last line of a recording that `raftlab play` sends for a failed lab. It names a line of the code.
@@ -40,49 +48,54 @@ pub fn diagnosis_line(text: &str) -> String {
     json!({"event": "diagnosis", "text": text}).to_string()
 }
 
-/// Returns the text of this line, if a recording has it.
+/// Returns the text of the [`diagnosis_line`], if a recording ends with one.
 #[doc(hidden)]
 pub fn diagnosis(recording: &str) -> Option<String> {
     let line: Value = serde_json::from_str(recording.lines().next_back()?).ok()?;
-    line["text"].as_str().filter(|_| line["event"] == "diagnosis").map(String::from)
+    if line["event"] != "diagnosis" {
+        return None;
+    }
+    line["text"].as_str().map(String::from)
 }
 
-/// Reads a recording and plays it once. Returns `None` for other files, and for a recording whose run has another course
-/// in this version.
+/// Reads a recording and replays it. Returns `None` for other files, and if the programs would get other inputs in this
+/// version.
 pub fn read(text: &str) -> Option<Played> {
-    let mut lines = text.trim_start_matches('\u{feff}').lines();
-    let first = lines.next().filter(|line| line.starts_with('{') && line.contains("\"run\""))?;
-    let first: Value = serde_json::from_str(first).ok()?;
-    let scenario = first.get("scenario").filter(|_| first["event"] == EVENTS[0])?;
-    let scenario = parse(scenario.as_str()?).ok()?.scenario;
-    let (mut recorded, mut last) = (RecordedPrograms::default(), Time::ZERO);
+    let mut lines = text.trim_start_matches(BYTE_ORDER_MARK).lines();
+    let scenario = read_scenario(lines.next()?)?;
+
+    let mut recorded = RecordedPrograms::default();
     for line in lines {
-        let mut line: Value = serde_json::from_str(line).ok()?;
-        match line["event"].as_str()? {
-            "step" => {
-                // The time is in milliseconds, with up to three decimals.
-                last = units::time(&format!("{}ms", line["t"])).unwrap_or(last);
-                let input = line["input"].take().to_string();
-                let answer = line.get("answer").map(ToString::to_string);
-                recorded.steps.push_back((line["server"].as_str()?.to_owned(), input, answer));
-            }
-            "problem" => recorded.problem = line["text"].as_str()?.to_owned(),
-            _ => {}
-        }
+        recorded.add_line(line)?;
     }
 
-    // A recording does not name its version, so only a replay tells which clients it had.
+    // Up to version 0.1.9, clients kept following redirects to an outdated leader. A recording does not name the
+    // version of the simulator, so only a replay tells which clients it had.
     for programs in [Answers::none(), Answers::with_looping_clients()] {
-        let mut recorded = recorded.clone();
-        let played = play_on(&Scenario { programs, ..scenario.clone() }, &mut Until(last), &mut recorded);
-        if !recorded.is_other {
+        let mut replay = recorded.clone();
+        let played = play_on(&Scenario { programs, ..scenario.clone() }, &mut Until(recorded.end), &mut replay);
+        if !replay.has_diverged {
             return Some(played);
         }
     }
     None
 }
 
-/// Returns the scenario of a recorded run, without the steps that come after its problem.
+/// Reverses [`first_line`].
+fn read_scenario(line: &str) -> Option<Scenario> {
+    // Most other files are refused without parsing them.
+    if !line.starts_with('{') || !line.contains("\"run\"") {
+        return None;
+    }
+
+    let line: Value = serde_json::from_str(line).ok()?;
+    if line["event"] != RUN_EVENT {
+        return None;
+    }
+    Some(parse(line["scenario"].as_str()?).ok()?.scenario)
+}
+
+/// Returns the scenario of a recorded run, without the steps after its problem. After a failed expectation, all stay.
 pub fn shown(played: Played) -> Scenario {
     let Played { mut scenario, problem, steps, .. } = played;
     if problem.is_some_and(|problem| !matches!(problem, Problem::Expected { .. })) {
@@ -91,13 +104,47 @@ pub fn shown(played: Played) -> Scenario {
     scenario
 }
 
-/// The programs of a recording.
+/// A substitute for the programs, which gives their recorded answers in order.
 #[derive(Clone, Default)]
 struct RecordedPrograms {
-    /// The server, the input and the answer of each step.
-    steps: VecDeque<(String, String, Option<String>)>,
+    /// The steps that are not replayed yet.
+    steps: VecDeque<RecordedStep>,
+    /// The time of the last step.
+    end: Time,
+    /// The message with which the run failed; empty if it passed.
     problem: String,
-    is_other: bool,
+    /// True once the replay has asked for another step than the next recorded one.
+    has_diverged: bool,
+}
+
+#[derive(Clone)]
+struct RecordedStep {
+    server: String,
+    /// JSON, as [`Value`] prints it.
+    input: String,
+    /// `None` if the program failed.
+    answer: Option<String>,
+}
+
+impl RecordedPrograms {
+    /// Stores a step or the problem, and skips other events. Returns `None` for a malformed line.
+    fn add_line(&mut self, line: &str) -> Option<()> {
+        let line: Value = serde_json::from_str(line).ok()?;
+        match line["event"].as_str()? {
+            STEP_EVENT => {
+                // The time is in milliseconds, with up to three decimals.
+                self.end = units::time(&format!("{}ms", line["t"])).unwrap_or(self.end);
+                self.steps.push_back(RecordedStep {
+                    server: line["server"].as_str()?.to_owned(),
+                    input: line["input"].to_string(),
+                    answer: line.get("answer").map(ToString::to_string),
+                });
+            }
+            "problem" => self.problem = line["text"].as_str()?.to_owned(),
+            _ => {}
+        }
+        Some(())
+    }
 }
 
 impl Programs for RecordedPrograms {
@@ -106,17 +153,26 @@ impl Programs for RecordedPrograms {
     }
 
     fn extended_step(&mut self, server: ServerId, input: &Input, _: InputContext) -> ExtendedReply {
-        let asked = serde_json::from_str::<Value>(&protocol::line(input)).unwrap_or_default().to_string();
-        let step = self.steps.pop_front().filter(|(of, known, _)| *of == server.to_string() && *known == asked);
-        let Some((_, _, answer)) = step else {
-            self.is_other = true;
-            return Err(Fault { kind: OTHER_INPUT, text: String::new() });
+        // Printing both inputs through `Value` makes their texts comparable.
+        let input_json = serde_json::from_str::<Value>(&protocol::line(input)).unwrap_or_default().to_string();
+        let step = match self.steps.pop_front() {
+            Some(step) if step.server == server.to_string() && step.input == input_json => step,
+            _ => {
+                self.has_diverged = true;
+                return Err(Fault { kind: OTHER_INPUT, text: String::new() });
+            }
         };
+
         let is_start = matches!(input, Input::Start(_));
-        answer.and_then(|answer| protocol::extended_answer(&answer, is_start).ok()).ok_or_else(|| {
-            let text = self.problem.strip_prefix(&format!("{server}: ")).unwrap_or(&self.problem);
-            Fault { kind: "recorded", text: text.to_owned() }
-        })
+        if let Some(line) = &step.answer
+            && let Ok(answer) = protocol::extended_answer(line, is_start)
+        {
+            return Ok(answer);
+        }
+
+        // The program failed here. `Problem` adds the name of the server to the text again.
+        let text = self.problem.strip_prefix(&format!("{server}: ")).unwrap_or(&self.problem);
+        Err(Fault { kind: "recorded", text: text.to_owned() })
     }
 
     fn stop(&mut self, _server: ServerId) {}

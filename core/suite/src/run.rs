@@ -1,10 +1,11 @@
 //! A run: a scenario on live programs, from the start to the end or to the first problem.
 //!
-//! The world stops at each answer that it does not know. Most events end with the work of one server, and go on when the
-//! answer is there. Any other event first happens in a copy, until all its answers are known.
+//! The world stops with a [`Question`] at each input whose answer it does not know. Most events end with the work of
+//! one server, and continue when its program has answered. Any other event cannot pause, so it is repeated in a copy of
+//! the run until all its answers are known.
 //!
-//! A [`Director`] can add steps while the run goes on. They get the time at which they happen, so the scenario with these
-//! steps repeats the run.
+//! A [`Director`] can add steps while the run goes on. They get the time at which they happen, so the scenario with
+//! these steps repeats the run.
 
 use alloc::collections::BTreeSet;
 use alloc::string::String;
@@ -15,9 +16,9 @@ use raft_core::{ServerId, Time};
 use raft_sim_engine::checks::linearizability::Verdict;
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{self, Trace};
-use raft_sim_engine::world::network::Place;
-use raft_sim_engine::world::run::Run;
+use raft_sim_engine::world::event_log::{self, Failure, Trace};
+use raft_sim_engine::world::network::{Loss, Place};
+use raft_sim_engine::world::run::{PATIENCE, Run};
 use raft_sim_explain::narration::line;
 use raft_sim_scenario::programs::answers::{Answers, Question};
 use raft_sim_scenario::programs::contract::{Feature, Input, Programs};
@@ -58,47 +59,41 @@ pub fn play(scenario: &Scenario, programs: &mut dyn Programs) -> Played {
 
 /// Runs a scenario, and then the steps of a director.
 pub fn play_on(scenario: &Scenario, director: &mut dyn Director, programs: &mut dyn Programs) -> Played {
+    // Every answer comes from `programs`, even if the scenario has those of an earlier run.
     let no_answers =
         if scenario.programs.has_looping_clients() { Answers::with_looping_clients() } else { Answers::none() };
     let mut directed = Scenario { programs: no_answers, ..scenario.clone() };
     let mut live = LiveRun::start(&mut directed, programs);
-    let ids: Vec<ServerId> = live.run.world().servers().iter().map(|server| server.id).collect();
+
+    // Only running programs say what they support, so this is read before any can crash.
     let features = Feature::ALL.iter().map(|(feature, _)| *feature);
     let supports = features.filter(|feature| live.run.world().supports(*feature)).collect();
-    let problem = loop {
-        if let Some(problem) = live.problem() {
-            break Some(problem);
-        }
-        if live.run.steps_done() == directed.steps.len()
-            && let Some(step) = director.next(live.run.world())
-        {
-            directed.steps.push(step);
-            live.run.rewrite(Arc::new(directed.clone()));
-        }
-        if live.run.is_over() || !live.step() {
-            break match live.run.world().linearize() {
-                Verdict::Broken(asked) => Some(Problem::NotLinearizable(asked)),
-                Verdict::Linearizable(_) | Verdict::GaveUp => None,
-            };
-        }
-    };
-    ids.into_iter().for_each(|id| live.programs.stop(id));
-    let (end, done) = (live.run.world().now(), live.run.steps_done());
+    let servers: Vec<ServerId> = live.run.world().ids().collect();
+
+    let problem = live.play_to_end(&mut directed, director);
+    for id in servers {
+        live.connection.programs.stop(id);
+    }
+
+    let end = live.run.world().now();
     directed.programs = live.run.world().answers();
-    let (scenario, steps) = without_waits(directed, scenario.steps.len(), done);
-    Played { scenario, problem, records: live.records, steps, end, supports }
+    let steps = remove_waits(&mut directed.steps, scenario.steps.len(), live.run.steps_done());
+    Played { scenario: directed, problem, records: live.connection.records, steps, end, supports }
 }
 
-/// Removes the steps of a director that only wait: the next step has a time of its own.
-fn without_waits(mut scenario: Scenario, given: usize, done: usize) -> (Scenario, usize) {
-    let (mut place, mut finished) = (0, done);
-    scenario.steps.retain(|step| {
-        place += 1;
-        let keeps = place <= given || !step.actions.is_empty();
-        finished -= usize::from(!keeps && place <= done);
-        keeps
-    });
-    (scenario, finished)
+/// Removes the steps of a director that only wait, because the next step has a time of its own. Returns the number of
+/// finished steps that remain.
+fn remove_waits(steps: &mut Vec<Step>, first_of_director: usize, steps_done: usize) -> usize {
+    let mut remaining_done = steps_done;
+    for (index, step) in core::mem::take(steps).into_iter().enumerate() {
+        let is_wait = index >= first_of_director && step.actions.is_empty();
+        if !is_wait {
+            steps.push(step);
+        } else if index < steps_done {
+            remaining_done -= 1;
+        }
+    }
+    remaining_done
 }
 
 /// A director who only waits until a time.
@@ -110,130 +105,192 @@ impl Director for Until {
     }
 }
 
-/// A run whose programs answer while it goes on.
-struct LiveRun<'p> {
-    run: Run,
-    trace: Trace,
+/// The programs of a run, and the records to which their answers are added.
+struct Connection<'p> {
     programs: &'p mut dyn Programs,
-    records: Vec<Record>,
-    /// The number of records before the event that happens.
-    recorded: usize,
-    /// The servers whose program runs.
+    /// The servers whose program has got an input since it was last stopped.
     running: BTreeSet<ServerId>,
-    /// The number of messages so far.
-    flights: u64,
+    records: Vec<Record>,
 }
 
-impl<'p> LiveRun<'p> {
-    fn start(scenario: &mut Scenario, programs: &'p mut dyn Programs) -> LiveRun<'p> {
-        let mut trace = Trace::new();
-        let (mut records, mut running) = (Vec::new(), BTreeSet::new());
-        let run = loop {
-            let run = Run::new(Arc::new(scenario.clone()), &mut trace);
-            let Some((question, context)) = run.world().question_in_context() else { break run };
-            trace.drain().for_each(drop);
-            let reply = ask(programs, question, context, Time::ZERO, &mut records, &mut running);
-            let inputs = question.inputs;
-            drop(run);
-            scenario.programs.add(inputs, reply);
-        };
-        let mut live = LiveRun { run, trace, programs, records, recorded: 0, running, flights: 0 };
-        live.record();
-        live
+impl Connection<'_> {
+    /// Asks a program, and records its answer.
+    fn ask(&mut self, question: &Question, context: InputContext, at: Time) -> ExtendedReply {
+        let Question { server, input, .. } = question;
+
+        // A server can crash and restart within one event, before `stop_crashed` sees it.
+        if matches!(input, Input::Start(_)) && self.running.contains(server) {
+            self.programs.stop(*server);
+        }
+        self.running.insert(*server);
+
+        let reply = self.programs.extended_step(*server, input, context);
+        let answer = reply.as_ref().ok().map(|extended| extended.answer.clone());
+        self.records.push(Record { at, what: What::Step { server: *server, input: input.clone(), answer } });
+        reply
     }
 
-    /// Lets the next event happen. Returns false if there is none.
-    fn step(&mut self) -> bool {
-        if !self.run.can_wait_in_next() {
-            while let Some((question, context, at)) = self.run.next_question() {
-                let reply = ask(self.programs, &question, context, at, &mut self.records, &mut self.running);
-                self.run.add_answer(&question, reply);
-            }
-        }
-        if !self.run.step(&mut self.trace) {
-            return false;
-        }
-        while let Some((question, context)) = self.run.world().question_in_context() {
-            let reply =
-                ask(self.programs, question, context, self.run.world().now(), &mut self.records, &mut self.running);
-            self.run.answer_question(reply, &mut self.trace);
-        }
-        self.record();
-        true
-    }
-
-    /// Records the last event, and ends the programs of crashed servers.
-    fn record(&mut self) {
-        let world = self.run.world();
-        let mut before = Vec::new();
-        let first = self.flights;
-        let flights = if world.flights_sent() > first { world.flights() } else { Vec::new() };
-        for flight in flights.into_iter().filter(|flight| flight.id > first) {
-            self.flights = self.flights.max(flight.id);
-            if let (Place::Server(from), Place::Server(to), Some(body)) =
-                (flight.from, flight.to, flight.parcel.of_program())
-            {
-                let what = What::Sends { flight: flight.id, from, to, body: body.clone() };
-                self.records.push(Record { at: flight.sent, what });
-            }
-        }
-        for record in self.trace.drain() {
-            let what = match &record.what {
-                event_log::What::Arrived(trip) if trip.from.server().is_some() && trip.to.server().is_some() => {
-                    What::Arrives(trip.id)
-                }
-                event_log::What::Asks { .. } | event_log::What::Ended { .. } => {
-                    What::Client(String::from(line(&record).text))
-                }
-                event_log::What::Crashed(id, _) => {
-                    before.push(Record { at: record.at, what: What::Crashes(*id) });
-                    What::Act(String::from(line(&record).text))
-                }
-                what if is_act(what) => What::Act(String::from(line(&record).text)),
-                _ => continue,
-            };
-            before.push(Record { at: record.at, what });
-        }
-        // The programs answer to what happened.
-        self.records.splice(self.recorded..self.recorded, before);
-        self.recorded = self.records.len();
+    fn stop_crashed(&mut self, world: &World) {
         for id in self.running.extract_if(.., |id| world.server(*id).is_none_or(|server| !server.is_up())) {
             self.programs.stop(id);
         }
     }
+}
 
-    /// Returns the reason why the run failed.
+/// A run whose programs answer while it goes on.
+struct LiveRun<'p> {
+    run: Run,
+    trace: Trace,
+    connection: Connection<'p>,
+    /// The number of records before the current event.
+    event_start: usize,
+    /// The highest ID of a message that was seen in flight. IDs grow in sending order.
+    last_flight: u64,
+}
+
+impl<'p> LiveRun<'p> {
+    /// Starts all servers, and adds their first answers to the scenario.
+    fn start(scenario: &mut Scenario, programs: &'p mut dyn Programs) -> LiveRun<'p> {
+        let mut connection = Connection { programs, running: BTreeSet::new(), records: Vec::new() };
+        let mut trace = Trace::new();
+
+        // The start cannot pause either, so it is repeated with one more answer each time.
+        let run = loop {
+            let run = Run::new(Arc::new(scenario.clone()), &mut trace);
+            let Some((question, context)) = run.world().question_in_context() else { break run };
+            trace.drain().for_each(drop);
+
+            let reply = connection.ask(question, context, Time::ZERO);
+            let inputs = question.inputs;
+            // `add` would copy all answers while the run still shares them.
+            drop(run);
+            scenario.programs.add(inputs, reply);
+        };
+
+        let mut live = LiveRun { run, trace, connection, event_start: 0, last_flight: 0 };
+        live.finish_event();
+        live
+    }
+
+    /// Plays until the end or the first problem, and adds the director's steps to `scenario`.
+    fn play_to_end(&mut self, scenario: &mut Scenario, director: &mut dyn Director) -> Option<Problem> {
+        loop {
+            if let Some(problem) = self.problem() {
+                return Some(problem);
+            }
+
+            if self.run.steps_done() == scenario.steps.len()
+                && let Some(step) = director.next(self.run.world())
+            {
+                scenario.steps.push(step);
+                self.run.rewrite(Arc::new(scenario.clone()));
+            }
+
+            if self.run.is_over() || !self.execute_event() {
+                break;
+            }
+        }
+
+        match self.run.world().linearize() {
+            Verdict::Broken(requests) => Some(Problem::NotLinearizable(requests)),
+            Verdict::Linearizable(_) | Verdict::GaveUp => None,
+        }
+    }
+
+    /// Executes the next event. Returns false if there is none.
+    fn execute_event(&mut self) -> bool {
+        // An event that cannot pause gets all its answers in advance.
+        if !self.run.can_wait_in_next() {
+            while let Some((question, context, at)) = self.run.next_question() {
+                let reply = self.connection.ask(&question, context, at);
+                self.run.add_answer(&question, reply);
+            }
+        }
+
+        if !self.run.step(&mut self.trace) {
+            return false;
+        }
+        while let Some((question, context)) = self.run.world().question_in_context() {
+            let reply = self.connection.ask(question, context, self.run.world().now());
+            self.run.answer_question(reply, &mut self.trace);
+        }
+
+        self.finish_event();
+        true
+    }
+
+    /// Completes the records of an event, and stops the programs of crashed servers. The programs' answers are already
+    /// recorded: the world's records go before them, and the sent messages after them.
+    fn finish_event(&mut self) {
+        self.record_sent_messages();
+
+        let world_records = take_records(&mut self.trace);
+        self.connection.records.splice(self.event_start..self.event_start, world_records);
+        self.event_start = self.connection.records.len();
+
+        self.connection.stop_crashed(self.run.world());
+    }
+
+    fn record_sent_messages(&mut self) {
+        let world = self.run.world();
+        let last_seen = self.last_flight;
+        if world.flights_sent() <= last_seen {
+            return;
+        }
+
+        for flight in world.flights().into_iter().filter(|flight| flight.id > last_seen) {
+            self.last_flight = self.last_flight.max(flight.id);
+            if let (Place::Server(from), Place::Server(to)) = (flight.from, flight.to)
+                && let Some(body) = flight.parcel.of_program()
+            {
+                let what = What::Sends { flight: flight.id, from, to, body: body.clone() };
+                self.connection.records.push(Record { at: flight.sent, what });
+            }
+        }
+    }
+
+    /// Returns the mistake of a program, or else the first failure of the scenario's steps.
     fn problem(&self) -> Option<Problem> {
         let world = self.run.world();
         if let Some(problem) = world.problem() {
             return Some(problem.clone());
         }
+
         let failure = self.run.failures().first()?;
         let step = self.run.scenario().steps.get(failure.step)?;
-        let within = |time: Option<Time>| time.map(|time| alloc::format!(" within {time}")).unwrap_or_default();
-        let (condition, within) = match (failure.action.and_then(|action| step.actions.get(action)), &step.trigger) {
-            (Some(Action::Expect { predicate, within: time }), _) => (predicate, within(*time)),
-            (Some(action), _) => {
+        match failure.action.and_then(|index| step.actions.get(index)) {
+            Some(Action::Expect { predicate, within }) => Some(self.unmet_condition(predicate, *within, failure)),
+            Some(action) => {
                 let reason = String::from(failure.found.clone());
-                return Some(Problem::Impossible { action: format_action(action), reason });
+                Some(Problem::Impossible { action: format_action(action), reason })
             }
-            (None, Trigger::When { predicate, within: time }) => {
-                (predicate, within(Some(time.unwrap_or(raft_sim_engine::world::run::PATIENCE))))
+            // No action failed, so the step has waited in vain for its condition.
+            None => {
+                let Trigger::When { predicate, within } = &step.trigger else { return None };
+                if let Predicate::Is(Who::Server(server), State::Leader) = predicate
+                    && let Some(leader) = world.leader()
+                    && leader != *server
+                {
+                    return Some(Problem::OtherLeader { server: *server, leader });
+                }
+                Some(self.unmet_condition(predicate, Some(within.unwrap_or(PATIENCE)), failure))
             }
-            (None, _) => return None,
-        };
-        if let (None, Predicate::Is(Who::Server(server), State::Leader)) = (failure.action, condition)
-            && let Some(leader) = world.leader().filter(|leader| leader != server)
-        {
-            return Some(Problem::OtherLeader { server: *server, leader });
         }
-        // A state machine without its snapshot is the reason why it lacks values.
-        let unrestored = world.servers().iter().find_map(|server| Some((server.id, world.unrestored(server.id)?)));
-        if let Some((server, snapshot)) = unrestored {
-            return Some(Problem::NotRestored { server, snapshot });
+    }
+
+    /// Explains why the condition of an `expect` or a `when` does not hold.
+    fn unmet_condition(&self, condition: &Predicate, within: Option<Time>, failure: &Failure) -> Problem {
+        let world = self.run.world();
+
+        // A server that has not restored its snapshot lacks values, so that mistake is reported instead.
+        for server in world.ids() {
+            if let Some(snapshot) = world.unrestored(server) {
+                return Problem::NotRestored { server, snapshot };
+            }
         }
+
         let found = match condition {
-            // The state of each server shows more than the missing leader.
+            // The role of each server says more than the fact that there is no leader.
             Predicate::SomeLeader | Predicate::OneLeader => {
                 let is_leader = |id| Predicate::Is(Who::Server(id), State::Leader);
                 Text::list(world.ids().map(|id| world.finding(&is_leader(id))))
@@ -241,16 +298,41 @@ impl<'p> LiveRun<'p> {
             _ => failure.found.clone(),
         };
         let mut found = String::from(found);
-        if let Some(cause) = possible_cause(condition, world, &self.records) {
+        if let Some(cause) = possible_cause(condition, world, &self.connection.records) {
             append_cause(&mut found, &cause);
         }
+
+        let within = within.map(|time| alloc::format!(" within {time}")).unwrap_or_default();
         let condition = alloc::format!("{}{within}", format_predicate(condition));
-        Some(Problem::Expected { condition, found })
+        Problem::Expected { condition, found }
     }
 }
 
-/// Returns true for what a person or a scenario does.
-fn is_act(what: &event_log::What) -> bool {
+/// Empties the world's trace, and converts its arrivals between servers, its events of clients and its actions.
+fn take_records(trace: &mut Trace) -> Vec<Record> {
+    let mut records = Vec::new();
+    for record in trace.drain() {
+        let sentence = || String::from(line(&record).text);
+        let what = match &record.what {
+            event_log::What::Arrived(trip) if trip.from.server().is_some() && trip.to.server().is_some() => {
+                What::Arrives(trip.id)
+            }
+            event_log::What::Asks { .. } | event_log::What::Ended { .. } => What::Client(sentence()),
+            // A crash has one record for the picture, and one for the text.
+            event_log::What::Crashed(id, _) => {
+                records.push(Record { at: record.at, what: What::Crashes(*id) });
+                What::Act(sentence())
+            }
+            what if is_action(what) => What::Act(sentence()),
+            _ => continue,
+        };
+        records.push(Record { at: record.at, what });
+    }
+    records
+}
+
+/// Returns true for an action of a person or a scenario, other than a crash.
+fn is_action(what: &event_log::What) -> bool {
     use event_log::What as Of;
     matches!(
         what,
@@ -267,31 +349,9 @@ fn is_act(what: &event_log::What) -> bool {
             | Of::Held(_)
             | Of::Released(_)
             | Of::Duplicated(_)
-            | Of::Lost(_, raft_sim_engine::world::network::Loss::Dropped)
+            | Of::Lost(_, Loss::Dropped)
             | Of::ClientPaused(_)
             | Of::ClientResumed(_)
             | Of::Says(_)
     )
-}
-
-/// Asks a program, and records its answer.
-fn ask(
-    programs: &mut dyn Programs,
-    question: &Question,
-    context: InputContext,
-    at: Time,
-    records: &mut Vec<Record>,
-    running: &mut BTreeSet<ServerId>,
-) -> ExtendedReply {
-    let Question { server, input, .. } = question;
-    // A server can crash and restart within one event.
-    if matches!(input, Input::Start(_)) && running.contains(server) {
-        programs.stop(*server);
-    }
-    running.insert(*server);
-    let reply = programs.extended_step(*server, input, context);
-    let answer = reply.as_ref().ok().map(|extended| extended.answer.clone());
-    let what = What::Step { server: *server, input: input.clone(), answer };
-    records.push(Record { at, what });
-    reply
 }
