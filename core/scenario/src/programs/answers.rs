@@ -37,7 +37,7 @@ impl History {
 
 /// The servers of a scenario: the Raft of this project, or programs with these answers.
 ///
-/// A scenario's text does not contain them. The answers are only a cache, so comparisons and hashes ignore them.
+/// A scenario's text does not contain them. The stored replies are only a cache, so comparisons ignore them.
 #[derive(Clone, Default)]
 pub struct Answers {
     /// `None` for the Raft of this project.
@@ -84,7 +84,7 @@ impl Answers {
 
 impl PartialEq for Answers {
     fn eq(&self, other: &Answers) -> bool {
-        self.are_needed() == other.are_needed()
+        self.are_needed() == other.are_needed() && self.has_looping_clients == other.has_looping_clients
     }
 }
 
