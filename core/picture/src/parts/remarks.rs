@@ -72,22 +72,23 @@ pub fn row_end(sheet: &Sheet<'_>, grid: &Grid, id: ServerId) -> f64 {
 
 /// Draws the remarks that fit after their logs, and returns the others.
 pub fn draw<'s>(sheet: &mut Sheet<'s>, grid: &Grid) -> Vec<(&'s Remark, &'s Seat)> {
-    let right = sheet.seating.width - sheet.seating.buttons - 3.0;
-    let gap = if right - grid.left < 260.0 { 4.0 } else { 9.0 };
+    let mut remarks = first_remarks(sheet);
+    remarks.retain(|(remark, seat)| !try_draw_after_log(sheet, grid, remark, seat));
+    remarks
+}
 
-    let mut left_over = Vec::new();
-    for (remark, seat) in first_remarks(sheet) {
-        let left = row_end(sheet, grid, seat.id) + gap;
-        let Some((marks, width)) = block(sheet, remark, point(right - left, sheet.seating.pitch)) else {
-            left_over.push((remark, seat));
-            continue;
-        };
+/// Draws a remark in its server's row. Returns false if it does not fit there.
+fn try_draw_after_log(sheet: &mut Sheet<'_>, grid: &Grid, remark: &Remark, seat: &Seat) -> bool {
+    let seating = sheet.seating;
+    let right = seating.width - seating.buttons - 3.0;
+    let is_narrow = right - grid.left < 260.0;
+    let left = row_end(sheet, grid, seat.id) + if is_narrow { 4.0 } else { 9.0 };
+    let Some((marks, width)) = block(sheet, remark, point(right - left, seating.pitch)) else { return false };
 
-        sheet.row_ends.push((seat.id, right));
-        note_area(sheet, remark, Rect::around(point(left + width / 2.0, seat.at.y), width, sheet.seating.pitch * 0.8));
-        sheet.add(Layer::Facts, Group::new(Subject::Part("remark"), point(left, seat.at.y), marks).into());
-    }
-    left_over
+    sheet.row_ends.push((seat.id, right));
+    note_area(sheet, remark, Rect::around(point(left + width / 2.0, seat.at.y), width, seating.pitch * 0.8));
+    sheet.add(Layer::Facts, Group::new(Subject::Part("remark"), point(left, seat.at.y), marks).into());
+    true
 }
 
 /// Writes the most important remark without room under its island.
