@@ -32,7 +32,7 @@ pub fn are_shown(sheet: &Sheet<'_>) -> bool {
     sheet.moment.has_log_bars() && follows_end && sheet.subjects.ringed_index().is_none()
 }
 
-/// The layout of each row, whose middle line is at the height 0.
+/// The layout of each row, whose middle line is at y = 0.
 struct Scale {
     committed: u64,
     /// The area of the longest possible bar.
@@ -45,9 +45,10 @@ impl Scale {
     fn of(sheet: &Sheet<'_>) -> Scale {
         let seating = sheet.seating;
         let committed = sheet.moment.history.map_or(0, |history| history.committed().0);
-        // Rails and trays are about single entries, so the bars take their room.
+        // The quorums and disks left of the logs are about single entries, so the bars take their room.
         let left = seating.logs.0 - seating.reserved.before_logs() + 2.0;
         let right = seating.logs.1;
+        // The width of the words is a multiple of their font size.
         let for_words = sheet.view.smallest() * 8.4;
 
         // The words are above the bar in a narrow row that is high enough, and otherwise after it.

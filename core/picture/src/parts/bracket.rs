@@ -1,7 +1,7 @@
 //! The bracket under the entries that are committed in the cluster.
 //!
 //! A row shows only what its server knows. The bracket appears where a server has a committed entry without knowing
-//! it, and no count of copies says so.
+//! it, and no count of copies says so. It is drawn under one *island*, which is a side of a partition.
 
 use alloc::vec::Vec;
 
@@ -20,6 +20,7 @@ use crate::text;
 /// The free width after the label. Right before the count of a later entry, it would read as "committed x=2".
 const AFTER_LABEL: f64 = 24.0;
 
+/// Draws the bracket. The counts of copies must be drawn already.
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let moment = sheet.moment;
     let Some(history) = moment.history else { return };

@@ -18,7 +18,7 @@ const LEADING: f64 = 2.0;
 
 /// Draws the checks. The texts in and around the logs must be there already.
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
-    // The card of a message marks its own entry.
+    // While the reader inspects a message, a ring already marks the entry that decided about it.
     if sheet.moment.checks.is_empty() || sheet.view.deciding.is_some() {
         return;
     }
@@ -39,7 +39,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         let centre = is_missing.then(|| cell.centre());
         let Some(at) = centre.into_iter().chain(points_around(cell)).find(is_free) else { continue };
 
-        // A remark can stand where the missing entry would be.
+        // The frame of a missing entry is left out if it would cross the words of a remark.
         if !is_missing || !letters.iter().any(|area| area.overlaps(cell)) {
             let frame = Shape::plate(cell.grown(1.0), (cell.width() / 5.0).min(9.0)).named("checked");
             let pen = if check.passes { Pen::new(Colour::Edge, 1.0) } else { Pen::new(Colour::Ink, 2.0) };

@@ -33,7 +33,7 @@ use crate::view::Arrangement;
 /// The width of a request such as "x=2 → S1".
 const REQUEST_WITH_SERVER: f64 = 75.0;
 
-/// The width that the number of a request leaves for a short operation. An attempt leaves a gap more.
+/// The width of a short request such as "x=2". "#2" and "attempt 2" appear only if they leave this much room.
 const SHORT_REQUEST: f64 = 40.0;
 
 /// The gap between two texts in a line.
@@ -136,10 +136,13 @@ impl<'c> Card<'c> {
             _ => CardSize::Large,
         };
         let face = Rect::new(0.0, -height / 2.0, width, height / 2.0);
+        // Two lines are each about a fifth of the height from the middle.
         let lower_y = if size == CardSize::OneLine { 0.0 } else { height * 0.205 };
         let (texts, font_size) = match size {
             CardSize::Large => (Rect::new(36.0, -lower_y, width - 8.0, lower_y), 14.0),
-            _ => (Rect::new(25.0, -lower_y, width - 6.0, lower_y), sheet.view.smallest()),
+            CardSize::OneLine | CardSize::Small => {
+                (Rect::new(25.0, -lower_y, width - 6.0, lower_y), sheet.view.smallest())
+            }
         };
 
         let ink = if client.is_wronged {
@@ -274,8 +277,8 @@ impl<'c> Card<'c> {
     }
 }
 
-/// Returns what the clients of a card wait for, if that is the same and fits into a width. A story has captions for
-/// this, but that of a sandbox is often about something else.
+/// Returns what the clients of a card wait for, if that is the same and fits into a width. Only a sandbox needs this,
+/// because the captions of a story already give the reason.
 fn reason_for_wait(sheet: &Sheet<'_>, members: &[&ClientState<'_>], room: f64) -> Option<String> {
     let Sheet { moment, view, subjects, .. } = *sheet;
     let has_logs = view.arrangement == Arrangement::Rows;
@@ -327,7 +330,7 @@ fn request(sheet: &Sheet<'_>, client: &ClientState<'_>, font: Font, room: f64) -
     if let (ClientPlace::Above, Some(server)) = (sheet.seating.client_place, client.asked) {
         let server = view.say(server);
         let mut with_server: Vec<_> = choices.iter().map(|words| alloc::format!("{words} → {server}")).collect();
-        // Nothing else says for whom it waits.
+        // A card above the servers has no line to its server, so a waiting client prefers this name to its operation.
         if view.is_sandbox && client.verdict.is_none() {
             with_server.push(alloc::format!("→ {server}"));
         }

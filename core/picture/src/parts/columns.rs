@@ -44,6 +44,12 @@ const LONG_VALUE: f64 = 51.0;
 /// The height from which an entry has two lines.
 pub const TWO_LINES: f64 = 34.0;
 
+/// The step below which entries are low, and have only a thin gap between them.
+const TINY: f64 = 20.0;
+
+/// The number of entries that all servers must have dropped before a lesson about snapshots folds them.
+const MIN_DROPPED_TO_FOLD: u64 = 4;
+
 /// The width of the logs from which they can afford a wide fold beside roomy columns.
 const SPACIOUS: f64 = 480.0;
 
@@ -53,7 +59,7 @@ const WIDE_FOLD: f64 = 150.0;
 /// The width of the logs in a file that has grown to show all entries.
 const POSTER: f64 = 1_300.0;
 
-/// The content of the last entry, and of so many before it, decides the width of a column.
+/// The number of entries before the last one whose content also decides the width of a column.
 const MEASURED_ENTRIES: u64 = 8;
 
 /// The least width of the bar with the folded entries.
@@ -79,7 +85,7 @@ pub struct Fold {
 }
 
 impl Fold {
-    /// Returns the right edge of an index in whole pixels, so that a further entry seldom changes a stripe.
+    /// Returns the right edge of an index in whole pixels, so that a further entry seldom changes the drawn bar.
     fn edge(self, index: u64) -> f64 {
         let count = (self.last - self.after).max(1);
         self.left + ((index - self.after).saturating_mul((self.width - 4.0) as u64) / count) as f64
@@ -131,7 +137,7 @@ impl Grid {
         let mut count = (((space.room - fold) / step) as u64).max(1);
         let mut first = space.first_column(count);
 
-        // Choose again if they miss the fork or the end of the logs.
+        // A sandbox chooses again if they miss the fork or the end of the logs.
         let fork = sheet.moment.fork();
         let mut kept = None;
         if let Some(index) = fork
@@ -157,7 +163,7 @@ impl Grid {
             fork,
             step,
             width: entry_width(step),
-            height: if step < 20.0 { space.height.min(24.0) } else { space.height },
+            height: if step < TINY { space.height.min(24.0) } else { space.height },
             terms: Vec::new(),
             has_bare_terms: space.has_bare_terms,
             readable_step: space.readable_step,
@@ -201,7 +207,8 @@ impl Grid {
         parts.into_iter().flatten()
     }
 
-    /// Returns the right edge of an index, folded or not; for 0, the left edge of the logs.
+    /// Returns the right edge of an index, folded or not; for 0, the left edge of the logs. An index beyond the picture
+    /// gets the edge of the last column.
     pub fn edge(&self, index: u64) -> f64 {
         match index.min(self.last_shown()).checked_sub(self.columns.first) {
             Some(column) => self.left + self.fold + (column + 1) as f64 * self.step,
@@ -267,7 +274,7 @@ impl<'s> Space<'s> {
 
         // In a lesson about snapshots, the entries that all servers have dropped give up their columns.
         let dropped = moment.servers.iter().filter_map(|server| Some(server.log?.base().index.0)).min().unwrap_or(0);
-        if dropped >= 4 && sheet.subjects.is_about(Mechanism::Snapshots) {
+        if dropped >= MIN_DROPPED_TO_FOLD && sheet.subjects.is_about(Mechanism::Snapshots) {
             start = dropped + 1;
             min_fold = (room * 0.55).min(130.0);
         }
@@ -277,7 +284,8 @@ impl<'s> Space<'s> {
         let readable_step = readable_step(sheet, height, term_width);
         let has_no_room = room < readable_step + narrowest_fold(room);
         let has_bare_terms = has_bare_terms(moment);
-        let prefers_terms = view.is_whiteboard || view.is_board || room >= POSTER || has_no_room || has_bare_terms;
+        let is_about_terms = view.is_whiteboard || view.is_board || has_bare_terms;
+        let prefers_terms = is_about_terms || room >= POSTER || has_no_room;
         Space { sheet, room, start, min_fold, end, height, term_width, readable_step, prefers_terms, has_bare_terms }
     }
 
@@ -296,9 +304,9 @@ impl<'s> Space<'s> {
     /// Returns true if entries look right at a step. `is_square` is for the entries of the whiteboard.
     fn suits_entries(&self, step: f64, is_square: bool) -> bool {
         let is_too_wide = (step >= 100.0 && self.height < 44.0) || (step >= 80.0 && is_square);
-        let is_too_narrow = (step <= 20.0 && self.room >= CRAMPED) || entry_width(step) < self.term_width + 2.0;
+        let is_too_narrow = (step <= TINY && self.room >= CRAMPED) || entry_width(step) < self.term_width + 2.0;
         let hides_content = step < self.readable_step && !self.prefers_terms;
-        // Only the large digits of a square gain from a column that is still too narrow for a value.
+        // Such a column is too narrow for content, and wider than a term needs. Only a square fills it with its digits.
         let wastes_room = !is_square && (30.0..READABLE).contains(&step);
         !(is_too_wide || is_too_narrow || hides_content || wastes_room)
     }
@@ -306,6 +314,7 @@ impl<'s> Space<'s> {
     /// Returns true if a step leaves room for remarks, or if the content of the entries needs it.
     fn leaves_remarks(&self, step: f64) -> bool {
         let Sheet { view, seating, .. } = self.sheet;
+        // Up to this step, content matters more than remarks. In one line, it shares the width with the term.
         let for_content = if self.height < TWO_LINES {
             88.0
         } else if view.is_phone {
@@ -344,9 +353,10 @@ impl<'s> Space<'s> {
         Widths { step, fold: libm::floor(self.room - count * step) }
     }
 
-    /// Returns a narrower step and fold if only these have columns for the entries that the picture is about.
+    /// Returns a narrower step and fold if the entries that the picture is about do not all get a column otherwise.
     fn squeezed_for_subjects(&self, Widths { step, fold }: Widths) -> Option<Widths> {
-        if fold == self.min_fold || self.prefers_terms || self.sheet.view.first_column.is_some() {
+        let fits_whole_logs = fold == self.min_fold;
+        if fits_whole_logs || self.prefers_terms || self.sheet.view.first_column.is_some() {
             return None;
         }
 
@@ -383,21 +393,24 @@ impl<'s> Space<'s> {
             return (conflict, needed.min(after_one_fold));
         }
 
+        // A deposed leader can have the longest log, but entries are committed at the end of the new leader's. So the
+        // columns move left if they would hide this end.
         let first = self.end + 1 - after_two_folds;
-        // A deposed leader can have the longest log, but entries are committed at the end of the new leader's.
-        match self.sheet.moment.leader().map(|leader| leader.last().index.0) {
-            Some(last) if last <= conflict || last >= first => (first, after_two_folds),
+        let leader_end = self.sheet.moment.leader().map(|leader| leader.last().index.0);
+        let hidden_leader_end = leader_end.filter(|&last| conflict < last && last < first);
+        match hidden_leader_end {
+            None => (first, after_two_folds),
             Some(last) if last < conflict + after_one_fold => (conflict, after_one_fold),
             Some(last) => (last, after_two_folds),
-            None => (first, after_two_folds),
         }
     }
 
-    /// Returns the first of `count` columns. They show the reader's choice, or else the latest entries that leave the
-    /// focus in view.
+    /// Returns the first of `count` columns. They show the reader's choice, or else the latest entries that include
+    /// those that the picture is about.
     fn first_column(&self, count: u64) -> u64 {
         let latest = (self.end + 1).saturating_sub(count).max(self.start);
         if let Some(chosen) = self.sheet.view.first_column {
+            // A choice beyond the end means that the reader follows the latest entries.
             let wanted = if chosen > self.end { self.sheet.subjects.ringed_index().unwrap_or(chosen) } else { chosen };
             return wanted.min(latest).max(1);
         }
@@ -425,16 +438,20 @@ fn narrowest_fold(room: f64) -> f64 {
 fn entry_height(sheet: &Sheet<'_>, room: f64) -> f64 {
     let pitch = sheet.seating.pitch;
     let highest = if room < CRAMPED { 44.0 } else { 54.0 };
-    let height = bounded(pitch - 12.0, (pitch - 5.0).min(35.0), highest);
-    // The copies of a request have words above and under them.
+    // The entries of two rows are 12 px apart. That shrinks to 5 px before they lose their second line.
+    let two_lines = TWO_LINES + 1.0;
+    let height = bounded(pitch - 12.0, (pitch - 5.0).min(two_lines), highest);
+
+    // The entries of a retried request have words above and under them.
     let between_lines = pitch - 2.0 * retries::LINE;
-    let has_lines = sheet.subjects.is_about(Mechanism::Sessions) && between_lines >= 35.0;
+    let has_lines = sheet.subjects.is_about(Mechanism::Sessions) && between_lines >= two_lines;
     if has_lines { height.min(between_lines) } else { height }
 }
 
 /// Returns the narrowest step at which the latest entries show their content, at least in its short form.
 fn readable_step(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
     let needed = readable_width(sheet, height, term_width);
+    // Beyond the usual steps, the gap between two entries is a tenth of their width, as in `entry_width`.
     STEPS.into_iter().rfind(|step| entry_width(*step) >= needed).unwrap_or(needed * 1.1)
 }
 
@@ -456,7 +473,8 @@ fn readable_width(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
     PADDING + if is_beside_term { content + term_width + 9.0 } else { content.max(term_width) }
 }
 
-/// Returns true if a log consists mainly of entries that have only a term, as in Figure 7.
+/// Returns true if a log consists mainly of entries that have only a term, as in Figure 7. It samples only the
+/// index in the middle.
 fn has_bare_terms(moment: &Moment<'_>) -> bool {
     let middle = moment.last_index() / 2 + 1;
     let mut entries = moment.servers.iter().filter_map(|server| server.entry(middle));
@@ -467,7 +485,7 @@ fn has_bare_terms(moment: &Moment<'_>) -> bool {
 fn entry_width(step: f64) -> f64 {
     match step {
         64.0.. => step - step / 11.0,
-        20.0.. => step - 4.0,
+        TINY.. => step - 4.0,
         _ => step - 2.0,
     }
 }

@@ -1,12 +1,23 @@
 //! One entry of a log. It is dashed while it is only stored, and filled once its server knows that it is committed.
+//!
+//! An entry shows its *content* (a [`Caption`] such as `x=2`), its term, or both. A *lit* entry is one that the picture
+//! stresses: it has its full colour, and the others are pale.
+//!
+//! ```text
+//! ┌────────┐
+//! │  x=2   │            ┌────────┐   ┌─────┐         ┌───┐
+//! │ term 3 │            │ x=2 t3 │   │ x=2 │         │ 3 │
+//! └────────┘            └────────┘   └─────┘         └───┘
+//! content_above_term    one_line     content_alone   term_alone
+//! ```
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_core::{Index, Position, Term};
 
-use super::Sheet;
 use super::columns::{Grid, TWO_LINES};
+use super::{GREY, Sheet};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
@@ -17,15 +28,26 @@ use crate::text;
 /// The width of an entry that its text leaves free: the border and a gap, on both sides together.
 pub const PADDING: f64 = 6.5;
 
-/// The size of an entry's content, which is that of the words beside a server.
+/// The usual limit for the font size of an entry's content.
 const CONTENT_SIZE: f64 = 15.0;
+
+/// The font size of an entry's content for each pixel of the entry's height.
+pub const CONTENT_SIZE_PER_HEIGHT: f64 = 0.37;
+
+/// The gap between the content and the term in one line.
+const BEFORE_TERM: f64 = 3.5;
+
+/// The width below which `term 3` is not even tried.
+const MIN_WIDTH_FOR_TERM_WORDS: f64 = 36.0;
+
+/// The term of a hole in a log, which only Multi-Paxos has.
+pub const HOLE_TERM: Term = Term(0);
 
 /// The height from which an entry has three lines.
 const THREE_LINES: f64 = 50.0;
 
 pub fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
-    // Only Multi-Paxos has holes.
-    let is_hole = server.entry(index).is_some_and(|entry| entry.term == Term(0));
+    let is_hole = server.entry(index).is_some_and(|entry| entry.term == HOLE_TERM);
     if is_hole {
         EntryState::Unsaved
     } else if index <= server.commit.0 {
@@ -37,7 +59,8 @@ pub fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
     }
 }
 
-/// Returns the shape of an entry. A pale entry keeps its kind of line, so it is no third state.
+/// Returns the shape of an entry. Its state alone decides if its border is solid, dashed or dotted, so that a pale
+/// entry does not seem to have another state than a lit one.
 pub fn plate(area: Rect, hue: u8, state: EntryState, is_lit: bool) -> Shape {
     let (strong, tint) = (Colour::Term(hue), Colour::Tint(hue));
     let is_large = area.height() >= 40.0;
@@ -48,7 +71,7 @@ pub fn plate(area: Rect, hue: u8, state: EntryState, is_lit: bool) -> Shape {
     let line_width = if is_narrow {
         0.9
     } else if !is_lit && state == EntryState::Committed {
-        // Its tint is its shape, and the hairline is for printers and forced colours.
+        // The fill already shows the shape. The hairline is for printers and forced colours, which can drop the fill.
         0.5
     } else if is_lit && is_large {
         2.0
@@ -62,7 +85,7 @@ pub fn plate(area: Rect, hue: u8, state: EntryState, is_lit: bool) -> Shape {
         EntryState::Stored if is_large => plate.filled(Colour::Card).lined(pen.dashed(4.0, 5.0)),
         EntryState::Stored => plate.filled(Colour::Card).lined(pen.dashed(2.5, 3.5)),
         EntryState::Unsaved => plate.filled(Colour::Card).lined(pen.dashed(0.1, 5.0)),
-        EntryState::InSnapshot => plate.filled(Colour::Tint(0)).lined(Pen::new(Colour::Edge, 1.0)),
+        EntryState::InSnapshot => plate.filled(Colour::Tint(GREY)).lined(Pen::new(Colour::Edge, 1.0)),
     }
 }
 
@@ -93,7 +116,8 @@ impl Cell<'_> {
         Group::new(Subject::Entry(self.at, self.state), self.area.centre(), marks)
     }
 
-    /// Returns true for a stored entry from the first conflict on. It has no tint, so its line must show its term.
+    /// Returns true for a stored entry from the first conflict on. Only its border has the colour of its term, so this
+    /// border must not turn pale.
     fn is_disputed(&self) -> bool {
         self.state == EntryState::Stored && self.grid.fork.is_some_and(|fork| fork <= self.at.index.0)
     }
@@ -101,6 +125,7 @@ impl Cell<'_> {
     /// Returns the content, the term, or both, as far as the picture needs them and has room.
     fn labels(&self, caption: Caption<'_>) -> Vec<Label> {
         let Sheet { moment, view, .. } = self.sheet;
+        // The first chapters of the course have no terms, so the content can fill most of the height.
         if !moment.parts.has(RaftPart::EntryTerms) {
             let size = bounded(self.area.height() * 0.7, view.smallest(), 19.0);
             return [self.content(caption, Point::default(), size, self.room())].into();
@@ -117,19 +142,24 @@ impl Cell<'_> {
         if self.area.height() >= TWO_LINES { self.content_above_term(caption) } else { self.one_line(caption) }
     }
 
-    /// Returns the term of an entry without a value. It is a bare number under its heading or among its like.
+    /// Returns the term of an entry without content. It is small wherever a large number could pass for a value.
     fn term_alone(&self) -> Label {
-        let Sheet { moment, view, .. } = self.sheet;
-        if moment.caption.is_some() {
+        // Only an imported trace sets this function, which returns its logged values. These can be plain numbers.
+        let is_imported_trace = self.sheet.moment.caption.is_some();
+        if is_imported_trace {
             return self.small_term();
         }
-        if view.is_whiteboard {
+        if self.sheet.view.is_whiteboard {
             return self.large_term();
         }
-        if !self.grid.has_bare_terms && !self.grid.has_term_above(self.at.index.0) {
-            return self.small_term();
-        }
 
+        // A 3 is clearly a term if most entries have only terms, as in Figure 7, or if "term 3" is above its column.
+        let is_clearly_a_term = self.grid.has_bare_terms || self.grid.has_term_above(self.at.index.0);
+        if is_clearly_a_term { self.term_as_content() } else { self.small_term() }
+    }
+
+    /// Returns the number of the term, as large as a content would be.
+    fn term_as_content(&self) -> Label {
         let largest = Font { size: self.content_size(), is_bold: self.is_lit || self.is_disputed() };
         let font = self.fitted(largest, &self.number());
         Label::new("num", Point::default(), self.number(), font, self.ink())
@@ -144,7 +174,8 @@ impl Cell<'_> {
         [self.content(caption, Point::default(), self.content_size(), self.room())].into()
     }
 
-    /// Returns a content that is too long for one line in two lines around a height.
+    /// Breaks a content into two lines around `y`, such as `colour` and `=red`; `None` if it fits into one line, or if
+    /// its value does not.
     fn key_above_value(&self, caption: &Caption<'_>, y: f64) -> Option<[Label; 2]> {
         let small = self.small();
         if small.width(&caption.text) <= self.room() {
@@ -163,17 +194,21 @@ impl Cell<'_> {
         ])
     }
 
+    /// Returns the number of the term in large digits, for the square entries of the whiteboard.
     fn large_term(&self) -> Label {
         let small = self.small();
         let digits = self.at.term.0.to_string();
-        let size = bounded(self.area.height().min(self.grid.width * 1.3) * 0.52, small.size, 28.0);
+        // The digits take about half of the height. Of a narrow entry, only a nearly square part counts.
+        let usable_height = self.area.height().min(self.grid.width * 1.3);
+        let size = bounded(usable_height * 0.52, small.size, 28.0);
         let large = Font { size, is_bold: size > small.size && self.grid.width > 20.0 };
         let font = self.fitted(large, &digits);
         Label::new("num", Point::default(), font.fit(digits, self.grid.width), font, self.ink())
     }
 
+    /// Returns `term 3` in the smallest font, or `t3` or `3` if that does not fit.
     fn small_term(&self) -> Label {
-        // Where the key has no room to explain it, a bare 1 reads as the value of x=1.
+        // Without a line for the legend (`seating.key`), nothing says that a bare 1 is a term, and not a value.
         let Sheet { view, seating, .. } = self.sheet;
         let is_unexplained = view.has_key && seating.key.is_none() && !seating.is_compact;
         let words = match term_words(self.sheet, self.at.term, self.room()) {
@@ -194,23 +229,23 @@ impl Cell<'_> {
             return [key, value, Label::new("num", point(0.0, line), term, self.small(), self.ink())].into();
         }
 
-        let apart = bounded(height * 0.2, 8.2, 10.5);
-        let content = self.content(caption, point(0.0, -apart), self.content_size(), self.room());
+        let offset = line_offset(height);
+        let content = self.content(caption, point(0.0, -offset), self.content_size(), self.room());
         let is_large = self.sheet.view.is_slide && height >= 42.0;
         let font = if is_large { self.fitted(Font::bold(16.0), &term) } else { self.small() };
-        [content, Label::new("num", point(0.0, apart + 0.5), term, font, self.ink())].into()
+        [content, Label::new("num", point(0.0, offset + 0.5), term, font, self.ink())].into()
     }
 
     fn content_size(&self) -> f64 {
         let view = self.sheet.view;
         let largest = if view.is_slide || view.is_whiteboard { 18.0 } else { CONTENT_SIZE };
-        bounded(self.area.height() * 0.37, 14.0, largest)
+        bounded(self.area.height() * CONTENT_SIZE_PER_HEIGHT, 14.0, largest)
     }
 
     fn one_line(&self, caption: Caption<'_>) -> Vec<Label> {
         let small = self.small();
         let term = self.short_term(self.room() / 2.0);
-        let term_width = small.width(&term) + 3.5;
+        let term_width = small.width(&term) + BEFORE_TERM;
         let content = self.content(caption, point(-term_width / 2.0, 0.0), small.size, self.room() - term_width);
         if content.words.is_empty() {
             return [self.small_term()].into();
@@ -248,6 +283,7 @@ impl Cell<'_> {
         Font::regular(self.sheet.view.smallest())
     }
 
+    /// Returns the term whose colour the entry has. It differs from its own only in a chapter that hides terms.
     fn shown_term(&self) -> Term {
         self.sheet.moment.parts.term_of_entry(self.at.term)
     }
@@ -261,17 +297,23 @@ impl Cell<'_> {
     }
 }
 
+/// Returns the distance from the middle of an entry to each of its two lines: a fifth of its height, but at least half
+/// a line, so that they do not overlap.
+pub fn line_offset(height: f64) -> f64 {
+    bounded(height * 0.2, 8.2, 10.5)
+}
+
 /// Returns true if the entries at an index have room for a content, at least in its short form.
 pub fn shows_whole(sheet: &Sheet<'_>, grid: &Grid, index: Index, caption: Caption<'_>) -> bool {
     let font = Font::regular(sheet.view.smallest());
     let is_beside_term = grid.height < TWO_LINES && !grid.has_term_above(index.0);
-    let room = grid.width - PADDING - if is_beside_term { font.width("t1") + 3.5 } else { 0.0 };
+    let room = grid.width - PADDING - if is_beside_term { font.width("t1") + BEFORE_TERM } else { 0.0 };
     grid.shows_content() && font.width(&sheet.view.say_within(caption, font, room)) <= room
 }
 
 /// Returns `term 3` if it fits into a width.
 pub fn term_words(sheet: &Sheet<'_>, term: Term, room: f64) -> Option<String> {
-    let words = (room >= 36.0).then(|| sheet.view.say(text::term(term)))?;
+    let words = (room >= MIN_WIDTH_FOR_TERM_WORDS).then(|| sheet.view.say(text::term(term)))?;
     (Font::regular(sheet.view.smallest()).width(&words) <= room).then_some(words)
 }
 

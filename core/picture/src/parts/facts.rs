@@ -1,7 +1,9 @@
 //! The facts of the cluster, which appear under the logs and never in a server's row.
 //!
 //! Each island (side of a partition) gets at most one *count*, such as `x=2 ●●○|○○ lacks 1 copy`: the name of an entry,
-//! a pip for each voter, and the entry's *standing*. A band ties the count to the entry's column.
+//! a *pip* for each voter, and the entry's *standing*, which says how near it is to being committed. The count is in
+//! the *foot*, the room under the island's rows, and a band ties it to the entry's column. A [`Held`] is an entry
+//! together with a server that has it.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -11,7 +13,7 @@ use raft_core::{Payload, Position, ServerId, Tally};
 
 use super::columns::Grid;
 use super::glyphs::{self, MAX_PIPS};
-use super::{Layer, Line, Sheet, entries};
+use super::{FOOT_INSET, GREY, Layer, Line, Sheet, entries};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
@@ -23,6 +25,9 @@ use crate::text;
 
 /// The width of a pip.
 const PIP: f64 = 13.0;
+
+/// The width that the pips of one set of voters share at most.
+const MAX_PIPS_WIDTH: f64 = 66.0;
 
 /// The width to which the name of a counted entry is cut.
 const MAX_NAME_WIDTH: f64 = 76.0;
@@ -50,7 +55,7 @@ pub fn draw_loss(sheet: &mut Sheet<'_>, grid: &Grid) {
     let font = Font::bold(view.smallest());
     let words = view.say(text::lost(moment.name_of(lost.index, entry), moment.parts));
     let words = font.fit(words, grid.right - 12.0 - seating.client_column());
-    let at = point(grid.right, island.rows_bottom + island.foot - 13.0);
+    let at = point(grid.right, island.rows_bottom + island.foot - FOOT_INSET);
     sheet.offer(Layer::Facts, Label::new("lost", at, words, font, Colour::Fault).anchored(Anchor::End));
 }
 
@@ -63,7 +68,8 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
 
     let mut named = sheet.subjects.named_entries();
     if sheet.view.is_sandbox {
-        // Its caption names a conflict for as long as that lasts, while the user watches the latest write.
+        // The caption names a conflict for as long as it lasts. Its committed entry must not keep the count, because
+        // the user watches the latest write.
         named.retain(|held| grid.fork != Some(held.at.index.0) || !moment.is_committed(held.at.index, held.entry));
     }
 
@@ -98,7 +104,8 @@ fn entry_to_count<'s>(
     next_to_commit(sheet, grid, island).filter(|held| !counted.contains(&held.at))
 }
 
-/// Returns true for a commit that its island does not know. No author explains "committed" under its dashed entries.
+/// Returns true in a sandbox if an entry is committed and its server does not know that. A count would say "committed"
+/// under an entry that looks uncommitted, and no caption would explain it, so this is the job of `bracket`.
 fn is_left_to_bracket(sheet: &Sheet<'_>, Held { holder, at, entry }: Held<'_>) -> bool {
     sheet.view.is_sandbox && holder.commit < at.index && sheet.moment.is_committed(at.index, entry)
 }
@@ -122,7 +129,7 @@ fn next_to_commit<'s>(sheet: &Sheet<'s>, grid: &Grid, island: &Island) -> Option
 
     let mut fallback = None;
     for held in grid.columns.indexes().filter_map(|index| Held::of(main_server, index)) {
-        // Nobody has asked for an entry that was only drawn.
+        // The scenario's author has given only the term of such an entry, so no client waits for it.
         if moment.is_drawn(held.entry) {
             continue;
         }
@@ -142,7 +149,8 @@ fn next_to_commit<'s>(sheet: &Sheet<'s>, grid: &Grid, island: &Island) -> Option
     fallback
 }
 
-/// Adds the copies in one set of voters to a line: as pips, or in words if they are many.
+/// Adds the copies in one set of voters to a line: as pips, or in words if they are many. `set` is "old" or "new" in
+/// joint consensus, and otherwise empty.
 fn add_copies(line: &mut Line, sheet: &Sheet<'_>, set: &'static str, copies: Tally, colour: Colour) {
     let font = Font::regular(sheet.view.smallest());
     if !set.is_empty() {
@@ -150,7 +158,7 @@ fn add_copies(line: &mut Line, sheet: &Sheet<'_>, set: &'static str, copies: Tal
     }
 
     if copies.of <= MAX_PIPS {
-        let step = PIP.min(66.0 / copies.of as f64);
+        let step = PIP.min(MAX_PIPS_WIDTH / copies.of as f64);
         let centre = line.make_room(4.0, glyphs::pips_width(copies, step));
         glyphs::add_pips(&mut line.marks, centre, copies, step, colour);
     } else {
@@ -186,7 +194,7 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_
     // The pips are centred under the column, in the first free line of the foot.
     let x = grid.middle(at.index.0);
     let left = bounded(x - middle_of_copies, 6.0, seating.width - 8.0 - line.width);
-    for down in [13.0, island.foot - 13.0] {
+    for down in [FOOT_INSET, island.foot - FOOT_INSET] {
         let y = island.rows_bottom + down;
         if sheet.claim(Rect::new(left, y - 8.0, left + line.width, y + 8.0)) {
             let band = column_band(grid, island, x - grid.step / 2.0..x + grid.step / 2.0, y - 9.0);
@@ -214,7 +222,7 @@ fn entry_name(sheet: &Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_>, c
         let name = view.say_within(caption(), font, MAX_NAME_WIDTH);
         Some(Label::new("cmd", Point::default(), font.fit_pair(name, MAX_NAME_WIDTH), font, colour))
     } else if view.is_sandbox {
-        // The indexes are far above, and no caption may name the entry.
+        // The index above the column is far away, and the caption can be about something else.
         Some(Label::new("counted-entry", Point::default(), view.say(text::entry(at.index.0)), font, colour))
     } else {
         None
@@ -224,7 +232,7 @@ fn entry_name(sheet: &Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_>, c
 fn standing_words(sheet: &Sheet<'_>, at: Position, standing: Standing, copies: Counted) -> String {
     let Sheet { moment, view, .. } = *sheet;
     let is_made_in_sandbox = view.is_sandbox || view.labels.starts_at_stop;
-    // More copies would not help an entry whose index is taken.
+    // "lacks 1 copy" would mislead if a conflicting entry is already committed.
     let is_beaten = is_made_in_sandbox && standing == Standing::Few && moment.conflicts_with_commit(at);
     view.say(if is_beaten { text!("in conflict") } else { text::standing(standing, copies, moment.parts) })
 }
@@ -232,7 +240,7 @@ fn standing_words(sheet: &Sheet<'_>, at: Position, standing: Standing, copies: C
 /// Returns the band behind a counted column. In the first island, it includes the index above the rows.
 pub fn column_band(grid: &Grid, island: &Island, x: Range<f64>, bottom: f64) -> Shape {
     let top = if island.top == 0.0 { island.rows_top - 21.0 } else { island.rows_top };
-    Shape::plate(Rect::new(x.start, top, x.end, bottom), grid.step.min(60.0) / 5.0).filled(Colour::Tint(0))
+    Shape::plate(Rect::new(x.start, top, x.end, bottom), grid.step.min(60.0) / 5.0).filled(Colour::Tint(GREY))
 }
 
 pub fn servers_in<'m>(moment: &'m Moment<'m>, island: &Island) -> impl Iterator<Item = &'m ServerState<'m>> {

@@ -10,8 +10,8 @@ use raft_core::{Index, Log, Position, Term};
 use raft_sim_scenario::Protocol;
 
 use super::columns::Grid;
-use super::entries::{self, PADDING, state_at};
-use super::{Sheet, snapshots};
+use super::entries::{self, HOLE_TERM, PADDING, state_at};
+use super::{GREY, Sheet, snapshots};
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Subject};
@@ -52,7 +52,7 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
         let end = log.last_index().0.min(fold.last);
         for Stripe { after, last, term } in stripes(sheet.moment, server, log, start, end) {
             let area = area_of(grid, after, last);
-            let hue = term.map_or(0, |term| sheet.view.hue(term));
+            let hue = term.map_or(GREY, |term| sheet.view.hue(term));
             let mut plate = entries::plate(area, hue, state_at(server, last), false);
             let follows_conflict = grid.columns.kept.is_some_and(|conflict| conflict < last);
             if follows_conflict {
@@ -75,7 +75,7 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
 /// Returns the block for the entries up to `base`. It has no name if they are only unknown, and in no snapshot.
 fn snapshot(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, base: Position) -> Mark {
     let area = area_of(grid, 0, base.index.0);
-    let mut marks = Vec::from([entries::plate(area, 0, EntryState::InSnapshot, false).into()]);
+    let mut marks = Vec::from([entries::plate(area, GREY, EntryState::InSnapshot, false).into()]);
     if let Some(content) = sheet.moment.mechanisms.snapshots.iter().find(|content| content.server == server.id) {
         marks = snapshots::marks(sheet, grid, content, area);
     } else if server.has_snapshot {
@@ -100,8 +100,8 @@ fn fitting_label(sheet: &Sheet<'_>, area: Rect, choices: [String; 2], colour: Co
     Some(Label::new("", area.centre(), words, font, colour).into())
 }
 
-/// Divides the entries `start + 1..=end` into stripes. Too many terms would be slivers, so then only the latest one has
-/// its colour. Where terms can decrease, the first ones have.
+/// Divides the entries `start + 1..=end` into stripes. More than [`MAX_STRIPES`] would be too thin. Then only the
+/// latest term keeps its colour, or only the first stripes in a log whose terms can decrease.
 fn stripes(moment: &Moment<'_>, server: &ServerState<'_>, log: &Log, start: u64, end: u64) -> Vec<Stripe> {
     let with_grey_up_to = |last_grey: u64| {
         let mut stripes = Vec::new();
@@ -116,6 +116,7 @@ fn stripes(moment: &Moment<'_>, server: &ServerState<'_>, log: &Log, start: u64,
         stripes
     };
 
+    // The first attempt starts with colours at once.
     let stripes = with_grey_up_to(start);
     if stripes.len() > MAX_STRIPES
         && moment.has_matching_logs()
@@ -134,18 +135,18 @@ fn stripe_after(moment: &Moment<'_>, server: &ServerState<'_>, after: u64, end: 
     let limit = match state {
         EntryState::Committed => end.min(server.commit.0),
         EntryState::Stored => end.min(server.durable.0),
-        _ => end,
+        EntryState::Unsaved | EntryState::InSnapshot => end,
     };
 
-    // Ordered terms allow a binary search, and others need a scan.
+    // With Log Matching, terms never decrease, which allows a binary search. Other logs need a scan.
     let is_ordered = moment.has_matching_logs();
     let can_find_end = is_ordered || limit - first < MAX_SCANNED;
     let term_at = |index| server.entry(index).map(|entry| entry.term);
-    let term = if may_have_term && can_find_end { term_at(first).filter(|term| *term > Term(0)) } else { None };
+    let term = if may_have_term && can_find_end { term_at(first).filter(|term| *term != HOLE_TERM) } else { None };
 
     let last = match (term, server.log) {
         (Some(term), Some(log)) if is_ordered => last_up_to(log, term, first, limit),
-        // Only Multi-Paxos has holes, and only after the committed entries.
+        // Only a hole can end a grey stripe early. Raft has none, and Multi-Paxos none among its committed entries.
         (None, _) if moment.protocol == Protocol::Raft || state == EntryState::Committed => limit,
         _ => {
             let differs = |&index: &u64| state_at(server, index) != state || (term.is_some() && term_at(index) != term);

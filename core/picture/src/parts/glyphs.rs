@@ -1,4 +1,4 @@
-//! Small signs without letters.
+//! Small signs without letters, and *pips*: a row of circles, one for each voter, such as `●●○|○○` for 2 of 5.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -66,7 +66,7 @@ pub fn add_warning(marks: &mut Vec<Mark>, at: Point) {
 pub const MAX_PIPS: usize = 7;
 
 /// The gap for the stroke after the pips of a majority.
-const MAJORITY_GAP: f64 = 4.0;
+pub const MAJORITY_GAP: f64 = 4.0;
 
 /// Returns the width of the pips of a count, if one pip has this width.
 pub fn pips_width(count: Tally, step: f64) -> f64 {

@@ -8,12 +8,12 @@ use alloc::vec::Vec;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::rule::RuleTable;
 
-use super::{Layer, Sheet, clients, rows};
+use super::{FOOT_INSET, Layer, Sheet, clients, rows};
 use crate::geometry::{Point, Rect, bounded, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Pen, Shape, Subject};
 use crate::moment::{Counted, Moment, RaftPart};
-use crate::seating::{Island, WALL};
+use crate::seating::{Island, Seating, WALL};
 use crate::text;
 
 /// The distance between two lines of facts under an island.
@@ -34,9 +34,14 @@ pub fn draw_ground(sheet: &mut Sheet<'_>) {
     }
     if !sheet.moment.sites.is_empty() {
         draw_sites(sheet);
-    } else if seating.ring > 0.5 && seating.islands.len() == 1 && seating.servers.len() > 2 {
+    } else if is_ring_without_logs(seating) && seating.islands.len() == 1 && seating.servers.len() > 2 {
         sheet.add(Layer::Ground, ellipse(seating.oval).filled(Colour::Faint).into());
     }
+}
+
+/// Returns true for the ring without logs. While the servers slide between two layouts, the nearer one counts.
+fn is_ring_without_logs(seating: &Seating) -> bool {
+    seating.ring > 0.5
 }
 
 fn ellipse(area: Rect) -> Shape {
@@ -128,14 +133,14 @@ fn draw_site_name(sheet: &mut Sheet<'_>, name: &str, band: Rect, first_row_y: f6
     }
 }
 
-/// Writes the size of each side of a partition, unless a count of copies says it.
+/// Writes the size of each side of a partition, unless a count of copies says it. The counts must be drawn already.
 pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
     let Sheet { moment, seating, .. } = *sheet;
     if seating.islands.len() <= 1 || !moment.parts.has(RaftPart::Majorities) {
         return;
     }
 
-    // Two majorities are a harm, which would answer an open question.
+    // Two sides that both say "majority" would give away the answer to an open question.
     let has_majority = |island: &&Island| running_voters(moment, island).is_some_and(|count| count.agreed);
     if moment.mechanisms.is_asked && seating.islands.iter().filter(has_majority).count() > 1 {
         return;
@@ -160,7 +165,8 @@ fn draw_size(sheet: &mut Sheet<'_>, layer: Layer, island: &Island, count: Counte
     let wording = text::majority(count, view.is_exam);
     let [long, short] = [wording.long, wording.short].map(|words| view.say(words));
 
-    let best_x = if seating.ring > 0.5 { seating.client_column() + 18.0 } else { seating.message_area().right + 2.0 };
+    let best_x =
+        if is_ring_without_logs(seating) { seating.client_column() + 18.0 } else { seating.message_area().right + 2.0 };
     let before_logs =
         |words: &str| (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(words)).max(26.0);
     // Further left, the lines of messages can cross the words.
@@ -185,7 +191,7 @@ fn draw_size(sheet: &mut Sheet<'_>, layer: Layer, island: &Island, count: Counte
 
 /// Returns the y coordinate of an island's size. Beside the count of an entry, it would read as a part of that count.
 fn line_for_size(sheet: &Sheet<'_>, island: &Island) -> Option<f64> {
-    let first = island.rows_bottom + (island.foot - 10.0).min(13.0);
+    let first = island.rows_bottom + (island.foot - 10.0).min(FOOT_INSET);
     if !sheet.counts.iter().any(|count| island.servers.contains(&count.holder)) {
         return Some(first);
     }
@@ -193,8 +199,8 @@ fn line_for_size(sheet: &Sheet<'_>, island: &Island) -> Option<f64> {
     (second + FOOT_LINE / 2.0 <= island.rows_bottom + island.foot).then_some(second)
 }
 
-/// Returns true if the copies under an island show whether it is a majority. The chapters before terms teach this
-/// word, so they always have it.
+/// Returns true if the copies under an island show whether it is a majority. It is always false in the chapters
+/// without terms, because these teach the word "majority".
 fn is_shown_by_count(sheet: &Sheet<'_>, island: &Island, is_majority: bool) -> bool {
     let Some(count) = sheet.counts.iter().find(|count| island.servers.contains(&count.holder)) else { return false };
     // In motion, a majority gets its copies in a moment, and the words would blink with each write.

@@ -13,7 +13,7 @@ use raft_sim_scenario::text::Text;
 use super::columns::{Grid, TWO_LINES};
 use super::glyphs::{self, NEXT, NO, YES};
 use super::messages::{Dots, held_sign};
-use super::{Layer, Line, Sheet, checks, entries, logs, network, servers};
+use super::{FOOT_INSET, GREY, Layer, Line, Sheet, checks, entries, logs, network, servers};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
@@ -32,10 +32,12 @@ const GAP: f64 = 14.0;
 /// The space between a sign and its words.
 const AFTER_SIGN: f64 = 5.0;
 
-/// The widths of a fold whose stripes can have room for "t1", but lack it for "term 1".
+/// The widths at which the bar of folded entries can have room for "t1", but lacks it for "term 1".
 const SHORT_TERM_FOLDS: Range<f64> = 22.0..100.0;
 
-/// A sign in the key.
+/// The distance between two columns from which the key assumes that entries say "term 1", and not "t1".
+const STEP_FOR_LONG_TERMS: f64 = 52.0;
+
 #[derive(Clone, Copy)]
 enum Sign {
     Nothing,
@@ -68,7 +70,7 @@ pub struct MessageSigns {
     pub answer: bool,
     pub held: bool,
     pub lost: bool,
-    /// The count on one of the queues.
+    /// The number in "×3", on one of the shapes that stand for several messages.
     pub queued: Option<usize>,
     /// The index on one of the replies that have no room for the word "has".
     pub bare_index: Option<Index>,
@@ -81,12 +83,13 @@ fn item(sign: Sign, words: impl Into<Text>) -> Item {
     (sign, Wording::same(words.into()))
 }
 
+/// Draws the key. The logs and the links must be drawn already, because it looks for their shapes by name.
 pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
     if !sheet.view.has_key {
         return;
     }
 
-    // A low picture has no line for the key, and uses what is free under its rows.
+    // `seating.key` is the y of the key's own line. A low picture has none, and uses what is free under its rows.
     let y = sheet.seating.key.unwrap_or(sheet.seating.height - 11.0);
     let items = if sheet.view.is_moving { items_in_motion(sheet, grid) } else { items_of_still(sheet, grid, signs) };
     draw_line(sheet, items, y);
@@ -95,7 +98,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
         && let Some((grid, island)) = grid.zip(sheet.seating.islands.last())
     {
         let items = log_items(sheet, grid);
-        draw_line(sheet, items, island.rows_bottom + island.foot - 13.0);
+        draw_line(sheet, items, island.rows_bottom + island.foot - FOOT_INSET);
     }
 }
 
@@ -107,7 +110,7 @@ fn is_on_lease_axis(sheet: &Sheet<'_>) -> bool {
 /// Draws as many items as have room at a height.
 fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
     let font = Font::regular(sheet.view.smallest());
-    let leader_hue = sheet.moment.leader().map_or(0, |leader| sheet.view.hue(leader.term));
+    let leader_hue = sheet.moment.leader().map_or(GREY, |leader| sheet.view.hue(leader.term));
     let lengths: &[Length] = if sheet.seating.width < NARROW || sheet.seating.key.is_none() {
         &[Length::Short]
     } else {
@@ -150,7 +153,7 @@ fn items_of_still(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -
         return items;
     }
 
-    // The entries keep their place and their room, whichever messages are in flight at a pause.
+    // The items for entries come first, so that they do not move or vanish with the messages of each pause.
     let (entries, others): (Vec<_>, Vec<_>) = items.into_iter().partition(|(sign, _)| matches!(sign, Sign::Entry(_)));
     entries.into_iter().chain(others).collect()
 }
@@ -281,6 +284,7 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         items.insert(position, (Sign::NextIndex, words));
     }
 
+    // An unsaved entry at index 1 does not count.
     if moment.servers.iter().any(|server| server.durable.max(Index(1)) < server.last().index) {
         items.push(item(Sign::Entry(EntryState::Unsaved), text::UNSAVED));
     }
@@ -289,6 +293,7 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
 
 /// Returns the meaning of the short form in which some entries state their terms.
 fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
+    // These are the visible indexes and the last folded one.
     let mut indexes = (grid.columns.first - 1).max(1)..=grid.last_shown().min(grid.columns.last);
     let are_all_terms_above = indexes.all(|index| grid.has_term_above(index));
     if are_all_terms_above && !grid.terms.iter().any(|heading| heading.is_short) {
@@ -296,7 +301,7 @@ fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
     }
 
     let has_narrow_stripes = grid.folds().any(|fold| SHORT_TERM_FOLDS.contains(&fold.width)) && !grid.has_term_above(1);
-    let is_small = grid.step < 52.0 || grid.height < TWO_LINES || has_narrow_stripes;
+    let is_small = grid.step < STEP_FOR_LONG_TERMS || grid.height < TWO_LINES || has_narrow_stripes;
     let has_bare_numbers = grid.has_bare_terms && (is_small || !sheet.view.is_whiteboard);
     if has_bare_numbers || !grid.shows_content() {
         return Some((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }));
@@ -320,10 +325,10 @@ impl Sign {
             Sign::Nothing => {}
             // Older entries are pale, and mean the same.
             Sign::Entry(EntryState::Committed) => {
-                marks.push(entries::plate(small(-7.0, 13.0), 0, EntryState::Committed, false).into());
-                marks.push(entries::plate(small(7.0, 13.0), 0, EntryState::Committed, true).into());
+                marks.push(entries::plate(small(-7.0, 13.0), GREY, EntryState::Committed, false).into());
+                marks.push(entries::plate(small(7.0, 13.0), GREY, EntryState::Committed, true).into());
             }
-            Sign::Entry(state) => marks.push(entries::plate(small(0.0, 16.0), 0, state, true).into()),
+            Sign::Entry(state) => marks.push(entries::plate(small(0.0, 16.0), GREY, state, true).into()),
             Sign::Dot => marks.extend(Dots::one(at, Colour::Soft, false)),
             Sign::HollowDot => marks.extend(Dots::one(at, Colour::Soft, true)),
             Sign::Tick => marks.push(YES.lined(at, Colour::Soft, 1.8)),
@@ -345,7 +350,7 @@ impl Sign {
             Sign::Timer => {
                 let follower = ServerState { timer: Some(0.65), ..ServerState::new(ServerId(0)) };
                 // The first shape is only the target of a pointer.
-                let body = servers::body(&follower, 0, point(8.0, 8.0), servers::Look::LIT_VOTER).split_off(1);
+                let body = servers::body(&follower, GREY, point(8.0, 8.0), servers::Look::LIT_VOTER).split_off(1);
                 marks.push(Group::new(Subject::Part(""), at, body).into());
             }
             Sign::Stream => {

@@ -1,7 +1,7 @@
 //! Leases and promises as bars on one time axis, under the servers.
 //!
-//! A *span* is the time that is left of a leader's lease, or of a follower's promise to elect nobody else. The *safe
-//! time* ends when a majority is free to vote. The part of a lease after it is hatched.
+//! A *span* is the remaining time (`left`) of a leader's lease, or of a follower's promise to elect nobody else.
+//! The *safe time* ends when a majority is free to vote. The part of a lease after it is hatched.
 //!
 //! ```text
 //!                    | another server can win
@@ -42,7 +42,7 @@ pub fn hatched(area: Rect) -> [Mark; 2] {
     ]
 }
 
-/// Returns all spans, or the lease and the promise with whose end a majority is free.
+/// Returns all spans if each can have a row. Otherwise, it returns the lease and the promise that ends the safe time.
 fn shown_spans(leases: &Leases, rows: usize) -> Vec<&Span> {
     let spans = || leases.spans.iter();
     match leases.safe {
@@ -159,6 +159,7 @@ impl<'l> Chart<'l> {
             let x = self.x(safe_time);
             self.marks.extend(hatched(Rect { left: x, ..bar }));
 
+            // The warning goes into a neighbouring row, or else into the upper right corner.
             let neighbour_y = y + if row == 0 { LEASE_ROW } else { -LEASE_ROW };
             let words = view.say(text!("reads can be stale"));
             let near_bar = Label::new("", point(x + 12.0, neighbour_y), words, Font::bold(font.size), Colour::Fault);

@@ -23,6 +23,7 @@ use crate::text;
 /// The width from which the heading of a column has room for an index and a note.
 const WIDE_COLUMN: f64 = 88.0;
 
+/// Draws the logs, and takes their whole area. Every other text in the rows must be drawn already.
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let Sheet { moment, seating, .. } = *sheet;
     let left = grid.left - seating.reserved.before_logs();
@@ -85,7 +86,7 @@ impl Headings<'_, '_> {
 
         // Long numbers appear above every second or third column.
         let stride = ((self.font.width(&last.to_string()) + 3.0) / grid.step) as u64 + 1;
-        // Right after the heading of a rail, "entry 1" would read as "new entry 1".
+        // A quorum left of the logs has a title such as "new". Close to it, "entry 1" would read as "new entry 1".
         let step_for_word = if rails::shown(self.sheet).is_some() { WIDE_COLUMN } else { 52.0 };
         for index in (first..=last).filter(|index| (index - first).is_multiple_of(stride)) {
             let has_word = index == 1 && grid.step >= step_for_word;
@@ -190,6 +191,7 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEn
         let caption =
             if needs_caption { Caption::in_log(sheet.moment, entry) } else { Caption::plain(Text::default()) };
 
+        // An entry that has just replaced another one shares its cell with the removed one.
         let is_successor = removed.iter().any(|(other, _)| *other == at.index);
         let area = if is_successor { removed::split_cell(sheet, grid, index).0 } else { grid.cell(index, 0.0) };
         let is_lit = loud.contains(server, at, &caption.text);
@@ -237,7 +239,7 @@ fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<
     Some(Shape::path(path).named("next").lined(Pen::new(colour, 1.6)).into())
 }
 
-/// Returns a flag before the column of a `nextIndex` that has a label.
+/// Returns the flag before the column of a `nextIndex` whose value is written beside its server.
 fn next_pointer(grid: &Grid, next: Index) -> Option<[Mark; 2]> {
     let x = edge_before(grid, next)?;
     let top = -grid.height / 2.0;

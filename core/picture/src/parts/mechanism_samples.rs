@@ -6,7 +6,7 @@ use raft_core::Tally;
 use raft_sim_scenario::text::Text;
 
 use super::glyphs::{self, CLOCK, DISK, MORE, NEXT, WAIT};
-use super::{entries, leases, remarks, trays, violation, windows};
+use super::{GREY, entries, leases, remarks, trays, violation, windows};
 use crate::geometry::{Point, Rect, point};
 use crate::marks::{Colour, EntryState, Mark, Pen, Shape};
 
@@ -50,7 +50,7 @@ pub fn all() -> [(Vec<Mark>, Text); 14] {
         ),
         (remarks::bar(point(-22.0, 0.0), 44.0, 0.4).into(), text!("progress of a disk write or a snapshot transfer")),
         (
-            [entries::plate(area(0.0, 36.0, 24.0), 0, EntryState::InSnapshot, false).into()].into(),
+            [entries::plate(area(0.0, 36.0, 24.0), GREY, EntryState::InSnapshot, false).into()].into(),
             text!("snapshot, with its last index, term and values"),
         ),
         ([entry(-14.0), entry(14.0), tie].into(), text!("copies of one request: C1 #1 is the first request of C1")),

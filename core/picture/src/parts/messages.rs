@@ -42,7 +42,11 @@ pub use words::name_of_message;
 /// The number of messages above which single ones cannot be followed, so that they have no words and no arrows.
 pub const CROWD: usize = 48;
 
-/// Draws the messages. Returns the area of each, and the signs that the key has to explain.
+/// The size of the words beside a large server. Tokens and their heading then have a larger font too.
+const LARGE_WORDS: f64 = 15.0;
+
+/// Draws the messages, which avoid the servers and texts that are drawn so far. Returns the area of each by its ID, and
+/// the signs that the key has to explain.
 pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
     let moment = sheet.moment;
     let shown: Vec<&MessageState<'_>> =
@@ -94,7 +98,7 @@ fn note_signs(sheet: &Sheet<'_>, signs: &mut MessageSigns, placed: &Placed<'_>) 
     }
 
     signs.held |= message.is_held;
-    let shows_words = placed.token.form < Form::Sign;
+    let shows_words = matches!(placed.token.form, Form::Named | Form::Short | Form::Brief);
     if shows_words && placed.queue.messages.len() > 1 {
         signs.queued = Some(placed.queue.messages.len());
     }
@@ -125,7 +129,7 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
             sheet.taken.push(area);
         }
 
-        // Dots share their paths, so only an opaque one can do without a group.
+        // Dots of one style share a path. A fading dot needs a group of its own for its opacity, like a larger token.
         if token.form != Form::Dot || way.opacity < 1.0 {
             let group = Group::new(Subject::Message(message.id), point(area.left, area.centre().y), token.into_marks());
             let group = Group { scale, opacity: way.opacity, ..group }.into();

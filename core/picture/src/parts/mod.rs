@@ -4,10 +4,11 @@
 //! All lengths are in pixels, and a *share* is a fraction from 0 to 1. The parts also use these terms:
 //!
 //! - An *island* is one side of a partition, or the whole cluster. Its *foot* is the room for facts under its rows.
-//! - The servers are *spread* on a ring, or are above each other in *straight rows*.
+//! - The servers are on a *ring*, or above each other in *straight rows*. The *pitch* is the distance between two rows.
 //! - A *still* is a picture in which time does not run.
 //! - A *lit* thing is stressed, and keeps its full colour.
-//! - A *pip* is a small circle that stands for one voter.
+//! - A *pip* is a small circle that stands for one voter, and a *plate* is a rectangle with round corners.
+//! - The *key* is the line that explains the signs.
 
 mod servers;
 mod server_words;
@@ -70,6 +71,12 @@ pub use samples::samples;
 pub(crate) use terms::add_heading as add_term_heading;
 pub(crate) use violation::frame as conflict_frame;
 
+/// The hue of everything that has no term.
+const GREY: u8 = 0;
+
+/// The distance from the upper or lower edge of an island's foot to the middle of the nearest line of text.
+const FOOT_INSET: f64 = 13.0;
+
 /// A layer of the picture. The order is that of [`Picture::marks`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -127,10 +134,12 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
         (messages, signs) = messages::draw(&mut sheet);
     }
 
+    // The key comes this late because its items depend on the signs that have been drawn.
     key::draw(&mut sheet, log_style.entry_grid(), signs);
     pointer::draw(&mut sheet, if has_logs { grid.as_ref() } else { None }, &messages);
 
-    // The logs fade in while the ring makes room, and are faint while their rows pass each other.
+    // The logs fade in while the ring makes room, and are faint while their rows pass each other. `ring` is 0 or 1 at
+    // rest, and has a fraction only while the servers slide.
     let log_opacity = (1.0 - seating.ring % 1.0) * (1.0 - 0.7 * seating.crossing);
     let layer_group = |(marks, (layer, name))| {
         let opacity = if matches!(layer, Layer::Facts | Layer::Logs) { log_opacity } else { 1.0 };
@@ -192,24 +201,31 @@ fn draw_cluster(sheet: &mut Sheet<'_>, log_style: LogStyle<'_>, redraws_logs: bo
 /// Draws the facts that are left out if a count of copies says the same: the size of each island, and the bracket.
 fn draw_summaries(sheet: &mut Sheet<'_>, log_style: LogStyle<'_>, redraws_logs: bool) {
     let seating = sheet.seating;
-    let has_parted = seating.crossing == 0.0 && seating.islands.iter().all(|island| island.wall_opacity > 0.0);
+    let are_islands_apart = seating.crossing == 0.0 && seating.islands.iter().all(|island| island.wall_opacity > 0.0);
 
-    match log_style.entry_grid() {
-        None if has_parted => islands::draw_majorities(sheet, Layer::Ground),
-        Some(grid) if redraws_logs => {
-            // Beside entries, the size of an island depends on the counts, so it shares their layer.
-            if has_parted {
-                islands::draw_majorities(sheet, Layer::Facts);
-            }
-            if rails::shown(sheet).is_none() {
-                bracket::draw(sheet, grid);
-            }
+    let Some(grid) = log_style.entry_grid() else {
+        if are_islands_apart {
+            islands::draw_majorities(sheet, Layer::Ground);
         }
-        _ => {}
+        return;
+    };
+    if !redraws_logs {
+        return;
+    }
+
+    // Beside entries, the size of an island depends on the counts, so it shares their layer.
+    if are_islands_apart {
+        islands::draw_majorities(sheet, Layer::Facts);
+    }
+    if rails::shown(sheet).is_none() {
+        bracket::draw(sheet, grid);
     }
 }
 
 /// Draws the logs with the mechanisms in their rows, and then the lines under them in the order of their importance.
+///
+/// The remarks must follow the parts that fill `row_ends` and `labelled_copies`. The logs must follow all of these,
+/// because they take the whole area of the rows, in which no later text finds room.
 fn draw_rows(sheet: &mut Sheet<'_>, grid: &columns::Grid) {
     facts::draw_loss(sheet, grid);
     rails::draw(sheet, grid);
@@ -263,7 +279,7 @@ struct Sheet<'s> {
     labelled_copies: Vec<ServerId>,
     /// The counts under the logs so far.
     counts: Vec<facts::DrawnCount>,
-    /// In straight rows, the servers that have a trunk, from the left.
+    /// In straight rows, the servers that have a vertical line for their requests, in the order of these lines.
     askers: Vec<ServerId>,
     /// The places of the messages in flight.
     spots: Vec<Spot>,
@@ -347,6 +363,7 @@ impl<'s> Sheet<'s> {
 
     /// Returns true if a dot would be on a server, a client or their words, where it is not drawn.
     fn is_behind_solid(&self, dot: Rect) -> bool {
+        // A dot may overlap the round edge of a server or client a little, but no words, whose corners are square.
         self.solid.iter().any(|solid| solid.touches(if solid.corner == 0.0 { dot } else { dot.grown(-1.5) }))
     }
 

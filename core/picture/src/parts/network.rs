@@ -22,6 +22,7 @@ const MAX_NAMED_CUTS: usize = 3;
 /// The line of a slow link.
 pub const SLOW_PEN: Pen = Pen { colour: Colour::Fault, width: 5.0, dashes: Some((0.1, 8.0)), is_pale: true };
 
+/// Draws the links. `open_links::draw` must have run, because the working links can replace the cut ones.
 pub fn draw_links(sheet: &mut Sheet<'_>) {
     draw_streams(sheet);
     draw_slow_links(sheet);
@@ -67,7 +68,8 @@ pub fn open_streams(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
     sheet.moment.streams.iter().copied().filter(|stream| !sheet.moment.cuts.contains(stream)).collect()
 }
 
-/// Returns the slow links that are drawn. Between sites, they are normal, and a pipe would hide them.
+/// Returns the slow links that are drawn. There are none with sites, between which slow links are normal, with streams,
+/// which would cover them, or in the first chapters of the course.
 pub fn slow_links(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
     let moment = sheet.moment;
     if !moment.sites.is_empty() || !moment.streams.is_empty() || !moment.parts.has(RaftPart::Names) {

@@ -22,7 +22,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
     }
 
     let mut path = String::new();
-    // In straight rows, a link is on the trunk of the server that has more of them.
+    // In straight rows, a link uses the vertical line of the server that has more working links.
     let count = |id| links.iter().filter(|(one, other)| *one == id || *other == id).count();
     for &(one, other) in &links {
         let (asker, asked) = if count(one) > count(other) { (one, other) } else { (other, one) };
@@ -54,7 +54,7 @@ fn few_working_links(sheet: &Sheet<'_>) -> Option<Vec<(ServerId, ServerId)>> {
                     (false, false) => working.push((from, to)),
                     (true, true) => cut_count += 1,
                     // A link with one working direction needs the arrow of its cut.
-                    _ => return None,
+                    (true, false) | (false, true) => return None,
                 }
             }
         }
@@ -62,6 +62,7 @@ fn few_working_links(sheet: &Sheet<'_>) -> Option<Vec<(ServerId, ServerId)>> {
     (working.len() < cut_count).then_some(working)
 }
 
+/// Writes that only the drawn links work. Returns false if these words have no room.
 fn add_explanation(sheet: &mut Sheet<'_>) -> bool {
     let seating = sheet.seating;
     let down = if seating.arrangement == Arrangement::Ring { 0.0 } else { 10.0 };

@@ -18,7 +18,7 @@ use alloc::vec::Vec;
 
 use super::columns::Grid;
 use super::glyphs::{WAIT, YES};
-use super::{Layer, Sheet, facts};
+use super::{FOOT_INSET, Layer, Sheet, facts};
 use crate::geometry::{Rect, circle, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
@@ -34,7 +34,8 @@ pub fn shown<'s>(sheet: &Sheet<'s>) -> Option<&'s Quorum> {
     if sheet.seating.reserved.rails > 0.0 { sheet.moment.mechanisms.quorum.as_ref() } else { None }
 }
 
-/// Returns the quorum with a count that suits the caption; `None` if the rails only show who votes.
+/// Returns the quorum whose count is shown. A caption can limit the counts to the entries that it names, and if none of
+/// these can be counted, the result is `None`: the rails then only show who votes.
 fn counted(sheet: &Sheet<'_>) -> Option<Quorum> {
     let moment = sheet.moment;
     let mut quorum = shown(sheet)?.clone();
@@ -50,7 +51,7 @@ fn counted(sheet: &Sheet<'_>) -> Option<Quorum> {
         return Some(quorum);
     }
 
-    // Count a later entry that the caption names. Other voters may have committed an earlier one.
+    // Count a later entry that the caption names. An earlier one may have been committed in another configuration.
     let log = moment.leader()?.log?;
     let at = named.iter().find(|held| held.at.index > column && log.holds(held.at))?.at;
     let stores = |id| {
@@ -64,7 +65,7 @@ fn counted(sheet: &Sheet<'_>) -> Option<Quorum> {
 /// Returns each rail with its x coordinate. The new voters keep their place when the old ones go.
 fn rails_from_right<'q>(sheet: &Sheet<'_>, quorum: &'q Quorum) -> impl Iterator<Item = (&'q Rail, f64)> + use<'q> {
     let reserved = sheet.seating.reserved;
-    // This is half of the reserved width that the rails themselves leave over.
+    // The reserved width is one or two times `RAIL`, plus two margins that together are narrower than a rail.
     let margin = reserved.rails % RAIL / 2.0;
     let last = sheet.seating.logs.0 - reserved.trays - margin - RAIL / 2.0;
     quorum.rails.iter().rev().zip([last, last - RAIL - margin])
@@ -93,7 +94,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         if sheet.is_free(area) {
             sheet.taken.push(Rect { right: area.right + AFTER_TITLE, ..area });
             marks.push(title.into());
-            // Space alone would still read as "S1 hears 1 2 3".
+            // Without a divider, the title and the indexes after it would read as "S1 hears 1 2 3".
             if quorum.is_about_answers {
                 let divider = path(&[("M", area.right + AFTER_TITLE * 0.75), (" ", area.top), ("V", area.bottom)], "");
                 marks.push(Shape::path(divider).lined(Pen::new(Colour::Edge, 1.2)).into());
@@ -168,7 +169,7 @@ pub fn room_of_counts(sheet: &Sheet<'_>) -> Option<Rect> {
 /// Writes the count under each rail, and its meaning under the logs.
 pub fn draw_counts(sheet: &mut Sheet<'_>) {
     let Some((quorum, island)) = counted(sheet).zip(sheet.seating.islands.last()) else { return };
-    let upper_y = island.rows_bottom + 13.0;
+    let upper_y = island.rows_bottom + FOOT_INSET;
     let lower_y = island.rows_bottom + island.foot - 15.0;
     let has_two_lines = island.foot > 40.0;
     let size = sheet.view.smallest();

@@ -8,7 +8,7 @@ use raft_core::ServerId;
 
 use super::columns::{Grid, TWO_LINES};
 use super::glyphs::NO;
-use super::{Layer, Sheet, Solid, removed};
+use super::{FOOT_INSET, Layer, Sheet, Solid, removed};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Shape, Subject};
@@ -70,7 +70,8 @@ pub fn row_end(sheet: &Sheet<'_>, grid: &Grid, id: ServerId) -> f64 {
     other_ends.fold(pointer_end.max(end), f64::max)
 }
 
-/// Draws the remarks that fit after their logs, and returns the others.
+/// Draws the remarks that fit after their logs, and returns the others. The other marks after the logs must be in
+/// `row_ends` already, and the retries must be drawn.
 pub fn draw<'s>(sheet: &mut Sheet<'s>, grid: &Grid) -> Vec<(&'s Remark, &'s Seat)> {
     let mut remarks = first_remarks(sheet);
     remarks.retain(|(remark, seat)| !try_draw_after_log(sheet, grid, remark, seat));
@@ -98,8 +99,8 @@ pub fn draw_below(sheet: &mut Sheet<'_>, left_over: &[(&Remark, &Seat)]) {
     let Some(island) = sheet.seating.islands.get(seat.island).filter(|island| island.has_foot()) else { return };
 
     let font = Font::regular(sheet.view.smallest());
-    for y in [island.foot - 13.0, 13.0] {
-        // The tie of a violation can cross the right end of the line.
+    for y in [island.foot - FOOT_INSET, FOOT_INSET] {
+        // The words can move left, because the line between the frames of a violation can be in their way.
         for (length, margin) in [(Long, 0.0), (Short, 0.0), (Short, 50.0), (Short, 100.0)] {
             let at = point(sheet.seating.logs.1 - margin, island.rows_bottom + y);
             let label = Label::new("remark-below", at, sheet.view.say(remark.in_words(length)), font, ink(remark));
@@ -138,7 +139,7 @@ fn draw_near_server(sheet: &mut Sheet<'_>, remark: &Remark, seat: &Seat) {
             continue;
         }
 
-        // Refusals come and go, and would make the passing messages jump.
+        // Messages avoid a solid area. In motion, they would jump around each remark that comes and goes.
         if remark.topic == Topic::Harm || !sheet.view.is_moving {
             sheet.solid.push(Solid { area, corner: 0.0 });
         }
@@ -155,7 +156,8 @@ fn offsets_from_server(seating: &Seating, seat: &Seat) -> impl Iterator<Item = P
     let down = seating.half.y.max(seating.word_size * 1.9) + 22.0;
     let offsets = [point(near + seating.words.x + 10.0, 0.0), point(near - 20.0, down), point(near - 20.0, -down)];
 
-    // Where the words are above or under their server, lines run on its other side.
+    // Where the words are above or under their server (`lift` is -1 or 1), the best start is further in that direction,
+    // because the lines of messages run on the other side.
     let to_edge = if seat.side > 0.0 { seating.width - seat.at.x } else { seat.at.x };
     let beyond_lifted_words = point(near.min(to_edge - 100.0), seat.lift * (seating.half.y + seating.words.y + 19.0));
     (seat.lift != 0.0).then_some(beyond_lifted_words).into_iter().chain(offsets)
@@ -172,7 +174,8 @@ fn ink(remark: &Remark) -> Colour {
     if remark.topic == Topic::Harm { Colour::Fault } else { Colour::Ink }
 }
 
-/// Returns the marks of a remark from its left edge, and their width; `None` if it does not fit.
+/// Returns the marks of a remark from its left edge, and their width; `None` if it does not fit into the width and
+/// height of `room`.
 fn block(sheet: &Sheet<'_>, remark: &Remark, room: Point) -> Option<(Vec<Mark>, f64)> {
     let size = sheet.view.smallest();
     let regular = Font::regular(size);
@@ -187,15 +190,14 @@ fn block(sheet: &Sheet<'_>, remark: &Remark, room: Point) -> Option<(Vec<Mark>, 
         let words = sheet.fitting(&[remark.line(Long), remark.line(Short)], regular, room.x - indent)?;
         labels.push(Label::new("remark-head", point(indent, head_y), words, regular, colour));
     } else {
+        let long_head = core::slice::from_ref(&remark.head.long);
         let is_bold = remark.topic != Topic::CommitIndex
-            && sheet
-                .fitting(core::slice::from_ref(&remark.head.long), Font::bold(size), room.x - CROSS_WIDTH)
-                .is_some();
+            && sheet.fitting(long_head, Font::bold(size), room.x - CROSS_WIDTH).is_some();
         let head_font = Font { size, is_bold };
         let head = sheet.fitting_wording(&remark.head, head_font, room.x - indent)?;
         let detail = sheet.fitting_wording(&remark.detail, regular, room.x)?;
 
-        // The lines are equally far from the middle, and move apart for a progress bar.
+        // The texts are half a line above and under the middle, and move apart for a progress bar.
         head_y = -size * 0.63;
         if room.y >= MIN_HEIGHT_FOR_BAR
             && let Some(share) = remark.progress

@@ -8,7 +8,7 @@ use raft_sim_scenario::text::Text;
 
 use super::Sheet;
 use super::columns::{Grid, TWO_LINES};
-use super::entries::{self, PADDING};
+use super::entries::{self, CONTENT_SIZE_PER_HEIGHT, PADDING};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
@@ -26,7 +26,8 @@ const FALLING_WIDTH: f64 = 84.0;
 pub fn in_columns(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Vec<(Index, Entry)> {
     let Some(replaced) = server.replaced else { return Vec::new() };
 
-    // A single removed entry is not worth the content of its successor.
+    // The successor needs two lines for its content and its term. It gives one up only for several removed entries, or
+    // on the whiteboard. A "drawn" entry has only a term.
     let has_content = server.entry(replaced.at.index.0).is_some_and(|entry| !sheet.moment.is_drawn(entry));
     let keeps_two_lines = has_content && replaced.count == 1 && !sheet.view.is_whiteboard;
     let needed = STRIP + if keeps_two_lines { TWO_LINES } else { STRIP };
@@ -93,11 +94,11 @@ fn falling(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -
         return None;
     }
 
-    // With room for two lines, the entry moves up, and the number of removed entries is under it.
+    // With room for two lines, the entry's text moves up, and the number of removed entries is under it.
     let face = Rect::around(Point::default(), width, grid.height);
     let count_words = sheet.view.say(text::replaced(replaced.count));
     let has_count = grid.height >= TWO_LINES && small.width(&count_words) <= width - PADDING;
-    let lift = if has_count { bounded(grid.height * 0.2, 8.2, 10.5) } else { 0.0 };
+    let lift = if has_count { entries::line_offset(grid.height) } else { 0.0 };
     let entry = replaced.payload.map(|payload| Entry { term: replaced.at.term, payload: payload.clone() });
     let content = if width >= 36.0 { entry.as_ref() } else { None };
     let mut marks = struck_out(face, label(sheet, replaced.at.term, content, face, -lift));
@@ -105,7 +106,7 @@ fn falling(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -
         marks.push(Label::new("", point(0.0, lift + 0.5), count_words, small, Colour::Fault).into());
     }
 
-    // It falls as far as the next row allows.
+    // It sinks and tilts as far as the next row allows, while `fallen` grows from 0 to 1. `turn` is in degrees.
     let depth = bounded((sheet.seating.pitch - grid.height) / 2.0 - 4.0, 0.0, 14.0);
     let turn = bounded(sheet.seating.pitch / 8.0 - 2.0, 0.0, 9.0);
     let at = point(left + 3.0 + width / 2.0, depth * replaced.fallen);
@@ -115,7 +116,8 @@ fn falling(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -
 
 /// Returns the content of a removed entry, or else its term.
 fn label(sheet: &Sheet<'_>, term: Term, entry: Option<&Entry>, face: Rect, y: f64) -> Label {
-    let font = Font { size: bounded(face.height() * 0.37, sheet.view.smallest(), 19.0), is_bold: face.width() > 20.0 };
+    let size = bounded(face.height() * CONTENT_SIZE_PER_HEIGHT, sheet.view.smallest(), 19.0);
+    let font = Font { size, is_bold: face.width() > 20.0 };
     let caption = entry.map(|entry| Caption::of_entry(sheet.moment, entry)).filter(|caption| !caption.text.is_empty());
     let room = if caption.is_some() { face.width() - PADDING } else { face.width() };
     let caption = caption.unwrap_or(Caption::plain(term.into()));

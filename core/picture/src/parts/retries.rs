@@ -14,10 +14,13 @@ use crate::mechanisms::requests::{Effect, Retry};
 /// The height of a line of words above or under an entry.
 pub const LINE: f64 = 18.0;
 
+/// Draws the tie and the effects. It must precede the logs, which take the room, and the remarks, which leave out what
+/// `labelled_copies` already says.
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let Some(retry) = &sheet.moment.mechanisms.retry else { return };
 
-    // With one line between two rows, only the holder has words, and none under the headings or a wall.
+    // If only one line fits between two rows, the holder gets the lines above and under its row. The first row of an
+    // island then has no line above, because the headings or a wall are there.
     let lines = lines_between_rows(sheet, grid);
     let is_first_row = sheet.seating.islands.iter().any(|island| island.servers.first() == Some(&retry.holder));
     let has_line_above = lines >= 2.0 || (lines >= 1.0 && !is_first_row);

@@ -1,7 +1,8 @@
 //! The lines beside a server: its role, its term, and details such as its votes or a slow disk.
 //!
 //! [`lines`] chooses those that have room, and [`add`] draws them. A server's *membership* is the word for its place in
-//! the configuration, such as "learner", which an ordinary voter lacks.
+//! the configuration, such as "learner", which an ordinary voter lacks. A *pip* is a small circle for one voter. In a
+//! low row (`has_one_line`), two "lines" are side by side.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -30,6 +31,14 @@ const SIGN_WIDTH: f64 = 17.0;
 
 /// The width above which a count of votes has the short form "5/9".
 const MAX_TALLY_WIDTH: f64 = 60.0;
+
+/// The memberships without a vote, in the words of [`text::seat`].
+const LEARNER: &str = "learner";
+const OUTSIDE: &str = "outside";
+
+pub fn is_voteless(membership: &str) -> bool {
+    matches!(membership, LEARNER | OUTSIDE)
+}
 
 /// A line beside a server.
 pub enum Words {
@@ -115,10 +124,11 @@ fn is_cramped(sheet: &Sheet<'_>, line_count: usize) -> bool {
 
 /// Removes the second of at least three lines, usually the term, if the third matters more or can take the term in.
 fn give_up_term_line(lines: &mut Vec<Words>, sheet: &Sheet<'_>, server: &ServerState<'_>, membership: Option<&str>) {
-    let is_removed_leader = server.leads() && membership == Some("outside");
-    let is_faulty_learner = server.condition != Condition::Up && membership == Some("learner");
+    let is_removed_leader = server.leads() && membership == Some(OUTSIDE);
+    let is_faulty_learner = server.condition != Condition::Up && membership == Some(LEARNER);
+    let is_note_or_clock_speed = matches!(lines[2], Words::Text { name: "note" | "pace", .. });
 
-    if is_removed_leader || is_faulty_learner || matches!(lines[2], Words::Text { name: "note" | "pace", .. }) {
+    if is_removed_leader || is_faulty_learner || is_note_or_clock_speed {
         lines.remove(1);
     } else if let Words::Votes { votes, term, .. } = &mut lines[2] {
         let short_term = sheet.view.say(text::short_term(server.term));
@@ -150,10 +160,10 @@ fn add_details(lines: &mut Vec<Words>, sheet: &Sheet<'_>, server: &ServerState<'
     }
     lines.extend(tally_line(sheet, server));
 
-    // Rails already show the old and the new voters.
+    // The quorums left of the logs (see `rails`) can already show the old and the new voters.
     let has_voter_rails = rails::shown(sheet).is_some_and(|quorum| !quorum.is_about_answers);
     if let Some(membership) = membership
-        && (!has_voter_rails || matches!(membership, "learner" | "outside"))
+        && (!has_voter_rails || is_voteless(membership))
     {
         lines.push(Words::plain("seat", sheet.view.say(membership), Colour::Ink));
     }
@@ -261,13 +271,13 @@ fn room_for_term(sheet: &Sheet<'_>) -> f64 {
     if sheet.seating.has_one_line() { TERM_COLUMN - 3.0 } else { sheet.seating.words.x }
 }
 
-/// Returns the number of lines that fit beside a server.
+/// Returns the number of lines that fit beside a server, which is at least 2.
 pub fn room_for_lines(sheet: &Sheet<'_>) -> usize {
     ((sheet.seating.words.y / line_height(sheet)) as usize).max(2)
 }
 
 fn pip_width(votes: Tally, room: f64) -> f64 {
-    (room - 4.0) / votes.of as f64
+    (room - glyphs::MAJORITY_GAP) / votes.of as f64
 }
 
 fn width_before_pips(sheet: &Sheet<'_>, term: &str) -> f64 {
@@ -290,6 +300,7 @@ pub fn add(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut lines:
 
     let step = line_height(sheet);
     let count = lines.len() as f64;
+    // `lift` is 0 for lines that are level with their server, -1 above it, and 1 under it.
     let middle_y = seat.lift * (seating.half.y + 1.0 + count * step / 2.0);
     let near = seat.to_words;
     let mut far = near;
@@ -332,6 +343,7 @@ fn add_line(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, line: Words, side: f64, st
             if let Some(sign) = sign {
                 indent = SIGN_WIDTH;
                 let centre = at(start.x + 6.5);
+                // The pause sign and the clock mean faults, and are strokes. The crown is an area.
                 marks.push(match colour {
                     Colour::Fault => sign.lined(centre, colour, if is_bold { 2.0 } else { 1.4 }),
                     _ => sign.filled(centre, colour),

@@ -32,7 +32,7 @@ fn draw_server(sheet: &mut Sheet<'_>, server: &ServerState<'_>, seat: &Seat) {
     let Sheet { moment, view, seating, .. } = *sheet;
     let is_lit = sheet.subjects.stresses_server(server);
     let membership = moment.members_for(server).and_then(|members| text::seat(server.id, members));
-    let is_voteless = matches!(membership, Some("learner" | "outside"));
+    let is_voteless = membership.is_some_and(server_words::is_voteless);
     let mut marks = body(server, view.hue(server.term), seating.half, Look { is_voteless, is_lit });
 
     let mut lines = Vec::new();
@@ -79,6 +79,7 @@ fn pointer_targets(sheet: &Sheet<'_>, seat: &Seat) -> [Mark; 2] {
     let seating = sheet.seating;
     let words_start = seat.to_words - seating.name_width - seating.word_gap();
     let words_end = seat.to_words + seating.words.x * 0.6;
+    // The bridge starts at the server's centre.
     [(0.0, 6.0), (words_start, 24.0)].map(|(start, height)| {
         let area = Rect::around(point(seat.side * (start + words_end) / 2.0, 0.0), words_end - start, height);
         Shape::plate(area, 0.0).named("hit").into()
@@ -96,7 +97,8 @@ impl Look {
     pub const LIT_VOTER: Look = Look { is_voteless: false, is_lit: true };
 }
 
-/// Returns the shapes of a server around the origin. `half` is half of its size.
+/// Returns the shapes of a server around the origin. `half` is half of its size. The invisible target of a pointer must
+/// stay the first shape, because the legend skips it.
 pub fn body(server: &ServerState<'_>, hue: u8, half: Point, Look { is_voteless, is_lit }: Look) -> Vec<Mark> {
     let (colour, tint) = (Colour::Term(hue), Colour::Tint(hue));
     let rim_width = if half.y > 30.0 { 4.5 } else { 2.5 + half.y / 30.0 };
@@ -158,8 +160,8 @@ fn add_name_and_state(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
     let state = match server.condition {
         Condition::Down => Some(NO.lined(under, Colour::Fault, 2.0)),
         Condition::Paused => Some(PAUSE.lined(under, if server.leads() { ink } else { Colour::Fault }, 2.0)),
-        _ if shares_term || !sheet.moment.parts.has(RaftPart::Terms) => None,
-        _ => {
+        Condition::Up if shares_term || !sheet.moment.parts.has(RaftPart::Terms) => None,
+        Condition::Up => {
             let term = sheet.fitting(&[text::short_term(server.term)], Font::regular(size), room);
             term.map(|term| Label::new("term", under, term, Font::regular(size), ink).into())
         }
@@ -205,13 +207,13 @@ fn add_content(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_
     };
     marks.push(name.into());
 
-    marks.push(match content {
-        Content::NameAndCross if is_disc => LARGE_NO.lined(value_at.plus(0.0, 2.0), Colour::Fault, 2.6),
-        Content::NameAndCross => NO.lined(value_at, Colour::Fault, 2.6),
-        _ => {
-            let (words, font) = fitted_values(sheet, server, value_size, value_room);
-            Label::new("value", value_at, words, font, ink).into()
-        }
+    marks.push(if content == Content::NameAndValue {
+        let (words, font) = fitted_values(sheet, server, value_size, value_room);
+        Label::new("value", value_at, words, font, ink).into()
+    } else if is_disc {
+        LARGE_NO.lined(value_at.plus(0.0, 2.0), Colour::Fault, 2.6)
+    } else {
+        NO.lined(value_at, Colour::Fault, 2.6)
     });
 }
 
@@ -246,7 +248,7 @@ fn name_label(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content, siz
     let font = Font::bold(size).shrunk(&sheet.view.name_of(server), room, sheet.view.smallest());
     let mut name = names::within(sheet, server, font, room);
 
-    // Beside the whole name in its row, the first letters read as an abbreviation.
+    // If the row has the whole name, "Fran" is clearly short for "Frankfurt", and needs no ellipsis.
     if sheet.seating.name_width > 0.0 && name.ends_with('…') {
         name.pop();
     }
@@ -256,7 +258,7 @@ fn name_label(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content, siz
 /// Returns the values of a server, with a font of at most `size` in which they fit into a width.
 fn fitted_values(sheet: &Sheet<'_>, server: &ServerState<'_>, size: f64, room: f64) -> (String, Font) {
     let is_disc = sheet.seating.has_discs;
-    // Other keys never make the value smaller than this.
+    // Other keys are added only if the whole text fits in this font.
     let plain = Font::regular(size.min(16.0));
     let (words, is_set) = values(sheet, server, &|text| plain.width(text) <= room);
 
@@ -267,11 +269,12 @@ fn fitted_values(sheet: &Sheet<'_>, server: &ServerState<'_>, size: f64, room: f
     (font.fit_pair(words, room), font)
 }
 
+/// Returns the width for the value in a disc. It is less than the diameter, because the value is under the centre.
 fn room_in_disc(half: Point) -> f64 {
     half.x * 1.72 - 3.0
 }
 
-/// Returns the value of a server as one more line beside it, if its body would cut the value and its words need not.
+/// Returns the value of a server as one more line beside it, if it is too wide for the body and fits there.
 fn value_beside(sheet: &Sheet<'_>, server: &ServerState<'_>, lines: &[Words]) -> Option<Words> {
     let seating = sheet.seating;
     if server.condition == Condition::Down || seating.has_one_line() || lines.len() >= room_for_lines(sheet) {
@@ -291,7 +294,7 @@ fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>) -> bool {
     let moment = sheet.moment;
     let Some(store) = server.store else { return false };
 
-    // The values of a load only count its writes.
+    // A generated load writes only serial numbers, which tell the reader nothing.
     let has_requests = moment.clients.iter().any(|client| client.operation.is_some());
     if moment.is_heavy_load || (moment.has_load && !has_requests) {
         return false;
@@ -302,7 +305,7 @@ fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>) -> bool {
         return true;
     }
 
-    // The first chapters speak of the servers that have no x.
+    // Only the first chapters, which lack the paper's names, show "no x" beside a log, because their text mentions it.
     let mut entries = server.log.into_iter().flat_map(|log| log.iter());
     !moment.parts.has(RaftPart::Names) && !entries.any(|entry| writes_key(entry, moment.key))
 }

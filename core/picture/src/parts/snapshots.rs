@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use raft_sim_scenario::text::Text;
 
 use super::columns::{Grid, TWO_LINES};
-use super::{Sheet, entries};
+use super::{GREY, Sheet, entries};
 use crate::geometry::{Rect, path};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Label, Mark, Pen, Shape};
@@ -29,7 +29,7 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, snapshot: &SnapshotContent, replace
     let freed = Shape::path(path(&[("M", replaced.left), (" 0H", area.left)], ""));
     let mut marks = Vec::from([
         freed.lined(Pen::new(Colour::Line, 1.5).dashed(0.1, 6.0)).into(),
-        entries::plate(area, 0, EntryState::InSnapshot, false).into(),
+        entries::plate(area, GREY, EntryState::InSnapshot, false).into(),
     ]);
 
     let half_line = if detail.is_some() { 8.4 } else { 0.0 };
@@ -54,7 +54,7 @@ fn name_and_detail(
         return (name, None);
     }
 
-    // Folded entries have no headings that tell where it ends.
+    // If neither the name nor the heading of a column has the last index, the second line gives it.
     let lacks_end = !grid.shows(last.index.0) && name == Some(sheet.view.say(text::SNAPSHOT));
     if lacks_end {
         return (name, sheet.fitting(&[range()], font, room));

@@ -1,4 +1,6 @@
 //! The terms above the columns before the first conflict. From there on, each entry states its term.
+//!
+//! A *run* is a range of columns with one term, and gets one heading.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -26,7 +28,7 @@ pub struct TermHeading {
 
 /// Returns the headings that have room. Narrow columns get none, because their entries show nothing but their terms.
 pub fn headings(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermHeading> {
-    // Logs that an author has given several terms, as in Figure 6, are about the terms of their entries.
+    // A scenario that starts with entries of several terms, such as Figure 6, is about the term of each entry.
     let is_about_terms = sheet.moment.given_term.0 > 1 && !grid.has_bare_terms;
     if !sheet.seating.has_term_line || !grid.shows_content() || is_about_terms {
         return Vec::new();

@@ -6,7 +6,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::columns::Grid;
-use super::{Layer, Sheet, glyphs, remarks};
+use super::{FOOT_INSET, Layer, Sheet, glyphs, remarks};
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
@@ -21,13 +21,15 @@ pub fn frame(area: Rect) -> Mark {
     Shape::plate(area, (area.width() / 4.0).min(10.0)).named("conflict").lined(PEN).into()
 }
 
-/// Returns the area of a server with its words. Beside a ring, its words stand for it.
+/// Returns the area of a server with its words. On a ring beside the logs, it is the area of the words alone.
 fn around_server(sheet: &Sheet<'_>, seat: &Seat) -> Rect {
     let seating = sheet.seating;
-    if seat.lift != 0.0 {
+    let has_words_above_or_under = seat.lift != 0.0;
+    if has_words_above_or_under {
         return seating.with_words_and_log(seat).grown(3.0);
     }
 
+    // `start` and `end` count from the server's centre towards its words.
     let is_beside_ring = seating.has_ring_beside_logs();
     let start = if is_beside_ring { seat.to_words - seating.name_width } else { -seating.half.x } - 5.0;
     let end = seat.to_words + seating.words.x + 1.0;
@@ -37,6 +39,7 @@ fn around_server(sheet: &Sheet<'_>, seat: &Seat) -> Rect {
     Rect::around(seat.at.plus(seat.side * (start + end) / 2.0, 0.0), end - start, height)
 }
 
+/// Draws the frames and their tie, and records their right edges for the remarks, which must be drawn later.
 pub fn draw_in_rows(sheet: &mut Sheet<'_>, grid: &Grid) {
     let Some(clash) = &sheet.moment.mechanisms.violation else { return };
 
@@ -73,7 +76,7 @@ fn add_tie_between_rows(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, grid: &Gri
 
     let longest_row = spanned_seats().map(|seat| remarks::row_end(sheet, grid, seat.id)).fold(0.0, f64::max);
     let right = seating.width - seating.buttons;
-    // Beside a row, the sign cannot lie on a wall.
+    // The sign prefers a row between the two frames, because their middle can be on the wall of a partition.
     let inner_seat = spanned_seats().find(|seat| seat.row == rows.start() + 1 && seat.row < *rows.end());
     let sign_y = inner_seat.map_or((one.at.y + other.at.y) / 2.0, |seat| seat.at.y);
     let sign = point((longest_row + 13.0).min(right - 3.0), sign_y);
@@ -131,7 +134,7 @@ fn exit_from(frame: Rect, inside: Point, target: Point) -> Point {
     inside.towards(target, across.min(share(inside.y, target.y, frame.top, frame.bottom)))
 }
 
-/// Writes the name of the violated property under an island, or else into the upper right corner.
+/// Writes the name of the violated property under an island, or else into a corner of the picture.
 pub fn draw_verdict(sheet: &mut Sheet<'_>, layer: Layer) {
     let Some(clash) = &sheet.moment.mechanisms.violation else { return };
     if !sheet.view.names_violation {
@@ -150,7 +153,7 @@ pub fn draw_verdict(sheet: &mut Sheet<'_>, layer: Layer) {
     let candidates = foot_lines(sheet).into_iter().chain(corner_heights).flat_map(|y| ends.map(|x| point(x, y)));
     let area = |end: &Point| Rect::new(end.x - width - 26.0, end.y - 9.0, end.x, end.y + 9.0);
 
-    // In the place of a rail's count, the warning sign would say that this majority has failed.
+    // Where the count of a quorum belongs, the warning sign would seem to say that this quorum has failed.
     let counts = super::rails::room_of_counts(sheet);
     let framed = clash.facts.iter().filter_map(|(id, _)| seating.seat(*id));
     let avoided: Vec<Rect> = framed.map(|seat| around_server(sheet, seat)).chain(counts).collect();
@@ -171,7 +174,7 @@ pub fn draw_verdict(sheet: &mut Sheet<'_>, layer: Layer) {
 fn foot_lines(sheet: &Sheet<'_>) -> Vec<f64> {
     let mut heights = Vec::new();
     for island in sheet.seating.islands.iter().rev().filter(|island| island.has_foot()) {
-        heights.extend([island.foot - 13.0, 13.0].map(|down| island.rows_bottom + down));
+        heights.extend([island.foot - FOOT_INSET, FOOT_INSET].map(|down| island.rows_bottom + down));
     }
 
     // The counts of rails need the lines of the lowest island, so these come last.

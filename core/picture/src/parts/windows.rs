@@ -16,6 +16,7 @@ pub fn outline(area: Rect, radius: f64) -> Mark {
     Shape::plate(area, radius).named("unacknowledged").lined(Pen::new(Colour::Ink, 1.4)).into()
 }
 
+/// Draws the windows, except under a running load. The remarks start after them, and so must be drawn later.
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let moment = sheet.moment;
     let Some(leader) = moment.leader() else { return };
@@ -37,7 +38,7 @@ fn draw_window(sheet: &mut Sheet<'_>, grid: &Grid, window: &InFlight, colour: Co
         return;
     }
 
-    // A falling entry, or the words for the end of a folded log, already occupy this space.
+    // A removed entry, or the words for the end of a folded log, already occupy this space.
     let last_stored = server.last().index.0;
     if server.replaced.is_some() || grid.is_inside_fold(last_stored) {
         return;

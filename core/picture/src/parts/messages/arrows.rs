@@ -12,8 +12,11 @@ use crate::parts::glyphs;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stroke {
+    /// The dotted rest of a line, after the point at which its message is lost.
     Untravelled,
+    /// The thin line of the whole way, which stays visible ahead of the token.
     Ahead,
+    /// The thick line from the sender to the token.
     Travelled,
     FaintTip,
     Tip,

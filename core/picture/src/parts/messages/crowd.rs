@@ -133,6 +133,7 @@ pub fn draw_flows(sheet: &mut Sheet<'_>) {
         let Some((leader, link)) = sheet.moment.server(leader).zip(sheet.link(leader, follower)) else { continue };
         let colour = sheet.view.colour_of(leader.term);
         let mut line = String::new();
+        // The line stops 8 px early, where its arrowhead begins.
         link.until(1.0 - 8.0 / link.length()).trace(&mut line);
         let mut tip = String::new();
         link.trace_tip(&mut tip);

@@ -1,4 +1,6 @@
-//! A message for an exported animation.
+//! A message for an exported animation, which moves its *token* (the travelling shape) from keyframe to keyframe.
+//!
+//! A keyframe is a [`Pose`]. A *share* of a flight is a fraction of its time, from 0 to 1.
 
 use alloc::vec::Vec;
 
@@ -73,6 +75,7 @@ impl Flight {
 
 /// Returns the shares of a flight, from `start` on, between which its token can move straight and evenly.
 fn key_shares(placed: &Placed<'_>, start: f64) -> Vec<f64> {
+    // A token with words has three phases: it grows, has its full size, and shrinks. These are their borders.
     let readable = placed.way.readable_times();
     let phases: &[f64] =
         if placed.token.form == Form::Dot { &[0.0, 1.0] } else { &[0.0, readable.start, readable.end, 1.0] };

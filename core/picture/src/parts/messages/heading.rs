@@ -11,7 +11,7 @@ use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
 use super::way::has_passed_cut;
-use super::{crowd, words};
+use super::{LARGE_WORDS, crowd, words};
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Shape, Subject};
@@ -42,7 +42,7 @@ pub fn draw(sheet: &mut Sheet<'_>, messages: &[&MessageState<'_>]) {
     let titles = titles(sheet, messages);
     let start = sheet.seating.heading;
 
-    // The details go before a second name does.
+    // Without room, the details get shorter and vanish. Only then is the second title dropped.
     for count in (1..=titles.len().min(MAX_TITLES)).rev() {
         for shortening in 0..=MAX_DETAILS {
             let line = line(sheet, &titles[..count], shortening);
@@ -54,8 +54,9 @@ pub fn draw(sheet: &mut Sheet<'_>, messages: &[&MessageState<'_>]) {
     }
 }
 
+/// Returns the titles side by side, each with its detail at the index `shortening`, if it has one there.
 fn line(sheet: &Sheet<'_>, titles: &[Title], shortening: usize) -> Line {
-    let size = if sheet.seating.word_size >= 15.0 { 14.0 } else { sheet.view.smallest() };
+    let size = if sheet.seating.word_size >= LARGE_WORDS { 14.0 } else { sheet.view.smallest() };
     let bold = Font::bold(size);
 
     let mut line = Line::default();
@@ -204,14 +205,15 @@ fn with_fate(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], ends: &Text) -> 
     } else if !sheet.view.is_whiteboard && exchange.iter().all(|message| message.is_held) {
         Some(text!("{message}, delayed", message = ends))
     } else if 0 < flying && flying < exchange.len() {
-        // On a trunk, the thin rest of a line is hidden under those that have arrived.
+        // The arrows may not show this, because those of arrived messages can cover the others.
         Some(text!("{message}, {n} still in flight", message = ends, n = flying))
     } else {
         None
     }
 }
 
-/// Adds what the receivers check, if all requests say the same.
+/// Adds the log position that the receivers check, if all requests say the same. That is a candidate's last entry, or
+/// the entry before those that a leader sends. Its index is 0 if there is no such entry.
 fn with_content(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], from: &Text) -> Option<Text> {
     let mut requests = exchange.iter().filter(|message| !message.is_reply());
     let request = requests.next()?;

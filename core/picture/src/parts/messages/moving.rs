@@ -27,8 +27,10 @@ pub fn scale_of(growth: f64) -> f64 {
 }
 
 impl Placed<'_> {
-    /// Lets the token start from where it was, and glide to its line. Trunks move at once when another server starts or
-    /// stops asking, and the token would jump with them, even backwards.
+    /// Lets the token start from where it was, and glide to its line. Call this before [`Placed::fly`].
+    ///
+    /// In straight rows, each server that sends requests has a vertical line, its *trunk*. Trunks move at once when
+    /// their number changes, and the token would jump with them, even backwards.
     pub fn lag_behind_moved_trunk(&mut self, sheet: &Sheet<'_>) {
         let message = self.queue.first();
         let track = self.queue.track;
@@ -56,8 +58,8 @@ impl Placed<'_> {
         self.shift = self.shift_between(earlier, goal, flown);
 
         let at = self.way.curve.at(self.share).plus(self.shift.x, self.shift.y);
-        // The limits are those of the grown token, so that a change of its size does not push it back. Only a branch
-        // ends so close to the right limit that a small token must get nearer.
+        // The token stays inside the area for messages. Its margins are those of its full size, so that growing does
+        // not push it back. In straight rows, its line ends at the right edge, so that margin shrinks with the token.
         let room = sheet.seating.message_area();
         let half_width = self.token.size.x / 2.0;
         let right_margin = if sheet.seating.is_on_ring { half_width } else { half_width * self.scale };
@@ -65,8 +67,9 @@ impl Placed<'_> {
         self.area = self.token.area(point(x, at.y), self.scale);
     }
 
-    /// Returns the token's share of its way. Of the way that was left at its earlier place, it covers as much as a
-    /// token that had come from the sender, so the result is the same at every frame rate.
+    /// Returns the token's share of its way. An *undisturbed* token, which has come straight from its sender, sets the
+    /// pace: if it has covered half of its remaining way since `earlier`, so does this one. The result is therefore the
+    /// same at every frame rate.
     fn share_between(&self, earlier: Spot, goal: Option<Spot>, flown: f64) -> f64 {
         let way = &self.way;
         let undisturbed = |flown| match self.token.form {
@@ -74,6 +77,7 @@ impl Placed<'_> {
             _ => way.share_at(way.time_at(flown), self.token.size),
         };
 
+        // A spot's share is of the whole line, of which a lost message travels only `reach`.
         let start = (earlier.share / way.reach).min(1.0);
         let end = goal.map_or(1.0, |goal| goal.share / way.reach);
         let undisturbed_start = undisturbed(earlier.flown);
@@ -145,7 +149,8 @@ pub fn make_room(all: &mut [Placed<'_>]) {
         let others = areas.iter().filter(|(other, _)| *other != index);
         let factor = others.map(|(_, other)| scale_to_touch(area, *other)).fold(1.0, f64::min);
         let placed = &mut all[index];
-        // A browser lays a text out again for each new scale, and SVG gets only one decimal place anyway.
+        // Round down to tenths: a browser lays a text out again for each new scale, and SVG gets only one decimal place
+        // anyway. The 0.001 absorbs rounding errors.
         placed.scale = (libm::floor(placed.scale * factor * 10.0 + 0.001) / 10.0).max(MIN_SCALE);
         placed.area = placed.token.area(area.centre(), placed.scale);
     }

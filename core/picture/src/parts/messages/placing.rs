@@ -44,7 +44,7 @@ pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
     let mut all: Vec<Placed<'m>> = queues.into_iter().filter_map(|queue| Placed::new(sheet, queue)).collect();
     all.retain(|placed| placed.way.opacity > 0.0);
 
-    // The tokens without a choice come first, because the others must avoid the resting ones among them.
+    // First place the tokens that go on from the previous picture. Some of them rest, and the others must avoid those.
     for placed in &mut all {
         if !placed.seeks_free_place(sheet) {
             placed.lag_behind_moved_trunk(sheet);
@@ -94,7 +94,8 @@ impl<'m> Placed<'m> {
         })
     }
 
-    /// Returns the share of the flight that the token stands for. An arrived message is the label of its whole arrow.
+    /// Returns the share of the flight that the token stands for. The token of an arrived message labels its whole
+    /// arrow, so it counts as halfway, unless the reader follows this message.
     pub fn flown(&self) -> f64 {
         let message = self.queue.first();
         if message.has_ended && !message.is_followed { 0.5 } else { message.share }
@@ -105,7 +106,8 @@ impl<'m> Placed<'m> {
         !sheet.view.is_moving || message.is_held || message.has_ended
     }
 
-    /// Returns true if the token rests, and has no place yet. On the way to a stop, a held one waits where it has come.
+    /// Returns true if the token rests, and has no place yet. It keeps its previous place if it already rested there,
+    /// or while the picture moves towards the next stop of a story.
     pub fn seeks_free_place(&self, sheet: &Sheet<'_>) -> bool {
         let stays = |spot: Spot| spot.resting_form.is_some() || sheet.view.motion.destination().is_some();
         self.rests(sheet) && !self.earlier.is_some_and(stays)
@@ -170,7 +172,8 @@ fn largest_form(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> Form {
     if is_roomy && !sheet.is_busy() { Form::Named } else { Form::Short }
 }
 
-/// Returns true if a still has a message that a wall stops on its trunk, where words would not say whose they are.
+/// Returns true if a partition stops a message of a still on its *trunk*, the vertical line that a whole broadcast
+/// shares. Words there would not tell to which receiver they belong.
 fn rests_on_trunk(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> bool {
     let is_still_in_rows = !sheet.view.is_moving && !sheet.seating.is_on_ring;
     is_still_in_rows && way.ends_at_cross() && wall_ahead(sheet, queue.first()).is_some()

@@ -22,8 +22,8 @@ const TOKEN_DISTANCE: f64 = 90.0;
 /// The least distance between the two directions of a line in a ring. Larger servers have room for more.
 const DIRECTION_GAP: f64 = 14.0;
 
-/// The width of a lane in which a token leaves the trunk. In a narrower one, a moving branch would drag it along the
-/// trunk.
+/// The width of the *lane* (the room for messages) from which a token fits on a branch. In a narrower lane, it stays on
+/// the trunk, and a branch that moves aside would drag it up or down.
 const LANE_WITH_BRANCHES: f64 = 80.0;
 
 /// The share of a message's flight in which the line of the other direction makes way for it, or returns.
@@ -78,13 +78,14 @@ impl<'m> Queue<'m> {
             return;
         }
 
+        // A line points away from its asker, so the right of a reply is the left of its line.
         let side = if own.asker() == own.from { 1.0 } else { -1.0 };
         if sheet.seating.is_on_ring {
             let width = DIRECTION_GAP.max(0.7 * sheet.seating.half.y);
             self.track.aside += side * opening * width / 2.0;
             self.direction_gap = Some(DirectionGap { width, opening });
         } else if sheet.askers.len() <= 1 && sheet.seating.lane >= LANE_WITH_BRANCHES {
-            // With more trunks, each already has its branch, and a row has no room for twice as many.
+            // The branch splits into two, one for each direction. With several askers, a row has no room for that.
             self.track.aside += side * opening * sheet.branch_offset(1, 2);
         }
     }
@@ -159,6 +160,7 @@ pub fn is_same_broadcast(one: &MessageState<'_>, other: &MessageState<'_>) -> bo
     key(one) == key(other) && one.program_kind() == other.program_kind()
 }
 
+/// Returns the track of a message before it makes way for others.
 pub fn track(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Track {
     let is_cut_one_way = is_link_cut(sheet, message.from, message.to) && !is_link_cut(sheet, message.to, message.from);
     if is_cut_one_way && sheet.view.is_moving {
@@ -189,7 +191,7 @@ pub fn all<'m>(sheet: &Sheet<'_>, messages: &[&'m MessageState<'m>]) -> Vec<Queu
         }
     }
 
-    // A stream's entries stay in their pipe.
+    // A stream is drawn as a pipe, which its messages must not leave, so no line moves aside.
     if !sheet.moment.streams.is_empty() {
         return queues;
     }
@@ -203,7 +205,7 @@ pub fn all<'m>(sheet: &Sheet<'_>, messages: &[&'m MessageState<'m>]) -> Vec<Queu
     queues
 }
 
-/// Gives each queue a branch of its own in the row of the server that is asked, under the start of that row's trunk.
+/// Gives each queue a branch of its own in the row of the server that is asked. The branches count from the top.
 fn separate_branches(sheet: &Sheet<'_>, queues: &mut [Queue<'_>]) {
     for seat in &sheet.seating.servers {
         let is_asker = |queue: &Queue<'_>| queue.first().asker().server() == Some(seat.id);

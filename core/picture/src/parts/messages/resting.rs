@@ -44,7 +44,7 @@ struct Rank {
     never_arrives: bool,
     /// A message in flight chooses first, because it must be in the same place at the next stop, or further on.
     has_ended: bool,
-    /// A client's card repeats its request, so the answer needs a short line more.
+    /// A client's request chooses after the answer to it, because the client's card also shows the request.
     is_from_client: bool,
 }
 
@@ -70,7 +70,7 @@ pub fn place(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
     // A short line has the fewest places, so it chooses first.
     let priority = |placed: &Placed<'_>| (Rank::of(placed), placed.way.curve.length() as u32);
 
-    // Sort the tokens that need a position. The others, and the crosses of lost messages, are obstacles.
+    // Sort the tokens that need a position. Other resting tokens, and the crosses of lost messages, are obstacles.
     let mut waiting: Vec<usize> = Vec::new();
     let mut taken = Vec::new();
     for (index, placed) in all.iter().enumerate().filter(|(_, placed)| placed.rests(sheet)) {
@@ -230,7 +230,8 @@ fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], index: usize, area: Rec
     // Only the subjects of a stop count, and the messages that are at least as important as this one.
     let least_rank = Rank::of(own).max(Rank::LOST_SUBJECT);
     for other in all.iter().filter(|other| other.rests(sheet) && Rank::of(other) <= least_rank) {
-        // A message in flight would have to go back at the next stop, which lacks the arrived one on its link.
+        // A message in flight ignores one that has arrived on the same link. That one is gone at the next stop, and a
+        // token that had made way for it would then have to go back.
         let has_arrived_before = other.queue.first().has_ended && !own.queue.first().has_ended;
         if has_arrived_before && ends == [other.queue.first().from, other.queue.first().to] {
             continue;

@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::queue::Queue;
-use super::words;
+use super::{LARGE_WORDS, words};
 use crate::geometry::{Point, Rect, draw, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Label, Mark, Pen, Shape};
@@ -47,14 +47,14 @@ impl Token {
                 let content = Vec::from([answer.lined(point(SIGN / 2.0, 0.0), dot.ink(), 1.8)]);
                 Token { form, size: point(SIGN, SIGN), content, ..dot }
             }
-            _ => dot.with_words(sheet, queue, form, answer),
+            (Form::Named | Form::Short | Form::Brief, _) => dot.with_words(sheet, queue, form, answer),
         }
     }
 
     /// Widens a dot to a pill with a tick or cross and the words of a form.
     fn with_words(self, sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, answer: Option<Glyph>) -> Token {
         let ink = self.ink();
-        let is_large = sheet.seating.word_size >= 15.0 && sheet.seating.is_on_ring && form != Form::Brief;
+        let is_large = sheet.seating.word_size >= LARGE_WORDS && sheet.seating.is_on_ring && form != Form::Brief;
         let font = Font::bold(if is_large { 14.0 } else { sheet.view.smallest() });
         let padding = if is_large { 8.0 } else { 5.0 };
 
@@ -114,7 +114,7 @@ fn texts(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Vec<(&
     if !kind.is_empty() {
         texts.push(("kind", font.fit(sheet.view.say(kind), 150.0)));
     }
-    // Beside an index, a size would read as one number.
+    // The size of a large entry replaces its index, because the two would read as one number.
     match words::size(queue.first()) {
         Some(size) => texts.push(("size", size)),
         None => texts.extend(words::load(sheet, queue, form, font).map(|load| ("cmd", load))),
@@ -151,6 +151,7 @@ impl Dots {
     }
 
     pub fn add(&mut self, at: Point, colour: Colour, is_hollow: bool) {
+        // A dot is a very short line with round ends, so the width of the pen is its diameter.
         draw(path_for(&mut self.paths, (colour, is_hollow)), &[("M", at.x), (" ", at.y)], "h.01");
     }
 

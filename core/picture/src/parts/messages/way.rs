@@ -34,6 +34,12 @@ const LOST_AT: f64 = 0.8;
 /// The share of a flight in which a token fades, if its link was cut behind it.
 const FADING: f64 = 0.2;
 
+/// The times between which the token of a request has its full size. Those of a reply count from the end.
+const READABLE_TIMES: Range<f64> = 0.17..0.9;
+
+/// The later start of these times for a token that must first reach its branch.
+const READABLE_ON_BRANCH: f64 = 0.28;
+
 /// The line of a message from its sender to its end.
 #[derive(Clone, Copy)]
 pub struct Way {
@@ -47,11 +53,11 @@ pub struct Way {
     pub opacity: f64,
     /// The share of the flight that the message needs for `curve`.
     pub duration: f64,
-    /// The share of this duration at which it stops.
+    /// The time at which the token stops moving; 1 unless it fades.
     last_time: f64,
     /// True if the line meets the others of its broadcast at its end, and false if at its start.
     returns_to_asker: bool,
-    /// True if only the segment at the other end is free for a resting token.
+    /// True if a token can rest only on the segment that is furthest from the asker: in straight rows, or for a client.
     has_branch: bool,
 }
 
@@ -82,6 +88,7 @@ impl Way {
     /// Turns a whole way into that of a lost message, which ends at a cross or fades where it is.
     fn cut_short(self, sheet: &Sheet<'_>, message: &MessageState<'_>, earlier: Option<Spot>) -> Way {
         let curve = self.curve;
+        // The reach is never 0, because shares are divided by it.
         let reach = share_of_loss(sheet, message, curve).max(0.01);
         let spot_at_cut = message.cut_at.map(|cut_at| Spot { flown: cut_at, share: cut_at, ..Spot::START });
         let spot_past_loss = earlier.or(spot_at_cut).filter(|spot| spot.share > reach + 0.001);
@@ -95,6 +102,7 @@ impl Way {
             return Way { fades: true, opacity, last_time: spot.flown, ..self };
         }
 
+        // `cut_at` is the part of the flight that had passed when the link was cut.
         let duration = match message.cut_at {
             None => 1.0,
             // A token that lags behind its time still needs a moment to get there.
@@ -116,11 +124,13 @@ impl Way {
 
     /// Returns the times in which a token has its full size.
     pub fn readable_times(&self) -> Range<f64> {
-        self.in_direction(if self.has_branch { 0.28 } else { 0.17 }, 0.9)
+        let start = if self.has_branch { READABLE_ON_BRANCH } else { READABLE_TIMES.start };
+        self.in_direction(start, READABLE_TIMES.end)
     }
 
-    /// Returns the share at which a moving token of a size is at a time. It hurries through the crowd of lines
-    /// at the server that asks, except on a trunk's way back: that is so long that a reply would park and then dart.
+    /// Returns the share at which a moving token of a size is at a time. It hurries near the asker, where the lines
+    /// are crowded. A reply on a trunk moves evenly, because it would otherwise crawl along its short branch and then
+    /// race along the long trunk.
     pub fn share_at(&self, time: f64, size: Point) -> f64 {
         if self.has_branch && self.returns_to_asker {
             return time;
@@ -206,11 +216,12 @@ fn share_of_loss(sheet: &Sheet<'_>, message: &MessageState<'_>, curve: Curve) ->
 pub fn share_of_cut(sheet: &Sheet<'_>, curve: Curve, is_cut_both_ways: bool) -> f64 {
     if !sheet.seating.is_on_ring {
         // On a trunk, a cross would not say whose link it is.
-        1.0 - 7.0 / curve.length()
+        1.0 - CROSS / 2.0 / curve.length()
     } else if !is_cut_both_ways {
         LOST_AT
     } else if sheet.seating.words_beside(Rect::around(curve.at(0.5), CROSS, CROSS)).is_some() {
-        // Between two rows, the cross belongs to neither. Both directions agree on the lower place.
+        // In the middle, the cross would seem to belong to the words of a server. It moves towards the lower end of
+        // the line, which is the same point for both directions.
         if curve.at(0.0).y < curve.end().y { LOST_AT } else { 1.0 - LOST_AT }
     } else {
         0.5
@@ -226,7 +237,7 @@ pub fn has_passed_cut(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
     message.has_ended && !message.is_lost && is_link_cut(sheet, message.from, message.to)
 }
 
-/// Returns the height of the first wall between a message's sender and its receiver.
+/// Returns the y coordinate of the first wall between a message's sender and its receiver.
 pub fn wall_ahead(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<f64> {
     let island = |endpoint: Place| Some(sheet.seating.seat(endpoint.server()?)?.island);
     let (from, to) = (island(message.from)?, island(message.to)?);

@@ -61,7 +61,7 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
         return value;
     }
 
-    // The lines of the clients above the servers run together.
+    // Clients above the servers share a line, so an answer names its client.
     let shares_line = sheet.seating.client_place == ClientPlace::Above && sheet.seating.clients.len() > 1;
     if (message.kind, message.agrees) == (MessageKind::Answer, Some(true)) && shares_line {
         return text!("to {receiver}", receiver = message.to);
@@ -79,7 +79,7 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
                 text!("vote {candidate}?", candidate)
             };
         }
-        // Two trunks are close together, so a reply says on which one it returns.
+        // In straight rows, the lines of two candidates are close together, so a reply names its receiver.
         if sheet.askers.len() > 1 {
             return text!("to {receiver}", receiver = candidate);
         }
@@ -181,7 +181,7 @@ fn entries(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Opti
     let (first, last) = ranges.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)))?;
     let is_single = first == last;
 
-    // The writes of a load differ only in their numbers, and logs that are bars have no values to compare with.
+    // Generated writes differ only in their numbers, and logs that are drawn as bars have no values to compare with.
     let is_value_useful = is_single && !sheet.is_busy() && !sheet.moment.has_log_bars();
     let knows_indexes = sheet.moment.parts.has(RaftPart::Logs);
     if (is_value_useful || !knows_indexes)
@@ -203,7 +203,7 @@ fn entry_value(sheet: &Sheet<'_>, entry: &Entry, form: Form, font: Font) -> Opti
     }
 
     let words = fitted(sheet, caption, form, font);
-    // In a narrow lane, the index is better than a dot, which would pass for a heartbeat.
+    // A token that is too wide becomes a dot, which would pass for a heartbeat. The shorter index avoids that.
     let is_too_wide = form == Form::Brief && font.width(&words) + 14.0 > sheet.seating.lane;
     if is_too_wide && sheet.moment.parts.has(RaftPart::Logs) { None } else { Some(words) }
 }
