@@ -12,7 +12,8 @@
 //!
 //! A server is a *disc*, or a flat *pill* in a low row. Its *words* are its role, its term and a note. Messages travel
 //! as *tokens* in the *lane*. A partition divides the servers into *islands* with *walls* between them, and the *foot*
-//! under an island's rows has the facts of the cluster. The *key* is the legend.
+//! under an island's rows has the facts of the cluster. The *key* is the legend. In a ring beside logs, a disc can be
+//! higher than its row, and its *overhang* is the part that sticks out at each end.
 
 mod heights;
 mod widths;
@@ -34,6 +35,7 @@ use crate::moment::Moment;
 use crate::view::{Arrangement, View};
 pub use board::BoardRow;
 pub(crate) use clients::ClientPlace;
+use heights::Rows;
 use reserved::Reserved;
 use widths::LogRoom;
 
@@ -41,11 +43,11 @@ use widths::LogRoom;
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct Seating {
-    /// The width.
+    /// The width in pixels: that of the view, but at least [`View::NARROWEST`].
     pub width: f64,
-    /// The height.
+    /// The height in pixels: that of the view, or more if the rows need it.
     pub height: f64,
-    /// The arrangement.
+    /// The arrangement that the view has asked for.
     pub arrangement: Arrangement,
     /// The servers, in the order of their names.
     pub servers: Vec<Seat>,
@@ -58,15 +60,15 @@ pub struct Seating {
     /// The right edge of the cards, if they are beside the servers.
     pub(crate) right_of_cards: f64,
     /// True if a client slides to the row of its next server. Outside a story, it can change its server many times in a
-    /// second, and each frame of a slide draws the whole picture.
+    /// second, and each frame of the animation draws the whole picture.
     pub(crate) clients_slide: bool,
     /// The groups of a partition from the top, or one group of all servers.
     pub(crate) islands: Vec<Island>,
     /// True if the servers stand on a ring, with or without logs, and false if they stand above each other.
     pub(crate) is_on_ring: bool,
-    /// 1 for a ring without logs, 0 for rows, and a number between them during a slide.
+    /// The progress of the animation from a layout with logs (0) to the ring without logs (1).
     pub(crate) ring: f64,
-    /// 0 at rest, and up to 1 in the middle of a slide in which rows pass each other.
+    /// 0 at rest, and up to 1 in the middle of an animation in which rows pass each other.
     pub(crate) crossing: f64,
     /// The area inside the ring.
     pub(crate) oval: Rect,
@@ -150,7 +152,8 @@ pub(crate) struct Island {
 impl Island {
     /// Creates an island that has a wall above and under it.
     fn around(servers: Vec<ServerId>, rows_top: f64, rows_bottom: f64, foot: f64) -> Island {
-        let (top, bottom) = (rows_top - UNDER_WALL, rows_bottom + foot);
+        let top = rows_top - UNDER_WALL;
+        let bottom = rows_bottom + foot;
         Island { servers, top, rows_top, rows_bottom, foot, bottom, wall_opacity: 1.0 }
     }
 
@@ -190,12 +193,23 @@ const TWO_LINES: f64 = 32.0;
 /// The size of the words beside a large server.
 const LARGE_WORDS: f64 = 15.0;
 
+// A layout with logs starts as a `blank` seating. These steps fill it in, and each reads the fields of earlier ones:
+//
+// | Step                              | Sets                                                                     |
+// |-----------------------------------|--------------------------------------------------------------------------|
+// | `size_rows`                       | the sizes: `height`, `pitch`, `has_discs`, `half`, `words`, `name_width` |
+// | `reserve_ring`, only for a ring   | `reserved`; it fails if the ring and the logs do not both fit            |
+// | `stack_rows`                      | `servers` with their y, and `islands`                                    |
+// | `spread_beside_logs` or `line_up` | the x of the servers, `lane`, `logs` and `oval`                          |
+// | `seat_clients`                    | `clients` and `heading`                                                  |
 impl Seating {
     /// Lays out a moment.
     pub fn of(moment: &Moment<'_>, view: &View<'_>) -> Seating {
         let mut seating = match view.arrangement {
             Arrangement::Ring => Seating::round(moment, view),
-            _ => Seating::ring_beside_logs(moment, view).unwrap_or_else(|| Seating::straight_rows(moment, view)),
+            Arrangement::Rows | Arrangement::Logs => {
+                Seating::ring_beside_logs(moment, view).unwrap_or_else(|| Seating::straight_rows(moment, view))
+            }
         };
         seating.seat_clients(moment, view);
         seating
@@ -224,7 +238,8 @@ impl Seating {
             return None;
         }
 
-        // The clients move aside before the logs fold, and above the servers before the ring goes.
+        // The first choice that fits wins. As the width shrinks, the clients give up their column and the logs hide
+        // older entries. Only a ring that the author has asked for may squeeze the logs down to their latest entry.
         let choices = [
             (ClientPlace::Column, LogRoom::Whole),
             (ClientPlace::Corners, LogRoom::Readable),
@@ -239,12 +254,9 @@ impl Seating {
             }
 
             let mut seating = Seating { is_on_ring: true, ..Seating::blank(view, client_place) };
-            let rows = seating.divide_height(moment, view);
-            let overhang = seating.size_discs(moment, view, &rows);
-            seating.size_servers(moment, view);
-
+            let rows = seating.size_rows(moment, view);
             if let Some(ring_room) = seating.reserve_ring(moment, view, log_room) {
-                seating.stack(moment, rows, overhang);
+                seating.stack_rows(moment, rows);
                 seating.spread_beside_logs(ring_room, seats);
                 return Some(seating);
             }
@@ -267,13 +279,20 @@ impl Seating {
         let mut seating = Seating::blank(view, client_place);
         seating.is_compact = widths::has_long_logs_on_phone(moment, view);
 
-        let rows = seating.divide_height(moment, view);
-        let overhang = seating.size_discs(moment, view, &rows);
-        seating.size_servers(moment, view);
-
-        seating.stack(moment, rows, overhang);
+        let rows = seating.size_rows(moment, view);
+        seating.stack_rows(moment, rows);
         seating.line_up(moment, view);
         seating
+    }
+
+    /// Sets the sizes, but no position. The height of a row decides that of a server, which decides the widths.
+    /// `is_on_ring` and `is_compact` must be set already.
+    fn size_rows(&mut self, moment: &Moment<'_>, view: &View<'_>) -> Rows {
+        let mut rows = self.divide_height(moment, view);
+        self.set_server_height(moment, view, &rows);
+        rows.overhang = self.make_room_for_overhang(&rows);
+        self.set_server_width_and_words(moment, view);
+        rows
     }
 
     /// Adds the next island. The first one reaches the top of the picture, and the last one its bottom.

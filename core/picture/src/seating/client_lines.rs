@@ -72,7 +72,7 @@ impl Seating {
             return Curve::through(&[exit, point(x, exit.y), point(x, end.y), end]);
         }
 
-        // It comes down right of the servers' trunks.
+        // From a card above, the line runs down the lane, right of the vertical lines between servers.
         let x = (self.lane - 72.0).max(38.0);
         let exit = point(bounded(x, card.left + INSET, card.right - INSET), card.bottom + EXIT_GAP);
         Curve::through(&[exit, point(x, self.rows_top().max(exit.y)), point(x, end.y), end])
@@ -124,7 +124,7 @@ impl Seating {
     /// Returns the line over a bend; `None` if the bend is outside the rows, or leaves no room for an arrowhead.
     fn line_through(&self, card: Rect, bend: Point, seat: &Seat) -> Option<Curve> {
         let exit = self.exits(card, bend).next()?;
-        // From above, it first passes the logs.
+        // A line from above first moves sideways above the rows, so that it does not cross the logs.
         let is_above = self.client_place == ClientPlace::Above;
         let entrance = if is_above { point(bend.x, (self.rows_top() - 6.0).max(exit.y)) } else { exit };
 

@@ -49,6 +49,9 @@ const MAX_CARD_WIDTH: f64 = 200.0;
 /// The width of a picture from which the cards beside the servers are large.
 const WIDE: f64 = 1_150.0;
 
+/// The usual width of the picture in the viewer. Up to it, the logs have no width to spare.
+const VIEWER_WIDTH: f64 = 880.0;
+
 /// The height of a card with one line.
 const LOW_CARD: f64 = 28.0;
 
@@ -101,7 +104,7 @@ pub(super) fn card_count(moment: &Moment<'_>, view: &View<'_>) -> usize {
     }
 }
 
-/// Returns true if the height and the kind of a picture allow the clients a place. The width is up to the caller.
+/// Returns true if the clients can be in this part of a picture. The caller checks that the servers and logs still fit.
 pub(super) fn allows(place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -> bool {
     let count = card_count(moment, view);
     // The editor of the whiteboard cannot know its later clients.
@@ -127,8 +130,8 @@ fn cards_per_line(width: f64) -> usize {
 
 /// Returns the right edge of the cards beside the servers.
 pub(super) fn right_of_cards(view: &View<'_>) -> f64 {
-    // Up to the width of the viewer, the logs need every pixel that the requests do not.
-    let beyond_viewer = view.width - 880.0;
+    // A card grows for a long request, or by a quarter of the width that the picture has beyond that of the viewer.
+    let beyond_viewer = view.width - VIEWER_WIDTH;
     // A request needs its padding and 8 px for each letter.
     let for_request = (56.0 + 8.0 * view.extent.longest_request as f64).min(152.0);
     MARGIN + bounded(MIN_CARD_WIDTH + beyond_viewer / 4.0, MIN_CARD_WIDTH.max(for_request), MAX_CARD_WIDTH)
@@ -151,6 +154,7 @@ impl Seating {
             return 0.0;
         }
 
+        // A roomy whiteboard keeps a line free for its first client.
         let awaits_client =
             view.is_whiteboard && view.arrangement != Arrangement::Logs && self.width >= ROOMY_WHITEBOARD;
         let count = card_count(moment, view).max(usize::from(awaits_client));
@@ -175,7 +179,7 @@ impl Seating {
         self.shared_cards.iter().find(|(other, _)| *other == client).map_or(client, |(_, owner)| *owner)
     }
 
-    /// Gives each visible client its card, and the heading its position.
+    /// Gives each visible client its card, and the heading its position. The servers must have theirs already.
     pub(super) fn seat_clients(&mut self, moment: &Moment<'_>, view: &View<'_>) {
         let cards = cards(moment, view, self.max_sandbox_cards());
         for Card { owner, others, .. } in &cards {
@@ -288,7 +292,7 @@ impl Seating {
         let columns = cards_per_line(self.width).min(count).max(1);
         let strip_width = self.width - STRIP_MARGINS;
 
-        // An attempt and a waiting time need more room.
+        // With mechanisms, a card can also show the number of its attempt and its waiting time.
         let is_plain = moment.mechanisms.set.is_empty() || view.is_whiteboard;
         let max_width = MAX_STRIP_CARD_WIDTH + if is_plain { GAP } else { 110.0 };
         let mut width = (strip_width / columns as f64).min(max_width);

@@ -21,8 +21,13 @@ const OWN_HEADING: f64 = 22.0;
 /// The height of the terms above the indexes.
 pub(super) const TERM_LINE: f64 = 18.0;
 
-/// The height of the key.
+/// The height of the key, and the distance of its text from the bottom of the picture.
 const KEY: f64 = 24.0;
+const KEY_FROM_BOTTOM: f64 = 15.0;
+
+/// The heights of the foot under logs.
+const ONE_LINE_FOOT: f64 = 26.0;
+const TWO_LINE_FOOT: f64 = 48.0;
 
 /// The radius below which a disc has no room for two lines of text.
 pub(super) const SMALLEST_DISC: f64 = 23.0;
@@ -108,18 +113,21 @@ impl Frame {
     }
 }
 
-/// The part of the division that is the same with and without a ring.
+/// The results of dividing the height that later steps of the layout need.
 pub(super) struct Rows {
+    /// The servers of each island, from the top.
     pub groups: Vec<Vec<ServerId>>,
     pub frame: Frame,
     /// The greatest number of rows in the run, or of levels in a ring without logs.
     pub count: f64,
     /// The height that the rows share.
     pub room: f64,
+    /// The height by which a disc sticks out of its row at each end.
+    pub overhang: f64,
 }
 
 impl Seating {
-    /// Sets the height of the picture and of its rows.
+    /// Sets the `height` of the picture and the `pitch` of its rows, and decides which optional lines it has.
     pub(super) fn divide_height(&mut self, moment: &Moment<'_>, view: &View<'_>) -> Rows {
         let groups = groups(moment);
         let frame = self.frame(moment, view, groups.len());
@@ -131,12 +139,12 @@ impl Seating {
         self.under = board::under_rows(view, view.height - frame.height(), rows);
         self.height = view.height.max(frame.height() + rows * (self.min_row_height(moment, view) + self.under));
         if view.has_key && (frame.key > 0.0 || self.has_key_in_foot(frame)) {
-            self.key = Some(self.height - 15.0);
+            self.key = Some(self.height - KEY_FROM_BOTTOM);
         }
 
         let room = self.height - frame.height() - rows * self.under;
         self.pitch = (room / rows).min(self.max_row_height(moment, view));
-        Rows { groups, frame, count: rows, room }
+        Rows { groups, frame, count: rows, room, overhang: 0.0 }
     }
 
     /// Returns the smallest frame, with as many extras as leave the rows readable.
@@ -184,20 +192,25 @@ impl Seating {
 
     /// Returns the height of a low foot and of a high one.
     fn foot_heights(&self, view: &View<'_>, islands: usize) -> (f64, f64) {
+        // A drawn story shows facts only when an entry is lost, but keeps their room at each stop.
+        if view.is_whiteboard && view.extent.is_known() {
+            return (ONE_LINE_FOOT, ONE_LINE_FOOT);
+        }
+        if view.is_whiteboard && !view.has_facts {
+            return (20.0, 20.0);
+        }
+
         match self.arrangement {
-            // The facts of a drawn story appear only when an entry is lost.
-            _ if view.is_whiteboard && view.extent.is_known() => (26.0, 26.0),
-            _ if view.is_whiteboard && !view.has_facts => (20.0, 20.0),
             Arrangement::Ring if islands > 1 => (20.0, 24.0),
             Arrangement::Ring => (10.0, 10.0),
-            _ => (26.0, 48.0),
+            Arrangement::Rows | Arrangement::Logs => (ONE_LINE_FOOT, TWO_LINE_FOOT),
         }
     }
 
     /// Returns the height that the extras must leave to a row, which has `row_height` without them.
     fn readable_row(&self, view: &View<'_>, frame: Frame, row_height: f64) -> f64 {
-        // A pill is wider than a disc, and would take its room from the messages of a phone. A few moments with many
-        // walls must not cost a story its discs either.
+        // In two cases, the extras must not turn discs into pills. On a phone, the wider pills would squeeze the lane.
+        // In a story, a few moments with many walls would force pills on all other moments.
         let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view) && !self.is_compact;
         let keeps_discs = (has_narrow_lane || frame.saves_feet) && row_height >= DISC_ROW;
         if keeps_discs { DISC_ROW } else { READABLE_ROW }
@@ -214,7 +227,7 @@ impl Seating {
     ) -> Frame {
         let row_height = |frame: Frame| frame.row_height(view, rows);
 
-        // Rows that are too low for two lines anyway gain the most if their entries need no term.
+        // An entry that is too low for two lines gains the most from a line of terms, so its row may shrink further.
         let with_terms = Frame { head: frame.head + TERM_LINE, has_term_line: true, ..frame };
         let has_flat_entries = row_height(frame) < TWO_LINE_ENTRY_ROW && self.width >= TIGHT;
         let min_row_with_terms = if has_flat_entries { TWO_LINE_WORDS_ROW } else { readable_row };
@@ -258,7 +271,7 @@ impl Seating {
             return Some(DISC_ROW + 8.0);
         }
 
-        // The chapters before terms teach the word "majority", so a side has its size under its count.
+        // The chapters before terms teach the word "majority", so each side of a partition gets a line for its size.
         let teaches_sides = !moment.parts.has(RaftPart::Terms) && !view.is_board;
         teaches_sides.then_some(DISC_ROW)
     }
@@ -268,13 +281,13 @@ impl Seating {
         frame.leases == 0.0 && self.width >= KEY_BESIDE_FACTS && self.arrangement == Arrangement::Rows
     }
 
-    /// Returns true for wide rows without logs, which have room for larger servers and disks.
-    fn is_bare(&self, moment: &Moment<'_>) -> bool {
+    /// Returns true if a lesson hides the logs of wide rows, which leaves room for larger servers and disks.
+    fn is_wide_without_logs(&self, moment: &Moment<'_>) -> bool {
         self.width >= WIDE && self.arrangement != Arrangement::Ring && !moment.parts.has(RaftPart::Logs)
     }
 
     fn min_row_height(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
-        // The lowest row has its words in one line, for which two servers abreast and a tight picture have no room.
+        // A row of 24 px has its role and term side by side. Where the width does not allow that, they need two lines.
         match self.arrangement {
             Arrangement::Ring if round::per_level(moment, view) == 2 => 36.0,
             Arrangement::Rows | Arrangement::Logs if self.width < TIGHT => 34.0,
@@ -287,7 +300,7 @@ impl Seating {
             70.0
         } else if view.is_whiteboard {
             104.0
-        } else if view.is_board || self.is_bare(moment) {
+        } else if view.is_board || self.is_wide_without_logs(moment) {
             160.0
         } else {
             124.0
@@ -297,7 +310,7 @@ impl Seating {
     fn largest_radius(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         if self.width < TIGHT {
             if view.is_whiteboard || self.shows_messages_in_rows(view) { 25.0 } else { 29.0 }
-        } else if self.is_bare(moment) {
+        } else if self.is_wide_without_logs(moment) {
             if self.is_on_ring { 46.0 } else { 64.0 }
         } else if self.is_on_ring {
             // Smaller discs leave longer lines for the messages.
@@ -309,35 +322,41 @@ impl Seating {
         }
     }
 
-    /// Sets the shape and the height of a server, and returns its overhang: the part of it that is above its row.
-    pub(super) fn size_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) -> f64 {
+    /// Chooses between discs and pills by the `pitch`, and sets `half.y`.
+    pub(super) fn set_server_height(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) {
         if self.is_compact {
             self.has_discs = true;
             self.half.y = COMPACT_DISC;
-            return 0.0;
+            return;
         }
 
         let Rows { frame, count: rows, room, .. } = *rows;
         let islands = frame.islands as f64;
-        let gap = if self.is_bare(moment) { self.pitch / 12.0 } else { 3.0 };
+        let gap = if self.is_wide_without_logs(moment) { self.pitch / 12.0 } else { 3.0 };
         let mut radius = self.pitch / 2.0 - gap;
         if self.is_on_ring && rows > islands && self.can_stagger(rows) {
-            // The overhang takes height from the logs, so it only serves to reach the smallest disc. The room holds a
-            // step between each two rows of an island, and one radius at both its ends.
-            let overhanging = (room / ((rows - islands) / RING_DISC + 2.0 * islands)).min(SMALLEST_DISC);
-            radius = radius.max(overhanging).min(self.width / (rows + 7.0));
+            // The room holds a step between each two rows of an island, and one radius at both ends of the island.
+            let room_in_radii = (rows - islands) / RING_DISC + 2.0 * islands;
+            // An overhang takes height from the logs, so a disc grows this way only up to the smallest size.
+            let with_overhang = (room / room_in_radii).min(SMALLEST_DISC);
+            let max_for_width = self.width / (rows + 7.0);
+            radius = radius.max(with_overhang).min(max_for_width);
         }
 
-        // A disc leaves more room for the logs than a pill, and a whiteboard seldom has values in it.
         self.has_discs = radius >= smallest_disc(view);
         self.half.y =
             if self.has_discs { radius.min(self.largest_radius(moment, view)) } else { pill_half_height(self.pitch) };
-        if 2.0 * self.half.y <= self.pitch {
+    }
+
+    /// Reduces the `pitch` if the discs are higher than their rows, so that they have room at both ends of each island.
+    /// Returns their overhang.
+    pub(super) fn make_room_for_overhang(&mut self, rows: &Rows) -> f64 {
+        if self.is_compact || 2.0 * self.half.y <= self.pitch {
             return 0.0;
         }
 
-        // The rows move together to make room for the overhang at both ends of each island.
-        self.pitch = (room - 2.0 * islands * self.half.y) / (rows - islands);
+        let islands = rows.frame.islands as f64;
+        self.pitch = (rows.room - 2.0 * islands * self.half.y) / (rows.count - islands);
         self.half.y - self.pitch / 2.0
     }
 
@@ -346,9 +365,9 @@ impl Seating {
         seats <= MAX_STAGGERED && self.width >= TWO_ABREAST
     }
 
-    /// Gives each server its row, from the top.
-    pub(super) fn stack(&mut self, moment: &Moment<'_>, rows: Rows, overhang: f64) {
-        let Rows { groups, frame, count: rows, .. } = rows;
+    /// Creates the seats and the islands, from the top. The seats have no x yet.
+    pub(super) fn stack_rows(&mut self, moment: &Moment<'_>, rows: Rows) {
+        let Rows { groups, frame, count: rows, overhang, .. } = rows;
         let islands = groups.len().max(1);
         let used = frame.height_with(islands) + rows * (self.pitch + self.under) + 2.0 * islands as f64 * overhang;
 
@@ -383,6 +402,7 @@ impl Seating {
 
 /// Returns the radius below which a server is a pill.
 pub(super) fn smallest_disc(view: &View<'_>) -> f64 {
+    // A disc leaves more width to the logs than a pill, and on a whiteboard it seldom needs room for a value.
     if view.is_whiteboard { COMPACT_DISC } else { SMALLEST_DISC }
 }
 

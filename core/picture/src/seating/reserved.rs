@@ -19,6 +19,12 @@ const NARROWEST_LOGS: f64 = 80.0;
 /// The width from which the logs can spare margins and long remarks.
 const ROOMY_LOGS: f64 = 300.0;
 
+/// The width for the long words of a remark.
+const LONG_REMARK: f64 = 140.0;
+
+/// The height of the leases without their bars.
+const AROUND_LEASES: f64 = 44.0;
+
 /// The height from which five rows stay readable above five bars.
 const HEIGHT_FOR_FIVE_LEASES: f64 = 480.0;
 
@@ -59,7 +65,7 @@ impl Reserved {
         let spare = room - NARROWEST_LOGS;
         let rails = if wanted_rails <= spare { wanted_rails } else { 0.0 };
         let trays = if wanted_trays <= spare - rails { wanted_trays } else { 0.0 };
-        Reserved { rails, trays, remarks: if is_roomy { 140.0 } else { Reserved::SHORT_REMARK } }
+        Reserved { rails, trays, remarks: if is_roomy { LONG_REMARK } else { Reserved::SHORT_REMARK } }
     }
 
     /// Returns the width between the words of the servers and the logs.
@@ -73,7 +79,8 @@ impl Reserved {
     }
 }
 
-/// Returns true if the counts under the rails matter in a run. Many have ReadIndex and CheckQuorum from a preset.
+/// Returns true if the counts under the rails matter in a run. ReadIndex and CheckQuorum must be its subject for that,
+/// because many runs have them only from a preset.
 pub fn counts_on_rails(moment: &Moment<'_>) -> bool {
     let set = moment.mechanisms.set;
     set.has(Mechanism::Voters) || set.is_about(Mechanism::Reads) || set.is_about(Mechanism::CheckQuorum)
@@ -89,5 +96,5 @@ pub fn lease_rows(moment: &Moment<'_>, view: &View<'_>) -> usize {
 /// Returns the height for the leases, under the rows or the ring.
 pub fn lease_height(moment: &Moment<'_>, view: &View<'_>) -> f64 {
     let has_leases = moment.mechanisms.set.has(Mechanism::Leases) && view.arrangement != Arrangement::Logs;
-    if has_leases { 44.0 + lease_rows(moment, view) as f64 * LEASE_ROW } else { 0.0 }
+    if has_leases { AROUND_LEASES + lease_rows(moment, view) as f64 * LEASE_ROW } else { 0.0 }
 }

@@ -41,6 +41,9 @@ const CLOSE_SPACING: f64 = 1.5;
 /// The same for servers above each other, which need a gap.
 const WIDE_SPACING: f64 = 2.15;
 
+/// The least space between two servers above each other.
+const LEVEL_GAP: f64 = 4.0;
+
 /// The ratio of width to height that a ring must keep beside a column of clients.
 const ROUND_ENOUGH: f64 = 0.8;
 
@@ -121,7 +124,7 @@ pub(super) fn per_level(moment: &Moment<'_>, view: &View<'_>) -> usize {
     if moment.sites.is_empty() && view.width >= narrowest { 2 } else { 1 }
 }
 
-/// Returns the greatest number of levels in a run with this many islands, each of which can leave one server over.
+/// Returns the greatest number of levels in a run with this many islands, each of which can have a level of one.
 pub(super) fn level_count(moment: &Moment<'_>, view: &View<'_>, islands: usize) -> usize {
     let seats = seat_count(moment, view);
     if per_level(moment, view) == 1 { seats } else { ((seats + islands) / 2).min(seats) }
@@ -170,13 +173,13 @@ impl Seating {
     fn sized_for_ring(client_place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -> (Seating, Rows) {
         let mut seating = Seating { is_on_ring: true, ring: 1.0, ..Seating::blank(view, client_place) };
         let rows = seating.divide_height(moment, view);
-        seating.size_ring_discs(moment, view, &rows);
-        seating.size_servers(moment, view);
+        seating.set_ring_server_height(moment, view, &rows);
+        seating.set_server_width_and_words(moment, view);
         (seating, rows)
     }
 
-    /// Sets the shape and the height of a server, for the moment of the run with the most walls.
-    fn size_ring_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) {
+    /// Chooses between discs and pills, and sets `half.y` and `pitch`, for the moment of the run with the most walls.
+    fn set_ring_server_height(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) {
         let seats = seat_count(moment, view) as f64;
         let islands = rows.frame.islands as f64;
         let per_level = per_level(moment, view) as f64;
@@ -209,8 +212,8 @@ impl Seating {
         (self.width - self.client_column()) / 2.0 - self.half.x - self.word_gap() - self.words.x - 4.0
     }
 
-    /// Puts the levels on the largest ring that has room. It starts as a circle, and is then stretched until the levels
-    /// have their distance and the tokens their lines.
+    /// Puts the levels on the largest ring that has room. It starts as a circle, and then grows higher if the levels
+    /// are too close, and wider if the lines are too short for tokens. There must be at least one level.
     fn spread_levels(&mut self, levels: &[Level], rows: &Rows, words: Words) {
         let room = self.room_for_levels(levels, rows, words);
         let radius = self.largest_circle(levels, &room);
@@ -224,7 +227,8 @@ impl Seating {
         let depths = self.depths(levels, rows, height);
         let radius_y = height / height_in_radii(levels);
 
-        // Levels that have moved stay on the circle. Between walls, the ring is no circle anyway.
+        // `depths` can move a level away from its angle in the polygon. Its sine then follows from its new depth, so
+        // that its servers stay on the backdrop's edge.
         let is_on_circle = room.has_backdrop && has_pairs(levels);
         let first_cosine = levels[0].cosine;
         let sine_of =
@@ -273,7 +277,7 @@ impl Seating {
 
     /// Returns the distance that the last level needs from the first.
     fn min_ring_height(&self, levels: &[Level], rows: &Rows, room: &Room, words: Words) -> f64 {
-        // The lines of a narrow ring get their length from its height.
+        // A narrow ring must be higher, so that its lines are still long enough.
         let is_narrow = words == Words::Beside && 2.0 * room.reach < room.height() * NARROW_RING;
         let step = self.min_step(levels) + if is_narrow { NARROW_RING_STRETCH } else { 0.0 };
 
@@ -300,14 +304,16 @@ impl Seating {
     fn ring_pitch(&self, levels: &[Level], depths: &[f64]) -> f64 {
         let step = match levels.windows(2).position(|pair| pair[0].island == pair[1].island) {
             Some(n) => depths[n + 1] - depths[n],
-            None => 2.0 * self.half.y + 4.0,
+            None => 2.0 * self.half.y + LEVEL_GAP,
         };
         if has_pairs(levels) { step / 2.0 } else { step }
     }
 
     /// Returns the distance that two levels need for their servers and words.
     fn min_step(&self, levels: &[Level]) -> f64 {
-        (2.0 * self.half.y + 4.0).max(self.words.y + 2.0) * if has_pairs(levels) { 1.0 } else { 0.75 }
+        let step = (2.0 * self.half.y + LEVEL_GAP).max(self.words.y + 2.0);
+        // Single servers take turns on the two sides, so their levels may overlap.
+        if has_pairs(levels) { step } else { step * 0.75 }
     }
 
     fn min_step_across_wall(&self, rows: &Rows) -> f64 {
@@ -319,7 +325,7 @@ impl Seating {
         let (first, last) = (&levels[0], &levels[levels.len() - 1]);
         let even_step = height / (levels.len() - 1).max(1) as f64;
 
-        // A ring with walls or without pairs has equal steps, after the walls have taken theirs.
+        // With walls or without pairs, all steps are equal, except that a step across a wall can be longer.
         let walls = last.island;
         if walls > 0 || !has_pairs(levels) {
             let across_wall = even_step.max(self.min_step_across_wall(rows));

@@ -1,5 +1,5 @@
-//! The lines between servers. In a ring, each pair of servers has a straight line. In straight rows, the
-//! server that asks has a trunk, with a branch to each row.
+//! The lines between servers. In a ring, each pair of servers has a straight line. In straight rows, the server that
+//! asks has a *trunk*: a vertical line in the lane, with a branch to each row.
 
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
@@ -90,6 +90,7 @@ impl Seating {
         let mut line = Curve::through(&[self.rim(from, to.at), self.rim(to, from.at)]);
         let middle = from.at.towards(to.at, 0.5);
 
+        // Each attempt pulls the bend further towards the ring's axis.
         for pull in [0.3, 0.6, 1.0] {
             if self.servers.iter().all(|seat| seat.id == from.id || seat.id == to.id || self.passes(line, seat)) {
                 break;
@@ -103,9 +104,9 @@ impl Seating {
     /// Moves a line of the ring to its right. Between the lowest servers, it stops above the picture's edge.
     fn moved_aside(&self, line: Curve, distance: f64) -> Curve {
         let moved = line.beside(distance);
-        let overhang = moved.at(0.0).y.max(moved.end().y) + DOT_ROOM - self.height;
-        if overhang > 0.0 {
-            let excess = overhang.min(distance.abs()).copysign(distance);
+        let below_edge = moved.at(0.0).y.max(moved.end().y) + DOT_ROOM - self.height;
+        if below_edge > 0.0 {
+            let excess = below_edge.min(distance.abs()).copysign(distance);
             return line.beside(distance - excess);
         }
         moved

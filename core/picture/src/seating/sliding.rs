@@ -1,4 +1,4 @@
-//! The animation from one seating to another. A *share* is its progress, from 0 at the earlier seating to 1.
+//! The animation from one seating to another, here called a *slide*. A *share* is its progress, from 0 to 1.
 
 use super::{Island, Seating};
 use crate::geometry::{Rect, mix, point};
@@ -89,7 +89,7 @@ impl Seating {
         // A parabola that is 0 at both ends of the slide, and 1 in its middle.
         let midway = 4.0 * share * (1.0 - share);
         for (seat, before) in self.servers.iter_mut().zip(&earlier.servers) {
-            // Words on the left end at their distance, so they start about their width further out.
+            // Words that change sides are now measured to their other end, which is about 70 % of their room further.
             let start_to_words =
                 if before.side == seat.side { before.to_words } else { -before.to_words - 0.7 * self.words.x };
             seat.to_words = mix(start_to_words, seat.to_words, share);

@@ -1,9 +1,11 @@
 //! The division of the width. From the left: the clients, the ring or the lane of messages, the words of the servers,
 //! and the logs. It depends on the run and not on the moment, so a growing log moves no server.
 //!
-//! Each part first gets its minimum. The logs then get the width that they *want*, and the ring or the lane grows into
-//! the rest. Logs without room *fold*, which hides some columns. The *head* of a row has the server's name and words,
-//! and the *span* of a ring is the distance from its leftmost server to its rightmost one.
+//! Each part first gets its minimum. The ring or the lane then grows into the width that the logs do not *want*, and a
+//! ring takes a share even from logs that want it all. Logs without room *fold*, which hides some columns.
+//!
+//! The *head* of a row has the server's name and words. The *span* of a ring is the distance from its leftmost server
+//! to its rightmost one. *Given* entries are those that the scenario puts on the disks before the run.
 
 use raft_core::{RoleName, Term};
 use raft_sim_engine::world::node_host::Condition;
@@ -59,6 +61,16 @@ const ROOMY: f64 = 760.0;
 /// The radius from which a disc is as high as three lines of large words.
 const LARGE_DISC: f64 = 32.0;
 
+/// The part of the spare width that makes the lines from the clients to a ring longer, and its limit.
+const CLIENT_LINES_SHARE: f64 = 0.7;
+const MAX_FOR_CLIENT_LINES: f64 = 40.0;
+
+/// The part of the picture's width that stays right of the rows while a lesson hides the logs.
+const HIDDEN_LOGS_SHARE: f64 = 0.28;
+
+/// The expected length of the logs outside a story.
+const GUESSED_ENTRIES: u64 = 6;
+
 /// The least that a ring leaves to the logs beside it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum LogRoom {
@@ -82,13 +94,14 @@ pub(super) struct RingRoom {
 }
 
 impl Seating {
-    /// Sets the width of a server and the room for its words, which fits every role.
-    pub(super) fn size_servers(&mut self, moment: &Moment<'_>, view: &View<'_>) {
+    /// Sets the width of a server and the room for its words, which fits every role. The heights of a row and of a
+    /// server must be set already.
+    pub(super) fn set_server_width_and_words(&mut self, moment: &Moment<'_>, view: &View<'_>) {
         self.half.x = self.server_half_width();
         self.word_size = if self.has_large_words(view) { LARGE_WORDS } else { view.smallest() };
         self.words.y = match self.arrangement {
             Arrangement::Ring => bounded(2.0 * self.pitch - 4.0, 33.0, 2.0 * self.half.y + 14.0),
-            _ => self.pitch - 1.0,
+            Arrangement::Rows | Arrangement::Logs => self.pitch - 1.0,
         };
 
         if !self.is_compact {
@@ -110,21 +123,18 @@ impl Seating {
     }
 
     fn has_large_words(&self, view: &View<'_>) -> bool {
-        let min_width = match self.arrangement {
-            Arrangement::Ring => MEDIUM,
-            _ if view.is_whiteboard => 700.0,
-            _ => 800.0,
-        };
-        let is_high_enough = match self.arrangement {
-            Arrangement::Ring => self.half.y >= LARGE_DISC,
-            _ => 2.0 * self.half.y + 6.0 <= self.pitch,
-        };
+        if self.arrangement == Arrangement::Ring {
+            return self.has_discs && self.half.y >= LARGE_DISC && self.width_without_clients() >= MEDIUM;
+        }
+
+        let is_high_enough = 2.0 * self.half.y + 6.0 <= self.pitch;
+        let min_width = if view.is_whiteboard { 700.0 } else { 800.0 };
         self.has_discs && is_high_enough && self.width_without_clients() >= min_width
     }
 
     fn width_for_words(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         let role_width = |role| Font::bold(self.word_size).width(&view.say(text::role(role, Condition::Up)));
-        // The least width is that of a high term, or of five pips.
+        // The least width is that of a high term, or of the dots that count five votes.
         let min_width = self.word_size * 5.5;
         let mut width = role_width(RoleName::Candidate).max(role_width(RoleName::Leader) + ROLE_SIGN).max(min_width);
         for (_, note) in view.server_notes {
@@ -141,7 +151,7 @@ impl Seating {
         width
     }
 
-    /// A row starts with its server's name only if the server is too small for the name.
+    /// Returns the width of the column of names. It is 0 if each name fits into its server, or there is no room.
     fn width_for_names(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         let names = moment.servers.iter().map(|server| view.name_of(server));
         let longest = names.map(|name| Font::bold(self.word_size).width(&name)).fold(0.0, f64::max);
@@ -170,7 +180,7 @@ impl Seating {
     /// Returns the width in which the logs of the run are easy to read, with their remarks.
     fn wanted_for_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         if !moment.parts.has(RaftPart::Logs) {
-            return self.width * 0.28;
+            return self.width * HIDDEN_LOGS_SHARE;
         }
 
         let entries = expected_entries(moment, view);
@@ -208,7 +218,7 @@ impl Seating {
 
     /// Returns the width below which the logs give no room to a ring or to the clients.
     fn needed_for_logs(&self, moment: &Moment<'_>, view: &View<'_>, room: LogRoom) -> f64 {
-        // Four entries need as much as two with a remark.
+        // The width of four entries also holds two entries and a short remark.
         let readable = (4.0 * READABLE_ENTRY).max(self.width_of_given_logs(moment, view));
         match room {
             LogRoom::Whole => readable.max(self.width_of_whole_logs(moment, view)),
@@ -219,7 +229,7 @@ impl Seating {
 
     /// Returns the width of the logs that an author has put on the disks. They are the subject, so they must not fold.
     fn width_of_given_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
-        if moment.given_term == Term(0) {
+        if !has_given_logs(moment) {
             return 0.0;
         }
 
@@ -234,7 +244,7 @@ impl Seating {
         let (min_span, max_span) = self.span_limits(seats, logs);
         let leftmost = self.leftmost_in_ring(seats, min_span);
 
-        // Two of three servers are at the ring's right edge, with their line and the tokens on it.
+        // In a ring of three, one line runs down the right edge, and its tokens need room before the words.
         let beside_line = if seats == 3 { HALF_TOKEN + self.width / 50.0 } else { 0.0 };
         let to_head = (self.half.x + self.word_gap() + 4.0).max(beside_line);
 
@@ -250,14 +260,17 @@ impl Seating {
             return None;
         }
 
-        // The ring takes a third of the spare width even from long logs, which can fold. Clients beside it have
-        // taken enough, so then only what whole logs leave is spare, and it goes to the clients' lines first.
-        let has_clients_beside = self.client_place != ClientPlace::Above;
-        let for_logs = if has_clients_beside { self.width_of_whole_logs(moment, view) } else { needed };
-        let spare = (for_ring_and_logs - min_span - for_logs).max(0.0);
-        let for_client_lines = if has_clients_beside { (spare * 0.7).min(40.0) } else { 0.0 };
-        let fair_span = min_span + (spare - for_client_lines) / 3.0;
+        let spare_beside = |log_width: f64| (for_ring_and_logs - min_span - log_width).max(0.0);
+        let (spare, for_client_lines) = if self.client_place == ClientPlace::Above {
+            (spare_beside(needed), 0.0)
+        } else {
+            // The clients have taken width from the logs already, so only what whole logs leave is spare.
+            let spare = spare_beside(self.width_of_whole_logs(moment, view));
+            (spare, (spare * CLIENT_LINES_SHARE).min(MAX_FOR_CLIENT_LINES))
+        };
 
+        // The ring takes what the logs do not want, but at least a third of the spare width, since logs can fold.
+        let fair_span = min_span + (spare - for_client_lines) / 3.0;
         let left_by_logs = for_ring_and_logs - for_client_lines - self.wanted_for_logs(moment, view);
         let span = left_by_logs.max(fair_span).min(max_span);
         let leftmost = leftmost + for_client_lines;
@@ -296,7 +309,7 @@ impl Seating {
         }
     }
 
-    /// Puts the servers on a ring left of their rows.
+    /// Puts the servers on a ring left of their rows, which `stack_rows` must have created.
     pub(super) fn spread_beside_logs(&mut self, RingRoom { leftmost, span, head }: RingRoom, seats: usize) {
         for seat in &mut self.servers {
             seat.at.x = leftmost + span * across_ring(seat.row, seats);
@@ -308,7 +321,8 @@ impl Seating {
         self.lane = head - self.client_column();
     }
 
-    /// Puts the servers above each other, between the lane of messages and the logs.
+    /// Divides the width of straight rows, which `stack_rows` must have created. All servers get the same x, between
+    /// the lane of messages and the logs.
     pub(super) fn line_up(&mut self, moment: &Moment<'_>, view: &View<'_>) {
         let has_messages = self.shows_messages_in_rows(view);
         let left = if has_messages { self.client_column() } else { self.client_column().max(8.0) };
@@ -320,7 +334,8 @@ impl Seating {
         self.reserved = Reserved::of(moment, view, available - self.lane);
         if has_messages {
             let spare = available - self.reserved.before_logs() - self.wanted_for_logs(moment, view);
-            self.lane = bounded(spare, self.lane, if view.has_wide_lane { 260.0 } else { 200.0 });
+            let max_lane = if view.has_wide_lane { 260.0 } else { 200.0 };
+            self.lane = bounded(spare, self.lane, max_lane);
         }
 
         let x = left + self.lane + self.half.x;
@@ -354,8 +369,7 @@ impl Seating {
 pub(super) fn has_long_logs_on_phone(moment: &Moment<'_>, view: &View<'_>) -> bool {
     let is_edited = view.is_board || view.is_whiteboard && !view.extent.is_known();
     let has_clients = !moment.clients.is_empty() || view.extent.clients > 0;
-    let has_given_logs = moment.given_term != Term(0);
-    if view.width >= TIGHT || !has_given_logs || is_edited || has_clients || !view.server_notes.is_empty() {
+    if view.width >= TIGHT || !has_given_logs(moment) || is_edited || has_clients || !view.server_notes.is_empty() {
         return false;
     }
 
@@ -365,7 +379,11 @@ pub(super) fn has_long_logs_on_phone(moment: &Moment<'_>, view: &View<'_>) -> bo
 
 /// Returns the length that the logs of a story reach, or a guess for another run.
 fn expected_entries(moment: &Moment<'_>, view: &View<'_>) -> u64 {
-    if view.extent.is_known() { view.final_index } else { longest_given_log(moment).max(6) }
+    if view.extent.is_known() { view.final_index } else { longest_given_log(moment).max(GUESSED_ENTRIES) }
+}
+
+fn has_given_logs(moment: &Moment<'_>) -> bool {
+    moment.given_term != Term(0)
 }
 
 /// Returns the greatest number of entries that a log has from the author of the run.
