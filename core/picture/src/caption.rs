@@ -1,4 +1,6 @@
 //! The text inside a log entry or on a message, such as `x=7`, and its short form for narrow spaces.
+//!
+//! This [`Caption`] is not the sentence that a story shows at a stop.
 
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -35,7 +35,7 @@ impl Extent {
         self.clients = self.clients.max(calls.count());
     }
 
-    /// Returns true if it has the moments of a story.
+    /// Returns true for the extent of a story, and false for the default of a run whose future is unknown.
     pub(crate) fn is_known(self) -> bool {
         self.servers > 0
     }

@@ -1,4 +1,7 @@
 //! The choices about a picture: its size, its arrangement, its parts, and what it stresses.
+//!
+//! Two flags sound alike, but are independent. [`View::is_board`] makes room for the controls with which a user
+//! delivers messages by hand. [`View::is_whiteboard`] gives the look of a drawn story, with or without those controls.
 
 use alloc::string::String;
 
@@ -205,6 +208,7 @@ impl View<'_> {
             return words;
         }
 
+        // The short forms are built only now, because that can mean decoding the entry. If none fits, the last stays.
         for short in caption.short_forms() {
             words = self.say(short);
             if font.width(&words) <= width {

@@ -118,7 +118,8 @@ impl Candidates<'_> {
         was_refusal && self.all.iter().any(|candidate| is_repair(&candidate.message))
     }
 
-    /// Returns the most important exchange, preferably one whose kind the caption names, and then one of its servers.
+    /// Returns the most important exchange. It prefers those with a kind of message that the caption names, and among
+    /// them those with a named server.
     fn best_exchange<'c>(&self, news: &[&'c Candidate<'c>], named: &[Mention]) -> Option<Vec<&'c Candidate<'c>>> {
         let mut exchanges = self.exchanges(news);
         prefer(&mut exchanges, &|exchange| exchange.iter().any(|candidate| has_named_kind(candidate, named)));
@@ -134,7 +135,7 @@ impl Candidates<'_> {
     fn exchanges<'c>(&self, news: &[&'c Candidate<'c>]) -> Vec<Vec<&'c Candidate<'c>>> {
         let winner = self.past.winner;
         let committer = self.past.committer;
-        // A commit despite a loss is the greater news.
+        // A lost message gets no exchange of its own if the leader has committed anyway.
         let latest_loss =
             if committer.is_none() { news.iter().rfind(|candidate| candidate.message.is_lost) } else { None };
         let lost_kind = latest_loss.map(|candidate| candidate.message.kind);

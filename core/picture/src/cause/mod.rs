@@ -27,7 +27,7 @@ pub struct Cause {
     ended: Vec<EndedMessage>,
     /// In ascending order, because a load can have thousands.
     in_flight: Vec<u64>,
-    /// The last entries of the candidates. A vote does not repeat them.
+    /// The last entry of each candidate, from its vote request. The reply does not contain it.
     last_entries: Vec<(Place, Position)>,
     /// True if the author has chosen whatever was in flight. These messages keep their look from the sandbox.
     has_all_flights: bool,
@@ -120,7 +120,7 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn show_arrived(&mut self, world: &World, flight: &'a Flight) {
         let mut state = message_state(world, flight);
-        // The leader knows by now what a reply has told it, so each one would pass for that of a heartbeat.
+        // The leader has processed the reply by now, so `message_state` would take any acknowledgement for routine.
         state.is_routine &= !state.is_reply();
 
         self.messages.retain(|message| message.id != flight.id);

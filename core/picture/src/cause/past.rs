@@ -29,7 +29,8 @@ struct Round {
     first_message: u64,
 }
 
-/// The messages of a story so far: of each sort on each link, the latest one and the first since the previous stop.
+/// The messages of a story so far. Those with the same link, kind and outcome are of one *sort*, of which it keeps the
+/// latest message and the first since the previous stop.
 #[derive(Clone, Debug, Default)]
 pub struct PastMessages {
     pub(super) ended: Vec<(EndedMessage, Period)>,
@@ -59,7 +60,7 @@ impl PastMessages {
                         flight: flight.clone(),
                         is_lost: matches!(what, What::Lost(..)),
                         is_refusal: state.agrees == Some(false),
-                        // By now, the leader knows what the reply says.
+                        // The leader has processed the reply by now, so only the records tell whether it was news.
                         is_routine: state.is_routine && !has_progress,
                     });
                 }
@@ -148,7 +149,6 @@ impl PastMessages {
     }
 }
 
-/// Returns true if two messages have the same link, kind and outcome.
 fn is_same_sort(one: &EndedMessage, other: &EndedMessage) -> bool {
     (one.flight.from, one.flight.to) == (other.flight.from, other.flight.to)
         && one.flight.kind() == other.flight.kind()

@@ -50,6 +50,9 @@ const PADDING: f64 = 4.0;
 /// In a box with a term and a content, the distance of each from the middle. Such a row is also this much higher.
 const TWO_LINE_OFFSET: f64 = 8.0;
 
+/// The hue that belongs to no term.
+const GREY: u8 = 0;
+
 const NAME: Font = Font::bold(13.0);
 const SMALL: Font = Font::regular(13.0);
 const TERM: Font = Font::bold(16.0);
@@ -171,6 +174,7 @@ pub(super) struct Grid<'v> {
     terms_width: f64,
     column_width: f64,
     row_height: f64,
+    /// The number of columns in the panel with the most, within [`MAX_LOG_WIDTH`].
     columns: u64,
     /// The room under each row, for the removed entries of any panel.
     strips: Vec<f64>,
@@ -205,7 +209,7 @@ impl TextWidths {
             has_content |= panel.mentions.iter().any(|mention| matches!(mention, Mention::Value(_)));
             number = number.max(SMALL.width(&panel.moment.last_index().to_string()));
 
-            // The width of a column is not known yet, but it is at least `CELL`.
+            // The number of columns depends on these widths, so measure as many as the narrowest columns would allow.
             let indexes = panel.indexes(view, (MAX_LOG_WIDTH / CELL) as u64);
             for entry in indexes.flat_map(|index| panel.entries_at(index)) {
                 has_content |= matches!(entry.payload, Payload::Membership(_));
@@ -251,7 +255,7 @@ impl<'v> Grid<'v> {
         self.head_height() + self.strips.iter().map(|strip| self.row_height + strip).sum::<f64>()
     }
 
-    /// Returns the height above the rows. Boxes with content leave their term to a heading, where all logs agree.
+    /// Returns the height above the rows. If the boxes show content, it includes a line for the terms.
     fn head_height(&self) -> f64 {
         if self.has_content { 2.0 * HEADING_HEIGHT } else { HEADING_HEIGHT }
     }
@@ -292,9 +296,9 @@ impl<'v> Grid<'v> {
         painter.draw_headings();
 
         let mut top = self.head_height();
-        let mut rows = Vec::new();
+        let mut middles = Vec::new();
         for side in panel.sides() {
-            if !rows.is_empty() {
+            if !middles.is_empty() {
                 let line = Shape::path(path(&[("M0 ", top), ("h", self.width())], ""));
                 painter.shape(line.lined(Pen::new(Colour::Fault, 1.5)), Some(Sign::Partition));
             }
@@ -307,14 +311,15 @@ impl<'v> Grid<'v> {
                 painter.draw_removed(server, y);
                 painter.draw_conflict(server.id, y);
 
-                top += self.row_height + self.strips[rows.len()];
-                rows.push((server.id, y));
+                let row = middles.len();
+                top += self.row_height + self.strips[row];
+                middles.push((server.id, y));
             }
         }
 
-        painter
-            .marks
-            .extend(panel.moment.figure_arrows().into_iter().filter_map(|message| Self::arrow(message, &rows)));
+        for message in panel.moment.figure_arrows() {
+            painter.marks.extend(Self::arrow(message, &middles));
+        }
         painter.marks
     }
 }
@@ -373,7 +378,7 @@ impl Painter<'_> {
             if self.panel.mentions_index(index) {
                 let band =
                     Rect::new(x - grid.column_width / 2.0 - 1.0, top, x + grid.column_width / 2.0 + 1.0, grid.height());
-                self.shape(Shape::plate(band, 6.0).named("band").filled(Colour::Tint(0)), None);
+                self.shape(Shape::plate(band, 6.0).named("band").filled(Colour::Tint(GREY)), None);
             }
             self.label("index", point(x, y), index.to_string(), SMALL, Colour::Soft);
         }
@@ -488,12 +493,15 @@ impl Painter<'_> {
         for index in self.indexes.start..self.indexes.end.min(last + 1) {
             match server.entry(index) {
                 Some(entry) => self.draw_entry(server, index, entry, y),
-                None => self.shape(plate(self.cell(index, y), 0, EntryState::InSnapshot, true), Some(Sign::Snapshot)),
+                None => {
+                    self.shape(plate(self.cell(index, y), GREY, EntryState::InSnapshot, true), Some(Sign::Snapshot))
+                }
             }
         }
     }
 
     fn draw_entry(&mut self, server: &ServerState<'_>, index: u64, entry: &Entry, y: f64) {
+        // Unlike `state_at` in the page's picture, this treats a hole of Multi-Paxos like any other entry.
         let (state, sign) = if index <= server.commit.0 {
             (EntryState::Committed, Some(Sign::Committed))
         } else if index > server.durable.0 {

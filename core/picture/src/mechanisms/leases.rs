@@ -61,8 +61,8 @@ impl Leases {
     pub fn in_words(&self, is_asked: bool) -> impl Iterator<Item = Text> {
         self.spans.iter().filter(|span| span.left > Time::ZERO).map(move |span| {
             let words = joined(span.words.clone(), span.time());
-            let tells_harm = !is_asked && self.unsafe_from(span).is_some();
-            if tells_harm { joined(words, text!("reads can be stale")) } else { words }
+            let shows_harm = !is_asked && self.unsafe_from(span).is_some();
+            if shows_harm { joined(words, text!("reads can be stale")) } else { words }
         })
     }
 }

@@ -248,7 +248,7 @@ impl<'v> Campaign<'v> {
         match note {
             Note::AsksFirst { .. } => self.is_counting = false,
             Note::Leads { term, votes } => {
-                // The voters of a later configuration have not elected it.
+                // If the winner has changed the configuration since, `members` are not the voters that elected it.
                 if world.server(id).is_some_and(|winner| winner.log().term(members_index) != Some(*term)) {
                     let has_voted: &dyn Fn(ServerId) -> bool = &|voter| votes.contains(&voter);
                     election.winners.push((id, members.tally(&world.in_force().rules, has_voted)));
@@ -259,7 +259,7 @@ impl<'v> Campaign<'v> {
                 self.ended_by = Some(*from);
             }
             Note::HearsRefusal { from, .. } if self.is_counting => {
-                // A candidate has a pip for each voter, but in joint consensus only for one of the sets.
+                // A candidate shows a dot (*pip*) for each voter, but in joint consensus only for one of the sets.
                 let has_empty_pip = !members.is_joint() && members.votes(*from) && !self.candidate.votes.contains(from);
                 if has_empty_pip && !election.refusals.contains(&(id, *from)) {
                     election.refusals.push((id, *from));

@@ -283,7 +283,8 @@ impl<'a> Moment<'a> {
     pub fn read_labelled(&mut self, scenario: &'a Scenario, labels: &Labels) {
         self.sites = &scenario.sites;
 
-        // Bars and flows would hide the subject of such a story. Its words alone may say that there is no snapshot.
+        // A heavy load is drawn as bars and flows, which would hide the snapshot that a story is about. The word alone
+        // is not enough, because a caption may say that there is no snapshot.
         if self.has_sent_snapshot && captions_name(scenario, Mechanism::Snapshots) {
             self.is_heavy_load = false;
         }

@@ -98,7 +98,7 @@ impl<'s> Subjects<'s> {
         writes
     }
 
-    /// Returns the first of some named entries. Among committed ones it is the latest, which has the last word.
+    /// Returns the first of some named entries. If that is committed, it returns the latest committed one instead.
     pub fn most_important(self, mut named: impl Iterator<Item = Held<'s>>) -> Option<Held<'s>> {
         let is_committed = |held: &Held<'_>| self.moment.is_committed(held.at.index, held.entry);
         let first = named.next()?;

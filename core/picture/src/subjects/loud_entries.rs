@@ -46,10 +46,10 @@ impl Span {
 
 impl<'s> Subjects<'s> {
     pub fn loud_entries(self) -> LoudEntries<'s> {
-        let is_board = self.view.is_board || self.view.is_whiteboard;
-        let rule = if self.stressed.iter().any(is_about_entries) || (is_board && self.has_sentence()) {
+        let is_by_hand = self.view.is_board || self.view.is_whiteboard;
+        let rule = if self.stressed.iter().any(is_about_entries) || (is_by_hand && self.has_sentence()) {
             Rule::Named
-        } else if is_board {
+        } else if is_by_hand {
             Rule::Ends
         } else if self.moment.shows_violation() {
             Rule::Conflict
@@ -75,7 +75,7 @@ impl LoudEntries<'_> {
             return true;
         }
 
-        // As the last solid entry of its row, the conflict would pass for the end of the committed ones.
+        // The last committed entry stays loud after a named fork, or the fork would look like the commit index.
         if at.index == server.commit && self.named_fork.is_some_and(|fork| fork < at.index.0) {
             return true;
         }
@@ -121,7 +121,7 @@ fn newest(moment: &Moment<'_>) -> Vec<Span> {
         }
     }
 
-    // The loss of the leader is newer than any commit.
+    // Without a leader, a committed entry is no news: the leader was lost after that commit.
     if moment.leader().is_none()
         && let Some(furthest) = moment.servers.iter().max_by_key(|server| server.last())
         && let Some(entry) = last_new_entry(moment, furthest)
@@ -132,7 +132,7 @@ fn newest(moment: &Moment<'_>) -> Vec<Span> {
     spans
 }
 
-/// Returns the last entry of a server, unless the author has drawn it, so that it is no change.
+/// Returns the last entry of a server, unless it is one of those for which the author has given only a term.
 fn last_new_entry<'s>(moment: &Moment<'_>, server: &'s ServerState<'_>) -> Option<&'s Entry> {
     server.entry(server.last().index.0).filter(|entry| !moment.is_drawn(entry))
 }

@@ -1,7 +1,8 @@
 //! The moving messages of an animation.
 //!
 //! A message's *token* is its drawing, and a [`Pose`] is the token's position and size at one point of the flight. A
-//! *share* is the fraction of the flight that is over, from 0 to 1. Times are the *ticks* of `animation.rs`.
+//! *share* is the fraction of the flight that is over, from 0 to 1. A [`Spot`] calls it `flown`, and its own `share` is
+//! a fraction of the line. Times are *ticks*, which are thousandths of a percent of the animation.
 
 use alloc::string::String;
 use alloc::vec::Vec;

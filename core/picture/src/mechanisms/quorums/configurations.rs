@@ -1,8 +1,8 @@
 //! The voters during a change of the configuration, with the copies or votes that they have (§6).
 //!
 //! Servers can disagree about the voters, so the picture takes the view of the *main* server, which has the highest
-//! [`Rank`], and of one *dissenter* with other voters. If both lead or campaign, they are *rivals*, and each counts in
-//! its own configuration. Otherwise, only the main server counts.
+//! [`Rank`], and of one *dissenter* with other voters. If both lead or campaign and neither is in joint consensus,
+//! they are *rivals*, and each counts in its own configuration. Otherwise, only the main server counts.
 //!
 //! A *column* is the index whose copies are counted. Without a column, votes are counted.
 
@@ -96,7 +96,7 @@ fn rival_column(world: &World, view: &View<'_>) -> Option<Index> {
         return Some(index);
     }
 
-    // A leader that other voters have elected has only copies to show.
+    // A leader whose votes are no majority of its present voters shows the copies of an entry instead.
     let lacks_votes = count(world, view, Text::default(), &view.members.voters, None).lack() > 0;
     let latest = view.commit.next().min(view.last.index);
     (view.role == RoleName::Leader && lacks_votes && latest > Index(0)).then_some(latest)
@@ -137,7 +137,7 @@ fn rivals(world: &World, old: &View<'_>, new: &View<'_>) -> Quorum {
 
 /// Returns the index whose copies count for a server without a rival; `None` if its votes count.
 fn own_column(world: &World, view: &View<'_>) -> Option<Index> {
-    // A winner keeps its votes until a follower has answered it.
+    // A new leader shows its votes until it knows a `matchIndex`, all of which start at 0.
     let has_just_won = !view.followers.is_empty()
         && view.followers.iter().all(|follower| follower.matched == Index(0))
         && own_change(world, view).is_none();
