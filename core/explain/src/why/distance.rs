@@ -81,8 +81,11 @@ fn to_lead(world: &World, id: ServerId) -> u32 {
         return NOT_A_VOTER;
     }
 
+    // At one step for each reply, `to_majority` counts votes. Outside joint consensus it returns at least 2, which is
+    // too much for up to three voters.
+    let missing_votes = to_majority(view.members, &[id], |_| true);
+    let whole_round = ROUND_TRIP * missing_votes;
     let timeout = 1;
-    let whole_round = to_majority(view.members, &[id], |_| false);
     if is_behind(world, id) {
         return to_catch_up(world, id) + timeout + whole_round;
     }
