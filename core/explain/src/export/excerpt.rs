@@ -90,7 +90,7 @@ impl Until {
         }
     }
 
-    /// Limits the events of a walk, and lets it go past the story's end if this end can lie there.
+    /// Limits the events of a walk. Except for `End` and `FirstStop`, the walk may go past the end of the story.
     fn prepare(self, walk: Walk, budget: usize) -> Walk {
         let walk = walk.with_max_events(budget as u64);
         if matches!(self, Until::End | Until::FirstStop) { walk } else { walk.endless() }

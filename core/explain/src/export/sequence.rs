@@ -104,7 +104,7 @@ fn with_items(mut out: String, max_bytes: usize, items: Vec<Item>, line: impl Fn
 }
 
 fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
-    // Where no time passes, every reply would look like that to a heartbeat.
+    // `Heartbeats` recognizes replies by their times, which differ only on the paced clock if messages move by hand.
     let paced = excerpt.paced();
     // The author of a drawn story has sent each heartbeat on purpose.
     let all = all || excerpt.story().is_drawn();

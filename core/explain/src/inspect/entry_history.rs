@@ -114,7 +114,7 @@ impl Tracker {
             What::Decided(server, Note::Stores { first, last }) if (first..=last).contains(&index) => {
                 let request = inspector.trigger(record_index);
                 let is_copy = request.is_some_and(|request| self.leader_terms.contains(&request.gist.term()));
-                set_contains(&mut self.holders, server, is_copy);
+                set_membership(&mut self.holders, server, is_copy);
                 is_copy
             }
             What::Decided(server, ref note) => self.apply_decision(server, note),
@@ -160,7 +160,7 @@ impl Tracker {
                 }
 
                 let is_holder = if keeps_log { was_holder } else { self.is_committed && covers_index };
-                set_contains(&mut self.holders, server, is_holder);
+                set_membership(&mut self.holders, server, is_holder);
                 is_holder != was_holder
             }
             Note::Commits { index: commit, .. } if commit >= index => {
@@ -204,7 +204,7 @@ fn remove(servers: &mut Vec<ServerId>, server: ServerId) -> bool {
     was_member
 }
 
-fn set_contains(servers: &mut Vec<ServerId>, server: ServerId, is_member: bool) {
+fn set_membership(servers: &mut Vec<ServerId>, server: ServerId, is_member: bool) {
     if is_member {
         insert(servers, server);
     } else {

@@ -43,7 +43,7 @@ impl Inspector<'_> {
             return Reason::new(Claim::State, state, cause).and(stalls::unstable(&unstable)).see("§5.6");
         }
 
-        // The cause is the later one of the end of the last leadership and the last failed election.
+        // The cause is whichever came later: the end of the last leadership, or the last failed election.
         let (ended_at, ending) = self.end_of_leadership().unwrap_or_default();
         let failed = self.failed_elections().pop().filter(|election| election.end > ended_at);
         let cause = match failed {
@@ -78,7 +78,7 @@ impl Inspector<'_> {
             if view.role == RoleName::Candidate && self.can_still_win(&view) {
                 return None;
             }
-            // A server without a shortfall can win a later election, which also ends the search.
+            // A server without a shortfall can win a later election, so `?` returns `None`.
             let shortfall = self.shortfall(view.id, view.members, &|voter| self.lasting_refusal(&view, voter))?;
 
             let reachable_voters = self.tally(view.members, &|voter| self.fault(view.id, voter).is_none()).have;

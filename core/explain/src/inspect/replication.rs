@@ -217,9 +217,11 @@ impl Inspector<'_> {
             return Reason::new(Claim::Blocked, state, fault.clause(server, &[server]));
         }
 
-        let tells = |flight: &Flight| tells_commit(self.world, flight, index);
+        let carries_commit = |flight: &Flight| tells_commit(self.world, flight, index);
         for sender in self.world.ids() {
-            let Some(flight) = self.flight(Place::Server(sender), Place::Server(server), &tells) else { continue };
+            let Some(flight) = self.flight(Place::Server(sender), Place::Server(server), &carries_commit) else {
+                continue;
+            };
             let cause = match flight.held {
                 Some(_) => Obstacle::Held.clause(server, &[sender]),
                 None => text!("the message of {sender} with the new commit index is still on its way", sender),

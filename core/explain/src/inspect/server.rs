@@ -177,7 +177,8 @@ impl Inspector<'_> {
 
         self.records.iter().rev().find_map(|record| match record.what {
             What::Lost(trip, loss) if trip.to == Place::Server(server) && record.at >= appended => {
-                // A leader repeats the first missing entries, so no lost message may have carried this one.
+                // During an outage, any lost message of a server counts: the leader keeps resending the first missing
+                // entries, and may never have sent this one.
                 let was_unreachable = matches!(loss, Loss::Down | Loss::Cut) && trip.from.server().is_some();
                 (was_unreachable || trip.gist.carries(index)).then_some(loss)
             }

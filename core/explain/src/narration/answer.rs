@@ -1,6 +1,6 @@
 //! An answer to "Why?" as a reader sees it: the decisive reason first, and then the other facts, similar ones joined.
 //!
-//! Reasons that fit into one sentence form a *group*, and each group gives one line. The line with the best [`Rank`]
+//! Reasons that fit into one sentence form a *group*, and each group gives one line. The line with the best `Rank`
 //! moves to the top. If no fact answers the question by itself, a summary comes first instead.
 
 use alloc::vec;

@@ -210,13 +210,8 @@ impl<'w> Cluster<'w> {
     /// Returns the highest term that has candidates, and these candidates.
     pub(super) fn latest_candidates(&self) -> Option<(Term, Vec<ServerId>)> {
         let term = self.with_role(RoleName::Candidate).map(Server::term).max()?;
-        Some((
-            term,
-            self.with_role(RoleName::Candidate)
-                .filter(|server| server.term() == term)
-                .map(|server| server.id)
-                .collect(),
-        ))
+        let candidates = self.with_role(RoleName::Candidate).filter(|server| server.term() == term);
+        Some((term, candidates.map(|server| server.id).collect()))
     }
 
     fn with_role(&self, role: RoleName) -> impl Iterator<Item = &Server> {

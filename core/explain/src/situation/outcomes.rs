@@ -12,7 +12,8 @@ use super::Cluster;
 use super::replication::index_of_write;
 
 impl Cluster<'_> {
-    /// Describes a client that has left its write with a cut-off leader. That copy would else seem to be the saved one.
+    /// Describes a client that retries a write which a cut-off leader could not commit. Without this caption, the entry
+    /// in that leader's log would look like the saved one.
     pub(super) fn retry_elsewhere(&self, outdated: &Server, newest: &Server) -> Option<Text> {
         let old = outdated.id;
         let leader = newest.id;

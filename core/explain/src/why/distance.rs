@@ -1,8 +1,10 @@
-//! The heuristic of the search in `takes.rs`: a lower bound for the number of steps to a goal.
+//! The heuristic of the search in `takes.rs`: an estimate of the number of steps to a goal.
 //!
-//! A step is one delivery, timeout, restart or the like. The bound counts the replies that a majority still lacks. Each
-//! costs a round trip, or a single step if it is already in flight. For example, a follower among five servers is
+//! A step is one delivery, timeout, restart or the like. The estimate counts the replies that a majority still lacks.
+//! Each costs a round trip, or a single step if it is already in flight. For example, a follower among five servers is
 //! five steps from leading: its timeout and two round trips.
+//!
+//! The estimate aims at a lower bound, but `to_majority` can be too high, so a solution may not be the shortest.
 
 use alloc::vec::Vec;
 
@@ -21,14 +23,14 @@ const UNREACHABLE: u32 = 1_000;
 /// The steps that deliver a request and its reply.
 const ROUND_TRIP: u32 = 2;
 
-/// The bound for a server that needs at least one step, such as a restart, before its timeout.
+/// The estimate for a server that needs at least one step, such as a restart, before its timeout.
 const NOT_READY: u32 = 2;
 
-/// The bound for a server that must become a voter before it can lead.
+/// The estimate for a server that must become a voter before it can lead.
 const NOT_A_VOTER: u32 = 3;
 
 impl Goal {
-    /// Returns a lower bound for the number of steps to the goal.
+    /// Estimates the number of steps to the goal.
     pub(super) fn distance(&self, world: &World) -> u32 {
         if self.is_reached(world) {
             return 0;

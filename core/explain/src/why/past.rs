@@ -35,7 +35,6 @@ impl Fact {
     }
 }
 
-/// Returns a server's decision as a reason.
 pub(super) fn decision(server: ServerId, note: Note, since: Since) -> Reason {
     Fact::Decided { server, note }.since(Some(since))
 }
@@ -45,11 +44,13 @@ impl Past<'_> {
         self.world.now()
     }
 
-    /// Returns the value that `is_match` extracts from the latest record that it accepts, with that record's event.
-    pub(super) fn find_last<T>(&self, is_match: impl Fn(&What) -> Option<T>) -> Option<(T, Since)> {
-        self.records.iter().rev().take(MAX_RECORDS).find_map(|record| {
-            is_match(&record.what).map(|found| (found, Since { event: record.event, at: record.at }))
-        })
+    /// Returns the value that `extract` takes from the latest record that it accepts, with that record's event.
+    pub(super) fn find_last<T>(&self, extract: impl Fn(&What) -> Option<T>) -> Option<(T, Since)> {
+        self.records
+            .iter()
+            .rev()
+            .take(MAX_RECORDS)
+            .find_map(|record| extract(&record.what).map(|found| (found, Since { event: record.event, at: record.at })))
     }
 
     pub(super) fn when(&self, is_match: impl Fn(&What) -> bool) -> Option<Since> {
@@ -64,7 +65,6 @@ impl Past<'_> {
         })
     }
 
-    /// Returns when `id` made the last decision that fits.
     pub(super) fn when_decided(&self, id: ServerId, is_match: impl Fn(&Note) -> bool) -> Option<Since> {
         self.last_decision(id, is_match).map(|(_, since)| since)
     }
@@ -139,7 +139,7 @@ impl Past<'_> {
         Fact::UnderWay { trip, left: flight.due.since(self.now()) }.alone()
     }
 
-    /// Returns a reason if the last message to end its trip was lost, among those of these kinds sent since a time.
+    /// Returns a reason if the last matching message was lost. It ignores those in flight or sent before `since`.
     pub(super) fn lost(&self, from: Place, to: Place, kinds: &[MessageKind], since: Time) -> Option<Reason> {
         let is_match =
             |trip: &Trip| (trip.from, trip.to) == (from, to) && kinds.contains(&trip.kind) && trip.sent >= since;

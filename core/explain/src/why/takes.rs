@@ -82,7 +82,7 @@ struct SearchNode {
 /// deepest node, and among those the oldest.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 struct OpenNode {
-    /// The lower bound for the length of a solution through this node.
+    /// The estimated length of a solution through this node.
     estimate: Reverse<u32>,
     /// The number of steps from the root.
     depth: u32,

@@ -40,7 +40,7 @@ const fn term_colour(hue: u8) -> &'static str {
     light(Colour::Term(hue))
 }
 
-/// Attributes of a text.
+// Attributes of a text.
 pub(super) const RIGHT_ALIGNED: &str = " text-anchor=\"end\"";
 pub(super) const CENTRED: &str = " text-anchor=\"middle\"";
 
