@@ -158,11 +158,13 @@ fn raftlab<'a>(arguments: impl IntoIterator<Item = &'a str>) -> String {
     String::from_utf8(output.stdout).expect("a text")
 }
 
-/// `raftlab play` wrote the first recording, and `raftlab test` the others. The last program keeps its own time.
+/// `raftlab play` wrote the first two recordings, and `raftlab test` the others. The last program has its own clock.
 #[test]
 fn a_recording_with_answers_plays_to_its_end() {
     for (text, answers, problem) in [
         (include_str!("files/answers.jsonl"), 82, None),
+        // Its client circles between an outdated leader and a follower, as clients did up to 0.1.9.
+        (include_str!("files/redirect-loop.jsonl"), 89, Some("no progress")),
         (include_str!("files/failed-test.jsonl"), 10, Some("a vote changed")),
         (include_str!("files/own-clock.jsonl"), 121, Some("a vote changed")),
     ] {
