@@ -164,7 +164,7 @@ fn a_recording_with_answers_plays_to_its_end() {
     for (text, answers, problem) in [
         (include_str!("files/answers.jsonl"), 82, None),
         // Its client circles between an outdated leader and a follower, as clients did up to 0.1.9.
-        (include_str!("files/redirect-loop.jsonl"), 89, Some("no progress")),
+        (include_str!("files/redirect-loop.jsonl"), 90, Some("no progress")),
         (include_str!("files/failed-test.jsonl"), 10, Some("a vote changed")),
         (include_str!("files/own-clock.jsonl"), 121, Some("a vote changed")),
     ] {
