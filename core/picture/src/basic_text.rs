@@ -42,6 +42,7 @@ pub fn payload(payload: &Payload) -> Text {
         Payload::Membership(members) if members.voters.len() == 1 => "1 voter".into(),
         Payload::Membership(members) => text!("{n} voters", n = members.voters.len()),
         Payload::Command(_) => match kv_store::caption(payload) {
+            // "?" is a command that cannot be decoded, and "_=_" a filler write, which only makes a log longer.
             unknown if unknown == "?" || unknown == "_=_" => Text::default(),
             caption => Text::verbatim(caption),
         },
@@ -57,8 +58,9 @@ pub fn caption_under(entry: &Entry, rules: Option<&RuleTable>) -> Text {
 /// Returns true for the first entry of a change if a rule lets only the old voters count, so that nothing is joint.
 pub(crate) fn only_announces_change(entry: &Entry, rules: Option<&RuleTable>) -> bool {
     let is_joint = matches!(&entry.payload, Payload::Membership(members) if members.is_joint());
-    // The arguments say whether the new voters agree, and whether the old ones do.
-    is_joint && rules.is_some_and(|rules| rules.joint_agreement(false, true) && !rules.joint_agreement(true, false))
+    let is_enough = |new_agree, old_agree| rules.is_some_and(|rules| rules.joint_agreement(new_agree, old_agree));
+    // The old voters alone are enough, and the new ones alone are not.
+    is_joint && is_enough(false, true) && !is_enough(true, false)
 }
 
 /// Returns the text of an entry. In Multi-Paxos, a log has term 0 where its server has accepted nothing yet.

@@ -14,7 +14,9 @@ use crate::moment::{MessageState, Moment};
 /// The places of the messages in the previous picture and at the coming stop.
 #[derive(Clone, Debug, Default)]
 pub struct Motion {
+    /// The latest spot of each message. `Motion::remember`, in `parts/steering.rs`, updates it after each picture.
     earlier: Vec<Spot>,
+    /// The spots at the coming stop. `head_for` sets them together with `destination`, and `end_heading` clears both.
     pub(crate) goals: Vec<Spot>,
     /// The caller's number for the coming stop.
     pub(crate) destination: Option<u64>,
@@ -64,7 +66,7 @@ impl Spot {
 /// The offsets that keep a line apart from others between the same rows.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub(crate) struct Track {
-    /// The number of its trunk, from the left.
+    /// The number of its *trunk*, from the left. That is the vertical part of a line in straight rows.
     pub trunk: usize,
     /// In straight rows, its distance below the middle of the server that asks.
     pub at_asker: f64,

@@ -7,7 +7,9 @@ use crate::geometry::Rect;
 /// The areas of a picture before its messages.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Obstacles {
+    /// The servers, their words and the clients.
     pub solid: Vec<Solid>,
+    /// The other texts and signs, and the logs.
     pub taken: Vec<Rect>,
 }
 
@@ -15,7 +17,7 @@ pub struct Obstacles {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Solid {
     pub area: Rect,
-    /// The radius of its corners.
+    /// The radius of its corners; 0 marks a text.
     pub corner: f64,
 }
 

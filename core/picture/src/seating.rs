@@ -67,7 +67,7 @@ pub struct Seating {
     /// True if the servers stand on a ring, with or without logs, and false if they stand above each other.
     pub(crate) is_on_ring: bool,
     /// The progress of the animation from a layout with logs (0) to the ring without logs (1).
-    pub(crate) ring: f64,
+    pub(crate) ring_only_progress: f64,
     /// 0 at rest, and up to 1 in the middle of an animation in which rows pass each other.
     pub(crate) crossing: f64,
     /// The area inside the ring.
@@ -103,7 +103,7 @@ pub struct Seating {
     /// The room for mechanisms beside the logs.
     pub(crate) reserved: Reserved,
     /// The y of the line that explains the signs, if there is one.
-    pub(crate) key: Option<f64>,
+    pub(crate) legend_y: Option<f64>,
 }
 
 /// The position of a server.

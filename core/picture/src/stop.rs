@@ -47,7 +47,7 @@ pub struct StopPicture<'a> {
     pub arrangement: Arrangement,
     /// The names of the servers, and the first column.
     pub labels: &'a Labels,
-    /// True for a story of the whiteboard.
+    /// True for a story that was drawn on the whiteboard. It becomes [`View::is_whiteboard`].
     pub is_drawn: bool,
     /// True while the picture must not give an answer away.
     pub has_open_question: bool,

@@ -64,6 +64,7 @@ pub fn seat(id: ServerId, members: &Membership) -> Option<&'static str> {
         (true, false) if members.is_joint() => Some(NEW),
         (true, false) => None,
         (false, true) => Some(OLD),
+        // `parts/server_words.rs` recognises a server without a vote by these two words.
         (false, false) if members.listens(id) => Some("learner"),
         (false, false) => Some("outside"),
     }
@@ -305,7 +306,7 @@ pub(crate) fn wait(wait: Wait) -> [Text; 3] {
     }
 }
 
-/// The meanings of the samples in a legend.
+/// The meanings of the samples in a legend, in the order of their marks in `parts/samples.rs`.
 pub(crate) const SAMPLES: [&str; 14] = [
     "follower, with the value that it has applied: its rim is its election timer, and its colour its term",
     "candidate: it asks for votes",

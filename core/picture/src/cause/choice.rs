@@ -1,7 +1,8 @@
 //! The messages among which a stop chooses, and the meaning of `point messages`.
 //!
 //! A [`Candidate`] is such a message, and not a server in an election. A choice starts with all that match the author's
-//! words, narrows them down with [`prefer`], and keeps one for each pair of asker and partner.
+//! words, narrows them down with [`prefer`], and keeps one for each pair of *asker* (the sender of a request) and
+//! receiver. A *routine* message is a heartbeat, or a reply without news.
 
 use alloc::vec::Vec;
 
@@ -54,6 +55,7 @@ impl<'a> Candidates<'a> {
 
         let mut chosen: Vec<&Candidate<'_>> =
             self.all.iter().filter(|candidate| is_chosen(&candidate.message, choice)).collect();
+        // Each preference chooses among what the earlier ones have left, so the first one matters most.
         prefer(&mut chosen, &|candidate| candidate.period > Period::BeforeStop);
         prefer(&mut chosen, &|candidate| !candidate.message.is_routine);
         if choice.is_first {

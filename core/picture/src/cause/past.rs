@@ -35,7 +35,7 @@ struct Round {
 pub struct PastMessages {
     pub(super) ended: Vec<(EndedMessage, Period)>,
     rounds: Vec<Round>,
-    /// The number of the first message after the previous stop.
+    /// The ID of the first message after the previous stop. IDs count from 1, in the order of sending.
     first_since_stop: u64,
     /// The number of the first message of [`Period::Latest`].
     first_of_latest: u64,
@@ -130,6 +130,7 @@ impl PastMessages {
         trips.any(|trip| trip.from == flight.from && trip.to == flight.to && trip.gist == flight.trip().gist)
     }
 
+    /// Returns the period of a message in flight. Only a held one can belong to an earlier period.
     pub(super) fn period_of(&self, flight: &Flight) -> Period {
         if flight.held.is_none() || flight.id >= self.first_of_latest {
             Period::Latest

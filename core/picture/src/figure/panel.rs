@@ -290,6 +290,7 @@ impl<'v> Grid<'v> {
 
     /// Returns the marks of a panel, and adds its signs.
     pub(super) fn draw(&self, panel: &Panel<'_>, signs: &mut BTreeSet<Sign>) -> Vec<Mark> {
+        // `columns` is the count of the widest panel, so this gives the same indexes as the limit in `Grid::of`.
         let indexes = panel.indexes(self.view, self.columns);
         let term_headings = self.term_headings(panel, indexes.clone());
         let mut painter = Painter { grid: self, panel, indexes, term_headings, marks: Vec::new(), signs };
@@ -494,7 +495,8 @@ impl Painter<'_> {
             match server.entry(index) {
                 Some(entry) => self.draw_entry(server, index, entry, y),
                 None => {
-                    self.shape(plate(self.cell(index, y), GREY, EntryState::InSnapshot, true), Some(Sign::Snapshot))
+                    let is_lit = true;
+                    self.shape(plate(self.cell(index, y), GREY, EntryState::InSnapshot, is_lit), Some(Sign::Snapshot))
                 }
             }
         }

@@ -27,7 +27,7 @@ impl Curve {
         curve
     }
 
-    /// Adds a segment, unless it would be too short to have a direction.
+    /// Adds a segment, unless it would be too short to have a direction. Panics beyond [`MAX_POINTS`].
     pub(crate) fn extend_to(&mut self, point: Point) {
         let end = self.end();
         if (end.x - point.x).abs() + (end.y - point.y).abs() > 0.1 {

@@ -13,7 +13,7 @@ use raft_sim_scenario::text::Text;
 use super::remark::{duration, joined};
 use crate::wording::Wording;
 
-/// The time left of a lease whose timer does not run.
+/// The remaining time of a lease whose timer does not run.
 pub const ENDLESS: Time = Time(u64::MAX);
 
 /// The lease or the promise of a server.
@@ -23,6 +23,7 @@ pub struct Span {
     pub term: Term,
     pub words: Text,
     pub is_lease: bool,
+    /// The remaining time; zero for a server with neither a lease nor a promise.
     pub left: Time,
 }
 
@@ -58,10 +59,10 @@ impl Leases {
         }
     }
 
-    pub fn in_words(&self, is_asked: bool) -> impl Iterator<Item = Text> {
+    pub fn in_words(&self, has_open_question: bool) -> impl Iterator<Item = Text> {
         self.spans.iter().filter(|span| span.left > Time::ZERO).map(move |span| {
             let words = joined(span.words.clone(), span.time());
-            let shows_harm = !is_asked && self.unsafe_from(span).is_some();
+            let shows_harm = !has_open_question && self.unsafe_from(span).is_some();
             if shows_harm { joined(words, text!("reads can be stale")) } else { words }
         })
     }

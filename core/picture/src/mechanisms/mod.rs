@@ -32,7 +32,7 @@ const MAX_SUMMARY_REMARKS: usize = 3;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Mechanisms {
     pub set: MechanismSet,
-    /// True while a question is open, which no verdict may answer.
+    /// True while the reader has an open question, which no verdict may answer. `hide_verdicts` sets it.
     pub is_asked: bool,
     /// The remarks, the most important one first. A row shows only its first one.
     pub remarks: Vec<Remark>,

@@ -42,6 +42,7 @@ pub struct Quorum {
     /// The thing that is counted.
     pub basis: Wording,
     pub verdict: Wording,
+    /// True if two majorities share no server. The verdict is then red.
     pub is_harm: bool,
     /// True if it counts the answers to a leader.
     pub is_about_answers: bool,
@@ -60,7 +61,7 @@ impl Quorum {
         self.verdict = lack_in_words(&self.rails);
     }
 
-    pub fn in_words(&self, is_asked: bool) -> Vec<Text> {
+    pub fn in_words(&self, has_open_question: bool) -> Vec<Text> {
         let mut facts = Vec::new();
         for rail in &self.rails {
             let counted = if rail.agreeing.is_empty() { text!("none") } else { Text::list(&rail.agreeing) };
@@ -68,7 +69,7 @@ impl Quorum {
             facts.push(about(&rail.title, count));
         }
 
-        let verdict = if is_asked { Text::default() } else { self.verdict.long.clone() };
+        let verdict = if has_open_question { Text::default() } else { self.verdict.long.clone() };
         let conclusion = joined(self.basis.long.clone(), verdict);
         if !conclusion.is_empty() {
             facts.push(conclusion);

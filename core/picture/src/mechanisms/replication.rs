@@ -172,6 +172,7 @@ fn is_under_repair(world: &World, leader: &Server, progress: &Progress) -> bool 
     let log = follower.log();
     let previous = leader.log().position(progress.next.previous());
     let will_reject = previous.is_some_and(|at| at.index > log.base().index && !log.holds(at));
+    // A new leader starts `nextIndex` after its inherited entries, so one that points into them has been lowered.
     let has_gone_back =
         progress.matched == Index(0) && leader.log().term(progress.next).is_some_and(|term| term < leader.term());
 

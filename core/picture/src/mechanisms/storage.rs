@@ -43,6 +43,7 @@ impl Disk {
     }
 }
 
+/// Returns one disk for each server, in the servers' order, on which callers rely. Adds a remark for each write.
 pub fn disks(world: &World, remarks: &mut Vec<Remark>) -> Vec<Disk> {
     let mut disks = Vec::new();
     for server in world.servers() {

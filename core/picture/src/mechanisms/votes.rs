@@ -62,6 +62,8 @@ enum LastingKind {
 }
 
 /// Returns the key of an event that the picture still needs at later moments, and `None` for any other event.
+///
+/// A story drops older records without a key, so an event that a mechanism looks back on needs a case here.
 pub fn lasting_key(what: &What) -> Option<LastingKey> {
     let kind = match what {
         What::Asks { .. } | What::Decided(_, Note::Truncates { .. }) => LastingKind::RequestOrTruncation,

@@ -82,6 +82,8 @@ impl<'a> Moment<'a> {
     }
 
     /// Adds mechanisms. Of the records, it needs those with a [`lasting_key`](crate::mechanisms::lasting_key).
+    ///
+    /// Call it after `read_labelled`, whose sites it reads, and before `hide_verdicts`, which it would partly undo.
     #[doc(hidden)]
     pub fn show_mechanisms(&mut self, world: &World, records: &[Record], set: MechanismSet) {
         self.mechanisms = Mechanisms::of(world, &records[records.len().saturating_sub(MAX_RECORDS)..], set);

@@ -56,7 +56,7 @@ pub struct MessageState<'a> {
     pub is_cause: bool,
     /// True if a stop shows it as its author saw it in the sandbox.
     pub(crate) is_as_in_sandbox: bool,
-    /// True if the stop is about it, although it has that look.
+    /// True if the stop is about it although it `is_as_in_sandbox`. `Moment::show_cause` sets both.
     pub(crate) is_named: bool,
     /// True if its flight is over, and it comes from the records.
     #[doc(hidden)]
@@ -126,8 +126,8 @@ impl MessageState<'_> {
         self.is_lost || self.cut_at.is_some()
     }
 
-    /// Returns true if its own cross stands for its cut link in a resting picture. A message that merely was in flight
-    /// does not, because a link that the user has just cut must show at once, with its direction.
+    /// Returns true if a paused picture draws its cross instead of its cut link. That is false for a message that only
+    /// happened to be in flight, because a link that the user has just cut must show at once, with its direction.
     pub(crate) fn replaces_cut(&self) -> bool {
         self.is_lost || self.is_cause && self.never_arrives()
     }

@@ -103,7 +103,7 @@ pub struct Moment<'a> {
     pub rules: Option<&'a RuleTable>,
     /// The history of the run, which knows the committed entries. Without it, the picture states no such fact.
     pub history: Option<&'a Checker>,
-    /// The same history, for the entries that servers have removed. They stay where a lesson hides those facts.
+    /// The same checker, for looking up removed entries. It stays set where a lesson clears `history`.
     pub(crate) past_logs: Option<&'a Checker>,
     /// Returns the text of an entry in a log of another implementation; `None` for the entries of the simulator.
     pub caption: Option<fn(&Payload) -> String>,
@@ -162,7 +162,7 @@ pub struct ServerState<'a> {
     pub has_snapshot: bool,
     /// The last index that it knows to be committed.
     pub commit: Index,
-    /// The last index that is on its disk.
+    /// The last index that is on its disk; `Index(u64::MAX)` if that is unknown, so that every entry counts as stored.
     pub durable: Index,
     /// The `nextIndex` and `matchIndex` that the leader with the highest term has for it.
     pub progress: Option<(Index, Index)>,

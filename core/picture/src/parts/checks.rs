@@ -51,6 +51,8 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
 }
 
 /// Adds the tick or the cross. A refusal is no fault, so it is not red.
+///
+/// `key.rs` looks for the names of these discs to decide which signs it explains.
 pub fn add_sign(marks: &mut Vec<Mark>, at: Point, passes: bool) {
     let disc = |radius: f64| Shape::plate(Rect::around(at, 2.0 * radius, 2.0 * radius), radius);
     if passes {

@@ -208,9 +208,9 @@ impl Cell<'_> {
 
     /// Returns `term 3` in the smallest font, or `t3` or `3` if that does not fit.
     fn small_term(&self) -> Label {
-        // Without a line for the legend (`seating.key`), nothing says that a bare 1 is a term, and not a value.
+        // Without a line for the legend, nothing says that a bare 1 is a term, and not a value.
         let Sheet { view, seating, .. } = self.sheet;
-        let is_unexplained = view.has_key && seating.key.is_none() && !seating.is_compact;
+        let is_unexplained = view.has_key && seating.legend_y.is_none() && !seating.is_compact;
         let words = match term_words(self.sheet, self.at.term, self.room()) {
             Some(words) => words,
             None if is_unexplained => self.short_term(self.room()),

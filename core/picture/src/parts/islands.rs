@@ -41,7 +41,7 @@ pub fn draw_ground(sheet: &mut Sheet<'_>) {
 
 /// Returns true for the ring without logs. While the servers slide between two layouts, the nearer one counts.
 fn is_ring_without_logs(seating: &Seating) -> bool {
-    seating.ring > 0.5
+    seating.ring_only_progress > 0.5
 }
 
 fn ellipse(area: Rect) -> Shape {

@@ -89,8 +89,8 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
         return;
     }
 
-    // `seating.key` is the y of the key's own line. A low picture has none, and uses what is free under its rows.
-    let y = sheet.seating.key.unwrap_or(sheet.seating.height - 11.0);
+    // A low picture has no line for the key, which then uses what is free under the rows.
+    let y = sheet.seating.legend_y.unwrap_or(sheet.seating.height - 11.0);
     let items = if sheet.view.is_moving { items_in_motion(sheet, grid) } else { items_of_still(sheet, grid, signs) };
     draw_line(sheet, items, y);
 
@@ -104,14 +104,14 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
 
 /// Returns true if the key shares its line with the times of leases, where the sign of an entry would pass for a bar.
 fn is_on_lease_axis(sheet: &Sheet<'_>) -> bool {
-    sheet.seating.key.is_none() && lease_height(sheet.moment, sheet.view) > 0.0
+    sheet.seating.legend_y.is_none() && lease_height(sheet.moment, sheet.view) > 0.0
 }
 
 /// Draws as many items as have room at a height.
 fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
     let font = Font::regular(sheet.view.smallest());
     let leader_hue = sheet.moment.leader().map_or(GREY, |leader| sheet.view.hue(leader.term));
-    let lengths: &[Length] = if sheet.seating.width < NARROW || sheet.seating.key.is_none() {
+    let lengths: &[Length] = if sheet.seating.width < NARROW || sheet.seating.legend_y.is_none() {
         &[Length::Short]
     } else {
         &[Length::Long, Length::Short]
@@ -136,8 +136,8 @@ fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
 /// Returns the least gap after a line at which an item has room. `area` is its area as the first item.
 fn gap_before_item(sheet: &Sheet<'_>, line: &Line, area: Rect) -> Option<f64> {
     let min_gap = if line.width > 0.0 { GAP } else { 0.0 };
-    // Without a line of its own, the key skips the facts under the rows, in steps of 8 px.
-    let tries: u8 = if sheet.seating.key.is_some() { 1 } else { 80 };
+    // Without a line of its own, the key moves right past the facts under the rows, by up to 632 px in steps of 8.
+    let tries: u8 = if sheet.seating.legend_y.is_some() { 1 } else { 80 };
     let mut gaps = (0..tries).map(|step| min_gap + 8.0 * f64::from(step));
     gaps.find(|gap| sheet.is_free(area.moved(point(line.width + gap, 0.0))))
 }
@@ -165,7 +165,7 @@ fn items_in_motion(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<Item> {
     // The signs of single messages would come and go too fast to be read, so only the dots have items.
     let has_timers = sheet.moment.servers.iter().any(|server| server.timer.is_some());
     let has_dots = has_timers && sheet.view.arrangement != Arrangement::Logs && !sheet.is_busy();
-    if has_dots && sheet.seating.key.is_some() {
+    if has_dots && sheet.seating.legend_y.is_some() {
         // Beside a followed message, every request is a dot.
         let has_followed = sheet.moment.messages.iter().any(|message| message.is_followed);
         items.push(if has_followed { item(Sign::Dot, text!("request")) } else { item(Sign::Dot, text::HEARTBEAT) });
@@ -177,7 +177,7 @@ fn items_in_motion(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<Item> {
 }
 
 fn add_timer_and_log_items(items: &mut Vec<Item>, sheet: &Sheet<'_>, grid: Option<&Grid>) {
-    if sheet.seating.key.is_some() && sheet.view.arrangement == Arrangement::Ring {
+    if sheet.seating.legend_y.is_some() && sheet.view.arrangement == Arrangement::Ring {
         items.push(item(Sign::Timer, text::TIMER));
     }
     if !is_on_lease_axis(sheet)
@@ -291,7 +291,10 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
     items
 }
 
-/// Returns the meaning of the short form in which some entries state their terms.
+/// Returns the item that explains a term written as `1` or `t1`; `None` if the logs need none.
+///
+/// It estimates from the grid what `Cell::labels` in `entries.rs` and `folds::marks` write, so it must follow changes
+/// there. A wrong estimate only affects this item.
 fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
     // These are the visible indexes and the last folded one.
     let mut indexes = (grid.columns.first - 1).max(1)..=grid.last_shown().min(grid.columns.last);
@@ -300,9 +303,15 @@ fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
         return None;
     }
 
-    let has_narrow_stripes = grid.folds().any(|fold| SHORT_TERM_FOLDS.contains(&fold.width)) && !grid.has_term_above(1);
+    // Folded entries state their terms only if they have no heading. Such a heading always starts at index 1.
+    let fold_has_heading = grid.has_term_above(1);
+    let has_narrow_stripes = grid.folds().any(|fold| SHORT_TERM_FOLDS.contains(&fold.width)) && !fold_has_heading;
     let is_small = grid.step < STEP_FOR_LONG_TERMS || grid.height < TWO_LINES || has_narrow_stripes;
-    let has_bare_numbers = grid.has_bare_terms && (is_small || !sheet.view.is_whiteboard);
+
+    // An entry without content, or without room for it, shows its term as a bare number. The large digits in the
+    // full-size squares of the whiteboard get no item.
+    let has_large_squares = sheet.view.is_whiteboard && !is_small;
+    let has_bare_numbers = grid.has_bare_terms && !has_large_squares;
     if has_bare_numbers || !grid.shows_content() {
         return Some((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }));
     }

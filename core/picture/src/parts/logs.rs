@@ -127,6 +127,7 @@ impl Headings<'_, '_> {
 /// Returns the marks of a log, whose middle line is at y = 0.
 fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEntries<'_>) -> Vec<Mark> {
     let half = sheet.seating.pitch / 2.0 - 1.0;
+    // The page's stylesheet makes this invisible shape a target for the pointer, by its name.
     let hit = Shape::plate(Rect::new(grid.left - 2.0, -half, grid.right + 2.0, half), 8.0).named("hit");
 
     let mut signs = signs_after_log(sheet, grid, server);
@@ -243,6 +244,7 @@ fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<
 fn next_pointer(grid: &Grid, next: Index) -> Option<[Mark; 2]> {
     let x = edge_before(grid, next)?;
     let top = -grid.height / 2.0;
+    // `key.rs` looks for this name to decide whether it explains the flag.
     let pole = Shape::path(path(&[("M", x), (" ", top - 5.0), ("V", -top)], "")).named("next-index");
     Some([pole.lined(Pen::new(Colour::Ink, 2.0)).into(), NEXT.filled(point(x + 4.0, top), Colour::Ink)])
 }

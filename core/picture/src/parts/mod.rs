@@ -138,9 +138,9 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     key::draw(&mut sheet, log_style.entry_grid(), signs);
     pointer::draw(&mut sheet, if has_logs { grid.as_ref() } else { None }, &messages);
 
-    // The logs fade in while the ring makes room, and are faint while their rows pass each other. `ring` is 0 or 1 at
-    // rest, and has a fraction only while the servers slide.
-    let log_opacity = (1.0 - seating.ring % 1.0) * (1.0 - 0.7 * seating.crossing);
+    // The logs fade in while the ring makes room, and are faint while their rows pass each other. `% 1.0` makes them
+    // opaque at rest, where the progress is exactly 0 or 1.
+    let log_opacity = (1.0 - seating.ring_only_progress % 1.0) * (1.0 - 0.7 * seating.crossing);
     let layer_group = |(marks, (layer, name))| {
         let opacity = if matches!(layer, Layer::Facts | Layer::Logs) { log_opacity } else { 1.0 };
         Mark::from(Group { opacity: opacity * opacity, ..Group::part(name, marks) })
@@ -271,13 +271,13 @@ struct Sheet<'s> {
     solid: Vec<Solid>,
     /// The areas of other texts, which no further text may cover.
     taken: Vec<Rect>,
-    /// The right edges of the marks that follow the logs.
+    /// The right edges of the marks after the logs. `windows`, `violation` and `remarks` add theirs, in this order.
     row_ends: Vec<(ServerId, f64)>,
     /// The areas of the remarks about refused votes, each with its voter.
     refusals: Vec<(ServerId, Rect)>,
-    /// The servers whose copies of a request have their effect under them, and need no remark.
+    /// The servers under whose copies of a request `retries` has written the effect, so that `remarks` omits it.
     labelled_copies: Vec<ServerId>,
-    /// The counts under the logs so far.
+    /// The counts that `facts` has drawn under the logs. `islands` and `bracket` leave out what these already say.
     counts: Vec<facts::DrawnCount>,
     /// In straight rows, the servers that have a vertical line for their requests, in the order of these lines.
     askers: Vec<ServerId>,

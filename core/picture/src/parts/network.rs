@@ -150,6 +150,7 @@ fn traced(curves: &mut dyn Iterator<Item = Curve>) -> Shape {
 fn draw_cut(sheet: &mut Sheet<'_>, route: Curve, is_two_way: bool, name: Option<Text>) {
     let cross_share = messages::share_of_cut(sheet, route, is_two_way);
     let line = traced(&mut [route].into_iter());
+    // `key.rs` looks for this name to decide whether it explains the cross.
     let mut marks = Vec::from([line.named("cut").lined(Pen::new(Colour::Fault, 1.6).dashed(1.0, 5.0)).into()]);
     if !is_two_way {
         let mut tip = String::new();

@@ -65,7 +65,7 @@ fn counted(sheet: &Sheet<'_>) -> Option<Quorum> {
 /// Returns each rail with its x coordinate. The new voters keep their place when the old ones go.
 fn rails_from_right<'q>(sheet: &Sheet<'_>, quorum: &'q Quorum) -> impl Iterator<Item = (&'q Rail, f64)> + use<'q> {
     let reserved = sheet.seating.reserved;
-    // The reserved width is one or two times `RAIL`, plus two margins that together are narrower than a rail.
+    // `Reserved::of` reserves one or two times `RAIL`, plus two margins that together are narrower than a rail.
     let margin = reserved.rails % RAIL / 2.0;
     let last = sheet.seating.logs.0 - reserved.trays - margin - RAIL / 2.0;
     quorum.rails.iter().rev().zip([last, last - RAIL - margin])

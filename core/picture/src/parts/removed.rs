@@ -22,7 +22,8 @@ pub const STRIP: f64 = 17.0;
 /// The width of an entry that falls out of a log with narrow columns.
 const FALLING_WIDTH: f64 = 84.0;
 
-/// Returns the removed entries of a server if they stay in their columns.
+/// Returns the removed entries of a server if they stay in their columns. The result is empty if the row is too low,
+/// or if one of them is unknown. They then fall out after the log.
 pub fn in_columns(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Vec<(Index, Entry)> {
     let Some(replaced) = server.replaced else { return Vec::new() };
 

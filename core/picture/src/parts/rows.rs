@@ -21,7 +21,7 @@ pub fn draw_bands(sheet: &mut Sheet<'_>) {
     }
 
     // They fade in with the logs.
-    let opacity = 1.0 - seating.ring;
+    let opacity = 1.0 - seating.ring_only_progress;
     sheet.add(Layer::Ground, Group { opacity, ..Group::part("row-bands", bands) }.into());
 }
 

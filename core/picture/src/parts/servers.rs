@@ -130,7 +130,8 @@ pub fn body(server: &ServerState<'_>, hue: u8, half: Point, Look { is_voteless, 
             add_steps(&mut rim, &[("a", radius), (" ", radius), (" 0 0 1 0 ", down), ("h", back)], "");
         }
 
-        // One dash covers the remaining share of the rim.
+        // One dash covers the remaining share of the rim. `svg/animation.rs` finds the timer by its name, and relies
+        // on the gap being twice the rim's length.
         let length = 4.0 * straight + core::f64::consts::TAU * radius;
         let pen = Pen::new(if server.condition == Condition::Paused { Colour::Edge } else { colour }, rim_width);
         let dash = pen.dashed(remaining * length, 2.0 * length).pale(!is_lit);

@@ -44,6 +44,8 @@ pub fn askers(moment: &Moment<'_>, is_moving: bool) -> Vec<ServerId> {
 
 impl Sheet<'_> {
     /// Returns the track for the messages of a server or client that asks.
+    ///
+    /// Whoever is not among `askers` gets the spare trunk after theirs, which cut links also use.
     pub(super) fn track_of(&self, asker: Place) -> Track {
         let Some(trunk) = self.askers.iter().position(|id| Place::Server(*id) == asker) else {
             return Track { trunk: self.askers.len(), ..Track::default() };
@@ -60,6 +62,9 @@ impl Sheet<'_> {
     }
 
     /// Returns the track of the heartbeats beside a leader's streams.
+    ///
+    /// Trunks are 8 px apart (see `seating/routes.rs`), so two of them are about [`BESIDE_STREAM`], and clear the
+    /// stream's pipe of 13 px. This trunk is not reserved: with several askers, another line can run on it too.
     pub(super) fn track_beside_stream(&self, leader: Place) -> Track {
         let stream = self.track_of(leader);
         Track {

@@ -13,6 +13,7 @@ pub fn tray(area: Rect) -> Mark {
     Shape::plate(area, 9.0).named("tray").filled(Colour::Faint).lined(Pen::new(Colour::Edge, 1.2)).into()
 }
 
+/// Draws a tray in each row, from the reserved room left of the logs to the last entry that is on the disk.
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let seating = sheet.seating;
     let width = seating.reserved.trays;

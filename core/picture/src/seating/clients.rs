@@ -266,6 +266,7 @@ impl Seating {
     }
 
     /// Puts the clients beside the first and the last row. A single one takes the corner that is nearer to its server.
+    /// [`allows`] ensures that at most two cards need room.
     fn seat_in_corners(&mut self, wishes: &[Wish], view: &View<'_>) {
         let half = SMALL_CARD / 2.0;
         let missing_rows = view.extent.servers.saturating_sub(self.servers.len()) as f64;

@@ -3,6 +3,9 @@
 //!
 //! Everything but the rows is the [`Frame`]. It starts as low as possible, and gets its optional lines one by one while
 //! the rows stay readable. The rows share the rest, and their height decides the size of the servers.
+//!
+//! An *island* is one side of a partition, the *key* is the legend, and the *pitch* is the distance between two rows.
+//! A server is a round *disc*, or a flat *pill* in a low row. `seating.rs` lists the order of the layout's steps.
 
 use alloc::vec::Vec;
 
@@ -139,7 +142,7 @@ impl Seating {
         self.under = board::under_rows(view, view.height - frame.height(), rows);
         self.height = view.height.max(frame.height() + rows * (self.min_row_height(moment, view) + self.under));
         if view.has_key && (frame.key > 0.0 || self.has_key_in_foot(frame)) {
-            self.key = Some(self.height - KEY_FROM_BOTTOM);
+            self.legend_y = Some(self.height - KEY_FROM_BOTTOM);
         }
 
         let room = self.height - frame.height() - rows * self.under;

@@ -51,6 +51,7 @@ impl Reserved {
         }
 
         let is_roomy = room >= ROOMY_LOGS;
+        // The margin must stay below `RAIL`, because `parts/rails.rs` recovers it as `rails % RAIL`.
         let margin = if is_roomy { 10.0 } else { 0.0 };
         let wanted_rails = if set.has(Mechanism::Voters) {
             2.0 * RAIL + margin

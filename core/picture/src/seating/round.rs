@@ -171,7 +171,7 @@ impl Seating {
 
     /// Returns a seating with sizes, but without positions.
     fn sized_for_ring(client_place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -> (Seating, Rows) {
-        let mut seating = Seating { is_on_ring: true, ring: 1.0, ..Seating::blank(view, client_place) };
+        let mut seating = Seating { is_on_ring: true, ring_only_progress: 1.0, ..Seating::blank(view, client_place) };
         let rows = seating.divide_height(moment, view);
         seating.set_ring_server_height(moment, view, &rows);
         seating.set_server_width_and_words(moment, view);

@@ -31,6 +31,8 @@ impl Seating {
     }
 
     /// Returns the seating at a share of the slide from an earlier one to this one.
+    ///
+    /// Both must have the same servers in the same order, which [`Seating::slides_to`] checks.
     #[must_use]
     pub fn slid_from(mut self, earlier: &Seating, share: f64) -> Seating {
         let share = self.slide_walls(earlier, share);
@@ -47,7 +49,7 @@ impl Seating {
         let size = point(from.width(), from.height()).towards(point(to.width(), to.height()), share);
         self.oval = Rect::around(from.centre().towards(to.centre(), share), size.x, size.y);
 
-        self.ring = mix(earlier.ring, self.ring, share);
+        self.ring_only_progress = mix(earlier.ring_only_progress, self.ring_only_progress, share);
         self.lane = mix(earlier.lane, self.lane, share);
         if self.arrangement == earlier.arrangement {
             self.logs.0 = mix(earlier.logs.0, self.logs.0, share);

@@ -28,8 +28,9 @@ enum State {
     Answered,
 }
 
-/// Returns the cards in the order of their names. A sandbox has more than `room` only if it is about more clients.
-pub fn cards<'m>(moment: &'m Moment<'m>, view: &View<'_>, room: usize) -> Vec<Card<'m>> {
+/// Returns the cards in the order of their names. In a sandbox, they are merged or dropped until `max_cards` remain,
+/// except for those that the picture is about.
+pub fn cards<'m>(moment: &'m Moment<'m>, view: &View<'_>, max_cards: usize) -> Vec<Card<'m>> {
     if view.arrangement == Arrangement::Logs {
         return Vec::new();
     }
@@ -41,7 +42,7 @@ pub fn cards<'m>(moment: &'m Moment<'m>, view: &View<'_>, room: usize) -> Vec<Ca
     if view.is_sandbox {
         cards.retain(|card| card.is_subject || !is_superseded(card.owner, moment));
         merge_cards(&mut cards, &|client, _| matches!(state(client), State::Unanswered | State::Failed));
-        fit(&mut cards, room);
+        fit(&mut cards, max_cards);
     }
     cards
 }
@@ -78,12 +79,12 @@ fn has_present_value(client: &ClientState<'_>, moment: &Moment<'_>) -> bool {
 
 /// Gives up details until the cards have room. It merges the clients that wait for the same server, then drops the
 /// finished ones from the oldest, and at last merges all that still wait.
-fn fit(cards: &mut Vec<Card<'_>>, room: usize) {
-    if cards.len() > room {
+fn fit(cards: &mut Vec<Card<'_>>, max_cards: usize) {
+    if cards.len() > max_cards {
         merge_cards(cards, &|client, other| state(client) == State::Waiting && client.asked == other.asked);
     }
 
-    while cards.len() > room {
+    while cards.len() > max_cards {
         let finished = (0..cards.len()).filter(|n| !cards[*n].is_subject && cards[*n].owner.verdict.is_some());
         let Some(oldest) = finished.min_by_key(|n| cards[*n].owner.ended) else {
             merge_cards(cards, &|_, _| true);

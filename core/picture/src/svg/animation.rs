@@ -89,7 +89,7 @@ struct Key {
 /// The changes of an element over time.
 #[derive(Debug, Default)]
 struct Piece {
-    /// The ticks at which it is visible, in order.
+    /// The ticks at which it is visible, in order. The last range ends at [`OPEN`] until the piece disappears.
     shown: Vec<Range<u32>>,
     /// The keyframes of its motion.
     keyframes: String,
@@ -186,7 +186,7 @@ impl Animation {
         let timeout_ticks = timeout.0.max(1) as f64 * f64::from(TICKS) / self.length() as f64;
         for leaf in &leaves.all {
             let Some((dash, gap)) = leaf.timer_dashes else { continue };
-            // The gap is twice as long as the rim, and a full rim runs out in the longest timeout.
+            // `parts/servers.rs` makes the gap twice as long as the rim. A full rim runs out in the longest timeout.
             let timer = Timer { since: tick, dash, gap, speed: gap / 2.0 / timeout_ticks };
             self.bytes += self.pieces.entry(leaf.key.clone()).or_default().set_timer(timer);
         }

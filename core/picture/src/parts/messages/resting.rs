@@ -20,7 +20,7 @@ use crate::parts::Sheet;
 /// The distance between the places that a token tries.
 const STEP: f64 = 6.0;
 
-/// The distance that a token goes to get off another line.
+/// The cost of seeming to be on another line: a token moves up to this many pixels along its own to avoid that.
 const DETOUR: f64 = 60.0;
 
 /// The cost of going back, for a token that comes to rest in a moving picture. It exceeds every other cost.
@@ -95,6 +95,7 @@ pub fn place(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
 /// Places the tokens of one broadcast, in the largest form for which all of them have room.
 fn place_broadcast(sheet: &Sheet<'_>, all: &mut [Placed<'_>], broadcast: &[usize], taken: &mut Vec<Rect>) {
     let taken_by_others = taken.len();
+    // The greatest `Form` says the least, so this is the first one that all their lines can carry.
     let mut form = broadcast.iter().map(|index| all[*index].token.form).max().unwrap_or(Form::Dot);
     let mut next = 0;
     while let Some(&index) = broadcast.get(next) {

@@ -134,7 +134,7 @@ pub fn held_sign(area: Rect, colour: Colour) -> Mark {
 /// Messages without words. Those of one colour share a path, so a thousand of them need only a few elements.
 pub struct Dots {
     diameter: f64,
-    /// For each colour, and for hollow or not: a line without length for each dot, whose round ends are a disc.
+    /// The paths, by colour and by whether their dots are hollow.
     paths: Vec<((Colour, bool), String)>,
 }
 

@@ -24,6 +24,8 @@ use crate::view::Arrangement;
 const LARGE_ENTRY: usize = 10_000;
 
 /// Returns the name of the exchange that a message belongs to.
+///
+/// [`are_alike`] must compare every field of the message that this reads.
 pub fn exchange(message: &MessageState<'_>, parts: ShownParts) -> Text {
     if let Some(kind) = message.program_kind() {
         return Text::verbatim(kind);
