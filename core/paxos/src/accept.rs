@@ -2,6 +2,9 @@
 //!
 //! Unlike in Raft, a matching entry says nothing about earlier ones. The follower therefore tracks `matched`, the end
 //! of the gapless prefix that is known to have the leader's commands, and acknowledges and commits only that prefix.
+//!
+//! Unless a bug replaces them, `rules.continues` holds if `previous` is within that prefix, and `rules.keeps_until`
+//! keeps the whole log.
 
 use raft_core::{Entries, Entry, Index, Message, Note as Common, Payload, Position, ServerId, Sink, Term};
 
@@ -61,6 +64,7 @@ impl Node {
             return Some(Message::AppendAccepted { matched, round });
         }
         out.decide(Note::Misses { leader, first: matched.next() });
+        // The entries are stored all the same. In Paxos, this reply asks for the gap after `last`.
         Some(Message::AppendRefused { previous: previous.index, last: matched, hint: previous, round })
     }
 

@@ -6,6 +6,9 @@
 //! A vote with more entries than one message holds arrives in *parts*, which the candidate requests one by one.
 //! `rules` are correct unless the host has replaced one to show a bug (a *broken rule*). `out.note` and `out.decide`
 //! only report decisions.
+//!
+//! A *hole* is an index for which a server has accepted nothing. `Node::step` calls `ask_for_votes` and `send_votes`
+//! after every input, because both wait for the disk.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -93,6 +96,7 @@ impl Node {
                 Some(vote) if vote.silent_beats % OVERDUE_HEARTBEATS == 0 => {
                     self.request_vote(voter, vote.received, out);
                 }
+                // The voter reads none of these fields, and only restarts its election timer.
                 _ => self.send(voter, Message::Heartbeat { commit: Index(0), sent: None, round: 0 }, out),
             }
         }

@@ -104,6 +104,7 @@ impl Node {
             Message::InstallSnapshot { last, membership, piece, .. } => {
                 self.receive_snapshot(from, &Snapshot { last, membership, image: piece }, out);
             }
+            // This comes from a candidate that waits for the rest of a long vote. A leader sends AppendEntries.
             Message::Heartbeat { .. } => self.arm_election(out),
             Message::ReadIndex { id } => self.read(from, id, rules, out),
             Message::ReadIndexReply { id, index } => self.answer_read(self.id, id, index, out),

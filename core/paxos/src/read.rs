@@ -1,4 +1,7 @@
 //! Reads without a log entry, as with ReadIndex in Raft: a round of heartbeats confirms the leader.
+//!
+//! A new leader also waits until it has committed `taken`, the end of its log at its election (`rules.may_read`).
+//! `read` only queues a read at the leader. `Node::step` calls `answer_reads` after every input.
 
 use alloc::vec::Vec;
 

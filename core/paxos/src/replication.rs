@@ -4,6 +4,9 @@
 //!
 //! A *round* is one numbered heartbeat to every follower. Rounds also serve as the clock of [`Progress`], so the round
 //! is passed where Raft passes its count of heartbeats.
+//!
+//! The handlers of commands and replies send nothing to followers, because `Node::step` calls `advance_commit` and
+//! `replicate` after every input. `leader.taken` is the end of the leader's log at its election.
 
 use alloc::vec::Vec;
 

@@ -1,4 +1,6 @@
 //! Snapshots. A leader or a voter sends its snapshot in one message, and the receiver keeps all later entries.
+//!
+//! The *base* of a log is the last position that was removed from it.
 
 use raft_core::{Effect, Image, Index, Message, Note, Progress, ServerId, Sink, Snapshot, State};
 
@@ -32,6 +34,7 @@ impl Node {
     pub(crate) fn receive_snapshot(&mut self, leader: ServerId, snapshot: &Snapshot, out: &mut Outbox) {
         if self.follow(leader, out).is_some() {
             self.install_snapshot(snapshot, out);
+            // Rounds of heartbeats count from 1, so this reply confirms none.
             self.send_when_durable(leader, Message::AppendAccepted { matched: self.commit, round: 0 }, out);
         }
     }
@@ -42,10 +45,12 @@ impl Node {
             return out.note(|| Note::IgnoresSnapshot { last, commit: self.commit });
         }
 
-        // Only the index counts: another term there says nothing against the later entries.
+        // `compact` removes the whole log unless it holds the new base. In Paxos, another term at that index does not
+        // invalidate the later entries, so the base keeps this log's own term.
         let own = self.log().position(last.index);
+        let base = own.unwrap_or(last);
         out.note(|| Note::InstallsSnapshot { last, kept: own.is_some() });
-        self.storage.compact(snapshot.clone(), own.unwrap_or(last), out);
+        self.storage.compact(snapshot.clone(), base, out);
 
         self.commit = last.index;
         self.applied = last.index;

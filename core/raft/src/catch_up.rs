@@ -164,6 +164,7 @@ impl Node {
             current.voters.iter().copied().chain([server]),
             current.learners.iter().copied().filter(|id| *id != server),
         );
+        // This also clears `joining`, because the server is no longer a learner.
         self.append_members(next, rules, out);
     }
 }

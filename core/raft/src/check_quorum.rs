@@ -37,14 +37,14 @@ impl Node {
     /// Returns true if a vote request is ignored because a leader's lease may still rely on this server. The server may
     /// know no leader, because it has restarted or has learned of a newer term (thesis §6.4.1).
     pub(crate) fn lease_forbids_vote(&self, term: Term, message: &Message, rules: &impl RuleSet) -> bool {
-        let transfer = match message {
-            Message::RequestVote { transfer, .. } => *transfer,
-            // A pre-vote request that brings no newer term is safe to handle while the server hears from its leader,
-            // because the server then rejects it.
-            Message::RequestPreVote { .. } if term > self.term() || self.leader_in_touch().is_none() => false,
-            _ => return false,
+        let endangers_lease = match message {
+            Message::RequestVote { .. } => true,
+            // A server that hears from its leader rejects a pre-vote request, which is safe if it brings no newer term.
+            Message::RequestPreVote { .. } => term > self.term() || self.leader_in_touch().is_none(),
+            _ => false,
         };
-        rules.sticks_to_leader(self.respects_lease, self.config.check_quorum, transfer)
+        let transfer = matches!(message, Message::RequestVote { transfer: true, .. });
+        endangers_lease && rules.sticks_to_leader(self.respects_lease, self.config.check_quorum, transfer)
     }
 
     /// Handles a minimum election timeout without a message from the leader.

@@ -93,7 +93,7 @@ impl Node {
         }
     }
 
-    /// Sends a follower the commit index if it is new for the follower.
+    /// Sends a follower the commit index if it can commit beyond `told`, the last commit index sent to it.
     pub(crate) fn announce_commit_to(&mut self, slot: usize, out: &mut impl Sink) {
         let commit = self.commit;
         if let Some(progress) = self.follower_mut(slot)
@@ -120,6 +120,7 @@ impl Node {
                 Some((old, new)) => NotYet::NoJointMajority { old, new },
                 None => NotYet::TooFewCopies { have, need },
             },
+            // A majority has the entry, so only its term can have stopped `advance_commit`.
             Ordering::Equal => NotYet::OldTerm { entry: at.term, current: self.term() },
             // This was reported when the majority was reached.
             Ordering::Greater => return,

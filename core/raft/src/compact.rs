@@ -20,7 +20,7 @@ impl<K, V> SortedMap<K, V> {
         SortedMap(Vec::new())
     }
 
-    /// Returns the values.
+    /// Returns the values in the order of their keys.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> {
         self.0.iter().map(|(_, value)| value)
     }

@@ -108,6 +108,7 @@ pub struct Storage {
     persisted: Token,
     /// The last index up to which the log on disk equals the log in memory.
     durable: Index,
+    /// The unfinished writes of entries and snapshots, oldest first. Completing them advances `durable`.
     log_writes: VecDeque<PendingWrite>,
     /// The messages that are held back, each with the write that it waits for.
     withheld: VecDeque<(Token, WithheldMessage)>,
@@ -303,6 +304,7 @@ impl Storage {
 
     #[inline]
     fn persist_entries(&mut self, first: Index, entries: &Entries, out: &mut impl Sink) {
+        // A changed term is written first, so that a crash leaves no entry that is newer than the term on disk.
         self.flush(out);
         let token = self.persist(|| Write::Log { first, entries: entries.clone() }, out);
         self.log_writes.push_back(PendingWrite { token, first, last: self.log.last_index() });

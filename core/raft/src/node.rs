@@ -90,6 +90,7 @@ pub struct Node {
     /// The reads for which it has asked the leader (thesis §6.4).
     pub(crate) forwarded_reads: VecDeque<ReadId>,
     /// True if it has answered a leader whose lease may rely on it for a minimum election timeout (thesis §6.4.1).
+    /// `respect_lease` sets it, also at a restart. Only the expiry of `Timer::Lease` clears it.
     pub(crate) respects_lease: bool,
     /// The followers that left the cluster while this server leads. Their late replies do not count if they join again.
     /// For other servers: the followers that it knew while it was the leader. Only broken rules use these (§5.3).

@@ -3,6 +3,9 @@
 //! Besides `nextIndex` and `matchIndex` of Figure 2, the leader tracks which messages have no reply yet. It has no
 //! clock, so it measures their age in *heartbeats*: the number of regular heartbeats that it has sent. A *round* is one
 //! numbered heartbeat to every follower. Reads start extra rounds, so rounds order replies but do not measure time.
+//!
+//! A *probe* is the one message in flight in [`State::Probe`], where `next` stays at its first unacknowledged entry.
+//! With a [`Window`], `next` moves past each message as soon as that is sent. Multi-Paxos uses these types, too.
 
 use alloc::collections::VecDeque;
 
@@ -40,6 +43,7 @@ pub struct Progress {
     /// The leader's last index when `first_valid_round` was set. Earlier replies cannot name a later one.
     pub(crate) last_index_at_reset: Index,
     /// True if it opened a stream before `matched`: it has lost entries, or its request was late.
+    /// `stream.rs` sets it, and clears it at the reply to a later heartbeat, which tells the two cases apart.
     pub(crate) suspects_loss: bool,
 }
 
@@ -130,8 +134,7 @@ impl Window {
         }
     }
 
-    /// Returns true if the oldest message is lost: a heartbeat that was sent well after it has a reply, and the message
-    /// has none.
+    /// Returns true if the oldest message is lost: it has no reply, although the second heartbeat after it has one.
     fn is_lost(&self, answered_heartbeats: u64) -> bool {
         self.sent.front().is_some_and(|first| first.heartbeats + 1 < answered_heartbeats)
     }
@@ -317,6 +320,7 @@ impl Progress {
 
     /// Returns true if a reply to this round, which started at the count `heartbeats`, shows that older messages are
     /// overdue. They or their replies may be lost.
+    /// Call it before `answered` records the round.
     pub(crate) fn is_overdue(&self, round: u64, heartbeats: u64) -> bool {
         let State::Replicate { window } = &self.state else { return false };
         round > self.answered && window.sent.front().is_some_and(|first| first.heartbeats < heartbeats)
@@ -327,8 +331,10 @@ impl Progress {
     pub fn answered(&mut self, round: u64, heartbeats: u64) -> bool {
         self.answered = self.answered.max(round);
         let lost = match &self.state {
+            // A short probe is repeated with every heartbeat anyway.
             State::Probe { in_flight } => in_flight.is_some_and(|sent| sent.is_long() && sent.heartbeats < heartbeats),
             State::Replicate { window } => window.is_lost(heartbeats),
+            // `chunk_is_lost` finds a lost chunk, and the follower reopens a broken stream.
             State::Snapshot { .. } | State::Stream { .. } => false,
         };
         if lost {

@@ -4,6 +4,9 @@
 //!
 //! The list below documents each rule, and the function of the same name after it is the paper's version. Some of these
 //! ignore an argument or return a constant: the argument is there for a *broken rule*, a replacement with a bug.
+//!
+//! A *stream* carries entries separately from the heartbeats, and its *verified* part is known to match the leader's
+//! log. A server is *in touch* if it has heard from a leader within the minimum election timeout.
 
 use crate::ids::{Index, Position, ServerId, Term};
 use crate::message::Message;
@@ -248,6 +251,7 @@ fn stream_begins(last: Position, own_term: Option<Term>) -> bool {
     own_term == Some(last.term)
 }
 
+// A verified entry has no `own_term` if a snapshot has replaced it.
 fn stream_follows(previous: Position, verified: Index, own_term: Option<Term>) -> bool {
     previous.index <= verified && own_term.is_none_or(|own| own == previous.term)
 }

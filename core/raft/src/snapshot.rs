@@ -4,6 +4,9 @@
 //! The leader sends one chunk (`piece` in the messages) at a time. The follower replies with the number of bytes that
 //! it has, and acknowledges the last chunk like an AppendEntries. A *slot* is an index into the leader's list of
 //! followers.
+//!
+//! The *base* of a log is the last position that was removed from it. `rules` answers as the paper does, unless the
+//! host has replaced a rule to show a bug (a *broken rule*).
 
 use alloc::sync::Arc;
 use core::fmt;

@@ -45,7 +45,7 @@ pub enum Timer {
 }
 
 impl Timer {
-    /// All timers.
+    /// All timers, in the order of their declaration: hosts use `timer as usize` as an index into this list.
     pub const ALL: [Timer; 9] = [
         Timer::Election,
         Timer::Heartbeat,

@@ -13,6 +13,9 @@
 //!
 //! Streams are not in the paper. The *epoch* is the number of a stream, and an entry is *verified* once the stream has
 //! shown that it matches the leader's. A *slot* is an index into the leader's list of followers.
+//!
+//! A *round* is one numbered heartbeat to every follower. Replies on a stream have none (`NO_ROUND`). `rules` holds the
+//! three rules above, so that a host can replace one to show a bug. `out.note` only reports a decision.
 
 use crate::ids::{Index, Position, ServerId, Time};
 use crate::log::Entries;
@@ -57,7 +60,7 @@ pub(crate) enum StreamStage {
         epoch: u64,
         /// The last index up to which the log matches the leader's.
         verified: Index,
-        /// True if more entries are expected, and a timer is running.
+        /// True while the stream's timer runs: from a heartbeat that suggests missing entries until the next batch.
         expects_more: bool,
     },
 }
@@ -200,6 +203,7 @@ impl Node {
     fn record_verified(&mut self, slot: usize, verified: Index, rules: &impl RuleSet, out: &mut impl Sink) {
         let Some(from) = self.follower_mut(slot).map(|progress| progress.server) else { return };
         self.record_match(slot, verified.min(self.log().last_index()), rules, out);
+        // A resulting commit can change the cluster or the role, and with it the slots (§6).
         if let Some(slot) = self.follower_slot(from) {
             self.replicate_after_reply(slot, out);
         }
@@ -336,6 +340,7 @@ impl Node {
         out: &mut impl Sink,
     ) {
         let (own_epoch, verified_before) = match self.stream_stage() {
+            // The leader sends only after it has checked the requested start against its own log.
             StreamStage::Opening { epoch: own_epoch } => (own_epoch, previous.index),
             StreamStage::Open { epoch: own_epoch, verified, .. } => (own_epoch, verified),
             StreamStage::Closed => return out.note(|| Note::IgnoresLate { from }),
@@ -372,6 +377,7 @@ impl Node {
 
         out.push(Effect::Disarm(Timer::Stream));
         let reply = self.envelope(from, Message::StreamAck { epoch: own_epoch, matched: verified });
+        // The leader counts this reply towards a commit, so it waits until the entries are on disk.
         self.storage.send_when_durable(reply, out);
     }
 

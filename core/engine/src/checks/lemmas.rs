@@ -125,7 +125,8 @@ impl Lemmas {
         self.position_of(envelope.from).is_ok_and(|position| self.claims[position].term == envelope.term)
     }
 
-    /// Records the statement of a message.
+    /// Records the statement of a message. Call it only if `knows` is false: other messages can have a term that is not
+    /// on disk yet.
     pub(crate) fn record_message(&mut self, now: Time, envelope: &Envelope) {
         let Envelope { from: server, term, to, .. } = *envelope;
         let claims = self.claims_of(server);

@@ -126,7 +126,8 @@ fn shrink(history: &[&Asked], mut budget: usize) -> Vec<Asked> {
         return shortest;
     }
 
-    // Drop each operation without which there is still no order, except for acknowledged writes.
+    // Drop each operation without which there is still no order. Acknowledged writes stay, because a correct read of
+    // their value would look wrong without them.
     let mut index = 0;
     while index < shortest.len() {
         let mut shorter = shortest.clone();

@@ -8,7 +8,8 @@
 //! no progress.
 //!
 //! Nothing else changed during this time, so the current state is enough to check the conditions. The world stores only
-//! a few times.
+//! a few times, in `Progress`: the last action (`disturbed`), the loss of the leader (`leaderless`), and the last
+//! progress of the cluster (`stalled`) and of each server (`learned`).
 
 use alloc::vec::Vec;
 
@@ -94,6 +95,7 @@ impl World {
     }
 
     fn find_stall(&self) -> Option<Warning> {
+        // `measure_no_more` empties this list.
         let is_tracked = !self.progress.learned.is_empty();
         if !is_tracked || self.settings.all().network == Network::Manual || self.network.is_held_up() {
             return None;

@@ -2,6 +2,9 @@
 //! the request.
 //!
 //! This is the cheap part of linearizability, so it is checked in every run. It compares log indexes and not histories.
+//!
+//! For each request, the world calls `record_request` when the client sends it, `applied` or `check_answer` when a
+//! server executes it, and `record_reply` when the answer reaches the client.
 
 use alloc::sync::Arc;
 

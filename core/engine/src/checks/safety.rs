@@ -368,6 +368,7 @@ impl Checker {
             self.created.push(EntriesAtIndex::default());
         }
 
+        // Log Matching does not hold in Multi-Paxos, so there each distinct command is only recorded.
         let is_same = |created: &&CreatedEntry| {
             if self.is_paxos() { created.payload == *payload } else { created.term == at.term }
         };

@@ -1,4 +1,7 @@
 //! Settings under which no leader lasts: a message must take much less time than a follower waits for one (§5.6).
+//!
+//! A cause is reported only if nobody has acted on the cluster for some time: `progress.disturbed` is the time of the
+//! last fault, change of a setting or manual delivery.
 
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -53,6 +56,7 @@ impl World {
             return if self.elects_nobody(&voters, min_duration) { self.slow_network(&voters) } else { None };
         };
 
+        // The end of a range is exclusive, so a width of 1 µs still leaves only one value.
         let is_fixed = timeout.end <= timeout.start + Time::micros(1);
         if is_fixed && others.iter().all(|id| self.true_election_timeout(*id) == timeout) {
             // Without a connected majority, other timeouts would elect nobody either.

@@ -2,6 +2,9 @@
 //! Everything is counted when it happens, in simulated time, so the numbers are exact. They are part of the world, so
 //! they rewind with it.
 //!
+//! The world reports its changes through `watch.rs`. A *column* is one interval of the time series, and the *load* is
+//! the steady stream of writes of `set load`.
+//!
 //! `docs/formats.md` explains each number.
 
 mod csv;
@@ -51,15 +54,18 @@ pub struct Metrics {
     servers: Vec<ServerObservations>,
     /// The start of the present span without a leader.
     leaderless_since: Option<Time>,
-    /// The loss of a leader after which no leader has committed the entries that it had at its election.
+    /// The time at which the cluster lost its leader. `record_availability` sets it, and `World::measure_next_commit`
+    /// clears it once a leader has committed the entries that it had at its election.
     awaits_commit_since: Option<Time>,
-    /// The first candidacy of the election in progress.
+    /// The first candidacy of the election in progress. `record_transition` sets it, and clears it at a win.
+    /// `World::measure_cluster` clears it when no candidate is left, for example after a failed pre-vote.
     election_since: Option<Time>,
     /// The commit index at the start of the open column.
     committed: Index,
     /// True if a disk write that blocks a server for long began or ended at this moment.
     has_blocking_changed: bool,
-    /// True if no metrics are needed.
+    /// True if nobody reads the metrics, and `servers` is empty. Testing it only saves work: the callers of `sent`,
+    /// `stored` and `arrived` do so with `counts`, and plain counters such as `lost` keep counting.
     is_off: bool,
 }
 
@@ -108,7 +114,8 @@ struct ServerObservations {
     appended: VecDeque<AppendedEntry>,
     /// The last entry of earlier leaders in its log, at its last election.
     inherited: Index,
-    /// The end of its log when it had committed all entries of its election.
+    /// The end of its log when it had committed all entries of its election; `None` until then. Later entries count as
+    /// *steady* commits. `World::measure_leader_log` maintains this field and `inherited`, and fills `appended`.
     steady_after: Option<Index>,
     last_contact: Option<LeaderContact>,
     /// The entries that it wrote to its disk, and their bytes.
@@ -423,6 +430,7 @@ impl Metrics {
         }
 
         if after.leads().is_some() {
+            // A program that is the only voter can win without ever reporting a candidacy.
             let start = self.election_since.take().unwrap_or(now);
             self.tally.elections.add(now.since(start));
         } else if before.role == RoleName::Candidate {

@@ -135,6 +135,7 @@ impl World {
         let has_committed = after.commit > before.commit;
         let has_new_role_or_term = (before.role, before.term) != (after.role, after.term);
 
+        // This comes first, because `record_commit` and `measure_next_commit` read what it stores.
         if after.leads().is_some() && before != after {
             self.measure_leader_log(id, before, after);
         }
@@ -147,6 +148,7 @@ impl World {
             self.metrics.record_transition(self.now, before, after);
         }
 
+        // This follows `record_transition`, which needs the election's start before `measure_cluster` clears it.
         if has_new_role_or_term || before.members_index != after.members_index {
             self.measure_cluster();
         } else if has_committed {
@@ -162,7 +164,7 @@ impl World {
 
         let is_newly_elected = before.leads() != after.leads();
         if is_newly_elected {
-            // Only a leader of Multi-Paxos gets entries with its election.
+            // A new leader of Multi-Paxos has also inherited the entries that the votes brought in this step.
             let last_without_no_op = Index(after.last.0.saturating_sub(no_op_entries));
             leader.inherited = before.last.max(last_without_no_op);
             leader.steady_after = None;

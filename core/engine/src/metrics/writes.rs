@@ -134,6 +134,7 @@ pub struct Writes {
     latest_ticks: Arc<Vec<Arc<Span>>>,
     /// The present tick, which is incomplete.
     tick: Span,
+    /// The last complete second, which `advance` updates.
     recent: WriteFigures,
     /// In the order of their serial numbers.
     open: VecDeque<OpenWrite>,
@@ -255,7 +256,8 @@ impl Writes {
         self.tick.counts.elections += 1;
     }
 
-    /// Completes the ticks that end by a time. `terms_are_final` is false if a new leader can give an entry its term.
+    /// Completes the ticks that end by a time. Call it before recording anything at that time. `terms_are_final` is
+    /// false for Multi-Paxos, where a new leader rewrites old entries with its own term.
     pub(super) fn advance(&mut self, until: Time, committed: Index, terms_are_final: bool) {
         if self.tick.counts.to > until {
             return;

@@ -1,6 +1,9 @@
 //! Two mistakes that only delay elections: keeping a vote in a new term, and restarting the timer after a refused vote.
 //!
 //! Every Raft avoids them, so they are named where they happen, and not when a leader is missing much later.
+//!
+//! A *program* is a user's own Raft server, and a *report* is the state in its answer to an input. A reported `vote` is
+//! `None` if the program does not mention it, and `Some(None)` if it has not voted.
 
 use alloc::collections::BTreeMap;
 
@@ -82,6 +85,7 @@ impl Elections {
     }
 
     /// Returns true if a message is a vote request from a candidate of this term, and nothing suggests a pre-vote.
+    /// Programs choose their own message formats, so this is a guess from the text.
     fn is_vote_request(&self, from: ServerId, term: Term, body: &str) -> bool {
         self.last_campaigns.get(&from) == Some(&term)
             && MessageKind::like(&kind(body)) == MessageKind::Vote

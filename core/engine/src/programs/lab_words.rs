@@ -1,4 +1,5 @@
-//! A problem in the words of a Go lab. Its author knows `applyCh` and the Persister, but no effects and no reports.
+//! Describes a problem to a student whose Raft is a Go lab. The texts use the lab's names, such as `applyCh` and the
+//! Persister, because the student never sees the simulator's effects and reports.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -31,6 +32,7 @@ pub fn in_lab_words(problem: &Problem, leader_of: impl Fn(Term) -> Option<Server
         Problem::RestoredOld { server, index, applied } => format!(
             "{server} sent the snapshot at index {index} on applyCh after index {applied}. A server ignores a snapshot that is older than what it has applied (§7)."
         ),
+        // The text for `lacks_first` is advice about a field of the report.
         Problem::RemovedApplied { server, last, applied, .. } => {
             Problem::RemovedApplied { server, last, applied, lacks_first: false }.to_string()
         }

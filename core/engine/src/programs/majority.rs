@@ -3,6 +3,9 @@
 //! A server votes only for a candidate with an up-to-date log (§5.4.1), a leader has the votes of a majority (§5.2),
 //! and a server applies an entry only after the entry is committed (§5.3, §5.4.2). These checks find a mistake at its
 //! first step, long before two servers apply different commands.
+//!
+//! A *report* is the state that a user's own Raft server (a *program*) adds to an answer. Each field is optional, and a
+//! check passes if it lacks the data.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
@@ -30,7 +33,7 @@ pub(crate) struct Majority {
     copies: BTreeMap<(Index, Term), BTreeSet<ServerId>>,
     /// The servers that stored an entry while they were in its term.
     copies_in_term: BTreeMap<(Index, Term), BTreeSet<ServerId>>,
-    /// The entries that are committed, or that a crash may have erased before.
+    /// The entries that count as committed. A reported copy counts even if a crash erases it before it is on disk.
     committed: BTreeSet<(Index, Term)>,
 }
 
@@ -52,7 +55,7 @@ impl Majority {
         !self.voters.is_empty() && self.voters.iter().all(|voter| servers.contains(voter))
     }
 
-    /// Checks a report. `state` is the state of the server with this report.
+    /// Checks a new `report`. `state` is the result of merging it into the server's earlier reports.
     pub(crate) fn report(&mut self, server: ServerId, report: &Report, state: &Report) -> Result<(), Problem> {
         let Some(term) = state.term else { return Ok(()) };
         self.forget_later_votes(server, term);

@@ -73,6 +73,7 @@ fn is_cut(link: &str) -> bool {
     match link.split_once(SOLVED_LINK) {
         Some((_, solutions)) => {
             let solutions = solutions.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
+            // Without a solution, the end marker has no dot: `#solved=end`.
             let is_empty_list = solutions == &SOLVED_END[1..];
             !solutions.ends_with(SOLVED_END) && !is_empty_list
         }

@@ -373,7 +373,8 @@ impl Route {
                 "rule" => self.typed_rule = Some(from_hex(value).map_err(|_| invalid())?),
                 "program" => self.needs_program = true,
                 "story" => self.saved_story = Some(first_word(value).into()),
-                // Each level of nesting would unpack another scenario.
+                // `back` holds a route with `:` for `=` and `~` for `&`. It must not contain another `back`, even an
+                // encoded one, because each level of nesting would unpack another scenario.
                 "back" if value.contains(['%', '=']) || value.contains("back:") => return Err(invalid()),
                 "back" => {
                     let fragment = ["#", value].concat().replace(':', "=").replace('~', "&");

@@ -171,7 +171,7 @@ impl Search {
         // Seeking to an event before the stored records makes the timeline replay, and store, the part before them.
         self.before = events_before_records + 1;
         timeline.seek_event(events_before_records - 1);
-        // The search continues backwards from the event with the first stored record.
+        // The next call reads the records up to the current event, which must be the last unsearched one.
         timeline.step();
         Progress::Open
     }

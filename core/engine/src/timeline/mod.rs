@@ -54,6 +54,7 @@ pub const LONGEST: Time = Time::seconds(24 * 60 * 60);
 pub struct Timeline {
     run: Run,
     keyframes: Keyframes,
+    /// The stored records. They must cover the current event, so a jump outside their range starts them anew.
     recent: Recent,
     /// The records before the first event.
     opening: Arc<[Record]>,

@@ -175,7 +175,7 @@ impl World {
         self.speed_up_links();
 
         for id in self.ids().collect::<Vec<_>>() {
-            // With group commit, no queue builds up in front of the disk.
+            // With `disk_blocks`, the writes of one moment share a flush, so there is no queue of writes to speed up.
             if !before.of_server(id).disk_blocks {
                 self.speed_up_disk(id);
             }

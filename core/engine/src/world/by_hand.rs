@@ -109,7 +109,7 @@ impl World {
             let (max_length, new_length) = match timer {
                 Timer::Election => (timeout.end, timeout.clone()),
                 Timer::Heartbeat => (heartbeat, exactly(heartbeat)),
-                // A lease must end before the shortened promises of the followers do.
+                // A read lease ends at once: with shorter timeouts, the followers could elect another leader during it.
                 Timer::ReadLease | Timer::OtherReadLease => (timeout.start, exactly(Time::ZERO)),
                 Timer::Stream => {
                     (STRETCHED_TIMEOUT.max(Time(STRETCHED_STREAM_FACTOR * timeout.end.0)), exactly(timeout.start))

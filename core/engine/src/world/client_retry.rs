@@ -1,5 +1,11 @@
 //! Retries of clients: a client sends its request to the server that it considers the leader, follows redirects, and
 //! tries the next server after a timeout (§8). `redirects` decides which redirects it follows.
+//!
+//! An operation is a [`Wish`] while it is queued, and an [`Attempt`] while it is in progress. A handler takes the
+//! attempt out of `client.current`, and must either put it back with a new timeout or finish the operation.
+//!
+//! `attempt.open` is true from sending a request until its refusal. `attempt.maybe` is set, and never cleared, once a
+//! request may have taken effect without an answer. Giving up then means `Unknown` instead of `Failed`.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -26,6 +26,7 @@ impl World {
         let members = self.initial_members_of(id);
         self.on_disk(id, |disk| *disk = Durable::new(members));
         if let Some(server) = self.server_mut(id) {
+            // A user's own Raft program keeps its data here.
             server.stored = None;
         }
 

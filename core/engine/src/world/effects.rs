@@ -43,6 +43,7 @@ impl World {
             node.step(input, &self.setup.in_force.rules, &mut trace.outbox);
             let after = ServerSummary::of(&process.node);
             after_last_step = Some(after);
+            // The checks read the step's effects, so they come before the next iteration empties the outbox.
             self.after_server_step(id, before, after, heartbeat_from, trace);
         }
 

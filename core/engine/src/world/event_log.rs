@@ -25,11 +25,11 @@ use crate::checks::safety::Violation;
 /// One line of the transcript.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Record {
-    /// The time.
+    /// The simulated time of the event.
     pub at: Time,
     /// The number of the event in the run, from 1.
     pub event: u64,
-    /// The event.
+    /// One thing that happened in the event.
     pub what: What,
 }
 
@@ -175,7 +175,8 @@ pub enum What {
 }
 
 impl What {
-    /// Returns the server or client that the event is about.
+    /// Returns the server or client under which explanations and pictures group the record. Some records name one and
+    /// still have no subject: `Blocks`, `Expires`, `IsOnlyMember`, `ClientPaused` and `ClientResumed`.
     pub fn subject(&self) -> Option<Place> {
         Some(match self {
             What::Decided(id, _)
@@ -281,11 +282,12 @@ pub struct Trace {
     pub ended_flights: Option<Vec<Arc<Flight>>>,
 }
 
-/// The decisions of servers in their order.
+/// The decisions of servers in their order, for the explorer. They are unrelated to a scenario's [`What::Marks`].
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 pub struct Marks {
     listening: bool,
+    /// Each decision as its server and a hash of its kind.
     pub made: Vec<(ServerId, u64)>,
 }
 

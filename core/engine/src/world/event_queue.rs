@@ -114,7 +114,7 @@ impl Queue {
 
     /// Returns the messages in flight, the next arrival first.
     pub(crate) fn arrivals(&self) -> impl Iterator<Item = &Arc<Flight>> {
-        // A manual network has no arrivals in the queue, and this function is called often.
+        // This function is called often, so it skips the scan if there is no arrival, as with manual delivery.
         let searched = if self.arrivals == 0 { 0 } else { self.events.len() };
         self.events.range(..searched).rev().filter_map(|(_, event)| match event {
             Event::Arrival(flight) => Some(flight),

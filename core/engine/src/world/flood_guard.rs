@@ -17,7 +17,7 @@ const CALM: Time = Time::seconds(1);
 /// The most messages that a write of the load can cause for each server.
 const MAX_MESSAGES_PER_WRITE: u64 = 10;
 
-/// So many messages in a span are certainly not too many.
+/// The number of messages in a span that pass without a check, and count once whatever their size.
 const FEW: u64 = 100;
 
 /// A message with more entries counts as several.

@@ -1,4 +1,7 @@
 //! The replicated state machine: a small key-value store with client sessions (§8, thesis §6.3).
+//!
+//! A *session* remembers a client's last answer, so that a retry is not applied twice. A *lock* is a key with a time to
+//! live ([`Limit`]). A write can name the lock's *fencing token*, and then fails if its client has lost the lock.
 
 mod encoding;
 

@@ -58,6 +58,7 @@ pub(crate) struct Load {
     /// True from the end of a heavy load until a new write finds its backlog gone.
     is_draining: bool,
     /// The number of entries that the checks have forgotten although a server is behind them.
+    /// `forgetting.rs` counts them anew at each snapshot.
     pub(super) entries_in_gaps: u64,
 }
 

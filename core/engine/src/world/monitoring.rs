@@ -56,6 +56,7 @@ impl World {
 
     /// Tells the checker and the metrics about a step of a server. A new leader also starts timing the keys that
     /// expire. `heartbeat_from` is the sender of the input, if it shows a follower that its leader is alive.
+    /// Call it before the step's effects are executed, because `check_step` reads them in the outbox.
     #[inline(always)]
     pub(super) fn after_server_step(
         &mut self,

@@ -306,7 +306,8 @@ impl Place {
         }
     }
 
-    /// Returns the number that identifies it in random numbers.
+    /// Returns the number that identifies it in random numbers and digests, so it is frozen. The offset keeps clients
+    /// apart from servers.
     pub(crate) fn number(self) -> u64 {
         match self {
             Place::Server(id) => u64::from(id.0),

@@ -109,6 +109,7 @@ impl World {
                 // This leader does not know of the request.
                 Ordering::Less if is_ready => {
                     self.joins[index].term = term;
+                    // The leader's step calls this function again and can change the list, so the loop must end.
                     return self.send_join(leader, join, trace);
                 }
                 _ => {}

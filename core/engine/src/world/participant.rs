@@ -149,7 +149,7 @@ fn brief_of(node: &raft_paxos::Node) -> Brief {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Program {
     id: ServerId,
-    /// Everything that it got since its start.
+    /// Identifies all inputs since its start. Recorded answers are looked up by this value.
     pub(crate) inputs_so_far: History,
     /// The inputs that wait.
     pub(crate) inputs: VecDeque<Input>,
@@ -346,7 +346,7 @@ impl Program {
         LogChange { appended: first_new..=self.log.last_index(), removed }
     }
 
-    /// Learns the content of an entry.
+    /// Fills in the content of an entry. A report has only terms, so an unknown entry is a no-op until it is applied.
     pub(crate) fn learn(&mut self, index: Index, payload: &Payload) {
         if self.log.entry(index).is_none_or(|entry| entry.payload == *payload) {
             return;

@@ -1,5 +1,8 @@
 //! The path of a command through a server. The host *proposes* the command for the log, remembers the client that waits
 //! for the new entry, and replies when it has applied that entry to the store.
+//!
+//! The ID of a proposal shows its origin. It is 0 for the operator, and otherwise its top byte decides: 0 for the
+//! removal of an expired key, `0xff` for a write of the load, and else the number of a client.
 
 use raft_core::{Answer, Entry, Index, Input, Payload, ProposalId, ServerId, Term};
 use raft_sim_scenario::Protocol;
@@ -78,6 +81,7 @@ impl World {
             }
             // The entry was not appended: the client can retry at the next leader.
             Answer::HandingOver(_) => self.reply(id, client, serial, tries, Reply::NotLeader(None)),
+            // Only the operator's changes of the cluster are refused.
             Answer::Refused(_) => {}
             Answer::NotLeader(leader) => self.reply(id, client, serial, tries, Reply::NotLeader(leader)),
         }

@@ -7,6 +7,8 @@
 //!
 //! The *script* is the scenario's list of steps. A *question* is an input that a user's own Raft program has not
 //! answered yet: the run cannot advance until the caller supplies the answer.
+//!
+//! `by_move.rs` repeats the calls of `step` and `execute_step` with pauses in between, so change both together.
 
 #[doc(hidden)]
 pub mod by_move;
@@ -284,7 +286,7 @@ impl Run {
         self.close_met_expectations(trace);
     }
 
-    /// Replaces the scenario by one with the same steps so far.
+    /// Replaces the scenario by one with the same steps so far. A halted script continues.
     #[doc(hidden)]
     pub fn rewrite(&mut self, scenario: Arc<Scenario>) {
         self.cursor.halted = false;

@@ -1,4 +1,6 @@
 //! Snapshots of a server (§7): when the server writes and reads its state machine.
+//!
+//! The state machine is the key-value *store*, and an *image* is its encoding as bytes.
 
 use raft_core::{Image, Index, Input, ServerId, Snapshot};
 use raft_sim_scenario::Who;
@@ -47,6 +49,7 @@ impl World {
     /// Replaces a server's store by the content of a snapshot.
     pub(crate) fn restore(&mut self, id: ServerId, snapshot: &Snapshot) {
         let Some(process) = self.process_mut(id) else { return };
+        // Images come from `image_of`, and no simulated fault corrupts bytes, so decoding is not expected to fail.
         process.store = Store::from_image(&snapshot.image).unwrap_or_default();
         // This server cannot tell whether the snapshot contains these clients' commands.
         process.waiting.retain(|index, _| *index > snapshot.last.index);

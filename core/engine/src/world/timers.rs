@@ -1,5 +1,7 @@
 //! The timers of servers. A running timer is an event in the world's queue, and its server keeps the key of that event
 //! to cancel it.
+//!
+//! An [`Alarm`] is the ID of a timer, and a [`Pace`] is the speed of a server's clock.
 
 use raft_core::{Input, ServerId, Time, Timer};
 use raft_sim_scenario::clock::Pace;
@@ -15,6 +17,7 @@ impl World {
     pub(crate) fn arm(&mut self, id: ServerId, alarm: Alarm, range: &core::ops::Range<Time>) {
         self.disarm(id, alarm);
 
+        // The duration depends only on the seed, the server and the time. Other arguments would change existing runs.
         let random_key = [u64::from(id.0), 0];
         let duration = self.setup.random.time(range, Purpose::ElectionTimeout, random_key, self.now, 0);
         let pace = self.server(id).map_or(Pace::TRUE, Server::pace);
@@ -35,7 +38,7 @@ impl World {
         }
     }
 
-    /// Fires a server's timer. A paused server receives it when it resumes.
+    /// Fires a server's timer. A paused server receives it when it resumes, and a blocked one after its disk write.
     pub(super) fn fire_timer(&mut self, id: ServerId, alarm: Alarm, trace: &mut Trace) {
         let blocked = self.blocked_until(id);
         match self.server_mut(id).map(|server| &mut server.host) {

@@ -3,6 +3,8 @@
 //!
 //! This operator knows only the answers of the servers, so it waits for a timeout and then asks the next one. The one
 //! in `operator` serves the built-in servers: it sees the state of each leader, and needs no timer.
+//!
+//! A *program* is a user's own Raft server. `World::outside` holds their state, and is `Some` whenever they run.
 
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
@@ -44,6 +46,7 @@ struct OpenChange {
     asked: ServerId,
     /// The time of the first request.
     since: Time,
+    /// Its one `Event::Operator` in the queue. An answer must remove that event.
     timeout: Key,
 }
 

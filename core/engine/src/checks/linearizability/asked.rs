@@ -7,7 +7,7 @@ use crate::world::kv_store::{ClientId, Operation, Outcome};
 /// A client's request and its answer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Asked {
-    /// The client; `None` for an entry that the scenario put into the logs.
+    /// The client; `None` for an entry of a `start` line, a write of the load, and the removal of an expired key.
     pub client: Option<ClientId>,
     /// The operation.
     pub operation: Operation,

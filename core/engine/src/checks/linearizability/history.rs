@@ -1,6 +1,7 @@
 //! Collects the history of a world: the operations on its key-value store, with their answers.
 //!
 //! A client's *request* consists of all its calls with one serial number: the first call and its manual retries.
+//! `told` is its answer with the time. Without one, the request may take effect at any later time, or never.
 
 use alloc::vec::Vec;
 
@@ -63,7 +64,7 @@ fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call]) {
         return;
     };
 
-    // A write that was rejected for its token changed nothing, unless an earlier attempt was applied.
+    // A write that was rejected for an old fencing token changed nothing, unless an earlier attempt was applied.
     if first_outcome == Outcome::OldToken {
         if answered_call.tries != 1 {
             history.push(entry(first_call, None));
@@ -84,7 +85,7 @@ fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call]) {
 /// Returns the time and outcome of a call that is known to be applied.
 fn answer_to(call: &Call) -> Option<(Time, Outcome)> {
     match &call.result {
-        // The number of a token is no property of the value.
+        // The search models only the value of a key, so a write that returned a fencing token is a plain success.
         Some((at, Verdict::Ok(Outcome::Token(_)))) => Some((*at, Outcome::Done)),
         Some((at, Verdict::Ok(outcome))) => Some((*at, outcome.clone())),
         _ => None,

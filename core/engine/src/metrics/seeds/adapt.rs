@@ -33,6 +33,7 @@ impl Plan {
 /// The removal of a condition or an action.
 pub(crate) struct StepChange {
     step: usize,
+    /// The removed condition or action, in the scenario language.
     pub(crate) lost_words: String,
 }
 

@@ -2,6 +2,8 @@
 //!
 //! Each bit divides an interval in the ratio of its probability. The letters are the common leading digits of the
 //! numbers in the interval. The writer, the reader and the learning model execute the same steps.
+//!
+//! The arithmetic is frozen, including its rounding: any change makes existing `s2.` links unreadable.
 
 use alloc::vec::Vec;
 

@@ -1,6 +1,8 @@
 //! The prediction of the times between steps. Most of them are round, so a number is coded as `mantissa * 10^zeros`.
 //!
 //! 12,000 becomes: three zeros, a mantissa of four bits, and the bits `100` after its leading one.
+//!
+//! This coding and its constants are frozen: any change makes existing `s2.` links unreadable.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -66,6 +68,7 @@ impl NumberModel {
 pub fn code_adaptive_bit(coder: &mut dyn Coder, probability: &mut u16, bit: bool) -> bool {
     /// The minimum distance of a prediction from certainty.
     const MARGIN: u32 = 512;
+    /// Each bit moves the probability by `1 / 2^SLOWNESS` of the distance to certainty.
     const SLOWNESS: u32 = 4;
 
     let bit = coder.bit(bit, u32::from(*probability).clamp(MARGIN, 65_536 - MARGIN));

@@ -95,6 +95,7 @@ impl World {
             let is_stored = summary.first().is_some() && log.holds(summary.last());
             is_stored.then(|| log.last())
         };
+        // Only in Raft does the last entry imply that the log has the earlier ones (Log Matching).
         let end_before = if self.protocol() == scenario::Protocol::Raft { log_end_if_stored(self) } else { None };
 
         trace.delivered += 1;
@@ -139,6 +140,7 @@ impl World {
             self.record(&mut trace.recorder, || What::Duplicated(copy.trip()));
 
             if copy.held.is_some() {
+                // The copy has the highest ID, so the list stays sorted for `take_flight`.
                 self.network.held.push(Arc::new(copy));
             } else {
                 copy.sent = copy.sent + delay;

@@ -4,6 +4,8 @@
 //! separated by zero bytes. The header has the client in bits 0 to 7, the maximum number of sessions above them, and
 //! [`SESSIONS_OFF`].
 //!
+//! These bytes enter the digest in share links, so the encoding of an existing operation is frozen.
+//!
 //! An operation has no tag. It is identified by the number of its words, and by empty words at its start, which no key
 //! can be:
 //!

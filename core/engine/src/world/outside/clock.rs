@@ -60,6 +60,7 @@ impl Program {
             return Some((input, self.context));
         }
 
+        // The previous input's time can be rounded up (see below), and the clock must not go backwards.
         let mut local_time = self.clock.local_time(now, pace).max(self.context.now);
 
         // A wake-up that is due comes first, so that its effects do not look like those of another input. It does so

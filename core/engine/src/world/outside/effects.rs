@@ -39,6 +39,7 @@ impl World {
                 let Some(program) = self.program_mut(id) else { return Ok(()) };
                 program.written += 1;
                 let token = Token(program.written);
+                // With a `number`, the program continues and later gets `Input::Written`. Without one, it waits.
                 program.writes.push_back(Writing { token, id: number, data });
 
                 // The data stays in `program.writes`. A write of the term and vote gives it the timing of the disk.

@@ -170,6 +170,7 @@ impl World {
                 make_report_durable(program, stored, &mut process.disk.durable);
             }
 
+            // `ask_program` only queues the answer's effects, which the next iterations execute.
             let Some((input, context)) = program.next_input(now, *pace) else { return };
             let history = program.inputs_so_far.after(&input, context);
             self.ask_program(id, input, history, trace);
@@ -228,6 +229,7 @@ impl World {
         let sentence = text.lines().next().unwrap_or_default().trim_end_matches('.');
         let at = self.now;
         let found = Text::verbatim(sentence);
+        // No step of the script has failed, so `step` is a placeholder.
         let failure = Failure { step: 0, action: None, at, what: text, text: found.clone(), found };
         self.record(&mut trace.recorder, || What::Fails(Box::new(failure)));
     }

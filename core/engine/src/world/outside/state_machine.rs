@@ -49,6 +49,7 @@ impl World {
         let proposals = program.take_proposals(command);
 
         let applied = process.store.apply(index, &request);
+        // Programs apply only commands, so the record below also covers the no-ops and configurations before this one.
         let first = process.applied.next();
         process.applied = index;
 

@@ -180,7 +180,8 @@ impl RunByMove {
             }
         };
 
-        // `settle` and `deliver all` have done nothing yet, so their first move is their first delivery.
+        // `Due` follows an action that has had its effect. `settle` and `deliver all` have done nothing yet, so their
+        // first move is their first delivery.
         if !matches!(deliveries, Deliveries::Due { .. }) {
             let first = self.run.world.next_delivery(action, &mut deliveries)?;
             self.run.world.make_delivery(first, trace);

@@ -1,5 +1,8 @@
 //! The contexts from which the model predicts a byte: hashes of the last bytes and words. The small numbers that enter
 //! these hashes are salts.
+//!
+//! Everything here is frozen, including the salts and the keywords: any other hash makes existing `s2.` links
+//! unreadable. A better model needs a new form of link.
 
 use alloc::vec::Vec;
 
@@ -29,6 +32,8 @@ pub struct History {
 }
 
 impl History {
+    /// Returns the contexts for the next byte. Their order is fixed: `Model` salts each with its index, and takes an
+    /// index up to [`MAX_ORDER`] for the context's order.
     pub fn contexts(&self) -> [u32; CONTEXTS] {
         let last_bytes = |order: usize| {
             self.bytes.iter().rev().take(order).fold(order as u32, |sum, byte| hash(sum, u32::from(*byte) + 1))

@@ -1,5 +1,7 @@
 //! Predicts that a text repeats itself. A *match* is an earlier occurrence of the last bytes, and the byte after
 //! it is expected again. Probabilities are in units of 1/65536.
+//!
+//! The predictions and all constants are frozen: any change makes existing `s2.` links unreadable.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -48,6 +50,7 @@ impl Matcher {
             self.length += 1;
             self.match_end += 1;
         } else {
+            // Hashes can collide, so the length comes from comparing the bytes, and can be 0.
             self.match_end = *last_seen as usize;
             let backwards = text[..self.match_end].iter().rev().zip(text.iter().rev());
             self.length = backwards.take(MAX_LENGTH).take_while(|(old, new)| old == new).count();
@@ -70,6 +73,7 @@ impl Matcher {
         Some((bit, self.hit_rates[self.length.min(MAX_LENGTH)]))
     }
 
+    /// Updates the hit rate after each bit. A miss ends the match, and `advance` looks for a new one after the byte.
     pub fn learn(&mut self, partial_byte: u32, bit: bool) {
         let Some((predicted, _)) = self.predict(partial_byte) else { return };
         let is_hit = predicted == bit;
