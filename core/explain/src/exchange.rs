@@ -6,6 +6,9 @@
 //!
 //! The way of one message is a [`Leg`]. It has two *cards*: one with the message's fields while it is in flight, and
 //! one that adds the receiver's checks and the result.
+//!
+//! A *step* is a trigger of the scenario with its actions. The replay advances by *moves*, each of which delivers at
+//! most one message.
 
 mod kept;
 mod next;
@@ -242,6 +245,7 @@ impl Leg {
 
             is_at_receiver = true;
             match replay.log.obstacle(&self.flight, replay.world()) {
+                // The message is queued again, so its flight ends once more in a later move.
                 Some(What::WaitsForDisk(_)) => {}
                 // A later step can still resume the receiver, and replace this fate.
                 Some(What::Waits(_)) => self.explain_end(Fate::Waits, replay),

@@ -48,6 +48,7 @@ pub fn fields(world: &World, flight: &Flight) -> MessageFacts {
 fn mark_additions(card: &mut MessageFacts, message: &Message) {
     let note = match message {
         Message::AppendEntries { .. } | Message::RequestVote { .. } | Message::RequestVoteReply { .. } => return,
+        // A reply repeats the heartbeat round of its AppendEntries. Round 0 marks the reply to a snapshot.
         Message::AppendAccepted { round: 0, .. } => {
             text!("* Not in Figure 13: the follower acknowledges a whole snapshot like entries.")
         }
@@ -151,7 +152,7 @@ impl<'a> Arrival<'a> {
             _ => {}
         }
 
-        // If no entry has decided, the step at which the receiver stopped has.
+        // Unless a check is already marked as deciding, the last one that the receiver has reached decides.
         if !card.checks.iter().any(|check| check.decides)
             && let Some(last) = card.checks.iter_mut().rfind(|check| check.passes.is_some())
         {
@@ -168,7 +169,7 @@ impl<'a> Arrival<'a> {
         self.before.brief().term
     }
 
-    /// Returns the answer of a rule; `None` if the receiver has not asked it.
+    /// Returns the first answer of a rule, by its name in scenarios; `None` if the receiver has not asked it.
     fn rule_answer(&self, rule: &str) -> Option<bool> {
         self.asked.iter().find(|asked| asked.rule.name() == rule).map(|asked| asked.answer == Value::Truth(true))
     }

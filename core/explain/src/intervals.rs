@@ -81,7 +81,7 @@ pub struct Intervals {
     pub calls: Vec<Stretch<Call>>,
     /// The times with cut links, each with the list of links.
     pub parted: Vec<Stretch<Cuts>>,
-    /// The links that are cut now.
+    /// The links that are cut now. After a change, `update_partition` must copy them into `parted`.
     cuts: BTreeSet<(ServerId, ServerId)>,
 }
 

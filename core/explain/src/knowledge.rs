@@ -57,6 +57,7 @@ impl Knowledge {
         let mut said: BTreeMap<ServerId, Said> = BTreeMap::new();
         let mut is_after_last_crash = true;
 
+        // Going backwards, each arrival that this server can know of adds its sender's past, up to the time of sending.
         for record in records.iter().rev().take(MAX_RECORDS) {
             match &record.what {
                 What::Arrived(trip) => {

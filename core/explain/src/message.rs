@@ -199,6 +199,7 @@ fn entries_field(world: &World, first: Index, entries: &[Entry]) -> Field {
     };
     let list = items.into_iter().reduce(|a, b| text!("{a}; {b}", a, b));
 
+    // `given_term` is the highest term in the scenario's initial logs, whose empty entries no leader has appended.
     let has_no_op = entries.iter().any(|entry| entry.payload == Payload::Noop && entry.term > world.given_term());
     let meaning = if has_no_op { "a no-op is a new leader’s entry without a command" } else { "" };
     field("entries", list.unwrap_or("none".into()), meaning)

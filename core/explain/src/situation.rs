@@ -128,6 +128,7 @@ fn latest_note(run: &Run) -> Option<Text> {
             return Some(Text::sentences(notes));
         }
 
+        // A later action or stop makes the note outdated.
         let has_effect = |action: &Action| !action.is_remark() || action.makes_stop();
         // A note often announces the actions of the same instant.
         if step.trigger != Trigger::After(Time::ZERO) && step.actions.iter().any(has_effect) {
@@ -151,5 +152,6 @@ fn have_roles_changed_since_note<'r>(past: impl Iterator<Item = &'r Record>) -> 
             _ => {}
         }
     }
+    // The records do not reach back to the note, so it counts as outdated.
     true
 }

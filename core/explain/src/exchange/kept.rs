@@ -2,6 +2,9 @@
 //!
 //! The line counts the messages of the stop's *instant*: those in flight, and those whose flights have ended at that
 //! time. The editor, which writes the line, and the story, which reads it, find them with the same replay.
+//!
+//! The replay advances by *moves*, each of which delivers at most one message. Saved stories contain the resulting
+//! number, so the order of the messages must not change.
 
 use alloc::vec::Vec;
 
@@ -132,7 +135,7 @@ impl PresentMessages {
 }
 
 impl KeptMessage {
-    /// Lets it stand out in the moment of its stop.
+    /// Highlights the message in the picture of its stop, and adds it there if it has already arrived.
     pub fn show_in<'a>(&'a self, moment: &mut Moment<'a>, world: &World) {
         if self.has_arrived {
             moment.show_arrived(world, &self.flight);

@@ -35,7 +35,8 @@ pub(super) fn find(delivered: &Flight, before: &World, replay: &mut Replay, note
 /// A reply that has not left yet.
 struct PendingReply {
     envelope: Envelope,
-    /// The number of equal replies before it in the queue, which answer duplicates of the request.
+    /// The number of equal replies before it in the queue, which answer duplicates of the request. `wait_for_disk`
+    /// counts it down, and leaves it as this reply's position among those that leave together.
     ahead: usize,
 }
 
@@ -71,6 +72,7 @@ impl PendingReply {
     /// If the reply does not leave, adds a note with the reason.
     fn wait_for_disk(&mut self, replay: &mut Replay, notes: &mut Vec<Text>) -> Option<usize> {
         let server = self.envelope.from;
+        // The reply counts as queued. If it has left at once, the first pass finds it released.
         let mut queued = self.ahead + 1;
 
         loop {

@@ -78,7 +78,8 @@ impl Replay {
         self.run.run().is_over()
     }
 
-    /// Returns a message that is in flight now. The rest of a step can deliver it, so it counts from the event before.
+    /// Returns a reference to a message that is in flight now. Inside a step of the scenario, it refers to the previous
+    /// event, because the message may be gone when the step ends.
     pub fn followed(&self, flight: &Flight) -> Followed {
         Followed::new(flight.id, self.world().events() - u64::from(self.run.is_inside_step()))
     }

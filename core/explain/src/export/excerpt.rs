@@ -49,6 +49,7 @@ pub struct Excerpt {
     pub(super) start: Walk,
     pub(super) end: Walk,
     /// The number of moves from the start to the end.
+    /// The pauses that diagrams insert for moves by hand. `store` collects them, and `play` finishes them.
     pub(super) moves: usize,
     pub(super) pace: Pace,
     /// True if the part leaves out the clients of a drawn story's set-up.
@@ -329,7 +330,8 @@ fn belongs_to_set_up(what: &What, filler_clients: &[Place]) -> bool {
     filler_clients.contains(&trip.from) || filler_clients.contains(&trip.to)
 }
 
-/// Returns the number of moves before the first text; 0 if nothing happens after it, because they are the story then.
+/// Returns the number of moves before the first caption or question. Returns 0 if only remarks follow that text,
+/// because skipping would then leave nothing to show.
 fn moves_before_first_stop(mut walk: Walk, until: Until) -> usize {
     let mut moves = core::iter::from_fn(|| until.next_move(&mut walk));
     let Some(first_text) = moves.position(|step| step.records.iter().any(|record| record.what.is_text())) else {

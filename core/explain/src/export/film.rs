@@ -98,7 +98,7 @@ impl Film {
             self.moves.start += 1;
             match step.stop.map(|stop| stop_caption(&self.walk.stops()[stop])) {
                 Some(caption) if !caption.is_empty() => self.caption = caption.into(),
-                // The film has paused for the caption, which the next move can make false.
+                // In a film with pauses, the reader has had time for the caption, and this move can make it false.
                 None if !step.is_remark && !self.pauses.is_empty() => self.caption.clear(),
                 _ => {}
             }
@@ -108,6 +108,7 @@ impl Film {
 
     /// Returns the film time of a later run time, or the next start or end of a pause if that comes first.
     pub fn next_time(&self, run_time: Time) -> Time {
+        // At least one microsecond passes, so that the caller's loop makes progress.
         let unpaused = self.now + run_time.since(self.walk.world().now()).max(Time(1));
         match self.unfinished_pause() {
             Some(pause) if pause.start <= self.now => pause.end,

@@ -83,7 +83,8 @@ impl Pace {
         }
     }
 
-    /// Completes the beats of a part with these real times and this number of moves.
+    /// Completes the beats of a part with these real times and this number of moves. Call it after the last `add`:
+    /// until then, a beat has no length.
     pub fn finish(&mut self, times: Range<Time>, moves: usize) {
         let needs_beats = self.has_delivery_by_hand || times.is_empty();
         if !needs_beats {
@@ -94,6 +95,7 @@ impl Pace {
             self.beats.push(Beat {
                 at: times.end,
                 next_move: moves,
+                // No record or message follows this beat, so it delays none.
                 next_record: usize::MAX,
                 next_message: u64::MAX,
                 cause: Cause::End,

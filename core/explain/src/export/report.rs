@@ -92,7 +92,8 @@ impl HtmlReport {
         }
 
         // A mark shares the picture of the next stop in its step, or else shows the end of this step.
-        let ends_marked_step = !self.marks.is_empty() && self.walk.event().is_some();
+        let is_between_events = self.walk.event().is_some();
+        let ends_marked_step = !self.marks.is_empty() && is_between_events;
         if step.stop.is_some() || ends_marked_step {
             self.add_section(step.stop);
         }

@@ -36,7 +36,8 @@ impl MoveLog {
         Some(MoveLog { records, ended: trace.ended_flights.unwrap_or_default() })
     }
 
-    /// Returns the event that has kept a message at the end of its flight from its receiver: it is lost, or waits.
+    /// For a flight that has ended in this move, returns the event that says that the message is lost or has to wait.
+    /// `None` means that the receiver has handled it.
     pub fn obstacle(&self, flight: &Flight, after: &World) -> Option<What> {
         let mut events = self.records.iter().map(|record| &record.what);
         let recorded =

@@ -2,6 +2,9 @@
 //!
 //! Both kinds of reply get four checks: the term, the receiver's role, the reply's yes or no, and the majority. All are
 //! built from the receiver's notes and its state before and after, and those after the first failure are then blanked.
+//!
+//! Strings such as `"majority"` are the names of rules in the scenario crate's `rule/table.rs`. A check shows as broken
+//! if one of its rules has answered otherwise than the paper's.
 
 use alloc::vec;
 
@@ -282,7 +285,7 @@ pub(super) fn refusal(world: &World, reply: &Envelope) -> Option<Text> {
         Message::RequestVoteReply { refused } | Message::PreVoteReply { refused, .. } => {
             refusal_in_words(server, refused?)
         }
-        // Only the reply to an outdated leader has no round.
+        // A rejection repeats the heartbeat round of its request, but has round 0 if the leader is outdated.
         Message::AppendRefused { round: 0, .. } => {
             text!("{server} refuses: it is already in term {term}.", server, term = reply.term)
         }

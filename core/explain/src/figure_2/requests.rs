@@ -3,6 +3,9 @@
 //! Each step of Figure 2 has a method that builds its check, and the checks after the first failure are then blanked.
 //! A check's "Yes." or "No." states the facts, while `passes` says what the receiver did: a broken rule makes the two
 //! differ. The *deciding* check is the one that the picture ties to an entry of the receiver's log.
+//!
+//! Strings such as `"accepts-leader"` are the names of rules in the scenario crate's `rule/table.rs`. A check lists the
+//! rules that it depends on, and shows as broken if one of them has answered otherwise than the paper's.
 
 use alloc::vec;
 
@@ -34,6 +37,7 @@ impl Arrival<'_> {
         let term =
             self.term_check(is_current, &["accepts-leader", "adopts-term", "forgets-vote", "answers-old-leader"]);
 
+        // Only a receiver that is itself the leader accepts the term, and then does not look at its log.
         let previous_matches = self.rule_answer("previous-matches");
         if is_current && previous_matches.is_none() {
             card.checks = vec![term];

@@ -1,4 +1,7 @@
 //! The reason why a candidate has not won (§5.2, §5.4.1, thesis §9.6).
+//!
+//! Each missing vote has an [`Obstacle`], and a [`Shortfall`] names those that cost the majority. A *fault* is an
+//! obstacle that lasts until somebody repairs it, such as a crash or a cut. `view` is always the candidate's state.
 
 use raft_core::{Envelope, Message, Note, RoleName, RuleSet, ServerId, View, VoteRefusal};
 use raft_sim_engine::world::event_log::What;
@@ -67,6 +70,7 @@ impl Inspector<'_> {
 
     fn accepts_log(&self, view: &View<'_>, voter: ServerId) -> bool {
         let rules = &self.world.in_force().rules;
+        // This is the end of the log as the candidate reports it, which differs only with a broken rule.
         let candidate_last = rules.last_told(view.last, view.term);
         voter == view.id
             || self.world.server(voter).is_some_and(|host| rules.up_to_date(candidate_last, host.log().last()))
@@ -78,6 +82,7 @@ impl Inspector<'_> {
             return None;
         }
         if voter == view.id {
+            // A candidate counts its own vote only when that is on its disk.
             return Some(Obstacle::Disk);
         }
 
@@ -88,6 +93,7 @@ impl Inspector<'_> {
         }
         let Some(host) = self.world.server(voter) else { return Some(Obstacle::Down) };
         let fate = self.last_fate(view.id, voter, start);
+        // `CutThere` blocks only the way to the voter, which a granted request has already passed.
         let can_reply = matches!(self.fault(view.id, voter), None | Some(Obstacle::CutThere));
         if fate == Some(GRANTED) && host.is_writing() && can_reply {
             return Some(Obstacle::Disk);
@@ -114,6 +120,7 @@ impl Inspector<'_> {
             (Some(request), _) => Obstacle::RequestInFlight.unless_held(request),
             // A request leaves only when the candidate's own vote is on its disk.
             (None, None) if self.world.server(view.id)?.is_writing() => Obstacle::RequestInFlight,
+            // Nothing is in flight and nobody has refused, so the request or the vote must be lost.
             (None, None | Some(GRANTED)) => Obstacle::Lost,
             (None, Some(obstacle)) => obstacle,
         })

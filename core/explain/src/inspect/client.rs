@@ -2,6 +2,9 @@
 //!
 //! A *call* is one operation of a client, and an *attempt* is one sending of it to a server. While that server works on
 //! the request, the client gets the cause of the entry or the read that it waits for.
+//!
+//! An attempt is `open` until its answer arrives. A client that still waits after that was refused, and is about to
+//! retry. A reason opens with two clauses, "state: cause", and `explaining` keeps the cause for another state.
 
 use alloc::vec::Vec;
 
@@ -145,6 +148,7 @@ impl Inspector<'_> {
         let leading = self.world.server(leader)?;
         let leader_view = if leading.leads() { leading.view() } else { None };
 
+        // `from` is the read index, which is known once the leader has confirmed the read.
         let need = match read.from {
             Some(index) => text!("{server} must first apply the log up to index {index}", server, index),
             None if leader_view.is_some_and(|view| leading.log().term(view.commit) != Some(view.term)) => {

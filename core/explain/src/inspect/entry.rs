@@ -67,6 +67,7 @@ impl Inspector<'_> {
     }
 
     /// Adapts the reason for a commit to a run with a deviation, in which the entry may be gone or in danger.
+    /// `explaining` replaces the state before the colon, and keeps the cause of the commit.
     fn without_guarantee(&self, reason: Reason, entry: Position) -> Reason {
         let Position { index, term } = entry;
         let state = if holders(self.world, entry).is_empty() {
@@ -137,7 +138,8 @@ impl Inspector<'_> {
             return (committed != entry).then_some(committed);
         }
 
-        // Terms never decrease within a log, so a newer term at an earlier index excludes the entry too.
+        // Terms never decrease within a log, so a newer term at an earlier index excludes the entry too. The search
+        // goes backwards, so `last` returns the first such entry in the log.
         let last = self.world.checker().committed();
         let earlier = (1..=last.0).rev().map_while(|index| self.committed_at(Index(index)));
         earlier.take_while(|committed| committed.index < entry.index && committed.term > entry.term).last()

@@ -93,7 +93,7 @@ struct Tracker {
     is_committed: bool,
     /// The servers that have the entry.
     holders: Vec<ServerId>,
-    /// The terms whose leaders have the entry.
+    /// The terms whose leaders have the entry: its own, and each term that a holder has won since.
     leader_terms: Vec<Term>,
     /// The servers that have learned that its index is committed.
     informed: Vec<ServerId>,
@@ -112,6 +112,7 @@ impl Tracker {
 
         match *what {
             What::Decided(server, Note::Stores { first, last }) if (first..=last).contains(&index) => {
+                // `trigger` returns the message whose arrival has caused the record.
                 let request = inspector.trigger(record_index);
                 let is_copy = request.is_some_and(|request| self.leader_terms.contains(&request.gist.term()));
                 set_membership(&mut self.holders, server, is_copy);

@@ -1,4 +1,7 @@
 //! The past elections that nobody has won, and why.
+//!
+//! [`Obstacle`] is ordered from the most lasting to the most fleeting. So the minimum is the worst that happened to a
+//! vote, and the maximum belongs to the candidate that came closest.
 
 use alloc::vec::Vec;
 
@@ -46,7 +49,8 @@ impl Inspector<'_> {
                 }
                 What::Decided(_, Note::Leads { term, .. }) if term == newest => undecided_since = None,
                 What::Decided(_, Note::Leads { term, .. }) => failed.retain(|election| election.term != term),
-                // A term of which a message was sent before its first stored candidacy may have had a winner.
+                // The stored records can begin after an election. A term that first appears in a message may have had a
+                // winner, so its later candidacies do not count.
                 What::Arrived(trip) if undecided_since.is_none() => newest = newest.max(trip.gist.term()),
                 _ => {}
             }

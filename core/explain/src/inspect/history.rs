@@ -46,6 +46,7 @@ impl Inspector<'_> {
     pub(super) fn history(&self, subject: Subject) -> (Vec<HistoryLine>, Option<Text>) {
         let is_cluster = subject == Subject::Cluster;
         let failed = if is_cluster && self.runs_own_raft() { self.failed_elections() } else { Vec::new() };
+        // A failed election appears at the record that ends it: the first candidacy for a later term.
         let failed_at = |record_index: usize| {
             let found = failed.binary_search_by_key(&record_index, |election| election.end).ok()?;
             Some(failed[found])
@@ -92,6 +93,7 @@ impl Inspector<'_> {
         let earlier = text!("Earlier events are left out.");
         let Subject::Entry(entry) = subject else { return (is_shortened || !self.has_all_records).then_some(earlier) };
 
+        // Term 0 stands for an index at which no log has an entry.
         let exists = entry.index <= self.world.checker().stored_up_to() && entry.term.0 > 0;
         let lacks_creation = exists && self.creation_of(entry).is_none();
         let has_had_load = self.world.metrics().writes().is_some();

@@ -129,7 +129,8 @@ impl<'a> Inspector<'a> {
         })
     }
 
-    /// Returns the message whose arrival has caused a record.
+    /// Returns the message whose arrival has caused a record. The engine records an arrival directly before the
+    /// receiver's reactions, so the search ends at a record of another event, server or client.
     pub fn trigger(&self, record_index: usize) -> Option<&'a Trip> {
         let record = &self.records[record_index];
         match record.what {
@@ -153,7 +154,8 @@ impl<'a> Inspector<'a> {
     }
 }
 
-/// Returns the records that precede a world. All records of a step have one event, so only a replay can divide them.
+/// Returns the records that precede a world, which may be in the middle of a step of the scenario. All records of a
+/// step have the same event number, so only a replay shows how many of them have happened.
 fn records_until<'a>(world: &World, timeline: &'a Timeline) -> &'a [Record] {
     let records = timeline.records();
     if core::ptr::eq(world, timeline.run().world()) || world.events() == 0 {

@@ -1,4 +1,7 @@
 //! The reason why no server leads: what ended the last leadership, or why elections fail (§5.2).
+//!
+//! A [`Shortfall`] names the obstacles that cost a server its majority. [`Obstacle`] is ordered from the most lasting
+//! to the most fleeting, so a greater `deciding` obstacle means a better chance.
 
 use alloc::vec::Vec;
 
@@ -166,6 +169,7 @@ impl Inspector<'_> {
             Obstacle::VotedForOther if rivals.len() > 1 => {
                 text!("{candidates} have split the vote of term {term}", candidates = names(&rivals), term = view.term)
             }
+            // Refusals, losses and held messages are worth naming. The later obstacles pass by themselves.
             deciding if deciding <= Obstacle::Held => {
                 text!("{server} lacks votes because {cause}", server, cause = shortfall.cause)
             }

@@ -16,6 +16,8 @@ use super::{Claim, Inspector};
 use crate::narration::names;
 
 /// The reason why a server lacks the agreement of a voter, from the most lasting to the most fleeting.
+///
+/// The order matters: `is_fault`, `rules_out_vote`, `no_leader.rs` and `replication.rs` compare with single variants.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Obstacle {
     Down,
@@ -158,6 +160,7 @@ impl Inspector<'_> {
         members: &Membership,
         obstacle_of: &dyn Fn(ServerId) -> Option<Obstacle>,
     ) -> Option<Shortfall> {
+        // Even all voters together are no majority. `Down` stands in for this obstacle, which no waiting ends.
         if !self.tally(members, &|_| true).agreed {
             let cause = text!("the changed rule accepts no majority of these voters");
             return Some(Shortfall { deciding: Obstacle::Down, cause });
@@ -171,6 +174,7 @@ impl Inspector<'_> {
             // All faults are named together, because repairing only some of them may not be enough.
             missing.retain(|(_, obstacle)| obstacle.is_fault());
         } else if self.costs_majority(members, &missing, &|obstacle| obstacle == deciding) {
+            // This obstacle costs the majority alone, so the others need no mention.
             missing.retain(|(_, obstacle)| *obstacle == deciding);
         } else {
             missing.retain(|(_, obstacle)| *obstacle <= deciding);

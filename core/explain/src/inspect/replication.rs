@@ -2,6 +2,9 @@
 //!
 //! A copy counts once the leader has sent it, the follower has written it to disk, and the acknowledgement is back.
 //! The search for its obstacle follows that path backwards, to find how far the copy has come.
+//!
+//! [`Obstacle`] is ordered from the most lasting to the most fleeting, and a [`Shortfall`] names those that cost the
+//! majority. A *fault* is an obstacle that lasts until somebody repairs it, such as a crash or a cut.
 
 use raft_core::{Index, Membership, Position, RuleSet, ServerId, State, Term, View};
 use raft_sim_engine::world::event_log::{Trip, What};
@@ -37,6 +40,7 @@ impl Inspector<'_> {
         let first_own = log.last_not_newer(log.last_index(), Term(term.0.saturating_sub(1))).index.next();
         let needed = if is_old { first_own } else { index };
 
+        // `members_index` is the entry of the leader's configuration. Later entries may need only the new voters.
         let members = if needed > view.members_index { self.next_members(&view) } else { view.members.clone() };
         let Some(shortfall) = self.shortfall(leader, &members, &|voter| self.missing_copy(leading, voter, needed))
         else {
@@ -88,6 +92,7 @@ impl Inspector<'_> {
         // Despite the faults, the joint entry may have enough copies, or only wait for some.
         let missing = |voter| self.missing_copy(self.world.server(view.id)?, voter, view.members_index);
         let shortfall = self.shortfall(view.id, view.members, &missing);
+        // Faults and a newer term stop the leader, while it overcomes the later obstacles by waiting or resending.
         let can_end = shortfall.is_none_or(|shortfall| shortfall.deciding > Obstacle::NewerTerm);
         if can_end { view.members.left() } else { view.members.clone() }
     }
@@ -107,6 +112,7 @@ impl Inspector<'_> {
     pub(super) fn missing_copy(&self, leading: &Server, server: ServerId, index: Index) -> Option<Obstacle> {
         let view = leading.view().filter(|view| stored(view, server) < index)?;
         if server == view.id {
+            // A leader counts its own copy only when that is on its disk.
             return Some(Obstacle::Disk);
         }
 
@@ -124,6 +130,7 @@ impl Inspector<'_> {
         let Some(follower) = self.world.server(server) else { return Some(Obstacle::Down) };
         let has_copy = self.has_copy(leading, follower, index);
         let fault = self.fault(view.id, server);
+        // `CutThere` blocks only the way to the follower, which the copy has already passed.
         let can_reply = matches!(fault, None | Some(Obstacle::CutThere));
         if has_copy && follower.is_writing() && can_reply {
             return Some(Obstacle::Disk);

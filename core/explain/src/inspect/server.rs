@@ -2,6 +2,9 @@
 //!
 //! A server can be wrong about the cluster. Each reason compares the server's own `View` with the world, and names the
 //! first difference: a leader may have lost its majority, and a follower its leader.
+//!
+//! `fault` finds a crash, pause or dead link in either direction, and `silence` only one that keeps the other server's
+//! messages from arriving.
 
 use alloc::vec::Vec;
 

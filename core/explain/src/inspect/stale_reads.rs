@@ -72,6 +72,8 @@ impl Inspector<'_> {
 
     /// Returns the time from which a write or an expiry may have made the value of a stale read right again.
     fn next_change(&self, read: &Call) -> Option<Time> {
+        // Only a plain write that succeeded before the read is ruled out. Others, such as one with a TTL, may act
+        // later.
         let is_over = |write: &Call| {
             matches!(write.operation, Operation::Set { .. })
                 && matches!(write.result, Some((at, Verdict::Ok(_))) if at < read.invoked)

@@ -77,7 +77,7 @@ fn rank(answer: &Answer, fact: &Fact) -> Option<Rank> {
         (_, Fact::OtherEntry { .. } | Fact::NobodyLeads | Fact::SendsNothing { .. }) => Some(Rank::NoReplication),
         (_, Fact::OldTerm { .. } | Fact::ReadUnconfirmed(_)) => Some(Rank::SafetyRule),
 
-        // The following facts concern single followers if a majority is missing.
+        // If a majority is missing, a fact about one follower is not the answer, and `lines` opens with the summary.
         _ if lacks_majority() => None,
         (Question::Waits(..), Fact::Down(_) | Fact::Paused(_)) | (Question::NotKnown(..), Fact::Cut { .. }) => {
             Some(Rank::Unreachable)

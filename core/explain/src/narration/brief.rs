@@ -1,7 +1,9 @@
 //! The short sentence of an event, for lessons, the game and the whiteboard.
 //!
-//! Like a line of the story, it says only what its record shows, so it holds with each broken rule. It uses a word of
-//! Raft only if the picture shows that part, and gives reasons once the messages have their names.
+//! Like a line of the event list, it says only what its record shows, so it holds with each broken rule.
+//!
+//! A lesson reveals the picture in *parts*, such as `Terms` or `Logs`, and a sentence mentions only those that are
+//! shown. With `Names`, messages have the paper's names, and sentences also give reasons.
 
 use raft_core::{AppendRefusal, Cause, Index, Note, ServerId, StepDown, VoteRefusal};
 use raft_sim_engine::world::client::Verdict;

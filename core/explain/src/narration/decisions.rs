@@ -457,6 +457,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             index
         ))
         .see("thesis §6.4"),
+        // Term 0 marks a delay that only an edited rule causes.
         Note::ReadTooEarly { term: Term(0) } => {
             story(text!("{leader} delays the read: {reason}.", leader = id, reason = edited_rule("may-read")))
                 .see("thesis §6.4")
@@ -466,6 +467,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
                 .because("Until then, a new leader does not know the latest committed entry.")
                 .see("thesis §6.4")
         }
+        // Round 0 means that no round of heartbeats has confirmed the read.
         Note::AnswersRead { index, by: Confirmed::Round(0) } => story(text!(
             "{leader} answers the read with the state after entry {index}, and does not check that it is still the leader.",
             leader = id,
@@ -707,6 +709,7 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
 /// Returns the reason why the configuration does not change, and its section.
 fn change_refusal(why: &NoChange) -> (Text, &'static str) {
     match why {
+        // Index 0 and term 0 mark a refusal that only an edited rule causes.
         NoChange::Pending { index: Index(0) } => (edited_rule("may-change-again"), "thesis §4.1"),
         NoChange::TooEarly { term: Term(0) } => (edited_rule("may-change-in-term"), "thesis §4.1"),
         NoChange::Pending { index } => {

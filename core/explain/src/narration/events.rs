@@ -136,6 +136,7 @@ pub(super) fn event(what: &What) -> Line {
             let setting = Text::verbatim(words.strip_prefix("set ").unwrap_or(words));
             story(text!("Setting changed: {setting}.", setting))
         }
+        // The record has the action as a scenario writes it: `hold …` or `release …`.
         What::HoldRule(words) => story(match words.split_once(' ') {
             Some(("release", messages)) => {
                 text!("New messages of this kind are no longer held: {messages}.", messages = Text::verbatim(messages))
@@ -300,6 +301,7 @@ pub(crate) fn outcome(client: ClientId, operation: &Operation, verdict: &Verdict
     }
 }
 
+/// Infers the action from its directed links: one link, both directions of one, or all links of an isolated server.
 fn cut(links: &[(ServerId, ServerId)]) -> Text {
     match links {
         [] => "No link is cut.".into(),

@@ -25,7 +25,8 @@ pub fn own_rule(record: &Record, scenario: &Scenario) -> Option<Text> {
     Some(text!("This run has its own rule: {rule}", rule))
 }
 
-/// Returns the rules that a decision applies, without those for which the note shows the paper's answer.
+/// Returns the rules that may have caused a decision, by their names in scenarios. A rule is left out if the note shows
+/// that it has answered as in the paper: a vote for an up-to-date log does not list `up-to-date`.
 fn applied_rules(note: &Note) -> &'static [&'static str] {
     match note {
         Note::GrantsVote { theirs, ours, .. } if theirs < ours => &["up-to-date"],

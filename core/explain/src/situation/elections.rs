@@ -2,6 +2,9 @@
 //!
 //! A server is *cut off* if it cannot exchange messages with a majority. A *rival* is a candidate in a term after the
 //! leader's, and an *outdated* leader still leads an older term than the newest leader.
+//!
+//! `is_predictable` is false with a changed rule, a user's program or a membership change. A caption then omits its
+//! claim that nothing can be committed.
 
 use alloc::vec::Vec;
 

@@ -1,4 +1,6 @@
 //! The captions that tell the outcome of a partition: a retry on its other side, a lost write, or a deposed leader.
+//!
+//! `recent` has the latest record first.
 
 use raft_core::{Note, Payload, Position, RuleSet, ServerId, StepDown};
 use raft_sim_engine::world::client::Verdict;
@@ -58,6 +60,7 @@ impl Cluster<'_> {
         let checker = self.world.checker();
         let Payload::Command(command) = checker.created_payload(removed)? else { return None };
         let request = Request::decode(command).filter(|request| !request.operation.is_read())?;
+        // A filler only builds a log that was drawn on the whiteboard, so it is nobody's write.
         if request.operation == Operation::filler() {
             return None;
         }

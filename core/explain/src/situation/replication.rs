@@ -1,6 +1,8 @@
 //! The captions of a cluster with a working leader: repairs of logs, the requests of clients, and tolerated faults.
 //!
 //! [`Cluster::replication`] tries the subjects by their priority, and the first that applies is the caption.
+//!
+//! `recent` has the latest record first, and `view` is always the leader's state.
 
 use alloc::vec::Vec;
 

@@ -35,7 +35,8 @@ impl Walk {
         }
     }
 
-    /// Returns the things that the question and the caption of the present stop name.
+    /// Returns the things that the question and the caption of the present stop name. They keep their colour while the
+    /// rest of the picture turns pale; with an empty list, nothing does.
     #[doc(hidden)]
     pub fn subject(&self, stop: &StopText, translate: fn(Text) -> String) -> Vec<Mention> {
         // The card of a followed message compares whole logs, whichever entries the caption names.
@@ -45,6 +46,7 @@ impl Walk {
 
         let mentions_in = |text: Text| self.highlight(&translate(self.story().labels.named(text)));
         match &stop.question {
+            // A question keeps its subject even after a violation.
             Some(quiz) => [mentions_in(quiz.question.clone().into()), mentions_in(stop.caption())].concat(),
             None if self.world().checker().violations().is_empty() => mentions_in(stop.caption()),
             // The servers of a violation must not turn pale.

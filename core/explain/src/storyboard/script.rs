@@ -163,14 +163,14 @@ pub fn followed_in(actions: &[Action]) -> Option<MessageChoice> {
 pub fn hidden_steps(story: &Labelled) -> usize {
     let Some(prelude) = prelude_of(&story.scenario) else { return 0 };
 
-    // An older text does not say that it is drawn, but only the whiteboard writes fillers.
+    // An older text lacks the line `drawn`, but only the whiteboard writes fillers (`write _=_`).
     let is_filler =
         |action: &Action| matches!(action, Action::Request { operation, .. } if *operation == Operation::filler());
     usize::from(story.is_drawn() || prelude.actions.iter().any(is_filler))
 }
 
-/// Returns the first step if it has the form in which the whiteboard sets a start up. A drawn move is a step with one
-/// action, so it never has this form.
+/// Returns the first step if it has the form of a set-up. The whiteboard stores each of the author's own moves as a
+/// step with one action, so these never have this form.
 pub fn prelude_of(scenario: &Scenario) -> Option<&Step> {
     let step = scenario.steps.first()?;
     if step.trigger != Trigger::At(Time::ZERO) || step.actions.len() <= 1 {

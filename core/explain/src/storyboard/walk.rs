@@ -6,8 +6,14 @@
 //! - at a stop, the thing that the author *points* at, the message that the stop *follows*, and the *cause*, which is
 //!   the set of messages to show.
 //!
-//! A followed message may have arrived before its stop. The walk finds it by replaying the stop's *instant*, that is,
-//! all moves at the same time.
+//! A run is divided into these units:
+//!
+//! - A *step* of the scenario is a trigger with its actions. A [`Line`] is the position of one action.
+//! - An *event* is a whole step, or one item of the simulator's queue, such as an arrival or a timeout.
+//! - A [`Move`] is one action of a step, one delivery of such an action, or an event without actions.
+//! - An *instant* is all moves at the same simulated time.
+//!
+//! A followed message may have arrived before its stop, so the walk finds it by replaying the stop's instant.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -54,12 +60,16 @@ pub struct Walk {
     /// The records that the picture depends on.
     recent: Vec<Record>,
     mechanisms: MechanismSet,
-    /// The card of the message that a step of its own has just delivered.
+    /// The card of the message that was just delivered by hand. A `deliver` move copies it from `coming_card`. It is
+    /// cleared when the clock advances, and by any other move except a remark or a `set`.
     delivered_card: Option<MessageFacts>,
-    /// The card of the delivery that the open step has yet to make.
+    /// The card for the current step, if that delivers a single message. `begin_event` replaces it before each event,
+    /// because building it needs the world before the delivery.
     coming_card: Option<MessageFacts>,
 
-    /// The index of the stop that the last move has reached.
+    /// The index of the stop that the last move has reached. After every move, `update_stop` resets this field, the
+    /// next three and `cause`, and fills them again at a stop. Between moves, `pass_time` clears only `followed` and
+    /// `cause`.
     pub(super) present_stop: Option<usize>,
     /// The target of the present stop's pointer.
     pointed: Option<Pointed>,
@@ -67,7 +77,7 @@ pub struct Walk {
     pointed_card: Option<MessageFacts>,
     /// The message that the present stop follows.
     followed: Option<Arc<KeptMessage>>,
-    /// The time of the last move.
+    /// The time of the last move. Only `begin_instant` changes this field and the next.
     instant: Option<Time>,
     /// The run before the first move of that time, if a stop may need it to find its followed message.
     before_instant: Option<Arc<Run>>,
@@ -205,7 +215,8 @@ impl Walk {
         self.run.next_due()
     }
 
-    /// Moves the clock towards a time, at most to that of the next move.
+    /// Moves the clock towards a time, at most to that of the next move. If it advances, the picture loses the messages
+    /// of the old instant, which may have arrived already. The author's pointer stays until the next move.
     pub fn pass_time(&mut self, time: Time) {
         let before = self.world().now();
         self.run.pass_time(time);
@@ -228,7 +239,7 @@ impl Walk {
         (has_reached(self.max_events) || self.moves_made >= max_moves).then_some(Ending::TooLong)
     }
 
-    /// Returns the story.
+    /// Returns the whole scenario with its labels, including the steps that are still to come.
     pub fn story(&self) -> &Labelled {
         &self.story
     }
@@ -243,7 +254,7 @@ impl Walk {
         self.stops.get(self.stops_reached)
     }
 
-    /// Returns the world.
+    /// Returns the world after the last move, which may be in the middle of a step.
     pub fn world(&self) -> &World {
         self.run.run().world()
     }
@@ -299,7 +310,8 @@ impl Walk {
         moment
     }
 
-    /// Returns the card of the message that the stop follows or points at, or that a step of its own just delivered.
+    /// Returns the one card to show: that of the followed message, else of the one pointed at, else of the one just
+    /// delivered by hand.
     pub fn card(&self) -> Option<&MessageFacts> {
         let followed_card = self.followed.as_ref().map(|followed| &followed.card);
         followed_card.or(self.pointed_card()).or(self.delivered_card.as_ref())
@@ -354,6 +366,7 @@ impl Walk {
         self.run.scenario_until_here()
     }
 
+    /// Saves what later moves need of the run as it is before the next event.
     fn begin_event(&mut self) {
         self.begin_instant();
 
@@ -469,6 +482,7 @@ impl Walk {
 impl Iterator for Walk {
     type Item = Move;
 
+    /// Makes one move, and updates the cards and the stop for the new position.
     fn next(&mut self) -> Option<Move> {
         if self.ending().is_some() {
             return None;
@@ -479,6 +493,7 @@ impl Iterator for Walk {
 
         let time_before = self.world().now();
         let first_sent = self.world().flights_sent() + 1;
+        // A trace collects the ended flights only while this field is `Some`.
         self.trace.ended_flights = Some(Vec::new());
         let moved = self.run.advance(&mut self.trace)?;
         self.moves_made += 1;
@@ -497,6 +512,7 @@ impl Iterator for Walk {
             self.delivered_card = None;
         }
 
+        // `update_stop` reads `recent` and `past_messages`, so both must have this move first.
         self.remember(&records);
         let ended = self.trace.ended_flights.take().unwrap_or_default();
         self.past_messages.add(self.run.run().world(), &records, &ended, first_sent);

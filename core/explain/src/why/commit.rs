@@ -2,6 +2,9 @@
 //!
 //! Each function lists its reasons in the order in which the answer shows them. The checker knows which entries are
 //! committed, even when no running server does.
+//!
+//! `alone()` makes a reason from a fact without a known cause, and `since(..)` links it to the event that caused it. A
+//! fact may be added twice, because `Answer::to` keeps only the first.
 
 use alloc::vec::Vec;
 
@@ -134,6 +137,7 @@ impl Past<'_> {
     /// Returns a reason if a server's entry is not the committed entry at its index.
     fn conflict(&self, server: &Server, index: Index) -> Option<Reason> {
         let own = server.log().entry(index)?;
+        // A hole is the placeholder for a missing entry in a log of Multi-Paxos.
         if *own == raft_paxos::HOLE || server.commit() >= index {
             return None;
         }

@@ -83,6 +83,7 @@ impl Goal {
     /// Returns true if an election of this server can contribute to the goal.
     pub(super) fn wants_to_stand(&self, world: &World, id: ServerId) -> bool {
         match self {
+            // A server whose log is too old to win must first get entries from another leader.
             Goal::Leads(server) => *server == id || is_behind(world, *server),
             Goal::SomeLeader | Goal::Holds(_) => true,
             // A leader steps down when it hears of a higher term, so a server with such a term needs another leader.
@@ -92,7 +93,7 @@ impl Goal {
 }
 
 /// Returns the entry that a question about an index means: the committed one, otherwise the leader's, otherwise the
-/// newest.
+/// newest. If there is none, the result has term 0, which matches any entry at the index.
 pub(crate) fn entry_at_index(world: &World, index: Index) -> Position {
     // The next leader of Multi-Paxos gives the entry another term.
     if world.protocol() == Protocol::MultiPaxos {

@@ -2,6 +2,9 @@
 //!
 //! Each function lists its reasons in the order in which the answer shows them. A server *stands* when it asks for
 //! votes or pre-votes.
+//!
+//! `alone()` makes a reason from a fact without a known cause, and `since(..)` links it to the event that caused it. A
+//! fact may be added twice, because `Answer::to` keeps only the first.
 
 use alloc::vec::Vec;
 
@@ -279,7 +282,8 @@ impl Past<'_> {
 
         let fact = match note {
             Note::RefusesVote { reason, .. } => Fact::Refused { voter, candidate, reason },
-            // `Ignored` says that the voter hears from a leader, so the note must name another server.
+            // `Ignored` says that the voter hears from a leader, so the note must name another server. Server 0 stands
+            // for no leader.
             Note::IgnoresCandidate { leader, .. } if leader != voter && leader != ServerId(0) => {
                 Fact::Ignored { voter, candidate }
             }
@@ -352,6 +356,7 @@ impl Past<'_> {
             _ => return Vec::new(),
         };
 
+        // In Multi-Paxos, each term belongs to one server, and the terms of a server are `OWNERS` apart.
         let terms_per_election = if self.world.protocol() == Protocol::Raft { 1 } else { raft_paxos::term::OWNERS };
         if Term(candidacy_term.0 + terms_per_election) < term {
             return Vec::new();

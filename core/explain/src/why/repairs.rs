@@ -74,7 +74,7 @@ pub(super) fn shortest_way(world: &World, goal: &Goal, mut repair: Vec<Action>) 
     let mut shortest = simulate(world, goal, &repair)?;
 
     for index in (0..repair.len()).rev() {
-        // Each action has already failed alone.
+        // The search has already tried each action alone (see `repairs`), so a pair cannot get shorter.
         if repair.len() <= 2 {
             break;
         }

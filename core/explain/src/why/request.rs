@@ -113,6 +113,7 @@ impl Past<'_> {
         let left = attempt.timeout.0.since(self.now());
         let since = self.when(|what| matches!(what, What::Asks { client, .. } if *client == id));
 
+        // The attempt has its answer but the operation goes on, so the client was refused and waits to retry.
         if !attempt.open {
             let mut reasons: Vec<Reason> = [Fact::AsksLater { client: id, server: asked, left }.since(since)].into();
             reasons.extend(self.no_leader());

@@ -60,7 +60,8 @@ pub struct Search {
     root: World,
     /// The plain repairs that are still to be tried, the next one last.
     repairs: Vec<Vec<Action>>,
-    /// The wait after which the cluster reaches the goal by itself.
+    /// The wait after which the cluster reaches the goal by itself. `try_repair` sets it, and `give_up` falls back on
+    /// it.
     unaided: Option<Vec<Step>>,
     nodes: Vec<SearchNode>,
     open: BinaryHeap<OpenNode>,
@@ -139,6 +140,7 @@ impl Search {
             if estimate <= MAX_STEPS && self.nodes.len() < MAX_WORLDS {
                 self.expand(node, depth);
             } else {
+                // The heap yields the lowest estimate first, so all nodes with a lower one are expanded.
                 self.give_up(estimate.saturating_sub(1));
             }
         }
@@ -259,7 +261,8 @@ fn settle(world: &mut World, trace: &mut Trace) {
     world.step_until(world.now(), MAX_EVENTS_AT_ONCE, trace);
 }
 
-/// Returns a number that identifies a world in this search. The order of its events does not matter.
+/// Returns a number that identifies a world in this search, whatever the order of the events that led to it. A step
+/// that changes none of these fields looks like a repetition, and is discarded.
 fn fingerprint(world: &World) -> u64 {
     let mut digest = Digest::new();
     world.now().hash(&mut digest);

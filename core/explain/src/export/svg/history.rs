@@ -73,7 +73,8 @@ pub fn history(excerpt: &Excerpt) -> String {
     canvas.finish()
 }
 
-/// Returns the calls of a client that were not over when an excerpt starts, with their times in the picture.
+/// Returns the calls of a client that were not over when an excerpt starts, with their times in the picture. It omits
+/// fillers, the writes with which the whiteboard builds a drawn log.
 fn bars_of<'c>(client: &'c Client, excerpt: &Excerpt, paced: Option<&Excerpt>) -> Vec<Stretch<&'c Call>> {
     let finished_earlier = match excerpt.start.world().client(client.id) {
         Some(at_start) => at_start.latest(usize::MAX).take_while(|call| call.result.is_some()).count(),

@@ -3,6 +3,8 @@
 //!
 //! The animation is built from *keyframes*, which are moments of a [`Film`]. To keep the file small, only the drawn
 //! messages and the captions ask for keyframes at their exact times. Other events that are close together share one.
+//!
+//! *Run time* is the simulator's clock. *Film time* adds pauses to it, for captions and for moves by hand.
 
 use alloc::collections::BTreeSet;
 use alloc::string::String;

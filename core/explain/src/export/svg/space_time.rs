@@ -52,6 +52,8 @@ const ABOVE_LINES: &str = " font-weight=\"bold\" stroke=\"#ffffff\" stroke-width
 
 /// Returns the space-time diagram of a part of a run.
 pub fn space_time(excerpt: &Excerpt) -> String {
+    // `shown` has the records and intervals on the diagram's clock. `excerpt` keeps the run's times and its final
+    // world.
     let paced = excerpt.paced();
     let shown = paced.as_ref().unwrap_or(excerpt);
     let layout = Layout::new(excerpt, shown.from, shown.to);
@@ -78,7 +80,8 @@ pub fn space_time(excerpt: &Excerpt) -> String {
     canvas.finish()
 }
 
-/// Returns the stops that have a beat, each with its time in the diagram. They are the landmarks where no time passes.
+/// Returns the time in the diagram and the index of each stop for which [`Pace`] has a beat (a pause). A stop is drawn
+/// at the end of its beat.
 fn stops_between_moves(pace: &Pace) -> Vec<(Time, usize)> {
     let stops = pace.beats.iter().enumerate().filter_map(|(index, beat)| match beat.cause {
         Cause::Stop(stop) => Some((beat.at + pace.time_of(index + 1), stop)),
