@@ -109,7 +109,7 @@ impl Budget {
     }
 
     /// Returns the limits for a solution of an exercise. Actions that are no faults have no limit, unless the exercise
-    /// names them.
+    /// names them. A budget does not remember what was named, so a limit that equals the default counts as unnamed.
     #[doc(hidden)]
     pub fn of_exercise(mut self) -> Budget {
         for kind in NO_FAULTS {

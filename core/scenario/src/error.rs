@@ -1,4 +1,7 @@
 //! The errors of a scenario's text: what is wrong, where, and what to write instead.
+//!
+//! The text in a [`Problem::Unknown`] or [`Problem::Expected`] also serves as a key: `document/parse.rs` matches
+//! "statement" and "action", and `repair/amount.rs` looks for "bytes" and "time".
 
 use alloc::format;
 use alloc::string::{String, ToString};

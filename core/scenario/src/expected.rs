@@ -29,6 +29,7 @@ fn can_cause(predicate: &Predicate, property: SafetyProperty, wanted: bool) -> b
         Predicate::And(parts) | Predicate::Or(parts) => parts.iter().any(|part| can_cause(part, property, wanted)),
         Predicate::Not(inner) => can_cause(inner, property, !wanted),
         Predicate::Violated(named) => wanted && *named == property,
+        // `safe` does not cover linearizability, which is checked only on request.
         Predicate::Safe => !wanted && property != SafetyProperty::Linearizability,
         Predicate::Linearizable => !wanted && property == SafetyProperty::Linearizability,
         _ => false,

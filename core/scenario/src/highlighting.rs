@@ -172,9 +172,11 @@ impl<'a> Highlighter<'a> {
         self.tokens.push(Token { at, class });
     }
 
+    /// Classifies the next word. The first matching arm wins, because a word such as `heartbeat` has several meanings.
     fn class(&self, word: Word<'_>) -> Class {
         let text = word.text;
         let is_first = self.tokens.is_empty();
+        // These three contain another statement, as in `card write x=1`.
         let may_start_statement = is_first || matches!(self.statement, "only" | "card" | "guide");
 
         match self.statement {

@@ -353,7 +353,7 @@ impl<'a> Line<'a> {
     }
 }
 
-/// Returns the end of the word at the start of `rest`.
+/// Returns the end of the word at the start of `rest`. `repair/scan.rs` has its own version of these rules.
 fn word_end(rest: &str) -> usize {
     for operator in ["!=", "<=", ">=", "=", "<", ">", "|"] {
         if rest.starts_with(operator) {

@@ -93,7 +93,8 @@ impl MessageChoice {
         Ok(MessageChoice { kind: Some(kind), is_first, fate, from, to, followed })
     }
 
-    /// Reads a line as it is displayed, which needs no parser and no list of servers.
+    /// Reads the output of `Display`, which is how `remark.rs` stores a choice inside an action. A new word must
+    /// therefore be added here, in `parse` and in `Display`.
     pub(crate) fn of_line(line: &str) -> Option<MessageChoice> {
         let text = line.strip_prefix("point messages ")?;
         let (text, to) = text.split_once(" to ").unwrap_or((text, ""));

@@ -7,5 +7,6 @@ pub const MOST_IN_FLIGHT: usize = 20_000;
 /// even at one instant.
 pub const MOST_IN_SPAN: u64 = 10_000;
 
-/// The same during a flood. The cluster no longer works, but its run has to end.
+/// The limit for 100 ms during a flood, which begins when [`MOST_IN_SPAN`] is exceeded. The cluster no longer works
+/// then, and the lower limit lets its run end sooner.
 pub const MOST_IN_SPAN_LATER: u64 = 1_000;

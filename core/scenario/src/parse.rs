@@ -265,9 +265,10 @@ pub(crate) struct Parser {
     /// The statements that were given and may occur only once.
     given: Vec<&'static str>,
     action_count: usize,
-    /// True after `ask`, and wherever the previous line is invalid or unknown and may have been a question.
+    /// True if the next action may be `because`. An `ask` sets it, and any other action or a new step clears it.
+    /// `recover` and `check_statement` set it too, because the line above is invalid or unknown there.
     allows_because: bool,
-    /// The earliest possible time of the last step.
+    /// The earliest possible time of the last step, below which no later `at` may go. A `when` counts as no wait.
     earliest: Time,
 }
 
@@ -289,6 +290,8 @@ impl Parser {
             .map_err(|error| leftover::of_second_statement(&line, &error, self.in_steps()).unwrap_or(error))
     }
 
+    /// Selects the parser for a line. `parse_statement` in `complete.rs` makes the same choice, and must follow
+    /// changes.
     fn read_statement(&mut self, mut line: Line<'_>) -> Result<()> {
         let Some(word) = line.take() else { return Ok(()) };
 
@@ -469,6 +472,7 @@ fn misplaced(line: &Line<'_>, word: Word<'_>, what: &'static str, time_keyword: 
         text @ ("safe" | "votes" | "linearizable" | "joint" | "quiet" | "violated" | "no" | "one") => {
             format!("expect {text}")
         }
+        // Only the header expects a "statement". There, `S1 term 2` lacks its `start`.
         text if what == "statement" && text.strip_prefix('S').is_some_and(|id| id.parse::<u64>().is_ok()) => {
             format!("start {text}")
         }

@@ -1,8 +1,8 @@
 //! The meaning of the actions that change nothing in the world.
 //!
-//! Programs match all variants of [`Action`], so later statements could get none of their own. `because` is stored as a
-//! note and `point messages` as a mark, each behind a line break, which no written text starts with. Only this module
-//! knows that.
+//! [`Action`] is released and users' code matches it exhaustively, so it cannot get new variants. `because` is
+//! therefore stored as a note and `point messages` as a mark, each behind a line break, which no written text starts
+//! with. Only this module knows that.
 
 use alloc::format;
 use alloc::string::String;

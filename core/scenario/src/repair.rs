@@ -147,6 +147,7 @@ impl RepairedText {
     /// Does the same for a document, and returns the repaired text, too.
     fn document(&self, written: &str) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
         let text = self.text();
+        // The first pass keeps the numbers of the repaired lines, which `locate` needs. The second stores the user's.
         if let Err(mistakes) = document::parse::runs(&text, &|line| line) {
             return Err(mistakes.into_iter().map(|error| self.locate(error, written)).collect());
         }
@@ -234,6 +235,7 @@ fn repair_statements(lines: &mut Vec<TrackedLine>, names: &Roster, wrap_width: O
     let mut uses_semicolons = false;
     let mut previous_statement: Option<usize> = None;
 
+    // Joining and splitting change the list. The second half of a split line is visited next.
     let mut index = 0;
     while index < lines.len() && mistakes < MAX_MISTAKES {
         let keyword = lines[index].statement();

@@ -6,6 +6,8 @@
 //! `settings/define.rs` explains each line of a row.
 //!
 //! [`Settings`] is released and cannot grow, so a new setting is a statement: see `document/statements.rs`.
+//!
+//! The `config` functions run in the order of the rows, so `never-leads` must follow `pre-vote`, which it overrides.
 
 #[macro_use]
 mod define;

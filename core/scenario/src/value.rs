@@ -52,8 +52,8 @@ impl<'a> Value<'a> {
         fields.iter().find(|(known, _)| known == name).map(|(_, value)| value)
     }
 
-    /// Returns the value of the first field with one of these names. `voted_for`, `votedFor` and `VotedFor` are the
-    /// same name.
+    /// Returns the value of the first field with one of these names. Write each name in lower case and without
+    /// separators: `votedfor` finds `voted_for`, `votedFor` and `VotedFor`.
     pub fn any(&self, names: &[&str]) -> Option<&Value<'a>> {
         let Value::Map(fields) = self else { return None };
 
@@ -84,7 +84,7 @@ impl<'a> Value<'a> {
     }
 }
 
-/// Returns true if a name is equal to another one, apart from its case and the separators of its words.
+/// Returns true if `name`, in lower case and without the separators of its words, is `plain`.
 #[doc(hidden)]
 pub fn alike(name: &str, plain: &str) -> bool {
     let letters = name.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| byte.to_ascii_lowercase());
@@ -122,7 +122,7 @@ impl<'a> ValueParser<'a> {
                 self.at += 1;
                 Ok(Value::Text(Cow::Borrowed(self.word()?)))
             }
-            // A tag of EDN names the type of a map.
+            // A tag of EDN, as in `#my.Op{:f :read}`, names the type of the next value, and is skipped.
             b'#' => {
                 self.at += 1;
                 if self.peek() != Some(b'{') {

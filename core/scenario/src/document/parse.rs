@@ -141,6 +141,7 @@ pub(crate) fn first_word<'a>(line: &Line<'a>) -> &'a str {
 
 /// Refuses control characters, except in the texts that [`statements`] cleans.
 fn check_characters(line: Line<'_>) -> Result<()> {
+    // `takes` is the syntax that the reference shows, such as `TEXT` or `NAME: TEXT`.
     match statements::find(after_only(line)) {
         Some((row, _)) if row.takes == "TEXT" => Ok(()),
         Some((row, mut rest)) if row.takes.ends_with(": TEXT") => rest.take_until(':').check_characters(),
@@ -170,6 +171,7 @@ fn take_only(line: &mut Line<'_>, run_count: usize) -> Result<Option<Vec<usize>>
 /// Returns the lines of a run, each after its `only`. The `only` of a trigger applies to the whole step.
 fn lines_of_run<'a>(lines: &[Line<'a>], run: usize, run_count: usize, mistakes: &mut Vec<ParseError>) -> Vec<Line<'a>> {
     let mut own = Vec::new();
+    // Each trigger sets this for the lines up to the next one. The header has no trigger, so it starts as true.
     let mut has_step = true;
     for mut line in lines.iter().copied() {
         let starts_step = is_trigger(first_word(&after_only(line)));
@@ -273,7 +275,8 @@ fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> 
     }
     check_switches(runs, switches)?;
 
-    // A needless `only 1` makes a lesson, too, and leaves no other trace.
+    // The text may be a lesson only because of a needless `only 1`, which the formatter drops. A `show` with all parts
+    // keeps it a lesson.
     if runs[0].extras == Extras::default() {
         runs[0].extras.shown_parts = Some(PICTURE_PARTS.into());
     }

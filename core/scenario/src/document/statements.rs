@@ -48,7 +48,9 @@ pub(crate) const LOST_WRITE: &str = "a saved write is lost";
 /// The expected context of a `point` line, for errors.
 pub(super) const STOP_ABOVE_POINT: &str = "a step with a \"stop\" above \"point\"";
 
-/// All statements in the order of the reference.
+/// All statements in the order of the reference, which starts its table for lessons and levels at `show`.
+///
+/// `takes` is more than documentation: the parser and the highlighter recognise a free text by `TEXT` in it.
 pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
     Statement {
         word: "drawn",
@@ -387,7 +389,7 @@ fn level(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<(
 fn link_name(line: &mut Line<'_>, what: &'static str) -> Result<String> {
     let name = line.want(what)?;
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    // A link calls shipped levels by their numbers, too, and ends with "end".
+    // A link can also name a built-in level by its number, and the word "end" is reserved there.
     let is_unambiguous = name.text.starts_with(|first: char| first.is_ascii_lowercase()) && name.text != "end";
     if !is_unambiguous || name.text.len() > MAX_LINK_NAME || !name.text.bytes().all(is_allowed) {
         return Err(line.error(name, Problem::Expected(what)));

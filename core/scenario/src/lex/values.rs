@@ -2,6 +2,8 @@
 //!
 //! A method that ends in `_of` takes nothing from the line. It parses `text`, which is all or part of `word`, such as
 //! `20ms` in `10ms..20ms`. Errors point at `word`, and `what` describes the expected value in them.
+//!
+//! `repair/amount.rs` recognises an expected time or size by the words "time" and "bytes" in that description.
 
 use alloc::format;
 use alloc::string::String;

@@ -349,6 +349,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         parse: Parse::Other(|line| {
             let key = line.key()?;
             line.want_word("ttl", "the time to live of the lock, such as \"ttl 10s\"")?;
+            // `request` replaces the owner by the client after `by`.
             request(Operation::Lock { key, owner: ClientId(1), ttl: line.time(MIN_TTL)? }, line)
         }),
     },

@@ -66,6 +66,7 @@ pub(crate) fn complete_in(kind: Option<DocumentKind>, text: &str, at: usize) -> 
     let word_end = cursor + text[cursor..line_end].find(ends_word).unwrap_or(line_end - cursor);
 
     let context = CursorContext { kind, above: &text[..line_start], before, names: &names };
+    // The probe fills `expected_words`, so it must come first.
     let hint = context.probe();
     let expected_words = names.expected_words.take();
 
@@ -165,7 +166,8 @@ impl CursorContext<'_> {
         line.looks_for(CURSOR, self.kind.into_iter().flat_map(document::statements::words));
     }
 
-    /// Runs the parser of the line's statement, if it is a known one, and discards the value.
+    /// Runs the parser of the line's statement, if it is a known one, and discards the value. The cases mirror
+    /// `Parser::read_statement`.
     fn parse_statement(&self, mut line: Line<'_>, in_steps: bool) -> Result<()> {
         if let Some(kind) = self.kind
             && let Some((extra, mut rest)) = document::statements::find(line)

@@ -15,6 +15,7 @@ pub(super) fn of_second_statement(line: &Line<'_>, error: &ParseError, in_steps:
         return None;
     }
 
+    // A column counts characters from 1, while slicing needs bytes.
     let (start, _) = line.whole().char_indices().nth(error.column as usize - 1)?;
     let mut rest = &line.whole()[start..];
     for filler in ["and ", "then "] {

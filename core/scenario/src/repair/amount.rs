@@ -1,4 +1,7 @@
 //! Repairs *amounts*: numbers with a unit, such as `1,5 Sec`, and ranges of them.
+//!
+//! `line` has plain signs in place of typographic ones, and all positions are indexes into it. A repair is only a
+//! proposal, which the caller keeps if the parser then gets further.
 
 use alloc::format;
 use alloc::string::String;

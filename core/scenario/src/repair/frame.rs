@@ -38,6 +38,7 @@ impl PastedScenario {
         let mut lines = split(text);
         let Some(opening) = find_opening(&lines, 0) else { return Ok(PastedScenario { lines, wrap_width: None }) };
 
+        // The range of a quotation must be found while the lines still have their `>`.
         let prefix = LinePrefix::of(&lines[opening.line].plain()[..opening.start]);
         let candidates = match prefix {
             LinePrefix::Quote(depth) => quoted_lines(&lines, opening.line, depth),
@@ -128,6 +129,7 @@ fn split(text: &str) -> Vec<TrackedLine> {
 
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
+        // From here on, `column` is that of the next character, which `push` and `skip` expect.
         column += 1;
         let line = lines.last_mut().expect("there is a line from the start");
         match c {

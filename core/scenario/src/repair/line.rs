@@ -173,6 +173,7 @@ impl TrackedLine {
     fn replace(&mut self, range: Range<usize>, text: &str) {
         const LOOKAHEAD: usize = 3;
 
+        // `old` walks along the replaced characters. If the new text is longer, its rest shares the last origin.
         let last_old = range.end.saturating_sub(1).max(range.start);
         let mut old = range.start;
         let mut origins = Vec::new();
@@ -221,6 +222,7 @@ impl TrackedLine {
             }
 
             let Err(next_error) = check(&line.text()) else { return Some((line, Ok(()))) };
+            // A replacement shifts the positions in the line, so progress is measured in origins.
             let is_past_word = line.origin(position_of(&next_error)) >= word_end;
             let fixes_syntax = is_syntax_error(error) && !is_syntax_error(&next_error);
             if is_past_word || fixes_syntax {
@@ -241,6 +243,7 @@ fn first_word(chars: impl Iterator<Item = char>) -> String {
     letters.take_while(|c| c.is_alphanumeric() || *c == '-').map(|c| c.to_ascii_lowercase()).collect()
 }
 
+/// Returns true if the parser has not understood a word, as opposed to refusing its meaning, such as a missing server.
 fn is_syntax_error(error: &ParseError) -> bool {
     use Problem::{Expected, Leftover, NextLine, OneOf, Opening, Superfluous, Unknown};
     matches!(error.problem, Expected(_) | Leftover | NextLine(_) | OneOf(_) | Opening | Superfluous(_) | Unknown(_))

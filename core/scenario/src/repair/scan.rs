@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 
-/// Returns the end of the parser's word that begins here.
+/// Returns the end of the word that begins here. The signs that end it are those of `word_end` in `lex.rs`.
 pub(super) fn word_end(line: &[char], at: usize) -> usize {
     if matches!(line.get(at), Some('=' | '<' | '>' | '|')) {
         return at + 1;

@@ -126,6 +126,7 @@ impl EditedRule {
         let Differences { first, first_usual, has_lower, has_higher } = self.differences();
         let Some(example) = first_usual.or(first) else { return Comparison::Same };
 
+        // `Lower` means that answers below the paper's are safe, where `false` is below `true`.
         match self.rule.row().safe {
             Safe::All => Comparison::Stricter(example),
             Safe::Lower if !has_higher => Comparison::Stricter(example),

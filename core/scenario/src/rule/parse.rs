@@ -168,6 +168,7 @@ impl<'a> ExpressionParser<'_, 'a> {
             && let Some(operator) = Operator::find(word.text).filter(|operator| operator.precedence() >= min_precedence)
         {
             self.take(word)?;
+            // The higher minimum makes operators group from the left: `a - b - c` is `(a - b) - c`.
             let right = self.operand(operator.precedence() + 1)?;
             left = self.pair(operator, left, right)?;
         }
@@ -270,6 +271,7 @@ impl<'a> ExpressionParser<'_, 'a> {
     /// Parses the value at the start of an operand: a literal, an input, parentheses, `not`, `if`, `min` or `max`.
     fn primary(&mut self) -> Result<Operand> {
         let Some(word) = self.peek() else { return Err(self.expected_value(None)) };
+        // Completion parses a line that ends in `CURSOR`. Building the error records the words to offer.
         if word.text == CURSOR {
             return Err(self.expected_value(Some(word)));
         }

@@ -6,6 +6,8 @@ use super::super::MAX_NUMBER;
 use super::super::message_kind::MessageKind;
 
 /// A value in an expression.
+///
+/// The order of the variants matters: comparisons in expressions use the derived `Ord`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Value {
     /// No value, such as the term of an entry that a log does not have. Smaller than every number.

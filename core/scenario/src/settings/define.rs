@@ -208,6 +208,7 @@ macro_rules! scopes {
 }
 
 /// Generates a default as text or as a value: `text 50 ms` is `"50ms"`, and `value 50 ms` is `Time::millis(50)`.
+/// The first matching arm wins, so the units that need a conversion come before the general `$unit`.
 macro_rules! default {
     (text $from:literal ms..$to:literal ms) => {
         concat!($from, "ms..", $to, "ms")

@@ -96,6 +96,7 @@ pub(crate) fn parse_set(line: &mut Line<'_>) -> Result<Vec<Set>> {
         return Err(line.unknown(word, Problem::Unknown("setting"), TABLE.iter().map(|setting| setting.name)));
     };
 
+    // This only serves completion, which offers the default as a value.
     line.looks_for(line.peek().map_or("", |word| word.text), [setting.default]);
     let changes = values(setting, line)?;
     let scopes = if line.take_if("on") { scopes(setting, line)? } else { Vec::from([Scope::All]) };
