@@ -1,4 +1,7 @@
 //! The whole answer for a table of logs, in sentences.
+//!
+//! The *winners* are the servers that can win the next election or a later one. An entry can be lost if a winner lacks
+//! it. A leader is *stranded* if it runs but is no winner, because its voters are down.
 
 use alloc::format;
 use alloc::string::String;
@@ -7,10 +10,9 @@ use alloc::vec::Vec;
 use raft_core::{Index, ServerId, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{
-    Candidate, Cell, Commitments, Committed, Contradiction, Election, Fate, LogTable, MOST_SERVERS, Origin, Outlook,
-    SearchInput, ServerLog, end,
-};
+use super::contradiction::Refutation;
+use super::history::{Constraint, History, SearchInput};
+use super::{Candidate, Cell, Committed, Contradiction, Fate, LogTable, MOST_SERVERS, Origin, Outlook, ServerLog, end};
 
 /// The past and the future of logs that can exist.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -43,51 +45,67 @@ pub struct EntryRisk {
 impl LogTable {
     /// Returns the answer, or the reason why no run leads to the logs.
     pub fn answer(&self) -> Result<LogAnswer, Contradiction> {
-        let (view, facts, elections) = self.search().map_err(|reason| self.explained(reason))?;
         let logs = &self.logs;
+        let (input, shortest) = self.search().map_err(|reason| self.with_larger_cluster(reason))?;
         let winners = logs.winners(&self.down);
-        let outlook = logs.outlook_of(&view, &self.down, &winners);
-        let certain = outlook.entries.iter().rfind(|fate| fate.committed == Committed::Yes);
-        let commits = certain.map(|fate| view.commits_of(fate.at)).unwrap_or_default();
-        let committing = commits.into_iter().filter_map(|entry| logs.find(&view, Some(entry), None));
-        let (facts, mut elections) = committing.min_by_key(|(_, run)| run.len()).unwrap_or((facts, elections));
+        let outlook = logs.outlook_of(&input, &self.down, &winners);
+
+        let mut history = self.committing_history(&input, &outlook).unwrap_or(shortest);
         let mut last_steps = String::new();
         if let Some((server, _)) = self.leader()
-            && let Some(last) = elections.last_mut()
+            && let Some(last) = history.elections.last_mut()
         {
+            // The search gave the leader an extra entry to make it lead. The run must not append that one.
             last.end = end(&logs.servers[last.leader].log);
             last_steps += &format!("expect {server} is leader\n");
         }
         last_steps += &self.crashes();
+
         let after_restarts = if self.down.is_empty() { winners.clone() } else { logs.winners(&[]) };
         Ok(LogAnswer {
-            origin: logs.origin(&facts, &elections, &last_steps),
-            history: elections.iter().map(|election| logs.victory(election)).collect(),
-            candidates: outlook.candidates.iter().map(|candidate| self.chance(candidate)).collect(),
+            origin: logs.origin(&history, &last_steps),
+            history: history.elections.iter().map(|election| logs.victory(election)).collect(),
+            candidates: outlook.candidates.iter().map(|candidate| self.candidate_text(candidate)).collect(),
             risks: outlook.entries.iter().map(|fate| self.risk(fate, &outlook, &winners, &after_restarts)).collect(),
             missing_fact: self.missing_fact(&outlook),
             outlook,
         })
     }
 
-    /// Names the last leader if a search confirms that this fact is enough, and else a commit index.
+    /// Returns the shortest history that commits the last certainly committed entry; `None` without such an entry.
+    fn committing_history(&self, input: &SearchInput, outlook: &Outlook) -> Option<History> {
+        let certain = outlook.entries.iter().rfind(|fate| fate.committed == Committed::Yes)?;
+        let commits = input.commits_of(certain.at).into_iter();
+        let histories = commits.filter_map(|commit| self.logs.find_history(input, Constraint::Committed(commit)));
+        histories.min_by_key(|history| history.elections.len())
+    }
+
+    /// Suggests a fact with which the last entry that is perhaps committed is certainly so.
     fn missing_fact(&self, outlook: &Outlook) -> Option<Text> {
-        let open = outlook.entries.iter().rfind(|it| it.committed == Committed::Maybe && it.at.index >= self.first)?.at;
+        let is_uncertain = |fate: &&Fate| fate.committed == Committed::Maybe && fate.at.index >= self.first;
+        let entry = outlook.entries.iter().rfind(is_uncertain)?.at;
+        let index = entry.index;
+
+        // It may be enough that the first server with the newest log is the leader.
         let newest = self.logs.servers.iter().rev().max_by_key(|row| end(&row.log))?;
-        let (led, index) = (LogTable { leader: Some(newest.server), ..self.clone() }, open.index);
-        let decides = || led.search().is_ok_and(|(view, ..)| led.logs.committed(&view, open) == Committed::Yes);
-        Some(match led.leader().filter(|_| self.leader.is_none() && decides()) {
-            Some((server, term)) => text!(
+        let with_leader = LogTable { leader: Some(newest.server), ..self.clone() };
+        if self.leader.is_none()
+            && let Some((server, term)) = with_leader.leader()
+            && let Ok((input, _)) = with_leader.search()
+            && with_leader.logs.committed(&input, entry) == Committed::Yes
+        {
+            return Some(text!(
                 "The log of {server} is committed up to entry {index} if {server} led term {term} and no later term had a leader. If so, write \"leader\" for {server}.",
                 server,
                 index,
                 term
-            ),
-            None => text!(
-                "The logs do not show in which term entry {index} reached a majority. If a server knows that it is committed, write \"commit {index}\" for this server.",
-                index
-            ),
-        })
+            ));
+        }
+
+        Some(text!(
+            "The logs do not show in which term entry {index} reached a majority. If a server knows that it is committed, write \"commit {index}\" for this server.",
+            index
+        ))
     }
 
     /// Returns the scenario that continues with these logs. Its servers start as followers.
@@ -99,40 +117,46 @@ impl LogTable {
         self.down.iter().map(|server| format!("crash {server}\n")).collect()
     }
 
-    pub(super) fn search(&self) -> Result<(SearchInput, Commitments, Vec<Election>), Contradiction> {
-        let (facts, elections) = self.logs.elections_or_unelected().map_err(|error| {
-            let (reason, unelected) = *error;
+    /// Returns a history that ends with the table's leader, if it has one, and the input for further searches.
+    pub(super) fn search(&self) -> Result<(SearchInput, History), Contradiction> {
+        let history = self.logs.history().map_err(|refutation| {
+            let Refutation { reason, unelected } = *refutation;
+            // The reason already has one example, so only a list of two or more servers adds something.
             let refusals = unelected.and_then(|chain| self.logs.refusals(chain, 2));
             Contradiction { text: Text::sentences([reason.text].into_iter().chain(refusals)), ..reason }
         })?;
-        let Some((server, term)) = self.leader() else { return Ok((SearchInput::new(&self.logs), facts, elections)) };
-        let place = self.logs.servers.iter().position(|row| row.server == server).expect("the leader has a log");
-        self.check_leader(&self.logs.servers[place], term)?;
-        let view = SearchInput::new(&self.logs).led_by(place, term);
-        if let Some((facts, elections)) = self.logs.find(&view, None, None) {
-            return Ok((view, facts, elections));
+        let Some((server, term)) = self.leader() else { return Ok((SearchInput::new(&self.logs), history)) };
+
+        let leader = self.logs.row_of(server).expect("the leader has a log");
+        self.check_leader(&self.logs.servers[leader], term)?;
+        let input = SearchInput::new(&self.logs).led_by(leader, term);
+        if let Some(history) = self.logs.find_history(&input, Constraint::None) {
+            return Ok((input, history));
         }
+
         let verdict = text!("No run to these logs ends with {server} as the leader of term {term}.", server, term);
-        let chain = *view.chains.last().expect("the leader's term has an entry");
+        let chain = *input.chains.last().expect("the leader's term has an entry");
         let text = Text::sentences([verdict].into_iter().chain(self.logs.refusals(chain, 1)));
-        Err(Contradiction { text, cells: [Cell { server, index: Index(0) }; 2] })
+        Err(Contradiction { text, cells: [Cell::of_server(server); 2] })
     }
 
     /// Fails if the logs show without a search that a server does not lead the newest term.
     fn check_leader(&self, leader: &ServerLog, term: Term) -> Result<(), Contradiction> {
-        let (server, own) = (leader.server, end(&leader.log));
-        let fail = |text, other, index| {
-            Err(Contradiction { text, cells: [Cell { server, index: Index(0) }, Cell { server: other, index }] })
-        };
+        let server = leader.server;
+        let leader_end = end(&leader.log);
+        let fail = |text, cell| Err(Contradiction { text, cells: [Cell::of_server(server), cell] });
+
         for row in &self.logs.servers {
-            let (other, last) = (row.server, end(&row.log));
+            let other = row.server;
+            let last = end(&row.log);
+            let last_cell = Cell { server: other, index: last.index };
             let newer = last.term.max(row.term.unwrap_or_default());
             if newer > term {
                 let text =
                     text!("{server} does not lead the newest term: {other} has term {newer}.", server, other, newer);
-                return fail(text, other, if last.term == newer { last.index } else { Index(0) });
+                return fail(text, if last.term == newer { last_cell } else { Cell::of_server(other) });
             }
-            if last.term == term && last > own {
+            if last.term == term && last > leader_end {
                 let text = text!(
                     "{server} cannot be the leader of term {term}: it lacks entry {index} of this term, which {other} has.",
                     server,
@@ -140,21 +164,24 @@ impl LogTable {
                     index = last.index,
                     other
                 );
-                return fail(text, other, last.index);
+                return fail(text, last_cell);
             }
         }
-        if term == Term(0) || self.logs.no_op && own.term < term {
-            let text = match term {
-                Term(0) => "Term 0 has no leader.".into(),
-                _ => text!("{server} cannot be the leader of term {term}: it lacks its own empty entry.", server, term),
-            };
-            return fail(text, server, own.index);
+
+        let last_cell = Cell { server, index: leader_end.index };
+        if term == Term(0) {
+            return fail("Term 0 has no leader.".into(), last_cell);
+        }
+        if self.logs.no_op && leader_end.term < term {
+            let text =
+                text!("{server} cannot be the leader of term {term}: it lacks its own empty entry.", server, term);
+            return fail(text, last_cell);
         }
         Ok(())
     }
 
-    /// Adds the larger cluster that an exam can mean.
-    fn explained(&self, reason: Contradiction) -> Contradiction {
+    /// Adds a hint if more servers make the logs possible, because an exam may print only a part of its cluster.
+    fn with_larger_cluster(&self, reason: Contradiction) -> Contradiction {
         let larger = self.larger_cluster().map(|count| {
             text!("A cluster of {count} servers can have these logs, if its other servers have empty logs.", count)
         });
@@ -165,14 +192,19 @@ impl LogTable {
     fn larger_cluster(&self) -> Option<usize> {
         let mut larger = self.clone();
         let is_new = |server: &ServerId| self.logs.servers.iter().all(|row| row.server != *server);
-        (1..).map(ServerId).filter(is_new).take(MOST_SERVERS - self.logs.servers.len()).find_map(|server| {
+        for server in (1..).map(ServerId).filter(is_new).take(MOST_SERVERS - self.logs.servers.len()) {
             larger.logs.servers.push(ServerLog { server, log: Vec::new(), term: None, vote: None, commit: Index(0) });
-            Some(larger.logs.servers.len()).filter(|count| count % 2 == 1 && larger.search().is_ok())
-        })
+            let count = larger.logs.servers.len();
+            if count % 2 == 1 && larger.search().is_ok() {
+                return Some(count);
+            }
+        }
+        None
     }
 
-    fn chance(&self, candidate: &Candidate) -> Text {
+    fn candidate_text(&self, candidate: &Candidate) -> Text {
         let server = candidate.server;
+        // A running candidate is one of its own voters.
         match candidate.voters.len() {
             0 => text!("{server} is down.", server),
             1 if !candidate.can_win && !self.down.is_empty() => {
@@ -182,23 +214,34 @@ impl LogTable {
         }
     }
 
-    /// `after_restarts` are the winners if the servers that are down return.
+    /// Answers "Can this entry be lost?". `after_restarts` are the winners if the servers that are down return.
     fn risk(&self, fate: &Fate, outlook: &Outlook, winners: &[ServerId], after_restarts: &[ServerId]) -> EntryRisk {
-        let has_it = |server: &ServerId| fate.servers.contains(server);
-        // A leader whose voters are down wins no election, but it still copies its log. The outlook leaves this out.
-        let stranded = self.leader.filter(|leader| !self.is_down(*leader) && !winners.contains(leader));
-        let is_doomed = fate.lost_if_wins.is_some() && stranded.is_none() && !winners.iter().any(has_it);
-        let is_open = fate.lost_if_wins.is_none() && fate.committed != Committed::Yes;
-        let text = match stranded.filter(|_| is_open) {
-            _ if is_doomed && after_restarts.iter().any(has_it) => {
-                "yes, no future leader has it, unless a server returns".into()
-            }
-            _ if is_doomed => "yes, no future leader has it".into(),
-            Some(server) if !has_it(&server) => text!("yes, the leader {server} lacks it", server),
-            Some(_) if !winners.is_empty() => "unknown".into(),
-            _ if is_open && !after_restarts.iter().all(has_it) => "no, unless a server returns".into(),
-            _ => outlook.loss_to(&winners.iter().copied().filter(|server| !has_it(server)).collect::<Vec<_>>()),
+        let has_entry = |server: &ServerId| fate.servers.contains(server);
+        let stranded = self.stranded_leader(winners);
+
+        let is_doomed = fate.lost_if_wins.is_some() && stranded.is_none() && !winners.iter().any(has_entry);
+        if is_doomed {
+            let text = if after_restarts.iter().any(has_entry) {
+                "yes, no future leader has it, unless a server returns"
+            } else {
+                "yes, no future leader has it"
+            };
+            return EntryRisk { text: text.into(), is_doomed };
+        }
+
+        // No winner lacks such an entry, but the outlook ignores restarts, and that a stranded leader copies its log.
+        let only_seems_safe = fate.lost_if_wins.is_none() && fate.committed != Committed::Yes;
+        let text = match (only_seems_safe, stranded) {
+            (true, Some(server)) if !has_entry(&server) => text!("yes, the leader {server} lacks it", server),
+            (true, Some(_)) if !winners.is_empty() => "unknown".into(),
+            (true, _) if !after_restarts.iter().all(has_entry) => "no, unless a server returns".into(),
+            _ => outlook.loss_to(&winners.iter().copied().filter(|server| !has_entry(server)).collect::<Vec<_>>()),
         };
         EntryRisk { text, is_doomed }
+    }
+
+    /// Returns the leader if it runs, but could not win an election.
+    pub(super) fn stranded_leader(&self, winners: &[ServerId]) -> Option<ServerId> {
+        self.leader.filter(|leader| !self.is_down(*leader) && !winners.contains(leader))
     }
 }

@@ -11,18 +11,25 @@
 //!    everyone (§5.4.1).
 //! 3. A majority must need no newer log than the leader has.
 //!
-//! These steps leave no choice. The only choice is in the terms without entries in the picture: their leaders copy
-//! older entries. The search tries to do without them, then with one, and so on, so its run has the fewest elections.
+//! These steps leave no choice. The only choice is in the terms without entries in the logs: such a term can have a
+//! *copying election*, whose leader only copies older entries. The search tries to do without them, then with one, and
+//! so on, so its run has the fewest elections.
+//!
+//! - A server is an index into the logs, and a log is identified by its last entry, its *end*.
+//! - A *chain* is the entries of one term.
+//! - A server is *free* while it needs no log, and *active* in all terms up to its current one.
+//! - To *undo* a term is to compute the [`Moment`] before it. `None` is a dead end, after which the search backtracks.
+//!   A function that has a choice takes the rest of the search as `then`, and calls it for each option.
 
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::cell::RefCell;
 
 use raft_core::compact;
-use raft_core::{Index, Position, Term};
+use raft_core::{Position, Term};
 
-/// The maximum number of servers.
-pub(super) const MOST_SERVERS: usize = 7;
+use super::MOST_SERVERS;
+use super::log::{Chain, EMPTY, end, has};
 
 /// Some servers, one bit each.
 pub(super) type ServerSet = u8;
@@ -36,12 +43,13 @@ pub(super) struct LearnedCommit {
 }
 
 /// The logs that a run must produce, and facts about the run.
-#[derive(Clone, Debug)]
 pub(super) struct ElectionSearch<'a> {
     /// The terms of each server's entries. All of them are prefixes of one tree, and each term has one leader.
     pub logs: &'a [Vec<Term>],
-    /// The current term of each server, if it is known: the server does nothing in later terms.
-    pub until: &'a [Option<Term>],
+    /// The chains of these logs, in ascending order.
+    pub chains: &'a [Chain],
+    /// The current term of each server, if it is known.
+    pub current_terms: &'a [Option<Term>],
     /// The vote of each server in its current term, if it is known.
     pub votes: &'a [Option<usize>],
     /// A new leader appends an empty entry.
@@ -53,16 +61,24 @@ pub(super) struct ElectionSearch<'a> {
     /// The commits that particular servers must know of.
     pub learns: &'a [LearnedCommit],
     /// An entry that must not be committed.
-    pub open: Option<Position>,
-    /// The terms whose leaders need votes; without any, all leaders need them. This finds the terms that make the logs
+    pub uncommitted: Option<Position>,
+    /// The terms whose leaders need a majority; all terms if it is empty. A short list tests which terms make the logs
     /// impossible.
-    pub only: &'a [Term],
-    /// The moments without a way to the start.
-    pub failed: RefCell<BTreeSet<DeadEnd>>,
+    pub majority_terms: &'a [Term],
+    /// The stages that have failed, each with its needed logs in ascending order.
+    pub dead_ends: RefCell<BTreeSet<(Stage, [Position; MOST_SERVERS])>>,
 }
 
-/// The place of a moment in the search, and the needed logs in ascending order.
-pub(super) type DeadEnd = ([usize; 3], [Position; MOST_SERVERS]);
+/// The elections that are left to undo.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Stage {
+    /// The index of the newest chain that is left.
+    chain: usize,
+    /// The number of copying elections in the terms right after this chain.
+    copying_after: usize,
+    /// The number of copying elections anywhere before it.
+    copying_before: usize,
+}
 
 /// A term with a leader.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -79,83 +95,58 @@ pub(super) struct Election {
     pub copies: Vec<(usize, Position)>,
 }
 
-/// The entries of one term.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Chain {
-    pub term: Term,
-    /// The entry before the first one.
-    pub start: Position,
-    /// The last entry.
-    pub end: Position,
+impl Election {
+    fn set_copy(&mut self, server: usize, last: Position) {
+        self.copies.retain(|(receiver, _)| *receiver != server);
+        self.copies.push((server, last));
+    }
 }
 
-/// The needs of the servers at one moment, and the elections after it.
-#[derive(Clone, Debug)]
-struct Needs {
-    /// The end of the log that each server needs. Zero if its log can be empty.
+/// The needs of the servers between two terms, and the elections after that.
+#[derive(Clone)]
+struct Moment {
+    /// The end of the log that each server needs; [`EMPTY`] for a free server.
     needs: [Position; MOST_SERVERS],
-    /// For a server that needs nothing: the term in which it gets entries next, and the last one of them.
-    next: [Option<(Term, Position)>; MOST_SERVERS],
+    /// For a free server: the term in which it gets entries next, and the last one of them.
+    next_copy: [Option<(Term, Position)>; MOST_SERVERS],
     /// The known votes of this term and of all later ones are checked.
-    checked: Term,
-    /// The elections, the last one first.
+    votes_checked_from: Term,
+    /// The undone elections, the newest first. The one that is being undone is therefore the last.
     elections: Vec<Election>,
 }
 
-const EMPTY: Position = Position { term: Term(0), index: Index(0) };
-
-/// Returns the end of a log, or of its first entries.
-pub(super) fn end(log: &[Term]) -> Position {
-    Position { term: log.last().copied().unwrap_or_default(), index: Index(log.len() as u64) }
-}
-
-/// Returns true if a log has this entry.
-pub(super) fn has(log: &[Term], entry: Position) -> bool {
-    entry == EMPTY || entry.index.0.checked_sub(1).and_then(|place| log.get(place as usize)) == Some(&entry.term)
-}
-
-/// Returns the number of entries with which both logs start.
-pub(super) fn common(one: &[Term], other: &[Term]) -> usize {
-    one.iter().zip(other).take_while(|(one, other)| one == other).count()
-}
-
-/// Returns the ends of the needed logs, in ascending order.
-fn ends(moment: &Needs) -> Vec<Position> {
-    let mut ends: Vec<Position> = moment.needs.iter().copied().filter(|need| *need != EMPTY).collect();
-    compact::sort(&mut ends);
-    ends.dedup();
-    ends
-}
-
-/// Returns the entries of each term, in ascending order.
-pub(super) fn chains(logs: &[Vec<Term>]) -> Vec<Chain> {
-    let mut chains: Vec<Chain> = Vec::new();
-    for log in logs {
-        for (place, term) in log.iter().enumerate() {
-            let (start, end) = (end(&log[..place]), end(&log[..=place]));
-            match chains.iter_mut().find(|chain| chain.term == *term) {
-                Some(chain) => chain.end = chain.end.max(end),
-                None => chains.push(Chain { term: *term, start, end }),
-            }
-        }
+impl Moment {
+    fn is_free(&self, server: usize) -> bool {
+        self.needs[server] == EMPTY
     }
-    compact::sort_by_key(&mut chains, |chain| chain.term);
-    chains
+
+    /// Returns the ends of the different needed logs, in ascending order.
+    fn needed_logs(&self) -> Vec<Position> {
+        let mut ends: Vec<Position> = self.needs.iter().copied().filter(|need| *need != EMPTY).collect();
+        compact::sort(&mut ends);
+        ends.dedup();
+        ends
+    }
 }
 
 impl ElectionSearch<'_> {
     /// Returns the elections of a shortest run, in order; `None` if no run has these logs.
     pub fn run(&self) -> Option<Vec<Election>> {
-        let chains = chains(self.logs);
         let mut needs = [EMPTY; MOST_SERVERS];
         for (need, log) in needs.iter_mut().zip(self.logs) {
             *need = end(log);
         }
-        let (next, checked) = ([None; MOST_SERVERS], Term(u64::MAX));
-        let last = Needs { needs, next, checked, elections: Vec::new() };
-        // Each additional election frees a server, and none is needed for the last one.
-        let found = (0..self.logs.len().max(1)).find_map(|more| self.before(&last, &chains, chains.len(), more))?;
-        Some(found.elections.into_iter().rev().collect())
+        let last = Moment {
+            needs,
+            next_copy: [None; MOST_SERVERS],
+            votes_checked_from: Term(u64::MAX),
+            elections: Vec::new(),
+        };
+
+        // Each copying election frees a server, and none is needed for the last server.
+        let first =
+            (0..self.logs.len().max(1)).find_map(|copying| self.undo_chains(&last, self.chains.len(), copying))?;
+        Some(first.elections.into_iter().rev().collect())
     }
 
     fn quorum(&self) -> u32 {
@@ -174,299 +165,353 @@ impl ElectionSearch<'_> {
     }
 
     fn is_active(&self, server: usize, term: Term) -> bool {
-        self.until[server].is_none_or(|until| until >= term)
+        self.current_terms[server].is_none_or(|current| current >= term)
     }
 
-    /// Undoes the terms before `chains[count]`, with `more` elections of terms that have no entries here.
-    fn before(&self, moment: &Needs, chains: &[Chain], count: usize, more: usize) -> Option<Needs> {
-        let Some(previous) = count.checked_sub(1) else {
-            if more > 0 {
+    fn has_known_terms(&self) -> bool {
+        self.current_terms.iter().any(Option::is_some)
+    }
+
+    /// Undoes the first `count` chains and exactly `copying` copying elections. Returns the start of the run.
+    fn undo_chains(&self, moment: &Moment, count: usize, copying: usize) -> Option<Moment> {
+        let Some(chain) = count.checked_sub(1) else {
+            if copying > 0 {
                 return None;
             }
             return self.check_votes(moment, Term(0), &|moment| Some(moment.clone()));
         };
-        let free = match chains.get(count) {
-            Some(next) => (next.term.0 - chains[previous].term.0 - 1).min(more as u64) as usize,
-            // The empty entry of the last leader stays in its log.
+
+        // Each copying election after this chain needs a term without entries.
+        let room = match self.chains.get(count) {
+            Some(next) => (next.term.0 - self.chains[chain].term.0 - 1).min(copying as u64) as usize,
+            // A later leader would still have its empty entry, or would have replaced the known leader.
             None if self.no_op || self.has_leader => 0,
-            None => more,
+            None => copying,
         };
-        let free = free.min(self.most_copying(moment));
-        (0..=free).find_map(|now| self.undo_elections(moment, chains, previous, now, more - now))
+        (0..=room.min(self.max_copying(moment))).find_map(|copying_after| {
+            self.undo_stage(moment, Stage { chain, copying_after, copying_before: copying - copying_after })
+        })
     }
 
-    /// Returns the maximum number of elections that only copy entries, before this moment and without other ones. Each
-    /// of them frees a server whose log is a part of another one.
-    fn most_copying(&self, moment: &Needs) -> usize {
-        if self.until.iter().any(Option::is_some) {
+    /// Returns the maximum number of consecutive copying elections right before this moment. Each of them frees a
+    /// server whose log is a prefix of another server's log.
+    fn max_copying(&self, moment: &Moment) -> usize {
+        if self.has_known_terms() {
             return self.logs.len();
         }
-        let ends = ends(moment);
-        let is_part = |end: &Position| ends.iter().any(|longer| longer != end && self.contains(*longer, *end));
-        let needed = moment.needs.iter().filter(|need| **need != EMPTY).count();
-        needed - ends.iter().filter(|end| !is_part(end)).count()
+
+        let ends = moment.needed_logs();
+        let is_prefix = |end: &Position| ends.iter().any(|longer| longer != end && self.contains(*longer, *end));
+        let branches = ends.iter().filter(|end| !is_prefix(end)).count();
+        let servers_with_needs = moment.needs.iter().filter(|need| **need != EMPTY).count();
+        servers_with_needs - branches
     }
 
-    /// Undoes `now` elections after the entries of `chains[place]`, then this term, and everything before it.
-    fn undo_elections(&self, moment: &Needs, chains: &[Chain], place: usize, now: usize, more: usize) -> Option<Needs> {
-        // Which server needs which log makes no difference, unless something else is known about the servers.
-        let is_equal = !self.no_op && self.until.iter().all(Option::is_none);
+    /// Undoes all that is left, unless this is a known dead end. Returns the start of the run.
+    fn undo_stage(&self, moment: &Moment, stage: Stage) -> Option<Moment> {
+        // It makes no difference which server needs which log, unless something else is known about the servers.
+        let are_interchangeable = !self.no_op && !self.has_known_terms();
         let mut needs = moment.needs;
         compact::sort(&mut needs);
-        let here = ([place, now, more], needs);
-        if is_equal && self.failed.borrow().contains(&here) {
+        let key = (stage, needs);
+        if are_interchangeable && self.dead_ends.borrow().contains(&key) {
             return None;
         }
-        let found = self.undo_last_election(moment, chains, place, now, more);
-        if is_equal && found.is_none() {
-            self.failed.borrow_mut().insert(here);
+
+        let term = Term(self.chains[stage.chain].term.0 + stage.copying_after as u64);
+        let start = self.check_votes(moment, term, &|moment| self.try_elections(moment, stage, term));
+        if are_interchangeable && start.is_none() {
+            self.dead_ends.borrow_mut().insert(key);
         }
-        found
+        start
     }
 
-    fn undo_last_election(
-        &self,
-        moment: &Needs,
-        chains: &[Chain],
-        place: usize,
-        now: usize,
-        more: usize,
-    ) -> Option<Needs> {
-        let term = Term(chains[place].term.0 + now as u64);
-        self.check_votes(moment, term, &|moment| {
-            if now == 0 {
-                return self.with_leader(moment, term, chains[place].end, &|moment, leader| {
-                    self.before(&self.undo(moment, chains[place], leader)?, chains, place, more)
-                });
+    /// Tries each election for `term`, the newest one of the stage, and continues with the earlier terms.
+    fn try_elections(&self, moment: &Moment, stage: Stage, term: Term) -> Option<Moment> {
+        if stage.copying_after == 0 {
+            let chain = self.chains[stage.chain];
+            return self.try_leaders(moment, term, chain.end, &|moment, leader| {
+                let earlier = self.undo_appending(moment, chain, leader)?;
+                self.undo_chains(&earlier, stage.chain, stage.copying_before)
+            });
+        }
+
+        // The leader of a copying election can have any of the needed logs.
+        let earlier_stage = Stage { copying_after: stage.copying_after - 1, ..stage };
+        moment.needed_logs().iter().rev().find_map(|&end| {
+            let then = |moment: &Moment, leader| {
+                let earlier = self.undo_copying(moment, term, end, leader)?;
+                self.undo_stage(&earlier, earlier_stage)
+            };
+            if self.no_op {
+                // The leader's log ends with its empty entry, so it is not a server that needs `end`.
+                self.distinct_servers(moment, term).find_map(|leader| then(moment, leader))
+            } else {
+                self.try_leaders(moment, term, end, &then)
             }
-            ends(moment).iter().rev().find_map(|end| {
-                let undo = |moment: &Needs, leader| {
-                    self.undo_elections(&self.undo_copying(moment, term, *end, leader)?, chains, place, now - 1, more)
-                };
-                match self.no_op {
-                    true => self.leaders(moment, term).find_map(|leader| undo(moment, leader)),
-                    false => self.with_leader(moment, term, *end, &undo),
-                }
-            })
         })
     }
 
     /// Continues with each server that can be the leader with this log at the end of its term.
-    fn with_leader(
+    fn try_leaders(
         &self,
-        moment: &Needs,
+        moment: &Moment,
         term: Term,
         end: Position,
-        then: &dyn Fn(&Needs, usize) -> Option<Needs>,
-    ) -> Option<Needs> {
-        let mut holders = self.leaders(moment, term).filter(|server| moment.needs[*server] == end);
-        // Without known terms and votes, it makes no difference which server leads.
-        let others = self.leaders(moment, term).filter(|_| self.until.iter().any(Option::is_some));
-        holders
-            .find_map(|leader| then(moment, leader))
-            .or_else(|| others.into_iter().find_map(|leader| then(&self.keep(moment, leader, end, term)?, leader)))
+        then: &dyn Fn(&Moment, usize) -> Option<Moment>,
+    ) -> Option<Moment> {
+        let mut holders = self.distinct_servers(moment, term).filter(|server| moment.needs[*server] == end);
+        let start = holders.find_map(|leader| then(moment, leader));
+
+        // A free server can lead, too, but this makes a difference only with known terms and votes.
+        if start.is_some() || !self.has_known_terms() {
+            return start;
+        }
+        self.distinct_servers(moment, term).find_map(|leader| then(&self.lend_log(moment, leader, end, term)?, leader))
     }
 
-    /// Lets a server that needs nothing have a log from a term until it gets its next entries.
-    fn keep(&self, moment: &Needs, server: usize, end: Position, from: Term) -> Option<Needs> {
-        let (until, next) = moment.next[server].filter(|_| moment.needs[server] == EMPTY)?;
-        if end != next && self.contains(end, next) {
+    /// Lets a free server have a log from the term `from` until it gets its next entries.
+    fn lend_log(&self, moment: &Moment, server: usize, end: Position, from: Term) -> Option<Moment> {
+        if !moment.is_free(server) {
             return None;
         }
+        // Entries that a log already has do not shorten it.
+        let (until, next_end) = moment.next_copy[server]?;
+        if end != next_end && self.contains(end, next_end) {
+            return None;
+        }
+
         let mut earlier = moment.clone();
-        self.hold(&mut earlier, server, end, from, until)?;
-        (earlier.needs[server], earlier.next[server]) = (end, None);
+        self.withdraw_votes(&mut earlier, server, end, from, until)?;
+        earlier.needs[server] = end;
+        earlier.next_copy[server] = None;
         Some(earlier)
     }
 
-    /// Returns the servers that can lead a term, but only one of those with the same needs.
-    fn leaders(&self, moment: &Needs, term: Term) -> impl Iterator<Item = usize> {
-        let kind = |server: usize| {
-            // Other servers can have voted for it.
-            let vote = self.votes.iter().any(Option::is_some).then_some(server);
-            (moment.needs[server], moment.next[server], self.until[server], vote)
+    /// Returns the active servers, but only the first of those that the search cannot tell apart.
+    fn distinct_servers(&self, moment: &Moment, term: Term) -> impl Iterator<Item = usize> {
+        // A known vote names a particular server.
+        let has_known_votes = self.votes.iter().any(Option::is_some);
+        let are_alike = move |one: usize, other: usize| {
+            !has_known_votes
+                && moment.needs[one] == moment.needs[other]
+                && moment.next_copy[one] == moment.next_copy[other]
+                && self.current_terms[one] == self.current_terms[other]
         };
-        let is_new = move |server: &usize| (0..*server).all(|other| kind(other) != kind(*server));
-        self.servers().filter(is_new).filter(move |server| self.is_active(*server, term))
+        self.servers()
+            .filter(move |&server| !(0..server).any(|other| are_alike(other, server)) && self.is_active(server, term))
     }
 
-    /// Undoes a term with entries in the picture.
-    fn undo(&self, moment: &Needs, chain: Chain, leader: usize) -> Option<Needs> {
+    /// Undoes the term in which a leader appends a chain.
+    fn undo_appending(&self, moment: &Moment, chain: Chain, leader: usize) -> Option<Moment> {
         let Chain { term, start, end } = chain;
-        if let Some(open) = self.open
-            && self.contains(end, open)
-        {
-            // The first entry with which this leader commits the open one.
-            let first = Position { term, index: start.index.next().max(open.index) };
-            let holders = self.servers().filter(|server| self.contains(moment.needs[*server], first));
-            if holders.count() as u32 >= self.quorum() {
-                return None;
-            }
+        let commits_too_much = self.uncommitted.is_some_and(|entry| self.must_commit(moment, chain, entry));
+        if commits_too_much || self.lacks_earlier_commit(term, start) {
+            return None;
         }
-        let mut earlier = self.undo_copies(moment, term, end, leader);
+
+        let mut earlier = self.undo_replication(moment, term, end, leader);
         for entry in self.committed.iter().filter(|entry| entry.term == term) {
             self.undo_commit(moment, &mut earlier, *entry, leader)?;
-        }
-        if self.committed.iter().any(|entry| entry.term < term && !self.contains(start, *entry)) {
-            return None;
         }
         for LearnedCommit { server, entry, .. } in self.learns.iter().filter(|learned| learned.term == term) {
             self.undo_learning(moment, &mut earlier, *server, *entry)?;
         }
+
         earlier.needs[leader] = start;
         self.elect(earlier, leader, start, end)
     }
 
+    /// Returns true if the leader of a chain cannot avoid committing an entry, because a majority needs both this entry
+    /// and one of the leader's term.
+    fn must_commit(&self, moment: &Moment, chain: Chain, entry: Position) -> bool {
+        if !self.contains(chain.end, entry) {
+            return false;
+        }
+        let commit = Position { term: chain.term, index: chain.start.index.next().max(entry.index) };
+        let holders = self.servers().filter(|server| self.contains(moment.needs[*server], commit));
+        holders.count() as u32 >= self.quorum()
+    }
+
+    /// Returns true if a leader that wins a term with this log would violate Leader Completeness (§5.4.3).
+    fn lacks_earlier_commit(&self, term: Term, end: Position) -> bool {
+        self.committed.iter().any(|entry| entry.term < term && !self.contains(end, *entry))
+    }
+
     /// Undoes a term in which a leader only copies older entries.
-    fn undo_copying(&self, moment: &Needs, term: Term, end: Position, leader: usize) -> Option<Needs> {
-        if self.committed.iter().any(|entry| entry.term < term && !self.contains(end, *entry)) {
+    fn undo_copying(&self, moment: &Moment, term: Term, end: Position, leader: usize) -> Option<Moment> {
+        if self.lacks_earlier_commit(term, end) {
             return None;
         }
-        let mut earlier = self.undo_copies(moment, term, end, leader);
+
+        let mut earlier = self.undo_replication(moment, term, end, leader);
         if self.no_op {
             // The leader has an empty entry that another leader must replace later.
-            let (until, next) = moment.next[leader]?;
-            if moment.needs[leader] != EMPTY || self.contains(end, next) {
+            let (until, next_end) = moment.next_copy[leader]?;
+            if !moment.is_free(leader) || self.contains(end, next_end) {
                 return None;
             }
-            self.hold(&mut earlier, leader, Position { term, index: end.index.next() }, term, until)?;
+            let empty_entry = Position { term, index: end.index.next() };
+            self.withdraw_votes(&mut earlier, leader, empty_entry, term, until)?;
         } else if moment.needs[leader] != end {
             return None;
         }
-        // Without a copy, or with one that only moves the need to the leader, the election changes nothing.
+
+        // The election must leave more servers free. With an empty entry, one copy only moves the need to the leader.
         let copies = earlier.elections.last().map_or(0, |election| election.copies.len());
         if copies <= usize::from(self.no_op) {
             return None;
         }
-        (earlier.needs[leader], earlier.next[leader]) = (end, None);
+
+        earlier.needs[leader] = end;
+        earlier.next_copy[leader] = None;
         self.elect(earlier, leader, end, end)
     }
 
-    /// Returns the moment before a leader with this log copied everything that it can.
-    fn undo_copies(&self, moment: &Needs, term: Term, end: Position, leader: usize) -> Needs {
+    /// Frees each server that can get its log from this leader, and adds the election, which [`Self::elect`] completes.
+    fn undo_replication(&self, moment: &Moment, term: Term, end: Position, leader: usize) -> Moment {
         let mut earlier = moment.clone();
         let mut copies = Vec::new();
         for server in self.servers().filter(|server| *server != leader && self.is_active(*server, term)) {
             let need = moment.needs[server];
             if need != EMPTY && self.contains(end, need) {
                 copies.push((server, need));
-                (earlier.needs[server], earlier.next[server]) = (EMPTY, Some((term, need)));
+                earlier.needs[server] = EMPTY;
+                earlier.next_copy[server] = Some((term, need));
             }
         }
         earlier.elections.push(Election { term, leader, start: end, end, voters: 0, copies });
         earlier
     }
 
-    /// Gives an entry to a majority in the term of its leader. It stays in their logs (§5.4.3), and so it is in the logs
-    /// of all later leaders. A server that has it can vote for each of them.
-    fn undo_commit(&self, moment: &Needs, earlier: &mut Needs, entry: Position, leader: usize) -> Option<()> {
+    /// Copies an entry to free servers until a majority has it. This costs no later leader a vote, because each of them
+    /// has the committed entry (§5.4.3).
+    fn undo_commit(&self, moment: &Moment, earlier: &mut Moment, entry: Position, leader: usize) -> Option<()> {
         let election = earlier.elections.last_mut()?;
-        let has_it = |election: &Election, server: usize| {
+        let has_entry = |election: &Election, server: usize| {
             server == leader
-                || election.copies.iter().any(|(to, last)| *to == server && self.contains(*last, entry))
+                || election.copies.iter().any(|(receiver, last)| *receiver == server && self.contains(*last, entry))
                 || self.contains(moment.needs[server], entry)
         };
+        let is_on_majority = |election: &Election| {
+            self.servers().filter(|server| has_entry(election, *server)).count() as u32 >= self.quorum()
+        };
+
         for server in self.servers() {
-            let count = self.servers().filter(|server| has_it(election, *server)).count();
-            if count as u32 >= self.quorum() {
+            if is_on_majority(election) {
                 break;
             }
-            let is_free = moment.needs[server] == EMPTY && self.is_active(server, entry.term);
-            if is_free && !has_it(election, server) && has(&self.logs[server], entry) {
-                election.copies.retain(|(to, _)| *to != server);
-                election.copies.push((server, entry));
-                earlier.next[server] = Some((entry.term, entry));
+            // A server never loses a committed entry, so its final log must have it.
+            let can_store =
+                moment.is_free(server) && self.is_active(server, entry.term) && has(&self.logs[server], entry);
+            if can_store && !has_entry(election, server) {
+                election.set_copy(server, entry);
+                earlier.next_copy[server] = Some((entry.term, entry));
             }
         }
-        let count = self.servers().filter(|server| has_it(election, *server)).count();
-        (count as u32 >= self.quorum()).then_some(())
+        is_on_majority(election).then_some(())
     }
 
-    /// The leader tells a server that an entry is committed. The server must have the entry.
-    fn undo_learning(&self, moment: &Needs, earlier: &mut Needs, server: usize, entry: Position) -> Option<()> {
+    /// Lets the leader tell a server that an entry is committed, for which the server must have the entry.
+    fn undo_learning(&self, moment: &Moment, earlier: &mut Moment, server: usize, entry: Position) -> Option<()> {
         let election = earlier.elections.last_mut()?;
-        if server == election.leader
-            || election.copies.iter().any(|(to, last)| *to == server && last.index >= entry.index)
-        {
+        let gets_entry =
+            election.copies.iter().any(|(receiver, last)| *receiver == server && last.index >= entry.index);
+        if server == election.leader || gets_entry {
             return Some(());
         }
-        // Any other contact would replace entries that the server needs later.
-        if moment.needs[server] != EMPTY || !self.is_active(server, election.term) {
+
+        // Unless the server is free, the leader would replace entries that the server needs later.
+        if !moment.is_free(server) || !self.is_active(server, election.term) {
             return None;
         }
-        election.copies.retain(|(to, _)| *to != server);
-        election.copies.push((server, entry));
-        earlier.next[server] = Some((election.term, entry));
+        election.set_copy(server, entry);
+        earlier.next_copy[server] = Some((election.term, entry));
         Some(())
     }
 
-    /// Checks that a majority votes for the leader of the newest undone term.
-    fn elect(&self, mut earlier: Needs, leader: usize, start: Position, end: Position) -> Option<Needs> {
-        let needs = earlier.needs;
+    /// Completes the election that is being undone. Its voters must be a majority and agree with the known votes.
+    fn elect(&self, mut earlier: Moment, leader: usize, start: Position, end: Position) -> Option<Moment> {
         let election = earlier.elections.last_mut()?;
         (election.start, election.end) = (start, end);
         let term = election.term;
-        let votes = |server: &usize| {
-            let is_free = self.vote_in(*server, term).is_none_or(|vote| vote == leader);
-            let can_vote = self.is_active(*server, term) && needs[*server] <= start && !self.stands(*server, term);
-            is_free && (*server == leader || can_vote)
-        };
-        election.voters = self.servers().filter(votes).fold(0, |set, server| set | 1 << server);
-        let known = self.servers().filter(|server| self.vote_in(*server, term) == Some(leader));
-        let all_vote = known.chain([leader]).all(|server| election.voters & 1 << server != 0);
-        (all_vote && self.has_votes(election)).then_some(earlier)
+
+        for server in self.servers() {
+            let known_vote = self.vote_in(server, term);
+            let has_other_vote = known_vote.is_some_and(|vote| vote != leader);
+            let can_grant =
+                self.is_active(server, term) && earlier.needs[server] <= start && !self.is_candidate(server, term);
+            let must_vote = server == leader || known_vote == Some(leader);
+            if !has_other_vote && (server == leader || can_grant) {
+                election.voters |= 1 << server;
+            } else if must_vote {
+                return None;
+            }
+        }
+        self.has_enough_votes(election).then_some(earlier)
     }
 
     /// Returns the known vote of a server in a term.
     fn vote_in(&self, server: usize, term: Term) -> Option<usize> {
-        self.votes[server].filter(|_| self.until[server] == Some(term))
+        if self.current_terms[server] == Some(term) { self.votes[server] } else { None }
     }
 
     /// Returns true if a server got a known vote in a term.
-    fn stands(&self, server: usize, term: Term) -> bool {
+    fn is_candidate(&self, server: usize, term: Term) -> bool {
         self.servers().any(|voter| self.vote_in(voter, term) == Some(server))
     }
 
-    /// Checks the known votes after a term, and continues. A candidate needs a log that is not older than that of its
-    /// voter, also if it lost the election.
-    fn check_votes(&self, moment: &Needs, after: Term, then: &dyn Fn(&Needs) -> Option<Needs>) -> Option<Needs> {
-        let terms =
-            self.servers().filter(|server| self.votes[*server].is_some()).filter_map(|server| self.until[server]);
-        let Some(term) = terms.filter(|term| *term > after && *term < moment.checked).max() else {
-            return then(moment);
-        };
-        let pairs = || self.servers().filter_map(|voter| Some((voter, self.vote_in(voter, term)?)));
-        let may_stand =
+    /// Checks the known votes of the terms after `after`, the newest first, and continues. A candidate needs a log that
+    /// is not older than that of its voter, even if it lost the election.
+    fn check_votes(&self, moment: &Moment, after: Term, then: &dyn Fn(&Moment) -> Option<Moment>) -> Option<Moment> {
+        let Some(term) = self.newest_vote_between(after, moment.votes_checked_from) else { return then(moment) };
+        let votes = || self.servers().filter_map(|voter| Some((voter, self.vote_in(voter, term)?)));
+
+        // A candidate has reached the term, and has voted for itself.
+        let can_campaign =
             |server| self.is_active(server, term) && self.vote_in(server, term).is_none_or(|vote| vote == server);
-        if !pairs().all(|(_, candidate)| may_stand(candidate)) {
+        if !votes().all(|(_, candidate)| can_campaign(candidate)) {
             return None;
         }
-        let older = pairs().find(|(voter, candidate)| moment.needs[*candidate] < moment.needs[*voter]);
-        let Some((voter, candidate)) = older else {
-            let mut moment = moment.clone();
-            moment.checked = term;
-            return self.check_votes(&moment, after, then);
+
+        let refused = votes().find(|(voter, candidate)| moment.needs[*candidate] < moment.needs[*voter]);
+        let Some((voter, candidate)) = refused else {
+            return self.check_votes(&Moment { votes_checked_from: term, ..moment.clone() }, after, then);
         };
-        // A candidate that gets its log later can have another one now.
-        ends(moment).into_iter().filter(|end| *end >= moment.needs[voter]).find_map(|end| {
-            let earlier = self.keep(moment, candidate, end, term)?;
+
+        // If the candidate is free, it can have a log that is new enough. The term is then checked again.
+        moment.needed_logs().into_iter().filter(|end| *end >= moment.needs[voter]).find_map(|end| {
+            let earlier = self.lend_log(moment, candidate, end, term)?;
             self.check_votes(&earlier, after, then)
         })
     }
 
-    fn has_votes(&self, election: &Election) -> bool {
-        let needs_votes = self.only.is_empty() || self.only.contains(&election.term);
-        !needs_votes || election.voters.count_ones() >= self.quorum()
+    /// Returns the newest term with a known vote that lies strictly between two terms.
+    fn newest_vote_between(&self, after: Term, before: Term) -> Option<Term> {
+        let voters = self.servers().filter(|server| self.votes[*server].is_some());
+        voters.filter_map(|voter| self.current_terms[voter]).filter(|term| after < *term && *term < before).max()
     }
 
-    /// A server without a need has this last entry until a term. It does not vote for leaders with older logs.
-    fn hold(&self, earlier: &mut Needs, server: usize, last: Position, from: Term, until: Term) -> Option<()> {
-        let later = earlier.elections.iter_mut().filter(|election| election.term > from && election.term <= until);
-        for election in later {
-            if election.start < last {
+    fn has_enough_votes(&self, election: &Election) -> bool {
+        let needs_majority = self.majority_terms.is_empty() || self.majority_terms.contains(&election.term);
+        !needs_majority || election.voters.count_ones() >= self.quorum()
+    }
+
+    /// Corrects the elections after `from` up to `until`, which took a server as free although its log ends at `end`.
+    /// Leaders with an older log lose its vote, and must still have enough.
+    fn withdraw_votes(
+        &self,
+        earlier: &mut Moment,
+        server: usize,
+        end: Position,
+        from: Term,
+        until: Term,
+    ) -> Option<()> {
+        for election in earlier.elections.iter_mut().filter(|election| election.term > from && election.term <= until) {
+            if election.start < end {
                 election.voters &= !(1 << server);
             }
-            if !self.has_votes(election) {
+            if !self.has_enough_votes(election) {
                 return None;
             }
         }

@@ -1,11 +1,17 @@
 //! The reason why no run has some logs, with the two entries that contradict each other.
+//!
+//! A *static* contradiction shows in one or two logs. Any other reason is found by repeating the failed search with
+//! fewer demands, until it is clear which one cannot be met: a commit, a vote, or the majority of one or two leaders.
+//! A [`Chain`] is the entries of one term.
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Position, ServerId, Term};
+use raft_core::{Index, Position, ServerId};
 use raft_sim_scenario::text::Text;
 
-use super::{Chain, Logs, SearchInput, end, has};
+use super::history::SearchInput;
+use super::log::{Chain, EMPTY, end, end_before, has};
+use super::{Logs, ServerLog};
 
 /// A reason why no run leads to the logs.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -32,114 +38,138 @@ impl Contradiction {
     }
 }
 
-/// Returns the last entry of a log before those of a term.
-pub(super) fn end_before(log: &[Term], term: Term) -> Position {
-    end(&log[..log.iter().take_while(|other| **other < term).count()])
+impl Cell {
+    /// Returns the cell that stands for a server itself, such as for its term or its vote.
+    pub(super) fn of_server(server: ServerId) -> Cell {
+        Cell { server, index: Index(0) }
+    }
+}
+
+impl ServerLog {
+    fn cell(&self, index: u64) -> Cell {
+        Cell { server: self.server, index: Index(index) }
+    }
+}
+
+pub(super) struct Refutation {
+    pub reason: Contradiction,
+    /// The first term whose leader could get no majority, whatever happened in the other terms.
+    pub unelected: Option<Chain>,
+}
+
+/// Finds a term that is lower than the one before it. The current term counts as the last one.
+fn decreasing_terms(row: &ServerLog) -> Option<Contradiction> {
+    let server = row.server;
+    if let Some(offset) = (1..row.log.len()).find(|&offset| row.log[offset - 1] > row.log[offset]) {
+        let index = offset as u64 + 1;
+        let text = text!(
+            "In {server}, entry {index} has term {term}, but the entry before it has the higher term {last}.",
+            server,
+            index,
+            term = row.log[offset],
+            last = row.log[offset - 1]
+        );
+        return Some(Contradiction { text, cells: [row.cell(index - 1), row.cell(index)] });
+    }
+
+    let last = end(&row.log);
+    let term = row.term.filter(|term| *term < last.term)?;
+    let text = text!(
+        "{server} has an entry of term {last}, so its current term cannot be {term}.",
+        server,
+        last = last.term,
+        term
+    );
+    Some(Contradiction { text, cells: [row.cell(last.index.0), Cell::of_server(server)] })
+}
+
+/// Finds an entry that two logs share although they differ before it (§5.3).
+fn log_mismatch(one: &ServerLog, other: &ServerLog) -> Option<Contradiction> {
+    let length = one.log.len().min(other.log.len());
+    let difference = (0..length).find(|&offset| one.log[offset] != other.log[offset])?;
+    let shared = (difference..length).find(|&offset| one.log[offset] == other.log[offset])?;
+
+    let index = shared as u64 + 1;
+    let text = text!(
+        "{one} and {other} both have entry {index} of term {term}, and differ before it.",
+        one = one.server,
+        other = other.server,
+        index,
+        term = one.log[shared]
+    );
+    Some(Contradiction { text, cells: [one.cell(index), other.cell(index)] })
+}
+
+/// Finds a term that starts at different indexes in two logs, and so would have two leaders (§5.2).
+fn two_leaders(one: &ServerLog, other: &ServerLog) -> Option<Contradiction> {
+    for (offset, term) in one.log.iter().enumerate() {
+        let starts_term = offset == 0 || one.log[offset - 1] != *term;
+        if starts_term
+            && let Some(other_offset) = other.log.iter().position(|other_term| other_term == term)
+            && other_offset != offset
+        {
+            let (first, second) = (offset + 1, other_offset + 1);
+            let text = text!(
+                "Term {term} has one leader, which appends all its entries to one log: they cannot start at entry {first} in {one} and at entry {second} in {other}.",
+                term,
+                first,
+                one = one.server,
+                second,
+                other = other.server
+            );
+            return Some(Contradiction { text, cells: [one.cell(first as u64), other.cell(second as u64)] });
+        }
+    }
+    None
 }
 
 impl Logs {
-    fn cell(&self, server: usize, index: u64) -> Cell {
-        Cell { server: self.servers[server].server, index: Index(index) }
-    }
-
-    /// Returns a contradiction that needs no search: terms decrease, two logs differ before the same entry (§5.3), or a
-    /// term has two leaders (§5.2).
+    /// Returns a contradiction that needs no search.
     pub(super) fn static_contradiction(&self) -> Option<Contradiction> {
-        let rows = || self.servers.iter().enumerate();
-        for (place, row) in rows() {
-            let server = row.server;
-            if let Some(before) = row.log.windows(2).position(|pair| pair[0] > pair[1]) {
-                let (index, term, last) = (before as u64 + 2, row.log[before + 1], row.log[before]);
-                let text = text!(
-                    "In {server}, entry {index} has term {term}, but the entry before it has the higher term {last}.",
-                    server,
-                    index,
-                    term,
-                    last
-                );
-                return Some(Contradiction { text, cells: [self.cell(place, index - 1), self.cell(place, index)] });
-            }
-            let last = end(&row.log);
-            if let Some(term) = row.term.filter(|term| *term < last.term) {
-                let text = text!(
-                    "{server} has an entry of term {last}, so its current term cannot be {term}.",
-                    server,
-                    last = last.term,
-                    term
-                );
-                return Some(Contradiction { text, cells: [self.cell(place, last.index.0), self.cell(place, 0)] });
-            }
-        }
-        let pairs = || rows().flat_map(|one| rows().skip(one.0 + 1).map(move |other| (one, other)));
-        for ((one, a), (other, b)) in pairs() {
-            let both = a.log.iter().zip(&b.log);
-            let Some(differ) = both.clone().position(|(a, b)| a != b) else { continue };
-            if let Some(same) = both.skip(differ).position(|(a, b)| a == b) {
-                let index = (differ + same) as u64 + 1;
-                let text = text!(
-                    "{one} and {other} both have entry {index} of term {term}, and differ before it.",
-                    one = a.server,
-                    other = b.server,
-                    index,
-                    term = a.log[differ + same]
-                );
-                return Some(Contradiction { text, cells: [self.cell(one, index), self.cell(other, index)] });
-            }
-        }
-        for ((one, a), (other, b)) in pairs() {
-            for (first, term) in
-                a.log.iter().enumerate().filter(|(place, _)| *place == 0 || a.log[place - 1] != a.log[*place])
-            {
-                let Some(second) = b.log.iter().position(|other| other == term).filter(|second| *second != first)
-                else {
-                    continue;
-                };
-                let text = text!(
-                    "Term {term} has one leader, which appends all its entries to one log: they cannot start at entry {first} in {one} and at entry {second} in {other}.",
-                    term,
-                    first = first + 1,
-                    one = a.server,
-                    second = second + 1,
-                    other = b.server
-                );
-                return Some(Contradiction {
-                    text,
-                    cells: [self.cell(one, first as u64 + 1), self.cell(other, second as u64 + 1)],
-                });
-            }
-        }
-        None
+        let in_one_log = self.servers.iter().find_map(decreasing_terms);
+        in_one_log.or_else(|| self.find_in_pairs(log_mismatch)).or_else(|| self.find_in_pairs(two_leaders))
     }
 
-    /// Returns the reason why the search finds no run, and the first term whose leader could get no majority, whatever
-    /// happened in the other terms.
-    pub(super) fn contradiction(&self) -> (Contradiction, Option<Chain>) {
-        let view = SearchInput::new(self);
-        let fails = |terms: &[Term]| view.search(&super::Commitments::default(), None, terms).run().is_none();
-        if !fails(&[]) {
-            return (self.lost_commit(&view), None);
+    fn find_in_pairs(&self, check: fn(&ServerLog, &ServerLog) -> Option<Contradiction>) -> Option<Contradiction> {
+        let mut rows = self.servers.iter().enumerate();
+        rows.find_map(|(position, one)| self.servers[position + 1..].iter().find_map(|other| check(one, other)))
+    }
+
+    /// Explains why the search has found no run to logs without a static contradiction.
+    pub(super) fn refutation(&self) -> Refutation {
+        let input = SearchInput::new(self);
+        if input.has_run(&[]) {
+            return Refutation { reason: self.impossible_commit(&input), unelected: None };
         }
-        let unelected = view.chains.iter().copied().find(|chain| fails(&[chain.term]));
-        if let Some(reason) = self.wrong_vote().or_else(|| Some(self.no_majority(unelected?))) {
-            return (reason, unelected);
-        }
-        let pairs = view.chains.iter().flat_map(|one| view.chains.iter().map(move |other| (one, other)));
-        let pair =
-            pairs.filter(|(one, other)| one.term < other.term).find(|(one, other)| fails(&[one.term, other.term]));
-        let (one, other) = pair.unwrap_or((&view.chains[0], &view.chains[view.chains.len() - 1]));
+
+        let unelected = input.chains.iter().copied().find(|chain| !input.has_run(&[chain.term]));
+        let reason = self.impossible_vote().unwrap_or_else(|| match unelected {
+            Some(chain) => self.no_majority(chain),
+            None => self.competing_leaders(&input),
+        });
+        Refutation { reason, unelected }
+    }
+
+    /// Blames two terms whose leaders cannot both have a majority, or else the first and the last term.
+    fn competing_leaders(&self, input: &SearchInput) -> Contradiction {
+        let chains = &input.chains;
+        let mut pairs = chains.iter().flat_map(|one| chains.iter().map(move |other| (one, other)));
+        let pair = pairs.find(|(one, other)| one.term < other.term && !input.has_run(&[one.term, other.term]));
+        let (one, other) = pair.unwrap_or((&chains[0], &chains[chains.len() - 1]));
+
         let text = text!(
             "The leaders of terms {one} and {other} could not both get a majority: too many servers already had newer entries.",
             one = one.term,
             other = other.term
         );
-        (Contradiction { text, cells: [self.first_cell(*one), self.first_cell(*other)] }, None)
+        Contradiction { text, cells: [self.first_cell(*one), self.first_cell(*other)] }
     }
 
-    /// Names the servers whose logs stand against the election of a term, if they are at least so many.
-    pub(super) fn refusals(&self, chain: Chain, least: usize) -> Option<Text> {
+    /// Names the servers whose logs were too new to vote for a chain's leader, if there are at least `min_servers`.
+    pub(super) fn refusals(&self, chain: Chain, min_servers: usize) -> Option<Text> {
         let rows = self.servers.iter().filter(|row| end_before(&row.log, chain.term) > chain.start);
         let servers: Vec<ServerId> = rows.map(|row| row.server).collect();
-        (servers.len() >= least).then(|| {
+        (servers.len() >= min_servers).then(|| {
             text!(
                 "The leader of term {term} needed {votes} of {all} votes. Entries that were newer than its log are in {servers}.",
                 term = chain.term,
@@ -152,46 +182,51 @@ impl Logs {
 
     /// Returns the first entry of a term in the first log that has it.
     fn first_cell(&self, chain: Chain) -> Cell {
-        let first = Position { term: chain.term, index: chain.start.index.next() };
-        let server = self.servers.iter().position(|row| has(&row.log, first)).unwrap_or(0);
-        self.cell(server, first.index.0)
+        let first = chain.first_entry();
+        self.first_holder(first).cell(first.index.0)
     }
 
-    /// The logs are possible, but not with this vote and the ones before it.
-    fn wrong_vote(&self) -> Option<Contradiction> {
-        let is_possible = |votes: usize| {
-            let known = self.servers.iter().enumerate().map(|(place, row)| {
-                let vote = row.vote.filter(|_| place < votes);
-                super::ServerLog { vote, commit: Index(0), ..row.clone() }
-            });
-            let view = SearchInput::new(&Logs { servers: known.collect(), no_op: self.no_op, confirmed: Vec::new() });
-            view.search(&super::Commitments::default(), None, &[]).run().is_some()
+    fn first_holder(&self, entry: Position) -> &ServerLog {
+        self.servers.iter().find(|row| has(&row.log, entry)).unwrap_or(&self.servers[0])
+    }
+
+    /// Adds the known votes one by one, and blames the first that makes the logs impossible.
+    fn impossible_vote(&self) -> Option<Contradiction> {
+        let is_possible_with = |voters: usize| {
+            let mut logs = self.clone();
+            for row in &mut logs.servers[voters..] {
+                row.vote = None;
+            }
+            SearchInput::new(&logs).has_run(&[])
         };
-        let place = (0..self.servers.len()).find(|place| is_possible(*place) && !is_possible(place + 1))?;
-        let row = &self.servers[place];
-        let (server, term, vote) = (row.server, row.term?, row.vote?);
-        let text = text!("{server} cannot have voted for {vote} in term {term}.", server, vote, term);
-        let other = self.servers.iter().position(|row| row.server == vote)?;
-        Some(Contradiction { text, cells: [self.cell(place, 0), self.cell(other, 0)] })
+        let voter = (0..self.servers.len()).find(|&voter| is_possible_with(voter) && !is_possible_with(voter + 1))?;
+
+        let ServerLog { server, term, vote, .. } = self.servers[voter];
+        let vote = self.servers[self.row_of(vote?)?].server;
+        let text = text!("{server} cannot have voted for {vote} in term {term}.", server, vote, term = term?);
+        Some(Contradiction { text, cells: [Cell::of_server(server), Cell::of_server(vote)] })
     }
 
-    /// The leader of a term had a log that is too old for a majority (§5.4.1).
+    /// Explains why the leader of a chain got no majority: its log was too old (§5.4.1), or too few reached its term.
     fn no_majority(&self, chain: Chain) -> Contradiction {
         let Chain { term, start, .. } = chain;
-        let rows = self.servers.iter().enumerate().map(|(place, row)| (end_before(&row.log, term), place));
-        let newest = rows.filter(|(last, _)| *last > start).max_by_key(|(last, place)| (*last, usize::MAX - place));
-        let Some((newest, place)) = newest else {
+        // Of equal logs, `max_by_key` returns the last one, so `rev` makes the first server the example.
+        let earlier_logs = self.servers.iter().rev().map(|row| (row, end_before(&row.log, term)));
+        let Some((row, newest)) = earlier_logs.filter(|(_, last)| *last > start).max_by_key(|(_, last)| *last) else {
             let text = text!("Too few servers have reached term {term}: its leader needed votes of a majority.", term);
-            let low = self.servers.iter().position(|row| row.term.is_some_and(|known| known < term)).unwrap_or(0);
-            return Contradiction { text, cells: [self.first_cell(chain), self.cell(low, 0)] };
+            let behind = self.servers.iter().find(|row| row.term.is_some_and(|current| current < term));
+            let server = behind.unwrap_or(&self.servers[0]).server;
+            return Contradiction { text, cells: [self.first_cell(chain), Cell::of_server(server)] };
         };
-        let (index, of, server) = (newest.index, newest.term, self.servers[place].server);
-        let text = if start.index == Index(0) {
+
+        let server = row.server;
+        let index = newest.index;
+        let text = if start == EMPTY {
             text!(
                 "Nobody could win term {term} with an empty log: too many servers already had newer entries, such as entry {index} of term {of} in {server}.",
                 term,
                 index,
-                of,
+                of = newest.term,
                 server
             )
         } else {
@@ -201,37 +236,42 @@ impl Logs {
                 last = start.index,
                 before = start.term,
                 index,
-                of,
+                of = newest.term,
                 server
             )
         };
-        Contradiction { text, cells: [self.first_cell(chain), self.cell(place, index.0)] }
+        Contradiction { text, cells: [self.first_cell(chain), row.cell(index.0)] }
     }
 
-    /// The logs are possible, but not with these committed entries.
-    fn lost_commit(&self, view: &SearchInput) -> Contradiction {
+    /// Returns the first entry that is given as committed and that no leader can commit, or else the newest given one.
+    fn doubtful_commit(&self, input: &SearchInput) -> Position {
         let known = self.servers.iter().map(|row| end(&row.log[..row.commit.0 as usize]));
-        let facts = || known.clone().chain(self.confirmed.iter().copied()).filter(|entry| entry.index > Index(0));
-        let entry =
-            facts().find(|entry| view.commits_of(*entry).is_empty()).or_else(|| facts().max()).unwrap_or_default();
-        let (index, term) = (entry.index, entry.term);
-        let holder = self.servers.iter().position(|row| has(&row.log, entry)).unwrap_or(0);
-        let cell = self.cell(holder, index.0);
-        let without = self.servers.iter().position(|row| !has(&row.log, entry));
-        let holders = self.servers.iter().filter(|row| has(&row.log, entry)).count();
-        if let Some(without) = without.filter(|_| holders <= self.servers.len() / 2) {
-            let server = self.servers[without].server;
+        let given = known.chain(self.confirmed.iter().copied()).filter(|entry| entry.index > Index(0));
+        let impossible = given.clone().find(|entry| input.commits_of(*entry).is_empty());
+        impossible.or_else(|| given.max()).unwrap_or_default()
+    }
+
+    /// Explains why logs that are possible in themselves cannot have the given committed entries.
+    fn impossible_commit(&self, input: &SearchInput) -> Contradiction {
+        let entry = self.doubtful_commit(input);
+        let Position { index, term } = entry;
+        let holder = self.first_holder(entry);
+        let cell = holder.cell(index.0);
+
+        let lacking = self.servers.iter().find(|row| !has(&row.log, entry));
+        let is_on_majority = self.servers.iter().filter(|row| has(&row.log, entry)).count() > self.servers.len() / 2;
+        if !is_on_majority && let Some(row) = lacking {
             let text = text!(
                 "Entry {index} of term {term} cannot be committed: a committed entry stays on a majority, and too many servers lack it, such as {server}.",
                 index,
                 term,
-                server
+                server = row.server
             );
-            let lacks = index.0.min(self.servers[without].log.len() as u64);
-            return Contradiction { text, cells: [cell, self.cell(without, lacks)] };
+            return Contradiction { text, cells: [cell, row.cell(index.0.min(row.log.len() as u64))] };
         }
+
         let has_entry = |chain: &Chain| self.servers.iter().any(|row| has(&row.log, chain.end) && has(&row.log, entry));
-        if let Some(chain) = view.chains.iter().find(|chain| chain.term > term && !has_entry(chain)) {
+        if let Some(chain) = input.chains.iter().find(|chain| chain.term > term && !has_entry(chain)) {
             let text = text!(
                 "Entry {index} of term {term} cannot be committed: all later leaders have a committed entry, and the leader of term {later} did not have it.",
                 index,
@@ -240,11 +280,12 @@ impl Logs {
             );
             return Contradiction { text, cells: [cell, self.first_cell(*chain)] };
         }
+
         let text = text!(
             "Entry {index} of term {term} cannot be committed: no leader could store an entry of its own term on a majority.",
             index,
             term
         );
-        Contradiction { text, cells: [cell, self.cell(without.unwrap_or(holder), 0)] }
+        Contradiction { text, cells: [cell, Cell::of_server(lacking.unwrap_or(holder).server)] }
     }
 }

@@ -19,16 +19,24 @@ use raft_sim_scenario::characters::without_escape_codes;
 use raft_sim_scenario::units;
 
 use super::read_error::{NO_LOG, ReadError, error};
-use super::row::{is_keyword, label_and_cells};
+use super::words::{is_keyword, label_and_cells};
+
+/// The distance from an ASCII character to its full-width form, such as `：`.
+const FULL_WIDTH_OFFSET: u32 = 0xFEE0;
+/// Ctrl-Z, with which DOS programs end a file.
+const END_OF_FILE: char = '\u{1a}';
+/// The maximum number of marks, such as `>` or `1.`, that are removed before one row.
+const MAX_MARKS: usize = 6;
 
 /// Returns the plain form of a whole table, or of one text for each server. Sentences stay sentences.
 pub(super) fn normalise(texts: &[&str]) -> Result<Vec<String>, ReadError> {
-    let plain = |(place, text): (usize, &&str)| {
+    let plain = |(position, text): (usize, &&str)| {
         let mut lines = content_lines(text);
         // Only a blank text is an empty log.
         if lines.is_empty() && !text.trim().is_empty() {
-            return Err(error(place, "", NO_LOG.into()));
+            return Err(error(position, "", NO_LOG.into()));
         }
+
         if texts.len() == 1 {
             fields::split_collection(&mut lines)?;
         }
@@ -40,40 +48,50 @@ pub(super) fn normalise(texts: &[&str]) -> Result<Vec<String>, ReadError> {
 
 /// Returns the lines that do not only draw the table, with plain characters and without their marks.
 fn content_lines(text: &str) -> Vec<String> {
-    let is_fence = |line: &str| {
-        let line = line.trim_start_matches(['>', ' ']).trim_end();
-        let language = line.trim_start_matches(['`', '~']);
-        line.len() >= language.len() + 3 && language.trim().chars().all(char::is_alphabetic)
-    };
-    let lines = text.trim_end_matches('\u{1a}').split(['\n', '\r']).filter(|line| !is_fence(line));
-    let is_prompt = |line: &str| line.split_whitespace().next() == Some("$");
-    let lines = lines.map(|line| String::from(without_marks(&plain_characters(line))));
+    let mut lines = Vec::new();
     let mut lines_with_bars = 0;
-    let has_content = |line: &String| {
-        lines_with_bars += usize::from(line.contains('|'));
-        !line.trim_matches(' ').is_empty()
-            && !is_prompt(line)
-            && !is_rule(line, lines_with_bars == 2 && line.contains('|'))
-    };
-    lines.filter(has_content).collect()
+    for line in text.trim_end_matches(END_OF_FILE).split(['\n', '\r']).filter(|line| !is_fence(line)) {
+        let line = plain_characters(line);
+        let line = without_marks(&line);
+
+        let has_bars = line.contains('|');
+        lines_with_bars += usize::from(has_bars);
+        let is_below_heading = has_bars && lines_with_bars == 2;
+
+        let is_prompt = line.split_whitespace().next() == Some("$");
+        if !line.trim_matches(' ').is_empty() && !is_prompt && !is_rule(line, is_below_heading) {
+            lines.push(String::from(line));
+        }
+    }
+    lines
+}
+
+/// Returns true for a line that opens or closes a code block in Markdown.
+fn is_fence(line: &str) -> bool {
+    let line = line.trim_start_matches(['>', ' ']).trim_end();
+    let language = line.trim_start_matches(['`', '~']);
+    let fence_length = line.len() - language.len();
+    fence_length >= 3 && language.trim().chars().all(char::is_alphabetic)
 }
 
 fn plain_characters(line: &str) -> String {
     let plain = |c: char| match c {
-        '\u{FF01}'..='\u{FF5E}' => char::from_u32(u32::from(c) - 0xFEE0),
+        '\u{FF01}'..='\u{FF5E}' => char::from_u32(u32::from(c) - FULL_WIDTH_OFFSET),
         '₀'..='₉' => char::from_digit(u32::from(c) - u32::from('₀'), 10),
         '、' => Some(','),
         '【' | '⟨' | '〈' => Some('['),
         '】' | '⟩' | '〉' => Some(']'),
         '“' | '”' => Some('"'),
         '│' | '┃' | '║' | '┆' => Some('|'),
+        // All other box-drawing characters.
         '\u{2500}'..='\u{257F}' => Some('-'),
         '`' | '\u{200B}' | '\u{FEFF}' => None,
         c if c.is_whitespace() && c != '\t' => Some(' '),
         c => Some(c),
     };
     let line: String = line.chars().filter_map(plain).collect();
-    // Another control character stays, so that its error can name it.
+
+    // Only a line with terminal codes is cleaned. Elsewhere, a control character stays, so that an error can name it.
     let line = if line.contains("\u{1b}[") { without_escape_codes(&line) } else { line };
     let markdown = [("**", ""), ("\\[", "["), ("\\]", "]"), ("\\_", "_"), ("&nbsp;", " ")];
     markdown.into_iter().fold(line, |line, (written, meant)| line.replace(written, meant))
@@ -81,27 +99,28 @@ fn plain_characters(line: &str) -> String {
 
 /// Removes the marks of quotations, comments and lists, and the time stamp of a logger.
 fn without_marks(mut line: &str) -> &str {
-    /// The most marks before one row.
-    const MAX_MARKS: usize = 6;
     for _ in 0..MAX_MARKS {
         let indented = line.trim_start_matches(' ');
-        let (mark, rest) = indented.split_once(' ').unwrap_or((indented, ""));
-        let is_numbering = mark.strip_suffix(['.', ')']).and_then(units::number).is_some();
-        let has_log =
-            rest.contains(|c: char| c.is_ascii_digit() || ":[".contains(c)) || rest.split(' ').any(is_keyword);
-        let is_mark = match mark {
-            ">" | ">>" | "//" => true,
-            "*" | "+" | "•" => has_log,
-            // Before a term, a dash is a missing entry, and a number with a dot can be a mistyped term.
-            _ if mark == "-" || is_numbering => has_log && (rest.starts_with('[') || has_name(rest)),
-            _ => is_time_stamp(mark) && has_log,
-        };
-        if !is_mark {
+        let (word, rest) = indented.split_once(' ').unwrap_or((indented, ""));
+        if !is_mark(word, rest) {
             break;
         }
         line = rest;
     }
     line
+}
+
+/// Returns true if the first word of a line only decorates the rest.
+fn is_mark(word: &str, rest: &str) -> bool {
+    let is_numbering = word.strip_suffix(['.', ')']).and_then(units::number).is_some();
+    let has_log = rest.contains(|c: char| c.is_ascii_digit() || ":[".contains(c)) || rest.split(' ').any(is_keyword);
+    match word {
+        ">" | ">>" | "//" => true,
+        "*" | "+" | "•" => has_log,
+        // Before a term, a dash is a missing entry, and a number with a dot can be a mistyped term.
+        _ if word == "-" || is_numbering => has_log && (rest.starts_with('[') || has_name(rest)),
+        _ => is_time_stamp(word) && has_log,
+    }
 }
 
 fn has_name(row: &str) -> bool {
@@ -122,7 +141,7 @@ fn is_time_stamp(word: &str) -> bool {
 /// Markdown table.
 fn is_rule(line: &str, is_below_heading: bool) -> bool {
     let is_empty_log = line.split(['|', ' ', '\t']).all(|cell| matches!(cell, "" | "-"));
-    line.chars().all(|c| "-=+|: \t".contains(c))
-        && (line.matches(['-', '=']).count() > 2 || line.contains(":-") || line.contains("|-|"))
-        && (!is_empty_log || is_below_heading)
+    let has_only_borders = line.chars().all(|c| "-=+|: \t".contains(c));
+    let has_stroke = line.matches(['-', '=']).count() > 2 || line.contains(":-") || line.contains("|-|");
+    has_only_borders && has_stroke && (!is_empty_log || is_below_heading)
 }

@@ -1,4 +1,7 @@
 //! One entry in a table of logs: `2`, `t2`, `2:x=1`, `(2,x=1)`, `(5,t2)` or `5@2`.
+//!
+//! An entry has *parts*, mostly between commas. A part is a number, a *prefixed* number such as `t2` or `i5`, or a
+//! piece of the command.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -22,30 +25,32 @@ impl PrintedEntry {
     pub fn of(word: &str) -> PrintedEntry {
         let inside = word.strip_prefix('(').and_then(|word| word.strip_suffix(')'));
         let parts: Vec<&str> = inside.unwrap_or(word).split(',').flat_map(split_part).collect();
-        let has_prefixed_part = parts.iter().any(|part| prefixed_term(part).is_some());
+        let has_prefixed_term = parts.iter().any(|part| prefixed_term(part).is_some());
+
         let mut entry = PrintedEntry::default();
         let mut term = None;
-        let mut parts_after_numbers = 0;
+        let mut pieces_after_number = 0;
         for part in parts {
-            let count = entry.numbers.len() + usize::from(term.is_some());
-            // A command can contain commas and numbers, as in `(2,put,x,5)`. In `(5,x=1,2)`, it is between two numbers.
-            if parts_after_numbers < 2 {
-                if let Some(numbers) = part.split('@').map(units::number).collect::<Option<Vec<u64>>>() {
-                    entry.numbers.extend(numbers);
-                    continue;
-                }
-                if count < 2 && term.is_none() && prefixed_term(part).is_some() {
-                    term = prefixed_term(part);
-                    continue;
-                }
-                if has_prefixed_part && let Some(index) = prefixed(part, "i", Keyword::Index) {
-                    entry.numbers.push(index);
-                    continue;
-                }
+            let numbers_so_far = entry.numbers.len() + usize::from(term.is_some());
+
+            // One piece of a command can lie between the two numbers: `(5,x=1,2)`. After a second piece, everything
+            // belongs to the command: `(2,put,x,5)`.
+            let can_be_number = pieces_after_number < 2;
+            let can_be_term = can_be_number && numbers_so_far < 2 && term.is_none();
+            let can_be_index = can_be_number && has_prefixed_term;
+
+            if can_be_number && let Some(numbers) = part.split('@').map(units::number).collect::<Option<Vec<u64>>>() {
+                entry.numbers.extend(numbers);
+            } else if can_be_term && let Some(number) = prefixed_term(part) {
+                term = Some(number);
+            } else if can_be_index && let Some(index) = prefixed(part, "i", Keyword::Index) {
+                entry.numbers.push(index);
+            } else {
+                entry.command.extend(part.split_whitespace());
+                pieces_after_number += usize::from(numbers_so_far > 0);
             }
-            entry.command.extend(part.split_whitespace());
-            parts_after_numbers += usize::from(count > 0);
         }
+
         entry.has_prefix = term.is_some();
         entry.numbers.extend(term);
         entry
@@ -63,6 +68,7 @@ fn split_part(part: &str) -> Vec<&str> {
         parts.push(index);
         rest = after;
     }
+
     match rest.split_once(':') {
         Some((term, command)) if is_term_and_command(term, command) => parts.extend([term, command]),
         _ => parts.push(rest),
@@ -73,9 +79,9 @@ fn split_part(part: &str) -> Vec<&str> {
 /// Returns true for the two sides of the colon in `2:x=1`. In `2:none`, `2:1` and `2:t1`, a server has the name 2.
 pub(super) fn is_term_and_command(before: &str, after: &str) -> bool {
     let is_term = units::number(before).is_some() || prefixed_term(before).is_some();
-    let is_row = Keyword::of(after).is_some() || starts_with_prefixed_term(after);
+    let starts_log = Keyword::of(after).is_some() || starts_with_prefixed_term(after);
     // After `2:x=`, the value would become an entry.
-    is_term && after.starts_with(char::is_alphabetic) && !after.ends_with('=') && !is_row
+    is_term && after.starts_with(char::is_alphabetic) && !after.ends_with('=') && !starts_log
 }
 
 fn starts_with_prefixed_term(text: &str) -> bool {

@@ -1,4 +1,11 @@
 //! The kinds of lines in a plain table and around it: indexes, logs, captions and sentences.
+//!
+//! ```text
+//! Question 3            a caption: it may have the form of a log, but is none
+//! Look at these logs.   a sentence; captions and sentences are both *prose*
+//! index 1 2 3           the index line
+//! S1    1 1 2           a log with the label "S1"
+//! ```
 
 use alloc::vec::Vec;
 
@@ -6,8 +13,9 @@ use raft_core::Index;
 use raft_sim_scenario::units;
 
 use super::pairs::tuples_as_entries;
-use super::row::{PrintedRow, is_keyword, is_numbered, label_and_cells, words};
+use super::row::PrintedRow;
 use super::vocabulary::Keyword;
+use super::words::{is_keyword, is_numbered, label_and_cells, words};
 
 /// The first words of lines such as `Question 3`, which have the form of a log.
 const CAPTIONS: [&str; 12] = [
@@ -25,92 +33,120 @@ const CAPTIONS: [&str; 12] = [
     "matchindex",
 ];
 /// The labels of a number that describes the whole cluster.
-const FIGURES: [&str; 9] =
+const CLUSTER_VALUES: [&str; 9] =
     ["term", "currentterm", "commit", "commitindex", "servers", "majority", "quorum", "任期", "当前任期"];
 
+/// Returns true for the label of an index line.
 pub(super) fn names_indexes(label: &str) -> bool {
     Keyword::of(&label.replace(' ', "")) == Some(Keyword::Index) || label.eq_ignore_ascii_case("server")
 }
 
 /// Splits a line as [`label_and_cells`] does, but leaves out the word "log" before a label such as "index".
 pub(super) fn label_and_indexes(line: &str) -> (&str, Vec<&str>) {
-    let rest = line.trim_start().split_once(' ').filter(|(first, _)| first.eq_ignore_ascii_case("log"));
-    let short = rest.map(|(_, rest)| label_and_cells(rest)).filter(|(label, _)| names_indexes(label));
-    short.unwrap_or_else(|| label_and_cells(line))
+    if let Some((first_word, rest)) = line.trim_start().split_once(' ')
+        && first_word.eq_ignore_ascii_case("log")
+    {
+        let (label, cells) = label_and_cells(rest);
+        if names_indexes(label) {
+            return (label, cells);
+        }
+    }
+    label_and_cells(line)
 }
 
 /// Returns true for a line with only numbers after a label such as "index".
-pub(super) fn is_head(line: &str) -> bool {
+pub(super) fn is_index_line(line: &str) -> bool {
     let (label, cells) = label_and_indexes(line);
     let indexes: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
     names_indexes(label) && !indexes.is_empty() && indexes.iter().all(|word| units::number(word).is_some())
 }
 
 pub(super) fn is_named_log(line: &str) -> bool {
-    !label_and_cells(line).0.is_empty() && !is_head(line) && !is_prose(line)
+    !label_and_cells(line).0.is_empty() && !is_index_line(line) && !is_prose(line)
 }
 
+/// Returns true for two or more consecutive numbers.
 pub(super) fn counts_up(cells: &[&str]) -> bool {
     let numbers: Option<Vec<u64>> = cells.iter().map(|cell| units::number(cell)).collect();
     numbers.is_some_and(|all| all.len() > 1 && all.windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1])))
 }
 
-/// Reads a line without its table, which would decide whether `[1,x]` is one entry.
+/// Reads a line without its table. If the line is no row as it is, `[1,x]` is tried as one entry.
 pub(super) fn read_alone(line: &str) -> Option<PrintedRow> {
-    let read = |line: &str| PrintedRow::read(line, Index(1)).ok();
+    if let Ok(row) = PrintedRow::read(line, Index(1)) {
+        return Some(row);
+    }
+
     // `(a) [4 points]` starts a question.
-    let has_points = ["point", "pts", "mark"].iter().any(|word| line.contains(word));
-    read(line).or_else(|| read(&tuples_as_entries(line)).filter(|_| !has_points))
+    if ["point", "pts", "mark"].iter().any(|word| line.contains(word)) {
+        return None;
+    }
+    PrintedRow::read(&tuples_as_entries(line), Index(1)).ok()
 }
 
-/// Returns true for the indexes and for a valid row that is unlike `Week 3`. A broken row counts if it starts with two
-/// entries, or with one after a name such as `S1`.
+/// Returns true for the index line and for a line that is meant as a log, even if it has a mistake.
 pub(super) fn starts_as_row(line: &str) -> bool {
-    let (name, cells) = label_and_cells(line);
-    let cells: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
+    if is_index_line(line) || is_unmistakable_log(line) {
+        return true;
+    }
+
+    let (label, cells) = label_and_cells(line);
+    let log_words: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
     let is_entry = |(word, index): &(&&str, u64)| PrintedRow::default().read_entry(word, *index).is_ok();
-    match cells.iter().zip(1..).take_while(is_entry).count() {
-        _ if is_head(line)
-            || read_alone(line).is_some_and(|row| {
-                row.log.len() > 1 || row.has_log && (row.name.split(' ').any(is_numbered) || line.contains(['[', '|']))
-            }) =>
-        {
-            true
-        }
+    let leading_entries = log_words.iter().zip(1..).take_while(is_entry).count();
+    match leading_entries {
         0 => false,
-        1 if name.ends_with(|c: char| c.is_ascii_digit()) => PrintedRow::default().read_label(name).is_ok(),
-        1 => cells.len() == 1 && name.trim_matches(['(', ')']).len() == 1,
+        // `S7 1 x`
+        1 if label.ends_with(|c: char| c.is_ascii_digit()) => PrintedRow::default().read_label(label).is_ok(),
+        // `(a) 1`
+        1 => log_words.len() == 1 && label.trim_matches(['(', ')']).len() == 1,
         _ => true,
     }
 }
 
+/// Returns true for a valid row, unless it is just any word and a number, such as `Week 3`.
+fn is_unmistakable_log(line: &str) -> bool {
+    let Some(row) = read_alone(line) else { return false };
+    let has_table_syntax = row.name.split(' ').any(is_numbered) || line.contains(['[', '|']);
+    row.log.len() > 1 || row.has_log && has_table_syntax
+}
+
 /// Returns true for a caption, a sentence, or a part of a sentence.
 pub(super) fn is_prose(line: &str) -> bool {
-    let parts = || line.split(|c: char| !c.is_alphanumeric()).filter(|part| !part.is_empty());
-    let is_word = |part: &&str| part.len() > 1 && part.chars().all(char::is_alphabetic);
-    let ends_sentence = line.trim_end().ends_with(['.', '?', ':', '。']) && parts().any(|it| is_word(&it));
-    // The first part can be the name of a server.
-    let has_words = parts().skip(1).filter(|part| is_word(part) && !is_keyword(part)).count() > 1;
-    let is_log = match read_alone(line) {
-        // A sentence can end with a line such as `as follows:`.
-        Some(row) => !(row.log.is_empty() && ends_sentence && parts().all(|it| is_word(&it) && !is_keyword(it))),
-        None => starts_as_row(line),
-    };
-    is_caption(line) || !is_log && (ends_sentence || has_words)
+    if is_caption(line) {
+        return true;
+    }
+
+    let is_word = |token: &str| token.len() > 1 && token.chars().all(char::is_alphabetic);
+    let is_prose_word = |token: &str| is_word(token) && !is_keyword(token);
+    let ends_sentence = line.trim_end().ends_with(['.', '?', ':', '。']) && tokens(line).any(is_word);
+    if let Some(row) = read_alone(line) {
+        // The end of a sentence, such as `as follows:`, is also a valid row with an empty log.
+        return row.log.is_empty() && ends_sentence && tokens(line).all(is_prose_word);
+    }
+
+    // The first token can be the name of a server.
+    let has_several_words = tokens(line).skip(1).filter(|token| is_prose_word(token)).count() > 1;
+    !starts_as_row(line) && (ends_sentence || has_several_words)
 }
 
 /// Returns true for a line such as `Question 3`, `## Logs`, `Current term: 3` or `(3 rows)`.
 pub(super) fn is_caption(line: &str) -> bool {
     let line = line.trim();
-    let first = line.split(|c: char| !c.is_alphanumeric()).find(|part| !part.is_empty());
-    let is_title = line.starts_with('#') && line.trim_start_matches('#').starts_with(' ') && !is_head(line);
+    let has_caption_word = tokens(line).next().is_some_and(|first| CAPTIONS.contains(&&*first.to_ascii_lowercase()));
+    let is_title = line.starts_with('#') && line.trim_start_matches('#').starts_with(' ') && !is_index_line(line);
+    let is_row_count = line.starts_with('(') && line.ends_with(" rows)");
+
+    // The whole label must match, because `S1 term: 1` is a log.
     let (label, cells) = label_and_cells(line);
-    let label = label.to_ascii_lowercase();
-    // `S1 term: 1` is a log.
-    let is_single_value = cells.iter().flat_map(|cell| words(cell)).count() == 1;
-    let is_figure = is_single_value && FIGURES.contains(&&*label.replace([' ', '_'], ""));
-    first.is_some_and(|first| CAPTIONS.contains(&first.to_ascii_lowercase().as_str()))
-        || is_title
-        || is_figure
-        || line.starts_with('(') && line.ends_with(" rows)")
+    let has_one_value = cells.iter().flat_map(|cell| words(cell)).count() == 1;
+    let is_cluster_value =
+        has_one_value && CLUSTER_VALUES.contains(&&*label.to_ascii_lowercase().replace([' ', '_'], ""));
+
+    has_caption_word || is_title || is_cluster_value || is_row_count
+}
+
+/// Returns the sequences of letters and digits.
+fn tokens(line: &str) -> impl Iterator<Item = &str> {
+    line.split(|c: char| !c.is_alphanumeric()).filter(|token| !token.is_empty())
 }

@@ -1,4 +1,6 @@
 //! The possible next events: who can win, which entries are committed, and which ones can be lost.
+//!
+//! The *end* of a log is the position of its last entry. A log with a greater end is *newer* (§5.4.1).
 
 use alloc::vec::Vec;
 
@@ -6,7 +8,8 @@ use raft_core::compact;
 use raft_core::{Position, ServerId, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{Logs, SearchInput, ServerLog, end, has};
+use super::history::{Constraint, SearchInput};
+use super::{Logs, ServerLog, end, has};
 
 /// The future of some logs that exist.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -71,20 +74,22 @@ impl Logs {
         self.outlook_of(&SearchInput::new(self), &[], &self.winners(&[]))
     }
 
-    /// Returns what can happen next while some servers stay down.
-    pub(super) fn outlook_of(&self, view: &SearchInput, down: &[ServerId], winners: &[ServerId]) -> Outlook {
+    /// Returns what can happen next while some servers stay down. `winners` is the result of [`Logs::winners`].
+    pub(super) fn outlook_of(&self, input: &SearchInput, down: &[ServerId], winners: &[ServerId]) -> Outlook {
         let candidates = self.servers.iter().map(|row| self.candidate(row, down)).collect();
-        let logs = self.servers.iter().flat_map(|row| (1..=row.log.len()).map(|length| end(&row.log[..length])));
-        let mut entries: Vec<Position> = logs.collect();
+
+        let all_entries = self.servers.iter().flat_map(|row| (1..=row.log.len()).map(|length| end(&row.log[..length])));
+        let mut entries: Vec<Position> = all_entries.collect();
         compact::sort_by_key(&mut entries, |entry| (entry.index, entry.term));
         entries.dedup();
+
         let fate = |at: Position| {
             let holders = self.servers.iter().filter(|row| has(&row.log, at));
             let lacks = |winner: &ServerId| self.servers.iter().any(|row| row.server == *winner && !has(&row.log, at));
             Fate {
                 at,
                 servers: holders.map(|row| row.server).collect(),
-                committed: self.committed(view, at),
+                committed: self.committed(input, at),
                 lost_if_wins: winners.iter().copied().find(lacks),
             }
         };
@@ -102,41 +107,53 @@ impl Logs {
     }
 
     /// Returns the servers that cannot win the next election, but a later one with the same log.
-    ///
-    /// A log becomes older when a leader replaces its end by an older entry. This needs two possible leaders whose logs
-    /// differ in an entry that is not newer than the candidate's last one: one of them copies its log to the others, and
-    /// the second one replaces it only up to this entry.
     pub(super) fn later_winners(&self, down: &[ServerId]) -> Vec<ServerId> {
         let ends = || self.running(down).map(|row| end(&row.log));
         let loses = |last: &Position| ends().filter(|other| other <= last).count() <= self.servers.len() / 2;
-        let (mut winners, mut next) = (Vec::new(), ends().filter(loses).max());
-        while let Some(last) = next {
-            let not_newer = |log: &[Term]| (0..=log.len()).map(|length| end(&log[..length])).rfind(|at| *at <= last);
-            let mut parts = self.running(down).filter(|row| end(&row.log) > last).map(|row| not_newer(&row.log));
-            let first = parts.next();
-            if parts.all(|part| Some(part) == first) {
-                break;
-            }
+
+        // The losers are tried from the newest log down, so all servers with newer logs are possible leaders.
+        let mut winners = Vec::new();
+        let mut newest_loser = ends().filter(loses).max();
+        while let Some(last) = newest_loser
+            && self.can_roll_back_to(last, down)
+        {
             winners.extend(self.running(down).filter(|row| end(&row.log) == last).map(|row| row.server));
-            next = ends().filter(|other| *other < last).max();
+            newest_loser = ends().filter(|other| *other < last).max();
         }
         winners
     }
 
+    /// Returns true if the logs that are newer than `last` can become old enough to vote for a log with this end.
+    ///
+    /// A log becomes older when a leader replaces its end by an older entry. This needs two possible leaders whose logs
+    /// differ in an entry that is not newer than `last`: one of them copies its log to the others, and the second one
+    /// replaces it only up to this entry.
+    fn can_roll_back_to(&self, last: Position, down: &[ServerId]) -> bool {
+        let old_prefix = |log: &[Term]| (0..=log.len()).map(|length| end(&log[..length])).rfind(|entry| *entry <= last);
+        let mut prefixes = self.running(down).filter(|row| end(&row.log) > last).map(|row| old_prefix(&row.log));
+        let Some(first) = prefixes.next() else { return false };
+        prefixes.any(|prefix| prefix != first)
+    }
+
     fn candidate(&self, own: &ServerLog, down: &[ServerId]) -> Candidate {
         let server = own.server;
-        let voters = self.running(down).filter(|row| !down.contains(&server) && end(&row.log) <= end(&own.log));
+        if down.contains(&server) {
+            return Candidate { server, can_win: false, voters: Vec::new() };
+        }
+
+        let voters = self.running(down).filter(|row| end(&row.log) <= end(&own.log));
         let voters: Vec<ServerId> = voters.map(|row| row.server).collect();
         Candidate { server, can_win: voters.len() > self.servers.len() / 2, voters }
     }
 
-    pub(super) fn committed(&self, view: &SearchInput, entry: Position) -> Committed {
-        if view.commits_of(entry).is_empty() || self.find(view, Some(entry), None).is_none() {
-            return Committed::No;
-        }
-        match self.find(view, None, Some(entry)) {
-            Some(_) => Committed::Maybe,
-            None => Committed::Yes,
+    pub(super) fn committed(&self, input: &SearchInput, entry: Position) -> Committed {
+        let has_history = |constraint| self.find_history(input, constraint).is_some();
+        if input.commits_of(entry).is_empty() || !has_history(Constraint::Committed(entry)) {
+            Committed::No
+        } else if has_history(Constraint::Uncommitted(entry)) {
+            Committed::Maybe
+        } else {
+            Committed::Yes
         }
     }
 }
@@ -149,11 +166,14 @@ impl Outlook {
 
     /// Says that an entry is lost if one of these servers wins.
     pub(super) fn loss_to(&self, rivals: &[ServerId]) -> Text {
-        let any = |wins_next: bool| {
-            let chosen = self.candidates.iter().filter(|it| it.can_win == wins_next && rivals.contains(&it.server));
-            chosen.map(|it| Text::from(it.server)).reduce(|list, s| text!("{list} or {s}", list, s))
+        let list = |fits: fn(&Candidate) -> bool| {
+            let chosen =
+                self.candidates.iter().filter(|candidate| fits(candidate) && rivals.contains(&candidate.server));
+            chosen.map(|candidate| Text::from(candidate.server)).reduce(|list, s| text!("{list} or {s}", list, s))
         };
-        match (any(true), any(false)) {
+        let next_winners = list(|candidate| candidate.can_win);
+        let later_winners = list(|candidate| !candidate.can_win);
+        match (next_winners, later_winners) {
             (Some(server), None) => text!("yes, if {server} wins", server),
             (Some(server), Some(other)) => text!("yes, if {server} wins, or later {other}", server, other),
             (None, Some(server)) => text!("yes, if {server} wins a later election", server),

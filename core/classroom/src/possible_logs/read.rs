@@ -1,7 +1,11 @@
 //! Logs from text: one text for each server, or a whole table in one text.
+//!
+//! [`normalise`] first makes the text *plain* by removing its decoration. An optional *index line* such as
+//! `index 10 11 12` then gives the first index, and each other line becomes a [`PrintedRow`]. The checks here refuse
+//! what is ambiguous only in the whole table. A *position* is the number of a row, from 0.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
@@ -12,8 +16,9 @@ use raft_sim_scenario::{MAX_SERVER_NUMBER, units};
 use super::decoration::normalise;
 use super::line_kinds::{label_and_indexes, names_indexes};
 use super::read_error::{NO_LOG, ReadError, error};
-use super::row::{Mistake, PrintedRow, bare, is_role, label_and_cells, words};
+use super::row::PrintedRow;
 use super::vocabulary::Keyword;
+use super::words::{bare, is_role, label_and_cells, words};
 use super::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, ServerLog, edges, pairs};
 
 impl Logs {
@@ -22,7 +27,9 @@ impl Logs {
         let table = LogTable::read(texts)?;
         let has_role = |row: &ServerLog| table.is_down(row.server) || table.leader == Some(row.server);
         match table.logs.servers.iter().position(has_role) {
-            Some(place) => Err(error(place, "", "these logs have no roles: leave out \"leader\" and \"down\"".into())),
+            Some(position) => {
+                Err(error(position, "", "these logs have no roles: leave out \"leader\" and \"down\"".into()))
+            }
             None => Ok(table.logs),
         }
     }
@@ -34,6 +41,7 @@ impl Logs {
         let Some((index, term)) = entry else {
             return Err(format!("\"{text}\" is not an entry: write its index and its term, such as 2@1"));
         };
+
         let entry = Position { term: Term(term), index: Index(index) };
         match index > 0 && self.servers.iter().any(|server| super::has(&server.log, entry)) {
             true => Ok(entry),
@@ -51,8 +59,9 @@ impl LogTable {
 
     /// Reads texts without decoration.
     pub(super) fn of_plain(texts: &[String]) -> Result<LogTable, ReadError> {
+        let is_whole_table = texts.len() == 1;
         let mut lines = lines(texts);
-        let head = take_head(&mut lines, texts.len() == 1).map_err(|(word, text)| error(0, &word, text))?;
+        let given_first = take_index_line(&mut lines, is_whole_table)?;
         check_quotes(&lines)?;
         if lines.len() > MOST_SERVERS {
             return Err(error(MOST_SERVERS, "", format!("at most {MOST_SERVERS} servers are possible")));
@@ -60,24 +69,29 @@ impl LogTable {
         if lines.is_empty() && !texts.is_empty() {
             return Err(error(0, "", NO_LOG.into()));
         }
+
         let lines = pairs::with_round_brackets(&lines);
-        let read = |(place, line): (usize, &String)| {
-            PrintedRow::read(line, head.unwrap_or(Index(1))).map_err(|(word, text)| error(place, &word, text))
-        };
-        let mut rows = lines.iter().enumerate().map(read).collect::<Result<Vec<_>, _>>()?;
+        let mut rows = Vec::new();
+        for (position, line) in lines.iter().enumerate() {
+            rows.push(PrintedRow::read(line, given_first.unwrap_or(Index(1))).map_err(|error| error.in_row(position))?);
+        }
+
         // One text for each server leaves no doubt about what is a server.
-        if texts.len() == 1 {
-            edges::check(&lines, &rows, head.is_some())?;
+        if is_whole_table {
+            edges::check(&lines, &rows, given_first.is_some())?;
         }
         check_prefixes(&rows)?;
-        let first = pairs::resolve(&mut rows, head)?;
+
+        let first = pairs::resolve(&mut rows, given_first)?;
         number_followers(&mut rows, &lines);
-        (0..rows.len()).try_for_each(|place| check_against(&rows[place], &rows[..place], first))?;
+        for (position, row) in rows.iter().enumerate() {
+            check_against(row, &rows[..position], first)?;
+        }
         table_of(&rows, first)
     }
 }
 
-/// Returns the lines with content. In a single line, `|` stands between two logs.
+/// Returns the lines with content, and an empty line for a blank text. In a single line, `|` separates logs.
 fn lines(texts: &[String]) -> Vec<&str> {
     let lines = texts.iter().flat_map(|text| match text.trim() {
         "" => vec![""],
@@ -89,142 +103,175 @@ fn lines(texts: &[String]) -> Vec<&str> {
     }
 }
 
-/// Numbers the rows that share a role as their name. Without a colon, `Follower 1 1 2` may have its number already.
+/// Numbers the rows that share a role as their name: two rows `Follower:` become `Follower 1` and `Follower 2`.
 fn number_followers(rows: &mut [PrintedRow], lines: &[String]) {
     let names: Vec<String> = rows.iter().map(|row| bare(&row.name)).collect();
-    for (place, row) in rows.iter_mut().enumerate().filter(|(place, _)| lines[*place].contains([':', '|'])) {
-        let namesakes = |among: &[String]| among.iter().filter(|name| **name == names[place]).count();
-        if Keyword::of(&row.name) == Some(Keyword::OtherRole) && namesakes(&names) > 1 {
-            row.name = format!("{} {}", row.name.trim_matches(['(', ')']), namesakes(&names[..=place]));
+    for (position, row) in rows.iter_mut().enumerate() {
+        // In `Follower 1 1 2`, the first number may already belong to the name.
+        let is_name_delimited = lines[position].contains([':', '|']);
+        let namesakes = |among: &[String]| among.iter().filter(|name| **name == names[position]).count();
+        if is_name_delimited && Keyword::of(&row.name) == Some(Keyword::OtherRole) && namesakes(&names) > 1 {
+            row.name = format!("{} {}", row.name.trim_matches(['(', ')']), namesakes(&names[..=position]));
         }
     }
 }
 
-/// Removes the line with the indexes, if there is one, and returns the first index. In a table whose logs have names,
-/// this line needs no name.
-fn take_head(lines: &mut Vec<&str>, is_table: bool) -> Result<Option<Index>, Mistake> {
-    let Some((head, logs)) = lines.split_first() else { return Ok(None) };
-    let (label, cells) = label_and_indexes(head);
+/// Removes the index line, if there is one, and returns its first index.
+fn take_index_line(lines: &mut Vec<&str>, is_whole_table: bool) -> Result<Option<Index>, ReadError> {
+    let Some((top_line, logs)) = lines.split_first() else { return Ok(None) };
+    let (label, cells) = label_and_indexes(top_line);
     let indexes: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
-    let first = indexes.first().and_then(|word| units::number(word)).unwrap_or_default();
-    let follows = |(place, word): &(usize, &&str)| units::number(word) == first.checked_add(*place as u64);
-    let wrong = indexes.iter().enumerate().find(|index| !follows(index)).map(|(_, word)| *word);
-    let is_unnamed_head = is_table && label.is_empty() && indexes.len() > 1 && wrong.is_none() && !logs.is_empty();
-    let all_have_names = || logs.iter().all(|line| !label_and_cells(line).0.is_empty());
-    if !(names_indexes(label) || is_unnamed_head && all_have_names()) {
+    let first_word = indexes.first().copied().unwrap_or("");
+    let first = units::number(first_word).unwrap_or_default();
+    let out_of_sequence =
+        indexes.iter().zip(0..).find(|(word, offset)| units::number(word) != first.checked_add(*offset));
+
+    // Above logs that all have names, consecutive numbers need no label.
+    let is_bare_sequence = label.is_empty() && indexes.len() > 1 && out_of_sequence.is_none();
+    let logs_have_names = || !logs.is_empty() && logs.iter().all(|line| !label_and_cells(line).0.is_empty());
+    let is_index_line = names_indexes(label) || is_whole_table && is_bare_sequence && logs_have_names();
+    if !is_index_line {
         return Ok(None);
     }
-    if let Some(word) =
-        wrong.or((!(1..=MOST_ENTRIES as u64).contains(&first)).then(|| indexes.first().map_or("", |w| w)))
-    {
-        let text = format!("\"{word}\" is not the next index from 1 to {MOST_ENTRIES}: write \"index 10 11 12\"");
-        return Err((word.into(), text));
+
+    if let Some((word, _)) = out_of_sequence {
+        return Err(wrong_index(word));
+    }
+    if !(1..=MOST_ENTRIES as u64).contains(&first) {
+        return Err(wrong_index(first_word));
     }
     lines.remove(0);
     Ok(Some(Index(first)))
 }
 
+fn wrong_index(word: &str) -> ReadError {
+    error(0, word, format!("\"{word}\" is not the next index from 1 to {MOST_ENTRIES}: write \"index 10 11 12\""))
+}
+
 /// Refuses a name without a log before a log without a name: a shell has split one line.
 fn check_quotes(lines: &[&str]) -> Result<(), ReadError> {
-    let is_split = |pair: &[&str]| {
-        let [(name, cells), (next, _)] = [pair[0], pair[1]].map(label_and_cells);
-        !name.is_empty() && !is_role(name) && cells.is_empty() && next.is_empty() && !pair[1].is_empty()
-    };
-    lines.windows(2).position(is_split).map_or(Ok(()), |place| {
-        let word = lines[place].trim();
-        let text = format!("\"{word}\" has no log: write \"S1: 1 1 2\" with quotation marks, or \"S1: none\"");
-        Err(error(place, word, text))
-    })
+    for (position, pair) in lines.windows(2).enumerate() {
+        let (name, cells) = label_and_cells(pair[0]);
+        let (next_name, _) = label_and_cells(pair[1]);
+        let is_only_name = !name.is_empty() && !is_role(name) && cells.is_empty();
+        if is_only_name && next_name.is_empty() && !pair[1].is_empty() {
+            let word = pair[0].trim();
+            let text = format!("\"{word}\" has no log: write \"S1: 1 1 2\" with quotation marks, or \"S1: none\"");
+            return Err(error(position, word, text));
+        }
+    }
+    Ok(())
 }
 
 /// Refuses a `t` with two readings. Among plain terms, `t3` can be a current term, a name or a command.
 fn check_prefixes(rows: &[PrintedRow]) -> Result<(), ReadError> {
     let has_plain_terms = rows.iter().any(|row| row.prefixed.len() < row.log.len());
+    if !has_plain_terms {
+        return Ok(());
+    }
+
     let is_write_to_t = |command: &String| bare(command).strip_prefix("t=").and_then(units::number).is_some();
     let only_writes_to_t = rows.iter().all(|row| row.pairs.is_empty() && row.commands.iter().all(is_write_to_t));
-    for (place, row) in rows.iter().enumerate() {
-        if has_plain_terms && let Some(word) = row.prefixed.first() {
+    for (position, row) in rows.iter().enumerate() {
+        if let Some(word) = row.prefixed.first() {
             let text = format!(
                 "only some terms are written like \"{word}\": write all in one form, such as \"S1: 1 1 2 term 3\""
             );
-            return Err(error(place, word, text));
+            return Err(error(position, word, text));
         }
-        if has_plain_terms
-            && only_writes_to_t
-            && let Some(word) = row.commands.first()
-        {
+        if only_writes_to_t && let Some(word) = row.commands.first() {
             let text = format!("\"{word}\" can be a term or a write: write \"S1: (1,t2) (2,t2)\", or only the terms");
-            return Err(error(place, word, text));
+            return Err(error(position, word, text));
         }
     }
     Ok(())
 }
 
-/// Compares a row with the rows before it.
+/// Refuses a late index line, and a row whose name, role or commands conflict with an earlier row.
 fn check_against(row: &PrintedRow, earlier: &[PrintedRow], first: Index) -> Result<(), ReadError> {
-    let (place, name) = (earlier.len(), row.name_at(earlier.len()));
+    let position = earlier.len();
+    let name = row.name_at(position);
     if names_indexes(&name) {
-        return Err(error(
-            place,
-            &name,
-            format!("\"{name}\" starts the line with the indexes: write it before the logs"),
-        ));
+        let text = format!("\"{name}\" starts the line with the indexes: write it before the logs");
+        return Err(error(position, &name, text));
     }
-    for (other, other_name) in earlier.iter().enumerate().map(|(place, other)| (other, other.name_at(place))) {
-        if bare(&other_name) == bare(&name) || server_id(&name).is_some_and(|id| server_id(&other_name) == Some(id)) {
-            return Err(error(place, &name, format!("{name} has two logs: give each server one log")));
+
+    for (other_position, other) in earlier.iter().enumerate() {
+        let other_name = other.name_at(other_position);
+        let has_same_id = server_id(&name).is_some_and(|id| server_id(&other_name) == Some(id));
+        if bare(&other_name) == bare(&name) || has_same_id {
+            return Err(error(position, &name, format!("{name} has two logs: give each server one log")));
         }
         if row.leads && other.leads {
             let text = format!("{other_name} is the leader already: write \"leader\" only for that of the newest term");
-            return Err(error(place, "leader", text));
+            return Err(error(position, "leader", text));
         }
-        let differs = |at: &usize| {
-            let commands = [&row.commands[*at], &other.commands[*at]];
-            row.log[*at] == other.log[*at] && commands[0] != commands[1] && commands.iter().all(|it| !it.is_empty())
-        };
-        if let Some(at) = (0..row.log.len().min(other.log.len())).find(differs) {
-            let (index, term) = (first.0 + at as u64, row.log[at]);
+        if let Some(offset) = conflicting_command(row, other) {
+            let (index, term) = (first.0 + offset as u64, row.log[offset]);
             let text = format!(
                 "{other_name} has another command in entry {index} of term {term}, which Raft never produces (§5.3)"
             );
-            return Err(error(place, &row.commands[at], text));
+            return Err(error(position, &row.commands[offset], text));
         }
     }
     Ok(())
+}
+
+/// Returns the offset of the first entry for which two rows print the same term but different commands.
+fn conflicting_command(one: &PrintedRow, other: &PrintedRow) -> Option<usize> {
+    (0..one.log.len().min(other.log.len())).find(|&offset| {
+        let are_printed = !one.commands[offset].is_empty() && !other.commands[offset].is_empty();
+        are_printed && one.log[offset] == other.log[offset] && one.commands[offset] != other.commands[offset]
+    })
 }
 
 /// Gives each row its server. Servers keep their numbers only if all have names such as `S2`.
 fn table_of(rows: &[PrintedRow], first: Index) -> Result<LogTable, ReadError> {
-    let names: Vec<String> = rows.iter().enumerate().map(|(place, row)| row.name_at(place)).collect();
-    let numbered: Option<Vec<ServerId>> = names.iter().map(|name| server_id(name)).collect();
-    let ids = numbered.clone().unwrap_or_else(|| (1..=rows.len() as u32).map(ServerId).collect());
+    let names: Vec<String> = rows.iter().enumerate().map(|(position, row)| row.name_at(position)).collect();
+    let printed_ids: Option<Vec<ServerId>> = names.iter().map(|name| server_id(name)).collect();
+    let has_own_names = printed_ids.is_none();
+    let ids = printed_ids.unwrap_or_else(|| (1..=rows.len() as u32).map(ServerId).collect());
+
     let mut table = LogTable { first, ..LogTable::default() };
-    for (place, (row, name)) in rows.iter().zip(&names).enumerate() {
-        let server = ids[place];
-        // Names with a space have none in a vote.
-        let is_voted = |other: &String| {
-            let other = bare(&other.replace(' ', ""));
-            // A program prints only the number of a server.
-            let number = other.trim_start_matches(|c: char| !c.is_ascii_digit());
-            row.vote.as_ref().is_some_and(|vote| bare(vote) == other || vote == number)
-        };
-        let vote = names.iter().position(is_voted).map(|place| ids[place]);
-        if let Some(word) = row.vote.as_ref().filter(|_| vote.is_none()) {
-            return Err(error(place, word, format!("{name} cannot vote for {word}: {word} has no log here")));
+    for (position, (row, name)) in rows.iter().zip(&names).enumerate() {
+        let mut vote = None;
+        if let Some(word) = &row.vote {
+            let Some(candidate) = names.iter().position(|candidate| is_vote_for(word, candidate)) else {
+                return Err(error(position, word, format!("{name} cannot vote for {word}: {word} has no log here")));
+            };
+            vote = Some(ids[candidate]);
         }
+
+        // The entries before the first printed index are assumed to have term 1.
         let log = [vec![Term(1); first.0 as usize - 1], row.log.clone()].concat();
         if row.commit.0 > log.len() as u64 {
             let text = format!("the commit index of {name} is {}, and its log has {} entries", row.commit, log.len());
-            return Err(error(place, "commit", text));
+            return Err(error(position, "commit", text));
         }
+
+        let server = ids[position];
         table.logs.servers.push(ServerLog { server, log, term: row.term, vote, commit: row.commit });
-        table.leader = table.leader.or(row.leads.then_some(server));
-        table.down.extend(row.is_down.then_some(server));
-        table.names.extend(numbered.is_none().then(|| name.to_string()));
+        if row.leads {
+            table.leader.get_or_insert(server);
+        }
+        if row.is_down {
+            table.down.push(server);
+        }
+    }
+
+    if has_own_names {
+        table.names = names;
     }
     compact::sort_by_key(&mut table.logs.servers, |log| log.server);
     compact::sort(&mut table.down);
     Ok(table)
+}
+
+/// Returns true if a vote names a server: `Node2` and `2` both mean `Node 2`.
+fn is_vote_for(vote: &str, name: &str) -> bool {
+    let name = bare(&name.replace(' ', ""));
+    let number = name.trim_start_matches(|c: char| !c.is_ascii_digit());
+    bare(vote) == name || vote == number
 }
 
 fn server_id(name: &str) -> Option<ServerId> {

@@ -25,9 +25,26 @@ impl fmt::Display for ReadError {
 
 impl core::error::Error for ReadError {}
 
-pub(super) fn error(place: usize, word: &str, text: String) -> ReadError {
+/// A mistake in a single row, whose number only the caller knows.
+pub(super) struct RowError {
+    word: String,
+    text: String,
+}
+
+impl RowError {
+    pub fn new(word: &str, text: String) -> RowError {
+        RowError { word: word.into(), text }
+    }
+
+    pub fn in_row(self, row: usize) -> ReadError {
+        error(row, &self.word, self.text)
+    }
+}
+
+/// Creates the error for a word in a row. Forbidden characters in the text appear as code points.
+pub(super) fn error(row: usize, word: &str, text: String) -> ReadError {
     let visible = |c: char| if is_forbidden(c) { format!("U+{:04X}", u32::from(c)) } else { c.into() };
-    ReadError { place, word: word.into(), text: text.chars().map(visible).collect() }
+    ReadError { place: row, word: word.into(), text: text.chars().map(visible).collect() }
 }
 
 /// The error for a text without a table.

@@ -5,14 +5,15 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::ops::Range;
 
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::text::Text;
 
 use super::decoration::normalise;
-use super::line_kinds::{is_caption, is_head, is_prose, starts_as_row};
+use super::line_kinds::{is_caption, is_index_line, is_prose, starts_as_row};
 use super::read_error::{NO_LOG, error};
-use super::row::label_and_cells;
+use super::words::label_and_cells;
 use super::{LogTable, ReadError};
 
 /// The table of a question, and the lines around it.
@@ -31,17 +32,15 @@ impl PastedQuestion {
         let normalised = normalise(texts)?;
         let lines = normalised.iter().flat_map(|text| text.lines());
         let lines: Vec<&str> = lines.filter(|line| !line.trim().is_empty()).collect();
+
+        // If the whole text is a valid table, only a caption such as `Question 3` is a reason to cut lines off.
         let whole = LogTable::of_plain(&normalised);
-        let is_around = if whole.is_ok() { is_caption } else { is_prose };
-        if texts.len() > 1 || lines.len() < 2 || !lines.iter().any(|line| is_around(line)) {
+        let is_outside_table = if whole.is_ok() { is_caption } else { is_prose };
+        if texts.len() > 1 || lines.len() < 2 || !lines.iter().any(|line| is_outside_table(line)) {
             return Ok(PastedQuestion { table: whole?, unread: Vec::new() });
         }
-        let is_row = |line: &&str| !is_prose(line) && starts_as_row(line);
-        let (first, last) = (lines.iter().position(is_row), lines.iter().rposition(is_row));
-        let (first, last) = first.zip(last).ok_or_else(|| error(0, "", NO_LOG.into()))?;
-        let before = lines[..first].iter().rposition(|line| is_prose(line));
-        let start = if is_head(lines[first]) { first } else { before.map_or(0, |place| place + 1) };
-        let end = lines[last..].iter().position(|line| is_prose(line)).map_or(lines.len(), |place| last + place);
+
+        let Range { start, end } = find_table(&lines).ok_or_else(|| error(0, "", NO_LOG.into()))?;
         check_rows(&lines[start..end])?;
         Ok(PastedQuestion {
             table: LogTable::of_plain(&[lines[start..end].join("\n")])?,
@@ -56,20 +55,36 @@ impl PastedQuestion {
     }
 }
 
-/// Refuses a sentence inside the table, and numbers without a name after logs with names, such as that of the page.
+/// Returns the lines from the first row to the last, extended on both sides up to the nearest prose.
+fn find_table(lines: &[&str]) -> Option<Range<usize>> {
+    let is_row = |line: &&str| !is_prose(line) && starts_as_row(line);
+    let first = lines.iter().position(is_row)?;
+    let last = lines.iter().rposition(is_row)?;
+
+    // Nothing above the indexes belongs to the table.
+    let start = if is_index_line(lines[first]) {
+        first
+    } else {
+        lines[..first].iter().rposition(|line| is_prose(line)).map_or(0, |prose| prose + 1)
+    };
+    let end = lines[last..].iter().position(|line| is_prose(line)).map_or(lines.len(), |offset| last + offset);
+    Some(start..end)
+}
+
+/// Refuses a sentence inside the table, and a line without a name after a named log, such as a page number.
 fn check_rows(lines: &[&str]) -> Result<(), ReadError> {
-    let mut has_names = false;
-    for (place, line) in lines.iter().filter(|line| line.contains(char::is_alphanumeric) && !is_head(line)).enumerate()
-    {
-        let wrong = |why: &str| Err(error(place, line.trim(), format!("\"{}\" {why}", shown(line.trim()))));
+    let rows = lines.iter().filter(|line| line.contains(char::is_alphanumeric) && !is_index_line(line));
+    let mut previous_has_name = false;
+    for (position, line) in rows.enumerate() {
+        let refuse = |why: &str| Err(error(position, line.trim(), format!("\"{}\" {why}", shown(line.trim()))));
         let has_name = !label_and_cells(line).0.is_empty();
         if is_prose(line) {
-            return wrong("is between two logs: remove it, or write \"S1: 1 1 2\"");
+            return refuse("is between two logs: remove it, or write \"S1: 1 1 2\"");
         }
-        if has_names && !has_name {
-            return wrong("has no name, unlike the log before it: remove it, or write \"S1: 1 1 2\"");
+        if previous_has_name && !has_name {
+            return refuse("has no name, unlike the log before it: remove it, or write \"S1: 1 1 2\"");
         }
-        has_names = has_name;
+        previous_has_name = has_name;
     }
     Ok(())
 }

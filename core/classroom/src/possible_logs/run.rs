@@ -2,6 +2,8 @@
 //!
 //! The network has only the links that a step needs: a candidate reaches its voters, and a leader reaches the servers
 //! that get entries. A server that needs a part of the log gets one entry at a time, until its link is cut.
+//!
+//! A server is an index into `Logs::servers`, and a log is identified by the position of its last entry.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -11,7 +13,9 @@ use raft_core::compact;
 use raft_core::{Index, Position, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{Commitments, Election, LearnedCommit, Logs, Origin, ServerSet};
+use super::backwards::{Election, LearnedCommit, ServerSet};
+use super::history::{Commitments, History};
+use super::{Logs, Origin};
 
 /// The settings with which nothing happens without a step, and each message takes the same time.
 pub(super) const CALM: &str =
@@ -25,8 +29,9 @@ struct ScenarioWriter<'a> {
     terms: Vec<Term>,
     /// The servers that consider themselves leaders.
     leaders: ServerSet,
+    /// The number of writes so far, which gives each one its own value.
     writes: u32,
-    /// The last `partition` line.
+    /// The `partition` line that is in effect; empty if none describes the network.
     links: String,
     /// The servers to which the first messages of a new leader travel.
     reached: Vec<usize>,
@@ -69,45 +74,55 @@ impl Logs {
         format!("raft 1\ntitle {title}\nabout {about}\nservers {}\n{no_op}", names.join(" "))
     }
 
-    /// Returns the run with these elections. `last_steps` are lines of the scenario for the moment with the logs.
-    pub(super) fn origin(&self, facts: &Commitments, elections: &[Election], last_steps: &str) -> Origin {
-        let text = self.header("How these logs arise") + CALM + "set batch 1\n\n";
-        let terms = vec![Term(0); self.servers.len()];
-        let (links, reached) = (String::new(), Vec::new());
-        let mut script =
-            ScenarioWriter { logs: self, text, terms, leaders: 0, writes: 0, links, reached, is_first: true };
+    /// Writes the run of a history. `last_steps` are lines of the scenario for the moment with the logs.
+    pub(super) fn origin(&self, history: &History, last_steps: &str) -> Origin {
+        let History { commitments, elections } = history;
+        let mut script = ScenarioWriter {
+            logs: self,
+            text: self.header("How these logs arise") + CALM + "set batch 1\n\n",
+            terms: vec![Term(0); self.servers.len()],
+            leaders: 0,
+            writes: 0,
+            links: String::new(),
+            reached: Vec::new(),
+            is_first: true,
+        };
+
         for election in elections {
-            script.lose_until(election.term, Some(election));
-            script.separate();
+            script.lose_elections_before(Some(election));
+            script.start_step();
             script.elect(election);
-            script.replicate(election, facts);
+            script.replicate(election, commitments);
         }
-        script.lose_until(Term(u64::MAX), None);
+        script.lose_elections_before(None);
         script.end(last_steps);
+
         let leaders = elections.iter().map(|election| (election.term, self.servers[election.leader].server)).collect();
         Origin { leaders, scenario: script.text }
     }
 
-    /// Returns the known vote of a server in a term, as a place in the list of servers.
+    /// Returns the known vote of a server in a term.
     fn vote_in(&self, server: usize, term: Term) -> Option<usize> {
         let row = &self.servers[server];
-        let vote = row.vote.filter(|_| row.term == Some(term))?;
-        self.servers.iter().position(|row| row.server == vote)
+        if row.term == Some(term) { self.row_of(row.vote?) } else { None }
     }
 
     /// Returns the other servers that vote for a leader: those with a known vote, and as many more as it needs.
     pub(super) fn voters(&self, election: &Election) -> Vec<usize> {
         let Election { term, leader, voters, .. } = *election;
-        let others = (0..self.servers.len()).filter(|server| *server != leader && voters & 1 << server != 0);
-        let (mut voters, others): (Vec<usize>, Vec<usize>) =
-            others.partition(|server| self.vote_in(*server, term) == Some(leader));
-        voters.extend(others.into_iter().take((self.servers.len() / 2).saturating_sub(voters.len())));
+        let possible = (0..self.servers.len()).filter(|server| *server != leader && voters & 1 << server != 0);
+        let (mut voters, optional): (Vec<usize>, Vec<usize>) =
+            possible.partition(|server| self.vote_in(*server, term) == Some(leader));
+        let missing = (self.servers.len() / 2).saturating_sub(voters.len());
+        voters.extend(optional.into_iter().take(missing));
         voters
     }
 
     /// Says who wins an election, and with which votes.
     pub(super) fn victory(&self, election: &Election) -> Text {
-        let (server, term, voters) = (self.servers[election.leader].server, election.term, self.voters(election));
+        let server = self.servers[election.leader].server;
+        let term = election.term;
+        let voters = self.voters(election);
         let votes = Text::list(voters.iter().map(|voter| self.servers[*voter].server));
         match voters.len() {
             0 => text!("{server} wins term {term}.", server, term),
@@ -121,6 +136,7 @@ fn words(log: &[Term]) -> String {
     log.iter().map(Term::to_string).collect::<Vec<_>>().join(" ")
 }
 
+/// Returns a log as a condition of a scenario writes it.
 pub(super) fn shown(log: &[Term]) -> String {
     if log.is_empty() { "none".into() } else { words(log) }
 }
@@ -139,7 +155,7 @@ impl ScenarioWriter<'_> {
         servers.into_iter().map(|server| self.name(server)).collect()
     }
 
-    /// Returns the first entries of a log, as a condition needs them.
+    /// Returns the text of the log that ends with this entry.
     fn log(&self, last: Position) -> String {
         let row = self.logs.servers.iter().find(|row| super::has(&row.log, last));
         shown(row.map_or(&[], |row| &row.log[..last.index.0 as usize]))
@@ -157,8 +173,8 @@ impl ScenarioWriter<'_> {
         }
     }
 
-    /// Starts a step. Before, all servers are isolated until the messages in flight are lost.
-    fn separate(&mut self) {
+    /// Isolates all servers until the messages of the previous step are lost.
+    fn start_step(&mut self) {
         if core::mem::take(&mut self.is_first) {
             return self.line("at 0ms");
         }
@@ -166,28 +182,34 @@ impl ScenarioWriter<'_> {
         self.line("after 10ms");
     }
 
-    /// Lets each candidate with a known vote lose its election, in all terms up to this one.
-    fn lose_until(&mut self, last: Term, winner: Option<&Election>) {
+    /// Lets each candidate with a known vote lose its election, in all terms up to that of the next winner.
+    fn lose_elections_before(&mut self, next: Option<&Election>) {
         let mut terms: Vec<Term> =
             self.logs.servers.iter().filter(|row| row.vote.is_some()).filter_map(|row| row.term).collect();
         compact::sort(&mut terms);
         terms.dedup();
-        for term in terms.into_iter().filter(|term| *term <= last) {
-            let wins = |candidate| winner.is_some_and(|winner| winner.term == term && winner.leader == candidate);
+
+        for term in terms.into_iter().filter(|term| next.is_none_or(|next| *term <= next.term)) {
             for candidate in 0..self.terms.len() {
-                let votes_for =
-                    |voter: &usize| self.logs.vote_in(*voter, term) == Some(candidate) && self.terms[*voter] < term;
-                let voters: Vec<usize> = (0..self.terms.len()).filter(votes_for).collect();
-                if !voters.is_empty() && !wins(candidate) {
+                let wins = next.is_some_and(|next| next.term == term && next.leader == candidate);
+                let voters = self.pending_voters(candidate, term);
+                if !wins && !voters.is_empty() {
                     self.lose(candidate, term, &voters);
                 }
             }
         }
     }
 
-    /// The votes for this candidate do not arrive.
+    /// Returns the servers that are known to vote for a candidate, and have not reached its term yet.
+    fn pending_voters(&self, candidate: usize, term: Term) -> Vec<usize> {
+        let is_pending =
+            |voter: &usize| self.logs.vote_in(*voter, term) == Some(candidate) && self.terms[*voter] < term;
+        (0..self.terms.len()).filter(is_pending).collect()
+    }
+
+    /// Writes an election in which the voters grant their votes, but their replies do not arrive.
     fn lose(&mut self, candidate: usize, term: Term, voters: &[usize]) {
-        self.separate();
+        self.start_step();
         let others: Vec<usize> = voters.iter().copied().filter(|voter| *voter != candidate).collect();
         self.link(candidate, &others);
         let name = self.name(candidate);
@@ -195,10 +217,11 @@ impl ScenarioWriter<'_> {
             self.line(&format!("cut {voter}->{name}"));
             self.links.clear();
         }
+
         self.line(&format!("note {name} starts an election for term {term}, and does not win."));
         self.campaign(candidate, term);
         for voter in others {
-            self.joins(voter, term);
+            self.follow(voter, term);
             self.line(&format!("when {} vote = {name} and {} term = {term}", self.name(voter), self.name(voter)));
         }
     }
@@ -217,56 +240,79 @@ impl ScenarioWriter<'_> {
         self.terms[server] = term;
     }
 
-    fn joins(&mut self, server: usize, term: Term) {
+    /// Records that a server becomes a follower in a term.
+    fn follow(&mut self, server: usize, term: Term) {
         self.terms[server] = term;
         self.leaders &= !(1 << server);
     }
 
     fn elect(&mut self, election: &Election) {
         let Election { term, leader, .. } = *election;
-        let (name, voters) = (self.name(leader), self.logs.voters(election));
+        let name = self.name(leader);
+        let voters = self.logs.voters(election);
         self.link(leader, &voters);
         self.line(&format!("note {}", self.logs.victory(election)));
         self.campaign(leader, term);
+
         for voter in &voters {
-            self.joins(*voter, term);
+            self.follow(*voter, term);
         }
         self.reached = voters;
         self.line(&format!("when {name} is leader"));
         self.leaders |= 1 << leader;
     }
 
-    fn replicate(&mut self, election: &Election, facts: &Commitments) {
-        let Election { term, leader, start, end, ref copies, .. } = *election;
-        for (server, _) in copies {
-            self.joins(*server, term);
+    /// Lets a new leader append, commit and copy the entries of its term.
+    fn replicate(&mut self, election: &Election, commitments: &Commitments) {
+        for (server, _) in &election.copies {
+            self.follow(*server, election.term);
         }
-        let name = self.name(leader);
-        let no_op = u64::from(self.logs.no_op);
-        let mut length = start.index.0 + no_op;
-        let mut commits: Vec<Position> = facts.committed.iter().copied().filter(|entry| entry.term == term).collect();
+
+        let mut commits: Vec<Position> =
+            commitments.committed.iter().copied().filter(|entry| entry.term == election.term).collect();
         compact::sort(&mut commits);
-        for commit in commits {
-            let has_it = copies.iter().filter(|(_, last)| last.index >= commit.index);
-            let group: Vec<usize> = has_it.map(|(server, _)| *server).collect();
-            self.send(leader, &group, commit.index.0 - length);
-            length = commit.index.0;
-            self.line(&format!("when {name} commit >= {}", commit.index));
-            let is_due = |learned: &&LearnedCommit| learned.term == term && group.contains(&learned.server);
-            for LearnedCommit { server, entry, .. } in facts.learns.iter().filter(is_due) {
+
+        let mut log_length = election.start.index.0 + u64::from(self.logs.no_op);
+        for Position { index, .. } in commits {
+            self.commit(election, index, index.0 - log_length, &commitments.learns);
+            log_length = index.0;
+        }
+        self.complete_logs(election, log_length);
+    }
+
+    /// Lets the leader append `writes` entries, commit up to an index, and tell the servers that must learn of it.
+    fn commit(&mut self, election: &Election, index: Index, writes: u64, learns: &[LearnedCommit]) {
+        let name = self.name(election.leader);
+        let copies = election.copies.iter().filter(|(_, last)| last.index >= index);
+        let receivers: Vec<usize> = copies.map(|(server, _)| *server).collect();
+        self.send(election.leader, &receivers, writes);
+        self.line(&format!("when {name} commit >= {index}"));
+
+        for LearnedCommit { server, entry, term } in learns {
+            if *term == election.term && receivers.contains(server) {
                 self.line(&format!("heartbeat {name}\nwhen {} commit >= {}", self.name(*server), entry.index));
             }
         }
-        // An empty entry that is replaced later is not in `end`.
-        let is_whole = |last: Position| last == end && length <= end.index.0;
+    }
+
+    /// Lets a leader with `log_length` entries append the remaining ones, and give each server its part of the log.
+    fn complete_logs(&mut self, election: &Election, log_length: u64) {
+        let Election { leader, end, ref copies, .. } = *election;
+
+        // The servers that need the whole log get it together. Nobody does if the leader has an empty entry after
+        // `end`, which is replaced later.
+        let is_whole = |last: Position| last == end && log_length <= end.index.0;
         let whole: Vec<usize> = copies.iter().filter(|(_, last)| is_whole(*last)).map(|(server, _)| *server).collect();
-        if !whole.is_empty() || length < end.index.0 {
-            self.send(leader, &whole, end.index.0.saturating_sub(length));
+        let writes = end.index.0.saturating_sub(log_length);
+        if !whole.is_empty() || writes > 0 {
+            self.send(leader, &whole, writes);
             let log = self.log(end);
             let group = [&[leader], whole.as_slice()].concat();
             let conditions = self.names(group).into_iter().map(|name| format!("{name} log = {log}"));
             self.line(&format!("when {}", conditions.collect::<Vec<_>>().join(" and ")));
         }
+
+        // Each other server is linked to the leader alone, until it has its part.
         for (server, last) in copies.iter().filter(|(server, _)| !whole.contains(server)) {
             self.send(leader, &[*server], 0);
             self.line(&format!("when {} log = {}", self.name(*server), self.log(*last)));
@@ -277,10 +323,13 @@ impl ScenarioWriter<'_> {
     fn send(&mut self, leader: usize, to: &[usize], writes: u64) {
         self.link(leader, to);
         let name = self.name(leader);
+
+        // Only the voters of a new leader already have a message on its way to them.
         let reached = core::mem::take(&mut self.reached);
         if !to.iter().all(|server| reached.contains(server)) {
             self.line(&format!("heartbeat {name}"));
         }
+
         for _ in 0..writes {
             self.writes += 1;
             self.line(&format!("write x={} to {name}", self.writes));
@@ -289,7 +338,7 @@ impl ScenarioWriter<'_> {
 
     /// Isolates all servers, so that nothing changes any more, and checks the logs.
     fn end(&mut self, last_steps: &str) {
-        self.separate();
+        self.start_step();
         for server in 0..self.terms.len() {
             if let Some(term) = self.logs.servers[server].term
                 && term > self.terms[server]
@@ -297,6 +346,7 @@ impl ScenarioWriter<'_> {
                 self.campaign(server, term);
             }
         }
+
         for row in &self.logs.servers {
             self.text += &format!("expect {} log = {}\n", row.server, shown(&row.log));
             if let Some(term) = row.term {

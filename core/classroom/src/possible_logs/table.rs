@@ -41,15 +41,17 @@ impl Default for LogTable {
 }
 
 impl LogTable {
-    /// Returns the table of a drawn start. It has the names only if they all differ.
+    /// Returns the table of a start on the whiteboard. It has the names only if they all differ.
     pub(crate) fn drawn(logs: Logs, labels: &Labels, leader: Option<ServerId>, down: Vec<ServerId>) -> LogTable {
         let names: Vec<String> = logs.servers.iter().map(|row| labels.name(row.server)).collect();
-        let all_differ = names.iter().enumerate().all(|(place, name)| !names[..place].contains(name));
+        let all_differ = names.iter().enumerate().all(|(position, name)| !names[..position].contains(name));
         let is_numbered = (1..).zip(&logs.servers).all(|(number, row)| row.server.0 == number);
         let has_names = logs.servers.iter().any(|row| labels.own_name(row.server).is_some());
         let names = if has_names && is_numbered && all_differ { names } else { Vec::new() };
-        let shortest = logs.servers.iter().map(|row| row.log.iter().take_while(|term| term.0 == 1).count()).min();
-        let first = Index(labels.first_index()).min(Index(shortest.unwrap_or(0) as u64 + 1));
+
+        // A table can hide only the entries of term 1 with which all logs start.
+        let hideable = logs.servers.iter().map(|row| row.log.iter().take_while(|term| term.0 == 1).count()).min();
+        let first = Index(labels.first_index()).min(Index(hideable.unwrap_or(0) as u64 + 1));
         LogTable { logs, names, leader, down, first }
     }
 
@@ -99,6 +101,8 @@ impl LogTable {
     pub fn leader(&self) -> Option<(ServerId, Term)> {
         let row = self.row(self.leader?)?;
         let newest = self.logs.newest_term().max(Term(1));
+
+        // A leader has all entries of its own term, so a server that lacks one leads a later term.
         let is_ahead = |other: &ServerLog| end(&other.log).term == newest && end(&other.log) > end(&row.log);
         let lowest = Term(newest.0 + u64::from(self.logs.servers.iter().any(is_ahead)));
         Some((row.server, row.term.unwrap_or(lowest)))

@@ -7,11 +7,12 @@ pub(super) enum Keyword {
     Down,
     /// A role that does not change the answer.
     OtherRole,
-    /// A place without an entry.
+    /// A missing entry or an empty log.
     Gap,
     Term,
     Vote,
     Commit,
+    /// The word "role" itself, as the title of a column or the key of a field.
     Role,
     Name,
     Log,

@@ -1,4 +1,10 @@
 //! Logs as programs print them: `{"S1": [1, 2]}`, `S1 term=3 log=[1 2]` or `[{Term:1 Command:x}]`.
+//!
+//! [`split_collection`] first gives each log its own line. [`plain`] then rewrites a line in three passes:
+//!
+//! 1. The name gets a colon: `[S1] 1 2` becomes `S1: 1 2`.
+//! 2. *Records* in brackets become entries or facts: `{Index:5 Term:2}` becomes `(5@2)`.
+//! 3. *Fields* outside brackets, which are a key, a sign and a value, become words: `term=3` becomes `term 3`.
 
 use alloc::format;
 use alloc::string::String;
@@ -6,23 +12,31 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::units;
 
-use crate::possible_logs::line_kinds::{is_head, is_prose};
+use crate::possible_logs::line_kinds::{is_index_line, is_prose};
 use crate::possible_logs::read_error::{ReadError, error};
-use crate::possible_logs::row::{is_keyword, starts_with_prefixed_entry, words};
 use crate::possible_logs::vocabulary::Keyword;
+use crate::possible_logs::words::{is_keyword, starts_with_prefixed_entry, words};
 
 /// The deepest brackets that are rewritten. Each level reads its content again.
 const MAX_DEPTH: usize = 4;
+/// The maximum number of keys that are rewritten in a line, which can hold a whole table.
+const MAX_KEYS: usize = 50;
 
 /// Replaces the lines of a list or a map of all logs by one line for each log.
 pub(super) fn split_collection(lines: &mut Vec<String>) -> Result<(), ReadError> {
+    // Go prints a map as `map[S1:[1 2] S2:[1]]`.
     let start = lines.iter().position(|line| line.trim().trim_start_matches("map").starts_with(['[', '{']));
     let end = lines.iter().rposition(|line| line.trim().ends_with([']', '}']));
     let Some((start, end)) = start.zip(end).filter(|(start, end)| start <= end) else { return Ok(()) };
     let text = lines[start..=end].join(" ");
-    // Beside other rows, it is only one of the logs.
-    let is_alone = || lines[..start].iter().chain(&lines[end + 1..]).all(|line| is_prose(line) || is_head(line));
-    let Some(items) = items(text.trim().trim_start_matches("map")).filter(|_| is_alone()) else { return Ok(()) };
+    let Some(items) = items(text.trim().trim_start_matches("map")) else { return Ok(()) };
+
+    // If there are other rows, the list is a single log.
+    let mut other_lines = lines[..start].iter().chain(&lines[end + 1..]);
+    if !other_lines.all(|line| is_prose(line) || is_index_line(line)) {
+        return Ok(());
+    }
+
     let is_pair = |item: &&str| item.starts_with('[') && words(item).len() == 2;
     if items.iter().all(is_pair) {
         let text = "each pair can be one entry or a whole log: write one log per line, such as \"S1: 1 1 2\"";
@@ -45,6 +59,7 @@ fn items(text: &str) -> Option<Vec<&str>> {
             start = at + 1;
         }
     }
+
     let is_complete = words(&inside[start..]).is_empty();
     (is_complete && items.len() > 1 && items.iter().all(|item| item.contains('['))).then_some(items)
 }
@@ -64,47 +79,54 @@ pub(super) fn plain(line: &str) -> String {
 /// Gives a colon to the name in `[S1] 1 2`, `*S1* 1 2`, `S1 -> 1 2` and `Node 1 [1, 2]`.
 fn with_colon(line: &str) -> Option<String> {
     let enclosed = |(open, close): (char, char)| line.trim_start().strip_prefix(open)?.split_once(close);
-    let before_arrow = || ["->", "=>", "→"].into_iter().find_map(|arrow| line.split_once(arrow));
-    let before_list = || {
-        let (name, list) = line.split_at(line.find('[')?);
-        let starts_with_entry = list[1..].starts_with(|c: char| c.is_ascii_digit() || "[]({".contains(c))
-            || starts_with_prefixed_entry(&[list]);
-        (words(name).len() == 2 && starts_with_entry && !name.contains('\t')).then_some((name, list))
-    };
-    let (name, log) =
-        [('[', ']'), ('*', '*')].into_iter().find_map(enclosed).or_else(before_arrow).or_else(before_list)?;
+    let (name, log) = [('[', ']'), ('*', '*')]
+        .into_iter()
+        .find_map(enclosed)
+        .or_else(|| ["->", "=>", "→"].into_iter().find_map(|arrow| line.split_once(arrow)))
+        .or_else(|| split_before_list(line))?;
     let name = name.trim();
-    let id =
-        name.split_once(' ').filter(|(noun, _)| Keyword::of(noun) == Some(Keyword::Name)).map_or(name, |(_, id)| id);
-    let is_name = name.starts_with(char::is_alphabetic) && id.chars().all(char::is_alphanumeric) && !is_keyword(name);
+
+    // `[t1] [t3]` has two entries and no name.
     let is_entry = line.trim_start().starts_with('[') && starts_with_prefixed_entry(&[line]);
-    (is_name && !is_entry && !log.trim().is_empty()).then(|| format!("{name}: {}", log.trim_start_matches([':', ' '])))
+    if !is_name(name) || is_entry || log.trim().is_empty() {
+        return None;
+    }
+    Some(format!("{name}: {}", log.trim_start_matches([':', ' '])))
+}
+
+/// Splits `Node 1 [1, 2]` into a name of two words and the list.
+fn split_before_list(line: &str) -> Option<(&str, &str)> {
+    let (name, list) = line.split_at(line.find('[')?);
+    let starts_with_entry = list[1..].starts_with(|c: char| c.is_ascii_digit() || "[]({".contains(c))
+        || starts_with_prefixed_entry(&[list]);
+    (words(name).len() == 2 && starts_with_entry && !name.contains('\t')).then_some((name, list))
+}
+
+/// Returns true for one word such as `S1`, also after a noun such as `Node`.
+fn is_name(text: &str) -> bool {
+    let id = match text.split_once(' ') {
+        Some((noun, id)) if Keyword::of(noun) == Some(Keyword::Name) => id,
+        _ => text,
+    };
+    text.starts_with(char::is_alphabetic) && id.chars().all(char::is_alphanumeric) && !is_keyword(text)
 }
 
 /// Rewrites each pair of brackets, from the inside out. Braces and angle brackets become square ones.
 fn plain_brackets(line: &str) -> String {
     let mut plain = String::new();
+    // For each open bracket, its offset in `plain` and the character that closes it.
     let mut open: Vec<(usize, char)> = Vec::new();
     for (at, c) in line.char_indices() {
-        if let Some((start, _)) = open.pop_if(|(_, closing)| *closing == c).filter(|_| open.len() < MAX_DEPTH) {
+        let closed = open.pop_if(|(_, closing)| *closing == c);
+        if let Some((start, _)) = closed
+            && open.len() < MAX_DEPTH
+        {
             let group = plain.split_off(start);
-            let content = &group[1..];
-            let tokens = tokens(content);
-            let is_listed = open.last().is_some_and(|(_, closing)| *closing == ']');
-            if let Some(entry) = entry(&tokens, c == '}' || is_listed) {
-                remove_type_name(&mut plain);
-                plain += &entry;
-            } else if let Some(facts) = facts(&tokens) {
-                plain += &facts;
-            } else if c == ')' {
-                plain += &format!("({content})");
-            } else if keys(content).iter().any(|key| key.keyword == Keyword::Log) {
-                plain += &format!(" {content} ");
-            } else {
-                plain += &format!("[{content}]");
-            }
+            let is_in_list = open.last().is_some_and(|(_, closing)| *closing == ']');
+            push_group(&mut plain, &group[1..], c, is_in_list);
             continue;
         }
+
         match c {
             '(' => open.push((plain.len(), ')')),
             '[' => open.push((plain.len(), ']')),
@@ -115,6 +137,25 @@ fn plain_brackets(line: &str) -> String {
         plain.push(c);
     }
     plain
+}
+
+/// Appends the plain form of the content of one pair of brackets.
+fn push_group(plain: &mut String, content: &str, closing: char, is_in_list: bool) {
+    let tokens = tokens(content);
+    let expects_entry = closing == '}' || is_in_list;
+    if let Some(entry) = entry(&tokens, expects_entry) {
+        remove_type_name(plain);
+        *plain += &entry;
+    } else if let Some(facts) = facts(&tokens) {
+        *plain += &facts;
+    } else if closing == ')' {
+        *plain += &format!("({content})");
+    } else if keys(content).iter().any(|key| key.keyword == Keyword::Log) {
+        // The record of a whole server loses its brackets, so that the next pass sees its fields.
+        *plain += &format!(" {content} ");
+    } else {
+        *plain += &format!("[{content}]");
+    }
 }
 
 fn tokens(content: &str) -> Vec<&str> {
@@ -128,19 +169,31 @@ fn remove_type_name(before: &mut String) {
     }
 }
 
-/// Rewrites a record with a term as `(INDEX@TERM,COMMAND)`. Outside a list, `(term 3)` alone is the term of the server.
-fn entry(tokens: &[&str], is_listed: bool) -> Option<String> {
-    let after = |key| Some(&tokens[tokens.iter().position(|token| Keyword::of(token) == Some(key))? + 1..]);
-    let number = |key| units::number(after(key)?.first()?);
+/// Rewrites a record with a term as `(INDEX@TERM,COMMAND)`. Returns `None` if the record is not a single entry.
+fn entry(tokens: &[&str], expects_entry: bool) -> Option<String> {
+    let number = |key| units::number(tokens_after(tokens, key)?.first()?);
     let term = number(Keyword::Term)?;
     let index = number(Keyword::Index).map(|index| format!("{index}@"));
     // The colon keeps a command such as 7 apart from an index.
-    let command = after(Keyword::Command).map(|command| format!(",:{}", command.join("_")));
+    let command = tokens_after(tokens, Keyword::Command).map(|command| format!(",:{}", command.join("_")));
+
+    let keywords = tokens.iter().copied().filter_map(Keyword::of);
+    if keywords.clone().filter(|key| *key == Keyword::Term).count() != 1 {
+        return None;
+    }
+
+    // Without a command, the term may be the current term of the server: `(term 3)` or `{term: 3, vote: S2}`.
     let is_of_server = |key: Keyword| key.is_role() || matches!(key, Keyword::Vote | Keyword::Commit | Keyword::Log);
-    let is_server = command.is_none() && tokens.iter().filter_map(|token| Keyword::of(token)).any(is_of_server);
-    let terms = tokens.iter().filter(|token| Keyword::of(token) == Some(Keyword::Term)).count();
-    let is_entry = terms == 1 && !is_server && (is_listed || index.is_some() || command.is_some());
-    is_entry.then(|| format!("({}{term}{})", index.unwrap_or_default(), command.unwrap_or_default()))
+    let is_lone_term = !expects_entry && index.is_none();
+    if command.is_none() && (is_lone_term || keywords.clone().any(is_of_server)) {
+        return None;
+    }
+    Some(format!("({}{term}{})", index.unwrap_or_default(), command.unwrap_or_default()))
+}
+
+fn tokens_after<'a>(tokens: &'a [&'a str], key: Keyword) -> Option<&'a [&'a str]> {
+    let position = tokens.iter().position(|token| Keyword::of(token) == Some(key))?;
+    Some(&tokens[position + 1..])
 }
 
 /// Rewrites `leader, term 3` as `(leader) term 3`. Returns `None` if there is any other word.
@@ -161,8 +214,9 @@ fn facts(tokens: &[&str]) -> Option<String> {
 /// A known word before `:` or `=`.
 struct Key {
     keyword: Keyword,
+    /// The byte offset of the word.
     start: usize,
-    /// The position of its sign.
+    /// The byte offset of the `:` or `=`.
     sign: usize,
 }
 
@@ -187,50 +241,98 @@ fn keys(line: &str) -> Vec<Key> {
 
 /// Rewrites `S1 role=leader term=3 log=[1]` as `S1 (leader) term 3: [1]`.
 fn plain_keys(line: &str) -> String {
-    /// The most keys of a row: one of each kind for each server of a table in one line.
-    const MAX_KEYS: usize = 50;
     let keys = keys(line);
-    let names_log = keys.iter().any(|key| key.keyword == Keyword::Log);
+    let has_log_key = keys.iter().any(|key| key.keyword == Keyword::Log);
+
+    // `plain` is the rewritten form of `line[..done]`. A field that stays is copied with the text after it.
     let mut plain = String::new();
-    let mut copied = 0;
+    let mut done = 0;
     for Key { keyword, start, sign } in keys.into_iter().take(MAX_KEYS) {
-        let Some(between) = line.get(copied..start) else { continue };
+        // A key inside the previous value is skipped.
+        let Some(between) = line.get(done..start) else { continue };
         plain += between;
-        copied = start;
+        done = start;
+
+        // Semicolons separate the rows of a table in one line.
         let row_start = plain.rfind(';').map_or(0, |at| at + 1);
-        let row = plain[row_start..].trim_matches([' ', '\t', '|']);
-        let rest = line[sign + 1..].trim_start();
-        let word = rest.split([' ', '\t', ',', ';', ':', '|', '[']).next().unwrap_or_default();
-        let up_to_comma = rest.split_once(',').map(|(name, _)| name).filter(|name| !name.contains([':', '=']));
-        let value = up_to_comma.filter(|_| keyword == Keyword::Name).unwrap_or(word);
-        let after_name = row.split_once([':', '=']).map(|(_, after)| after.trim_start());
-        // In `Term: 1 1 2` and `S1 term: 1 1 2`, the word is a part of the name.
-        let is_field = names_log || after_name.is_some() || !row.is_empty() && line[sign..].starts_with('=');
-        let has_value = is_field && !value.is_empty();
-        match keyword {
-            Keyword::Name if has_value && row.is_empty() => plain += &format!("{value}: "),
-            Keyword::Role if has_value && is_keyword(value) => plain += &format!("({value})"),
-            fact if has_value && fact.is_fact() => {
-                plain += &format!("{} {value}", line[start..sign].to_ascii_lowercase())
+        let field = Field {
+            before: plain[row_start..].trim_matches([' ', '\t', '|']),
+            keyword,
+            key: &line[start..sign],
+            has_equals_sign: line[sign..].starts_with('='),
+            after: line[sign + 1..].trim_start(),
+        };
+
+        if field.starts_log() {
+            done = sign + 1;
+            if let Some(label) = field.label_with_colon() {
+                plain.replace_range(row_start.., &label);
             }
-            Keyword::Log => {
-                // The 3 of an unknown `length=3` must not become an entry.
-                let has_unknown_value = after_name.is_some_and(|after| after.starts_with(|c: char| c.is_ascii_digit()));
-                let ends_sentence = rest.is_empty() && !row.contains(|c: char| c.is_ascii_digit());
-                if row.is_empty() || has_unknown_value || ends_sentence {
-                    continue;
-                }
-                let starts_with_fact = row.split(' ').next().and_then(Keyword::of).is_some_and(Keyword::is_fact);
-                if after_name.is_none() && !starts_with_fact {
-                    let label = row.trim_end_matches("'s").replace(',', " ") + ":";
-                    plain.replace_range(row_start.., &label);
-                }
-                copied = sign + 1;
-                continue;
-            }
-            _ => continue,
+        } else if (has_log_key || field.follows_name())
+            && let Some(words) = field.as_words()
+        {
+            let value_start = line.len() - field.after.len();
+            done = value_start + field.value().len();
+            plain += &words;
         }
-        copied = line.len() - rest.len() + value.len();
     }
-    plain + &line[copied..]
+    plain + &line[done..]
+}
+
+/// A key with the text around it.
+struct Field<'a> {
+    /// The row up to the key, already rewritten.
+    before: &'a str,
+    keyword: Keyword,
+    key: &'a str,
+    has_equals_sign: bool,
+    /// The rest of the line after the sign.
+    after: &'a str,
+}
+
+impl Field<'_> {
+    /// Returns true for a key such as `log=` after a name. A plain row leaves this key out.
+    fn starts_log(&self) -> bool {
+        let is_digit = |c: char| c.is_ascii_digit();
+        // The 3 of an unknown `length=3` must not become an entry.
+        let has_unknown_value =
+            self.before.split_once([':', '=']).is_some_and(|(_, value)| value.trim_start().starts_with(is_digit));
+        // `Look at these logs:`
+        let ends_sentence = self.after.is_empty() && !self.before.contains(is_digit);
+        self.keyword == Keyword::Log && !self.before.is_empty() && !has_unknown_value && !ends_sentence
+    }
+
+    /// Returns the text before the log as a label: `S1's` becomes `S1:`. Returns `None` if it needs no colon.
+    fn label_with_colon(&self) -> Option<String> {
+        let starts_with_fact = self.before.split(' ').next().and_then(Keyword::of).is_some_and(Keyword::is_fact);
+        let needs_colon = !self.before.contains([':', '=']) && !starts_with_fact;
+        needs_colon.then(|| self.before.trim_end_matches("'s").replace(',', " ") + ":")
+    }
+
+    /// Returns false if the key may be a part of the name, as in `Term: 1 1 2` and `S1 term: 1 1 2`.
+    fn follows_name(&self) -> bool {
+        self.before.contains([':', '=']) || !self.before.is_empty() && self.has_equals_sign
+    }
+
+    /// Returns the word after the sign. A name can have several words if a comma ends it.
+    fn value(&self) -> &str {
+        match self.after.split_once(',') {
+            Some((name, _)) if self.keyword == Keyword::Name && !name.contains([':', '=']) => name,
+            _ => self.after.split([' ', '\t', ',', ';', ':', '|', '[']).next().unwrap_or_default(),
+        }
+    }
+
+    /// Returns a name, a role or a fact as a plain row writes it.
+    fn as_words(&self) -> Option<String> {
+        let value = self.value();
+        if value.is_empty() {
+            return None;
+        }
+        match self.keyword {
+            Keyword::Name if self.before.is_empty() => Some(format!("{value}: ")),
+            Keyword::Role if is_keyword(value) => Some(format!("({value})")),
+            fact if fact.is_fact() => Some(format!("{} {value}", self.key.to_ascii_lowercase())),
+            _ => None,
+        }
+    }
 }

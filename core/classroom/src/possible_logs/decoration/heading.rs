@@ -1,4 +1,14 @@
 //! The row that names the columns of a table: `Server name | Role | Term | Slot 10 | Slot 11`.
+//!
+//! A plain table has no such heading, so [`apply`] moves its meaning into the rows:
+//!
+//! ```text
+//! | Server | Term | Slot 10 | Slot 11 |          index 10 11
+//! | S1     | 3    | 2       | 3       |    ->    | S1: | term 3 | 2 | 3 |
+//! ```
+//!
+//! A cell of the heading has a *title* (`Slot`), a number (`10`), or both. Bars separate the cells. Without bars, an
+//! *aligned* line separates them by tabs or several spaces, and any other line by single spaces.
 
 use alloc::format;
 use alloc::string::String;
@@ -8,10 +18,10 @@ use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::units;
 
 use crate::possible_logs::entry::PrintedEntry;
-use crate::possible_logs::line_kinds::{counts_up, is_caption, is_head, is_named_log, is_prose};
+use crate::possible_logs::line_kinds::{counts_up, is_caption, is_index_line, is_named_log, is_prose};
 use crate::possible_logs::read_error::{ReadError, error};
-use crate::possible_logs::row::words;
 use crate::possible_logs::vocabulary::Keyword;
+use crate::possible_logs::words::words;
 
 /// The content of a column.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,38 +33,57 @@ enum Column {
     Log,
     Role,
     Vote,
-    /// The number after this word of a plain row.
+    /// A number that follows this word in a plain row: `term` or `commit`.
     Number(&'static str),
 }
 
 impl Column {
-    /// Reads a cell of the heading.
-    fn of(cell: &str, is_first: bool) -> Option<Column> {
+    /// Reads the first cell of a heading, which is above the names or the first entries.
+    fn first(cell: &str) -> Option<Column> {
         let (title, number) = title_and_number(cell.trim_matches(['[', ']']));
-        let parts = || title.split([' ', '/', '\\', '_', '=', '(', ')']).filter(|part| !part.is_empty());
-        let keywords: Option<Vec<Keyword>> = match Keyword::of(&parts().collect::<String>()) {
-            Some(keyword) => Some([keyword].into()),
-            None => parts().map(Keyword::of).collect(),
-        };
-        let is_corner = |keyword: &Keyword| matches!(keyword, Keyword::Name | Keyword::Log | Keyword::Index);
-        match (&keywords?[..], number) {
-            ([.., Keyword::Index], Some(index)) if !title.contains(" #") => Some(Column::Entry(index)),
-            ([] | [Keyword::Log], Some(index)) if !is_first => Some(Column::Entry(index)),
-            (_, Some(_)) => None,
-            (all, _) if is_first => all.iter().all(is_corner).then_some(Column::Name),
-            ([Keyword::Log, ..] | [.., Keyword::Log], _) if !parts().any(|part| part.eq_ignore_ascii_case("index")) => {
-                Some(Column::Log)
-            }
-            ([Keyword::Role], _) => Some(Column::Role),
-            ([Keyword::Vote], _) => Some(Column::Vote),
-            ([Keyword::Term], _) => Some(Column::Number("term")),
-            ([Keyword::Commit], _) => Some(Column::Number("commit")),
+        // The corner of a table can describe both axes: `Server / Log index`.
+        let fits_corner = |keyword: &Keyword| matches!(keyword, Keyword::Name | Keyword::Log | Keyword::Index);
+        match (&keywords(title)?[..], number) {
+            (keywords, Some(index)) if is_index_title(title, keywords) => Some(Column::Entry(index)),
+            (keywords, None) if keywords.iter().all(fits_corner) => Some(Column::Name),
+            _ => None,
+        }
+    }
+
+    /// Reads any other cell of a heading.
+    fn later(cell: &str) -> Option<Column> {
+        let (title, number) = title_and_number(cell.trim_matches(['[', ']']));
+        let mentions_index = || title_words(title).any(|word| word.eq_ignore_ascii_case("index"));
+        match (&keywords(title)?[..], number) {
+            (keywords, Some(index)) if is_index_title(title, keywords) => Some(Column::Entry(index)),
+            ([] | [Keyword::Log], Some(index)) => Some(Column::Entry(index)),
+            ([Keyword::Log, ..] | [.., Keyword::Log], None) if !mentions_index() => Some(Column::Log),
+            ([Keyword::Role], None) => Some(Column::Role),
+            ([Keyword::Vote], None) => Some(Column::Vote),
+            ([Keyword::Term], None) => Some(Column::Number("term")),
+            ([Keyword::Commit], None) => Some(Column::Number("commit")),
             _ => None,
         }
     }
 }
 
-/// Splits `Slot 10`.
+/// Returns true for the title in `Slot 10` or `#10`, but not in `Server #1`.
+fn is_index_title(title: &str, keywords: &[Keyword]) -> bool {
+    keywords.last() == Some(&Keyword::Index) && !title.contains(" #")
+}
+
+/// Returns the meaning of a whole title such as `Current term`, or else of each word; `None` if a word is unknown.
+fn keywords(title: &str) -> Option<Vec<Keyword>> {
+    match Keyword::of(&title_words(title).collect::<String>()) {
+        Some(keyword) => Some([keyword].into()),
+        None => title_words(title).map(Keyword::of).collect(),
+    }
+}
+
+fn title_words(title: &str) -> impl Iterator<Item = &str> {
+    title.split([' ', '/', '\\', '_', '=', '(', ')']).filter(|word| !word.is_empty())
+}
+
 fn title_and_number(cell: &str) -> (&str, Option<u64>) {
     let title = cell.trim_end_matches(|c: char| c.is_ascii_digit());
     (title, units::number(&cell[title.len()..]))
@@ -64,57 +93,93 @@ fn title_and_number(cell: &str) -> (&str, Option<u64>) {
 pub(super) fn is_heading(cells: &[&str]) -> bool {
     let filled: Vec<&str> = cells.iter().copied().filter(|cell| !cell.is_empty()).collect();
     let [first, others @ ..] = &filled[..] else { return false };
-    let is_title = |cell: &&str| !words(cell).iter().all(|word| units::number(word).is_some());
-    let is_known = |cell: &&str| is_title(cell) && Column::of(cell, false).is_some();
-    // `Eintrag 3` and `Eintrag 4` must not pass as a sentence, or the indexes would shift.
-    let numbers: Vec<&str> = others.iter().map(|cell| &cell[title_and_number(cell).0.len()..]).collect();
+    let has_title = |cell: &str| !words(cell).iter().all(|word| units::number(word).is_some());
+    if !others.is_empty() && has_title(first) && Column::first(first).is_some() {
+        return true;
+    }
+
+    // After an unknown first cell that is too short for a sentence, the other cells decide.
+    let is_short = |cell: &str| words(cell).len() <= 2;
+    let has_known_column = cells[1..].iter().any(|cell| has_title(cell) && Column::later(cell).is_some());
+    (is_short(cells[0]) && has_known_column) || (is_short(first) && are_numbered_titles(others))
+}
+
+/// Returns true for cells such as `Eintrag 3` and `Eintrag 4`. If they passed as a sentence, the indexes would shift.
+fn are_numbered_titles(cells: &[&str]) -> bool {
+    let numbers: Vec<&str> = cells.iter().map(|cell| &cell[title_and_number(cell).0.len()..]).collect();
     let has_same_title = |cell: &&str| {
-        let title = title_and_number(cell).0;
+        let (title, _) = title_and_number(cell);
         let is_entry = PrintedEntry::of(cell).has_prefix;
-        !is_entry && title.starts_with(char::is_alphabetic) && title == title_and_number(others[0]).0
+        !is_entry && title.starts_with(char::is_alphabetic) && title == title_and_number(cells[0]).0
     };
-    !others.is_empty() && is_title(first) && Column::of(first, true).is_some()
-        || words(cells[0]).len() <= 2 && cells[1..].iter().any(is_known)
-        || counts_up(&numbers) && words(first).len() <= 2 && others.iter().all(has_same_title)
+    counts_up(&numbers) && cells.iter().all(has_same_title)
 }
 
 /// Replaces the heading by a line such as `index 10 11`, and writes the titles of other columns into their cells.
 pub(super) fn apply(mut lines: Vec<String>) -> Result<Vec<String>, ReadError> {
-    for place in 0..lines.len().saturating_sub(1) {
-        let Some(columns) = columns(&lines[place], &lines[place + 1])? else {
-            if is_named_log(&lines[place]) || is_head(&lines[place]) {
-                break;
-            }
-            continue;
-        };
-        // Below `index`, a number in the first column can be a term.
-        let has_names = columns[0] == Column::Name && cells(&lines[place])[0] != "index";
-        let has_bars = lines[place].contains('|');
-        let only_indexes = columns[1..].iter().all(|column| matches!(column, Column::Entry(_)));
-        // `Server logs` is a title, which says nothing about the rows.
-        let is_title = !has_bars && !is_aligned(&lines[place]) && columns == [Column::Name, Column::Log];
-        if has_names && has_bars || !only_indexes && !is_title {
-            let is_row = |line: &&mut String| {
-                if has_bars {
-                    line.contains('|')
-                } else {
-                    is_aligned(line) && cells(line).len() >= columns.len() || !is_prose(line)
-                }
-            };
-            for (number, line) in lines[place + 1..].iter_mut().filter(is_row).enumerate() {
-                let wrong =
-                    || error(number, line, format!("\"{}\" does not fit the heading: fill each column", shown(line)));
-                *line = row(line, &columns).ok_or_else(wrong)?;
-            }
+    let Some((position, columns)) = find_heading(&lines)? else { return Ok(lines) };
+
+    let (above, below) = lines.split_at_mut(position + 1);
+    let heading = &above[position];
+    if rows_depend_on(heading, &columns) {
+        rewrite_rows(heading, &columns, below)?;
+    }
+
+    let mut indexes = String::new();
+    for column in &columns {
+        if let Column::Entry(index) = column {
+            indexes += &format!(" {index}");
         }
-        let index = |column: &Column| if let Column::Entry(index) = column { Some(format!(" {index}")) } else { None };
-        match columns.iter().filter_map(index).collect::<String>() {
-            indexes if indexes.is_empty() => _ = lines.remove(place),
-            indexes => lines[place] = format!("index{indexes}"),
-        }
-        break;
+    }
+    if indexes.is_empty() {
+        lines.remove(position);
+    } else {
+        lines[position] = format!("index{indexes}");
     }
     Ok(lines)
+}
+
+/// Returns the line number and the columns of the heading, which must come before the table's first named row.
+fn find_heading(lines: &[String]) -> Result<Option<(usize, Vec<Column>)>, ReadError> {
+    for (position, pair) in lines.windows(2).enumerate() {
+        let (line, next) = (&pair[0], &pair[1]);
+        if let Some(columns) = columns(line, next)? {
+            return Ok(Some((position, columns)));
+        }
+        if is_named_log(line) || is_index_line(line) {
+            break;
+        }
+    }
+    Ok(None)
+}
+
+/// Returns true if a heading says more about the rows than an index line would.
+fn rows_depend_on(heading: &str, columns: &[Column]) -> bool {
+    let has_only_indexes = columns[1..].iter().all(|column| matches!(column, Column::Entry(_)));
+    if heading.contains('|') {
+        // Below `index`, a number in the first column can be a term.
+        let has_names = columns[0] == Column::Name && cells(heading)[0] != "index";
+        has_names || !has_only_indexes
+    } else {
+        // `Server logs` names the whole table.
+        let names_table = !is_aligned(heading) && columns == [Column::Name, Column::Log];
+        !has_only_indexes && !names_table
+    }
+}
+
+/// Rewrites the rows among the lines below a heading, and leaves sentences as they are.
+fn rewrite_rows(heading: &str, columns: &[Column], lines: &mut [String]) -> Result<(), ReadError> {
+    let has_bars = heading.contains('|');
+    let fills_columns = |line: &str| is_aligned(line) && cells(line).len() >= columns.len();
+    let is_row = |line: &str| if has_bars { line.contains('|') } else { fills_columns(line) || !is_prose(line) };
+
+    for (number, line) in lines.iter_mut().filter(|line| is_row(line)).enumerate() {
+        let Some(row) = plain_row(line, columns) else {
+            return Err(error(number, line, format!("\"{}\" does not fit the heading: fill each column", shown(line))));
+        };
+        *line = row;
+    }
+    Ok(())
 }
 
 fn is_aligned(line: &str) -> bool {
@@ -131,37 +196,55 @@ fn cells(line: &str) -> Vec<&str> {
     line.split('\t').flat_map(|part| part.split(gap)).map(str::trim).filter(|cell| !cell.is_empty()).collect()
 }
 
-/// Returns the columns that a line names; `None` if it is no heading.
+/// Returns the columns that a line names; `None` if it is no heading. `next` is the line below it.
 fn columns(line: &str, next: &str) -> Result<Option<Vec<Column>>, ReadError> {
     let cells = cells(line);
-    let read = || cells.iter().enumerate().map(|(place, cell)| Column::of(cell, place == 0).ok_or(*cell));
     if !line.contains('|') {
-        let titles = read().collect::<Result<Vec<_>, _>>().ok();
-        let titles = titles.filter(|all| all.iter().any(|column| !matches!(column, Column::Name | Column::Entry(_))));
-        let known = titles.or_else(|| indexes(line, next));
-        // An unknown word makes the line a sentence, unless its columns would then be read as entries.
-        let has_numbers = read().any(|column| matches!(column, Ok(Column::Number(_))));
-        let has_columns = is_aligned(line) || has_numbers && read().filter(Result::is_err).count() == 1;
-        if known.is_some() || !has_columns || !is_prose(line) || is_caption(line) {
-            return Ok(known);
+        let read =
+            |(position, cell): (usize, &&str)| if position == 0 { Column::first(cell) } else { Column::later(cell) };
+        let known: Vec<Column> = cells.iter().enumerate().filter_map(read).collect();
+        let unknown_count = cells.len() - known.len();
+        let has_other_columns = known.iter().any(|column| !matches!(column, Column::Name | Column::Entry(_)));
+        if unknown_count == 0 && has_other_columns {
+            return Ok(Some(known));
+        }
+        if let Some(columns) = index_columns(line, next) {
+            return Ok(Some(columns));
+        }
+        if !is_mistaken_for_sentence(line, &known, unknown_count) {
+            return Ok(None);
         }
     }
     if !is_heading(&cells) {
         return Ok(None);
     }
-    let unknown = |cell: &str| {
-        let text = format!(
-            "the heading has the unknown column \"{}\": write an index above each entry, or \"role\", \"term\" or \"log\"",
-            shown(cell)
-        );
-        error(0, cell, text)
-    };
-    let first = Column::of(cells[0], true).unwrap_or(Column::Name);
-    [Ok(first)].into_iter().chain(read().skip(1)).collect::<Result<_, _>>().map(Some).map_err(unknown)
+
+    // Only the first column may have an unknown title.
+    let mut columns = Vec::from([Column::first(cells[0]).unwrap_or(Column::Name)]);
+    for cell in &cells[1..] {
+        columns.push(Column::later(cell).ok_or_else(|| unknown_column(cell))?);
+    }
+    Ok(Some(columns))
+}
+
+/// Returns true for a line such as `Host Term Port Log`. It would be skipped as a sentence, and the numbers in its
+/// columns would then be read as entries.
+fn is_mistaken_for_sentence(line: &str, known: &[Column], unknown_count: usize) -> bool {
+    let has_numbers = known.iter().any(|column| matches!(column, Column::Number(_)));
+    let has_columns = is_aligned(line) || has_numbers && unknown_count == 1;
+    has_columns && is_prose(line) && !is_caption(line)
+}
+
+fn unknown_column(cell: &str) -> ReadError {
+    let text = format!(
+        "the heading has the unknown column \"{}\": write an index above each entry, or \"role\", \"term\" or \"log\"",
+        shown(cell)
+    );
+    error(0, cell, text)
 }
 
 /// Reads a heading such as `Server name 1 2` or `Slot 10 Slot 11`, however it is aligned.
-fn indexes(line: &str, next: &str) -> Option<Vec<Column>> {
+fn index_columns(line: &str, next: &str) -> Option<Vec<Column>> {
     let mut numbers = Vec::new();
     let mut keywords = Vec::new();
     for word in words(line) {
@@ -172,30 +255,40 @@ fn indexes(line: &str, next: &str) -> Option<Vec<Column>> {
             _ if title.is_empty() => {}
             _ => return None,
         }
-        numbers.extend(number.map(|_| &word[title.len()..]));
+        if number.is_some() {
+            numbers.push(&word[title.len()..]);
+        }
     }
-    // `#1 2 3` is the log of a server.
-    let is_one_name = keywords.len() == 1 && title_and_number(words(line)[0]).1.is_some();
-    // So is `Node 1 2 3` above `Node 2 2 3`.
-    let is_like_next = keywords.len() == 1 && words(line).first() == words(next).first();
-    let is_heading = keywords.contains(&Keyword::Index) || !keywords.is_empty() && !is_like_next && counts_up(&numbers);
-    let columns = numbers.iter().filter_map(|number| units::number(number)).map(Column::Entry);
-    (is_heading && !is_one_name && !numbers.is_empty()).then(|| columns.collect())
+    if keywords.is_empty() || numbers.is_empty() {
+        return None;
+    }
+
+    // `#1 2 3` is the log of a server, and so is `Node 1 2 3` above `Node 2 2 3`.
+    let first_word = words(line)[0];
+    let is_numbered_server = keywords.len() == 1 && title_and_number(first_word).1.is_some();
+    let starts_like_next = keywords.len() == 1 && words(next).first() == Some(&first_word);
+    let has_indexes = keywords.contains(&Keyword::Index) || !starts_like_next && counts_up(&numbers);
+    if is_numbered_server || !has_indexes {
+        return None;
+    }
+    Some(numbers.into_iter().filter_map(units::number).map(Column::Entry).collect())
 }
 
 /// Rewrites a row so that it needs no heading. Returns `None` if its cells may have slipped into other columns.
-fn row(line: &str, columns: &[Column]) -> Option<String> {
+fn plain_row(line: &str, columns: &[Column]) -> Option<String> {
     let cells = cells(line);
     let has_bars = line.contains('|');
     let last_fact = columns.iter().rposition(|column| matches!(column, Column::Vote | Column::Number(_)));
-    let is_short = !has_bars && last_fact.is_some_and(|last| cells.len() <= last);
-    if is_short || last_fact == Some(columns.len() - 1) && cells.len() > columns.len() {
+    let has_too_few = !has_bars && last_fact.is_some_and(|last| cells.len() <= last);
+    let has_too_many = last_fact == Some(columns.len() - 1) && cells.len() > columns.len();
+    if has_too_few || has_too_many {
         return None;
     }
+
     let mut plain = Vec::new();
-    for (place, cell) in cells.iter().enumerate() {
+    for (position, cell) in cells.iter().enumerate() {
         let is_blank = cell.is_empty() || Keyword::of(cell) == Some(Keyword::Gap);
-        match columns.get(place) {
+        match columns.get(position) {
             Some(Column::Name) if !is_blank && !cell.ends_with(':') && !cell.contains(": ") => {
                 plain.push(format!("{cell}:"));
             }

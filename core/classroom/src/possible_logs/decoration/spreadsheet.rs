@@ -1,4 +1,12 @@
 //! Tables of logs as spreadsheets save them, rewritten as the Markdown rows of a plain table.
+//!
+//! ```text
+//! ,1,2             | server | 1 | 2 |
+//! S1,1,3     ->    | S1 | 1 | 3 |
+//! ```
+//!
+//! People also type commas, semicolons and tabs inside a log, as in `S1 1,1,2`, so the first step decides whether such
+//! a character separates cells at all. A *row* is a line that is split into cells. It has at least one.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -7,19 +15,22 @@ use alloc::vec::Vec;
 use raft_sim_scenario::units;
 
 use super::heading::is_heading;
-use crate::possible_logs::edges::{ONLY_A_NAME, no_server, strangers};
-use crate::possible_logs::line_kinds::{counts_up, is_head, is_named_log, is_prose, read_alone};
+use crate::possible_logs::edges::{ONLY_A_NAME, no_server, outliers};
+use crate::possible_logs::line_kinds::{counts_up, is_index_line, is_named_log, is_prose, read_alone};
 use crate::possible_logs::read_error::{ReadError, error};
-use crate::possible_logs::row::{BLANK_ROW, words};
+use crate::possible_logs::row::BLANK_ROW;
+use crate::possible_logs::words::words;
 
 /// Rewrites a table without its separators, quotes, blank rows and margin. Other text keeps its meaning.
 pub(super) fn rows(written: &[String]) -> Result<Vec<String>, ReadError> {
+    // Excel reads the separator from a line such as `sep=;`.
     let is_hint = |line: &str| line.trim_matches('"').strip_prefix("sep=").is_some_and(|rest| rest.len() == 1);
     let mut lines: Vec<&str> = written.iter().map(String::as_str).filter(|line| !is_hint(line)).collect();
     if lines.len() < 2 {
         return Ok(written.into());
     }
     remove_remark(&mut lines);
+
     // Separators alone are a blank row among named logs. Without names, they could be an empty log.
     let is_blank = |line: &&str| line.chars().all(|c| c.is_whitespace() || ",;|\"".contains(c));
     let filled: Vec<&str> = lines.iter().copied().filter(|line| !is_blank(line)).collect();
@@ -27,28 +38,30 @@ pub(super) fn rows(written: &[String]) -> Result<Vec<String>, ReadError> {
         let kept = if filled.iter().any(|line| is_named_log(line)) { filled } else { lines };
         return Ok(kept.into_iter().map(String::from).collect());
     };
+
     let rows = rewrite(&filled, separator)?;
     match lines.iter().position(is_blank) {
-        Some(place) if !rows.iter().any(|row| is_named_log(row)) => Err(error(place, "", BLANK_ROW.into())),
+        Some(position) if !rows.iter().any(|row| is_named_log(row)) => Err(error(position, "", BLANK_ROW.into())),
         _ => Ok(rows),
     }
 }
 
-/// Removes a remark such as `<- positions` after the indexes. After a log, a remark may state a fact, so it stays an error.
+/// Removes a remark such as `<- positions` after the indexes. One after a log may state a fact, so it stays an error.
 fn remove_remark(lines: &mut [&str]) {
-    for place in 0..lines.len() - 1 {
-        if let Some((before, _)) = lines[place].split_once("<-").or(lines[place].split_once('←'))
-            && (is_head(before) || counts_up(&words(before)) && is_named_log(lines[place + 1]))
-            && !lines[..place].iter().any(|line| is_named_log(line))
-        {
-            lines[place] = before;
+    for position in 0..lines.len() - 1 {
+        let line = lines[position];
+        let Some((before, _)) = line.split_once("<-").or(line.split_once('←')) else { continue };
+        let has_indexes = is_index_line(before) || counts_up(&words(before)) && is_named_log(lines[position + 1]);
+        if has_indexes && !lines[..position].iter().any(|line| is_named_log(line)) {
+            lines[position] = before;
         }
     }
 }
 
 /// Splits a line outside quotes and brackets. A CSV parser would split `(1,x=3)`, which people type without quotes.
 fn split(line: &str, separator: char) -> Vec<&str> {
-    let (mut depth, mut is_quoted) = (0_usize, false);
+    let mut depth = 0_usize;
+    let mut is_quoted = false;
     let ends_cell = |c: char| {
         match c {
             '"' => is_quoted = !is_quoted,
@@ -70,27 +83,51 @@ fn whole_number(cell: &str) -> &str {
 fn separates(lines: &[&str], separator: char) -> bool {
     let rows = lines.iter().map(|line| split(line, separator));
     let rows: Vec<Vec<&str>> = rows.filter(|row| row.len() > 1 && !is_text(row)).collect();
-    // `S1 1,1,2` has an entry in its first cell, unlike `Server 1,1,2` above `Server 2,1`.
-    let starts_with_log = |row: &Vec<&str>| {
-        let same_word = |other: &&Vec<&str>| words(other[0]).first() == words(row[0]).first();
-        let is_numbered = |word: &str| is_word(word) && rows.iter().filter(same_word).nth(1).is_some();
-        has_entries(row[0]) && (row[0].contains([':', '[']) || !is_numbered(words(row[0])[0]))
-    };
-    let with_entries = || rows.iter().filter(|row| row[1..].iter().any(|cell| !cell.is_empty()));
-    let is_aligned = separator == '\t' && rows.iter().any(|row| row.len() != rows[0].len());
-    let has_bars = lines.iter().any(|line| line.contains('|'));
-    let has_heading =
-        || is_heading(&rows[0]) && !has_entries(rows[0][0]) || rows[0][0].is_empty() && counts_up(&rows[0][1..]);
-    // `Follower 1,1,` is below `Leader,1,2`.
-    let is_grid = || {
-        rows.iter().all(|row| row.len() == rows[0].len() && words(row[0]).len() <= 2 && !row[0].contains([':', '[']))
-            && with_entries().any(|row| is_word(row[0]) && words(row[0]).len() == 1)
-    };
-    let has_cells = || has_heading() || is_grid() || !with_entries().any(starts_with_log);
-    rows.len() > 1 && with_entries().count() > 0 && has_cells() && !is_aligned && !has_bars
+    if rows.len() < 2 || !rows.iter().any(|row| has_values(row)) {
+        return false;
+    }
+
+    // A spreadsheet writes the same number of tabs in each row.
+    let only_aligns = separator == '\t' && rows.iter().any(|row| row.len() != rows[0].len());
+    if only_aligns || lines.iter().any(|line| line.contains('|')) {
+        return false;
+    }
+
+    is_top_row(&rows[0]) || is_grid(&rows) || !has_log_in_first_column(&rows)
 }
 
-fn is_word(text: &str) -> bool {
+/// Returns true for a heading, and for consecutive numbers after an empty corner.
+fn is_top_row(row: &[&str]) -> bool {
+    let corner = row[0];
+    (is_heading(row) && !has_entries(corner)) || (corner.is_empty() && counts_up(&row[1..]))
+}
+
+/// Returns true for rows of equal width that start with short names, one of which is a single word. For example,
+/// `Leader,1,2` shows that the first cell of `Follower 1,1,` is only a name.
+fn is_grid(rows: &[Vec<&str>]) -> bool {
+    let is_short_name = |cell: &str| words(cell).len() <= 2 && !cell.contains([':', '[']);
+    let is_single_word = |cell: &str| starts_with_letter(cell) && words(cell).len() == 1;
+    rows.iter().all(|row| row.len() == rows[0].len() && is_short_name(row[0]))
+        && rows.iter().any(|row| has_values(row) && is_single_word(row[0]))
+}
+
+/// Returns true if a log starts in the cell of its name, as in `S1 1,1,2`.
+fn has_log_in_first_column(rows: &[Vec<&str>]) -> bool {
+    // In `Server 1,1,2` above `Server 2,1`, the repeated word shows that the number belongs to the name.
+    let is_numbered_name = |cell: &str| {
+        let noun = words(cell)[0];
+        let is_repeated = || rows.iter().filter(|row| words(row[0]).first() == Some(&noun)).nth(1).is_some();
+        !cell.contains([':', '[']) && starts_with_letter(noun) && is_repeated()
+    };
+    rows.iter().any(|row| has_values(row) && has_entries(row[0]) && !is_numbered_name(row[0]))
+}
+
+/// Returns true if any cell after the first is filled.
+fn has_values(row: &[&str]) -> bool {
+    row[1..].iter().any(|cell| !cell.is_empty())
+}
+
+fn starts_with_letter(text: &str) -> bool {
     text.starts_with(char::is_alphabetic)
 }
 
@@ -107,49 +144,63 @@ fn is_text(row: &[&str]) -> bool {
     !row.iter().any(is_log) && !is_heading(row) && is_prose(&row.join(" "))
 }
 
+/// Rewrites the rows among these lines with bars. [`separates`] has ensured that there are some.
 fn rewrite(lines: &[&str], separator: char) -> Result<Vec<String>, ReadError> {
-    let mut rewritten: Vec<String> = lines.iter().map(|line| line.trim_matches([separator, '"']).to_string()).collect();
-    let cells = lines.iter().map(|line| split(line, separator)).enumerate();
-    let (places, mut rows): (Vec<usize>, Vec<Vec<&str>>) = cells.filter(|(_, row)| !is_text(row)).unzip();
+    let split_lines = lines.iter().map(|line| split(line, separator)).enumerate();
+    let (positions, mut rows): (Vec<usize>, Vec<Vec<&str>>) = split_lines.filter(|(_, row)| !is_text(row)).unzip();
     if rows.iter().all(|row| row[0].is_empty()) && counts_up(&rows[0][1..]) {
-        return Err(error(
-            0,
-            "",
-            "the first row can be the indexes or a log: write names into the first column".into(),
-        ));
+        let text = "the first row can be the indexes or a log: write names into the first column";
+        return Err(error(0, "", text.into()));
     }
-    // Blank columns before and after the names are a margin.
-    for column in [0, 1] {
-        let margins = rows.iter().filter_map(|row| row.iter().skip(column).position(|cell| !cell.is_empty()));
-        let margin = margins.min().unwrap_or(0);
-        rows.iter_mut().for_each(|row| _ = row.drain(column..row.len().min(column + margin)));
-    }
-    let indexes: Vec<&str> = rows[0][1..].iter().copied().take_while(|cell| !cell.is_empty()).collect();
-    if rows[0][0].is_empty() && (counts_up(&indexes) || indexes == ["1"])
-        || is_head(&rows[0].join(" ")) && !has_entries(rows[0][0])
-    {
-        // Below the indexes, the first column of a sheet has names, even if they are numbers.
-        rows[0][0] = "server";
-    }
-    let has_head = is_heading(&rows[0]);
-    if (has_head || rows[0][0].is_empty()) && rows[0][1 + indexes.len()..].iter().any(|cell| !cell.is_empty()) {
-        return Err(error(0, "", "the first row has an empty cell: write an index above each entry".into()));
-    }
-    check_titles(&rows[usize::from(has_head)..])?;
-    for (place, row) in places.into_iter().zip(rows) {
-        // A row of dashes would be the rule below the head of a Markdown table.
+
+    // A margin can lie before the names, and between the names and the logs.
+    remove_blank_columns(&mut rows, 0);
+    remove_blank_columns(&mut rows, 1);
+    let has_heading = complete_heading(&mut rows[0])?;
+    check_titles(&rows[usize::from(has_heading)..])?;
+
+    // Titles and sentences lose only the separators and quotes around them.
+    let mut rewritten: Vec<String> = lines.iter().map(|line| line.trim_matches([separator, '"']).to_string()).collect();
+    for (position, row) in positions.into_iter().zip(rows) {
+        // A row of dashes would be the rule below the heading of a Markdown table.
         let cells: Vec<&str> = row[1..].iter().map(|cell| if *cell == "-" { "_" } else { cell }).collect();
-        rewritten[place] = match cells[..] {
-            [] if !has_head => row[0].into(),
+        rewritten[position] = match cells[..] {
+            [] if !has_heading => row[0].into(),
             _ => format!("| {} | {} |", row[0], cells.join(" | ")),
         };
     }
     Ok(rewritten)
 }
 
+/// Removes the columns from `start` up to the next one that some row fills.
+fn remove_blank_columns(rows: &mut [Vec<&str>], start: usize) {
+    let blanks = rows.iter().filter_map(|row| row.iter().skip(start).position(|cell| !cell.is_empty()));
+    let count = blanks.min().unwrap_or(0);
+    for row in rows {
+        row.drain(start..row.len().min(start + count));
+    }
+}
+
+/// Gives the first row a title for the names if it has the indexes. Returns true if the row is then a heading.
+fn complete_heading(row: &mut [&str]) -> Result<bool, ReadError> {
+    let indexes: Vec<&str> = row[1..].iter().copied().take_while(|cell| !cell.is_empty()).collect();
+    let has_bare_indexes = row[0].is_empty() && (counts_up(&indexes) || indexes == ["1"]);
+    if has_bare_indexes || is_index_line(&row.join(" ")) && !has_entries(row[0]) {
+        // Below the indexes, the first column of a sheet has names, even if they are numbers.
+        row[0] = "server";
+    }
+
+    let is_heading = is_heading(row);
+    let has_hole = row[1 + indexes.len()..].iter().any(|cell| !cell.is_empty());
+    if has_hole && (is_heading || row[0].is_empty()) {
+        return Err(error(0, "", "the first row has an empty cell: write an index above each entry".into()));
+    }
+    Ok(is_heading)
+}
+
 /// Refuses a title or a footnote, which a sheet saves like a server with an empty log.
 fn check_titles(rows: &[Vec<&str>]) -> Result<(), ReadError> {
     let names: Vec<&str> = rows.iter().map(|row| row[0]).collect();
-    let title = strangers(&names).into_iter().find(|place| rows[*place][1..].iter().all(|cell| cell.is_empty()));
-    title.map_or(Ok(()), |place| Err(no_server(place, names[place], ONLY_A_NAME)))
+    let title = outliers(&names).into_iter().find(|position| !has_values(&rows[*position]));
+    title.map_or(Ok(()), |position| Err(no_server(position, names[position], ONLY_A_NAME)))
 }

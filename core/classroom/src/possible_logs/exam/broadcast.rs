@@ -1,4 +1,8 @@
 //! "What does a request cause?" in edition 2: one server sends the same request to the four others (Figure 2).
+//!
+//! The student ticks receivers. A function returns `None` if the drawn cluster does not fit the [`Aim`], and the caller
+//! draws again. A `belief` is a student's misconception, or `None` for the rules of Raft. The *guesses* are the answers
+//! of a student who ignores the terms. The order of the draws is frozen, because a seed must keep its exam.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -12,7 +16,8 @@ use super::super::run::shown;
 use super::super::{LogTable, Logs, ServerLog, end, has};
 use super::Misconception::*;
 use super::edition_2::{Aim, Key, ticks};
-use super::reply::{OF_ENTRIES, OF_VOTES, grants, log_after, sent};
+use super::receiver::{AppendCase, OF_ENTRIES, OF_VOTES, VoteCase};
+use super::reply::sent;
 use super::{AimsByLevel, AnswerField, Level, Proof, QuestionKind, SheetQuestion, draw};
 
 pub const TESTED: AimsByLevel = [
@@ -22,6 +27,11 @@ pub const TESTED: AimsByLevel = [
 ];
 
 const SERVERS: usize = 5;
+
+/// The term of a receiver, counted from the term before the request: 0 is older, 1 the same, and 2 newer.
+const TERM_OFFSETS: [u64; 8] = [0, 0, 0, 1, 1, 1, 1, 2];
+
+const NO_TICKS: usize = 0;
 
 /// A cluster in which a request is on its way to all other servers.
 struct Broadcast {
@@ -36,26 +46,36 @@ struct Broadcast {
 /// Draws a question.
 pub fn question(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     let logs = aim.logs(chance, SERVERS)?;
-    // The terms of the servers have no entries, so the logs say nothing about their votes.
-    let (term, mut receivers) = (Term(logs.newest_term().0 + 2), logs.servers);
-    let from = ServerLog { term: Some(Term(term.0 - 1)), ..receivers.remove(draw::below(chance, SERVERS)) };
+
+    // No current term has entries, so the logs say nothing about the votes in it.
+    let previous_term = logs.newest_term().next();
+    let mut receivers = logs.servers;
+    let from = ServerLog { term: Some(previous_term), ..receivers.remove(draw::below(chance, SERVERS)) };
     for row in &mut receivers {
-        row.term = Some(Term(term.0 - 1 + chance.pick(&[0, 0, 0, 1, 1, 1, 1, 2])));
+        row.term = Some(Term(previous_term.0 + chance.pick(&TERM_OFFSETS)));
     }
-    let request = Broadcast { from, receivers, term };
-    let question = match aim.level != Level::Easy && OF_ENTRIES.contains(&aim.mistake) {
-        true => request.append(aim, draw::below(chance, 3)),
-        false => request.with_rival(chance).vote(aim),
+
+    let request = Broadcast { from, receivers, term: previous_term.next() };
+    let question = if aim.level != Level::Easy && OF_ENTRIES.contains(&aim.mistake) {
+        let new_entries = draw::below(chance, 3);
+        request.append(aim, new_entries)?
+    } else {
+        request.with_rival(chance).vote(aim)?
     };
-    // Leaders without entries of their own can have copied the logs, and their terms must lie before those of the question.
-    question.filter(|question| before_newer_terms(&question.table).search().is_ok())
+
+    // The logs may need further leaders that only copied entries, and the current terms may leave no room for them.
+    before_newer_terms(&question.table).search().is_ok().then_some(question)
 }
 
-/// Returns a table whose leader has the newest term. A follower reaches a newer one by a timeout and a restart.
+/// Lowers all terms to that of the leader, because the search needs the leader in the newest term. A follower can reach
+/// a newer one afterwards, by a timeout and a restart.
 pub fn before_newer_terms(table: &LogTable) -> LogTable {
+    let leader = table.logs.servers.iter().find(|row| Some(row.server) == table.leader);
     let mut table = table.clone();
-    if let Some(newest) = table.logs.servers.iter().find(|row| Some(row.server) == table.leader).map(|row| row.term) {
-        table.logs.servers.iter_mut().for_each(|row| row.term = row.term.min(newest));
+    if let Some(leader) = leader {
+        for row in &mut table.logs.servers {
+            row.term = row.term.min(leader.term);
+        }
     }
     table
 }
@@ -71,20 +91,29 @@ impl Broadcast {
     }
 
     fn ticks(&self, is_ticked: &dyn Fn(&ServerLog) -> bool) -> usize {
-        ticks(self.receivers.len(), &|place| is_ticked(&self.receivers[place]))
+        ticks(self.receivers.len(), &|position| is_ticked(&self.receivers[position]))
     }
 
-    fn is_newer(&self, row: &ServerLog) -> bool {
+    fn has_newer_term(&self, row: &ServerLog) -> bool {
         row.term > Some(self.term)
     }
 
+    /// Asks which receivers grant their votes.
     fn vote(self, aim: Aim) -> Option<SheetQuestion> {
-        let (from, term, last) = (self.from.server, self.term, end(&self.from.log));
-        let votes = |row: &ServerLog, belief| {
-            grants([term, row.term.unwrap_or_default()], row.vote.is_some(), [last, end(&row.log)], belief)
+        let from = self.from.server;
+        let term = self.term;
+        let last = end(&self.from.log);
+        let case = |row: &ServerLog| VoteCase {
+            candidate_term: term,
+            candidate_end: last,
+            voter_term: row.term.unwrap_or_default(),
+            voter_end: end(&row.log),
+            has_voted: row.vote.is_some(),
         };
-        let guesses = [0, self.ticks(&|_| true), self.ticks(&|row| row.log.len() <= self.from.log.len())];
-        let key = aim.key(OF_VOTES, &|belief| self.ticks(&|row| votes(row, belief)), &guesses)?;
+
+        let guesses = [NO_TICKS, self.ticks(&|_| true), self.ticks(&|row| row.log.len() <= self.from.log.len())];
+        let key = aim.key(OF_VOTES, &|belief| self.ticks(&|row| case(row).is_granted(belief)), &guesses)?;
+
         let text = format!(
             "{from} is a candidate, and all other servers are followers. Next, each of them receives RequestVote from \
              {from} with term = {term}, lastLogIndex = {} and lastLogTerm = {}. A server without votedFor has not voted \
@@ -96,74 +125,88 @@ impl Broadcast {
             Some(vote) if row.term == Some(term) => format!("refuses: it already voted for {vote} in term {term}."),
             _ => format!("grants its vote: it has not voted in term {term}, and its log is not more up to date."),
         });
-        let proof =
-            self.proof("", &|row| format!("vote {} {from}", if votes(row, None) { "=" } else { "!=" }), &reason);
+        let expected = |row: &ServerLog| format!("vote {} {from}", if case(row).is_granted(None) { "=" } else { "!=" });
+        let proof = self.proof("", &expected, &reason);
+
         let sender = ServerLog { term: Some(term), vote: Some(from), ..self.from.clone() };
-        Some(self.asked(sender, text, key, reason, proof))
+        Some(self.sheet_question(sender, text, key, reason, proof))
     }
 
-    /// The sender has won with the votes of the servers in its term, and has appended `new` entries.
-    fn append(self, aim: Aim, new: usize) -> Option<SheetQuestion> {
-        let (from, term, previous, index) = (self.from.server, self.term, end(&self.from.log), self.from.log.len());
-        let has_heard = |row: &&ServerLog| row.term == Some(term);
-        if self.receivers.iter().filter(has_heard).filter(|row| end(&row.log) <= previous).count() < SERVERS / 2 {
+    /// Asks about an AppendEntries with the entries that the sender has appended since its election.
+    fn append(self, aim: Aim, new_entries: usize) -> Option<SheetQuestion> {
+        let from = self.from.server;
+        let term = self.term;
+        let previous = end(&self.from.log);
+        let other_votes = self.in_same_term().filter(|row| end(&row.log) <= previous).count();
+        if other_votes < SERVERS / 2 {
             return None;
         }
-        let mut leader = self.from.log.clone();
-        leader.resize(index + new, term);
-        let accepted = |row: &ServerLog, belief| log_after(&row.log, &leader, index, self.is_newer(row), belief);
-        let after = |row: &ServerLog, belief| accepted(row, belief).unwrap_or_else(|| row.log.clone());
-        // These misconceptions change no reply.
-        let is_about_logs = matches!(aim.mistake, AlwaysTruncates | KeepsTail);
-        let is_ticked = |row: &ServerLog, belief| match is_about_logs {
-            true => after(row, belief) == leader,
-            false => accepted(row, belief).is_some(),
+
+        let index = self.from.log.len();
+        let mut leader_log = self.from.log.clone();
+        leader_log.resize(index + new_entries, term);
+
+        let guesses = [NO_TICKS, self.ticks(&|row| row.log.len() >= index), self.ticks(&|row| row.log.len() == index)];
+        let (key, asked) = if matches!(aim.mistake, AlwaysTruncates | KeepsTail) {
+            // These misconceptions change no reply, so the question is about the logs.
+            let answer = |belief| self.ticks(&|row| self.append_case(&leader_log, row).log_after(belief) == leader_log);
+            (aim.key(OF_ENTRIES, &answer, &guesses)?, format!("have exactly the log of {from} afterwards"))
+        } else {
+            let answer = |belief| self.ticks(&|row| self.append_case(&leader_log, row).is_accepted(belief));
+            (aim.key(OF_ENTRIES, &answer, &guesses)?, "reply with success = true".into())
         };
-        let guesses = [0, self.ticks(&|row| row.log.len() >= index), self.ticks(&|row| row.log.len() == index)];
-        let key = aim.key(OF_ENTRIES, &|belief| self.ticks(&|row| is_ticked(row, belief)), &guesses)?;
-        let asked = match is_about_logs {
-            true => format!("have exactly the log of {from} afterwards"),
-            false => "reply with success = true".into(),
-        };
+
         let text = format!(
             "{from} is the leader of term {term}, and all other servers are followers. Next, each of them receives \
              AppendEntries from {from} with term = {term}, prevLogIndex = {index}, prevLogTerm = {}, leaderCommit = 0 and \
              {}. Which of them {asked}?",
             previous.term,
-            sent(&leader[index..])
+            sent(&leader_log[index..])
         );
-        let reason = self.reason(&|row| match (row.log.get(index - 1), row.log.len() > index) {
-            (None, _) => format!("rejects the request: it has no entry at index {index}."),
-            (Some(own), _) if !has(&row.log, previous) => {
-                format!("rejects the request: its entry at index {index} has term {own}.")
-            }
-            (_, true) if new > 0 => {
-                format!("accepts the request, and replaces its log from the conflict at index {}.", index + 1)
-            }
-            (_, true) => "accepts the request, and keeps its further entries: nothing conflicts with them.".into(),
-            _ => format!("accepts the request: its log ends with the entry at index {index}."),
-        });
-        let heard = || self.receivers.iter().filter(has_heard).map(|row| row.server);
-        let steps = format!(
-            "after 20ms\n{}after 20ms\n{}{}after 20ms expect {from} is leader and {from} log = {}\ndrop all\n\
-             heartbeat {from}\n",
-            heard().map(|to| format!("deliver {from}->{to}\n")).collect::<String>(),
-            heard().map(|to| format!("deliver {to}->{from}\n")).collect::<String>(),
-            format!("after 20ms write x=1 to {from}\n").repeat(new),
-            shown(&leader)
-        );
-        let proof = self.proof(&steps, &|row| format!("log = {}", shown(&after(row, None))), &reason);
-        let sender = ServerLog { term: Some(term), log: leader, ..self.from.clone() };
-        let mut question = self.asked(sender, text, key, reason, proof);
+        let reason = self.reason(&|row| append_decision(&self.append_case(&leader_log, row)));
+        let expected =
+            |row: &ServerLog| format!("log = {}", shown(&self.append_case(&leader_log, row).log_after(None)));
+        let proof = self.proof(&self.steps_to_lead(&leader_log, new_entries), &expected, &reason);
+
+        let sender = ServerLog { term: Some(term), log: leader_log, ..self.from.clone() };
+        let mut question = self.sheet_question(sender, text, key, reason, proof);
         question.table.leader = Some(from);
         Some(question)
     }
 
-    /// Returns a sentence for each receiver. It compares the terms before its decision.
+    /// Returns the receivers that can have taken part in the election of the sender.
+    fn in_same_term(&self) -> impl Iterator<Item = &ServerLog> {
+        self.receivers.iter().filter(|row| row.term == Some(self.term))
+    }
+
+    fn append_case<'a>(&self, leader_log: &'a [Term], row: &'a ServerLog) -> AppendCase<'a> {
+        AppendCase {
+            leader_log,
+            prev_index: self.from.log.len(),
+            follower_log: &row.log,
+            is_stale: self.has_newer_term(row),
+        }
+    }
+
+    /// Returns the steps in which the sender wins, appends its entries, and sends the requests of the question.
+    fn steps_to_lead(&self, leader_log: &[Term], new_entries: usize) -> String {
+        let from = self.from.server;
+        let voters = || self.in_same_term().map(|row| row.server);
+        format!(
+            "after 20ms\n{}after 20ms\n{}{}after 20ms expect {from} is leader and {from} log = {}\ndrop all\n\
+             heartbeat {from}\n",
+            voters().map(|to| format!("deliver {from}->{to}\n")).collect::<String>(),
+            voters().map(|to| format!("deliver {to}->{from}\n")).collect::<String>(),
+            format!("after 20ms write x=1 to {from}\n").repeat(new_entries),
+            shown(leader_log)
+        )
+    }
+
+    /// Returns a sentence for each receiver. `decision` explains those that have no newer term.
     fn reason(&self, decision: &dyn Fn(&ServerLog) -> String) -> String {
         let sentence = |row: &ServerLog| {
             let decision =
-                if self.is_newer(row) { "rejects the request: its term is newer.".into() } else { decision(row) };
+                if self.has_newer_term(row) { "rejects the request: its term is newer.".into() } else { decision(row) };
             Text::verbatim(format!("{} {decision}", row.server))
         };
         Text::sentences(self.receivers.iter().map(sentence)).to_string()
@@ -181,7 +224,7 @@ impl Broadcast {
         let mut text = format!(
             "{}set network manual\nat 0ms timeout {from}\n{steps}after 20ms stop The requests of the question are in \
              flight.\nafter 20ms\n",
-            self.logs(self.from.clone()).proof(QuestionKind::Reply.title())
+            self.logs(self.from.clone()).proof_header(QuestionKind::Reply.title())
         );
         for row in &self.receivers {
             text += &format!("deliver {from}->{0}\nexpect {0} {1}\n", row.server, expected(row));
@@ -189,16 +232,41 @@ impl Broadcast {
         text + &format!("stop {reason}\n")
     }
 
-    fn asked(&self, sender: ServerLog, text: String, key: Key, reason: String, proof: String) -> SheetQuestion {
+    fn sheet_question(
+        &self,
+        sender: ServerLog,
+        text: String,
+        key: Key,
+        reason: String,
+        proof: String,
+    ) -> SheetQuestion {
         SheetQuestion {
             kind: QuestionKind::Reply,
             table: LogTable { logs: self.logs(sender), ..LogTable::default() },
             text,
             field: AnswerField::Servers(self.receivers.iter().map(|row| row.server.to_string()).collect()),
-            right: key.0,
-            wrong: key.1,
+            right: key.right,
+            wrong: key.wrong,
             reason,
             proof: Proof::Run(proof),
         }
+    }
+}
+
+/// Explains what a follower does after it has accepted the term. No drawn log is empty, so `prev_index` is at least 1.
+fn append_decision(case: &AppendCase) -> String {
+    let index = case.prev_index;
+    let Some(own) = case.follower_log.get(index - 1) else {
+        return format!("rejects the request: it has no entry at index {index}.");
+    };
+
+    if !has(case.follower_log, case.previous()) {
+        format!("rejects the request: its entry at index {index} has term {own}.")
+    } else if case.follower_log.len() == index {
+        format!("accepts the request: its log ends with the entry at index {index}.")
+    } else if case.entries().is_empty() {
+        "accepts the request, and keeps its further entries: nothing conflicts with them.".into()
+    } else {
+        format!("accepts the request, and replaces its log from the conflict at index {}.", index + 1)
     }
 }

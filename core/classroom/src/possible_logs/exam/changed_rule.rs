@@ -82,7 +82,9 @@ const RULES: [[(&str, &str); 12]; 3] = [
 pub fn in_random_order(chance: &mut Chance, level: Level) -> impl Iterator<Item = SheetQuestion> + use<> {
     let mut levels = RULES;
     levels[..=level as usize].rotate_right(1);
-    levels.iter_mut().for_each(|rules| draw::shuffle(chance, rules));
+    for rules in &mut levels {
+        draw::shuffle(chance, rules);
+    }
     levels.into_iter().flatten().map(|(name, reason)| question(name, reason))
 }
 

@@ -4,6 +4,10 @@
 //! - The answer that the lengths of the logs suggest is right in at most a third of the questions.
 //! - The entries on both sides of the last safe index are repeated, or it would mostly be next to the end of a log.
 //! - Possible and impossible logs look alike: their look is drawn before the answer.
+//!
+//! Each question first draws its [`Aim`], and then logs until they fit it; a function returns `None` for logs that do
+//! not. A `belief` is a student's misconception, or `None` for the rules of Raft. A seed must give the same exam in
+//! each version, so no draw may be added, removed or moved.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -12,9 +16,10 @@ use alloc::{format, vec};
 use raft_core::compact;
 use raft_sim_engine::world::rng::Chance;
 
-use super::super::{LogTable, Logs, ServerSet};
+use super::super::{LogTable, Logs};
 use super::Misconception::{self, *};
-use super::election::{Electorate, SAFE};
+use super::draw::Leaders;
+use super::election::{Electorate, OF_SAFE_ENTRIES, SAFE, beliefs_about_winners};
 use super::{
     AimsByLevel, AnswerField, ExamPlan, Level, Proof, QuestionKind, SheetQuestion, broadcast, changed_rule, draw,
     possible, wrong_answers,
@@ -44,14 +49,9 @@ const TESTED_BY_WINNER: AimsByLevel = [
 const TESTED_BY_SAFE: AimsByLevel =
     [&[SafeOnAll, NewestLogWins], &[SafeOnAll, NewestLogWins], &[MajorityIsSafe, MajorityIsSafe, LongerLogWins]];
 
-/// The misconceptions about elections.
-pub const OF_WINNERS: &[Misconception] =
-    &[LongerLogWins, RunningMajority, NewestLogWins, AnyLogWins, LastTermOnly, EqualLogLoses];
-
 /// The things that are settled before the logs of a question are drawn.
 #[derive(Clone, Copy)]
 pub struct Aim {
-    /// The level.
     pub level: Level,
     /// The misconception that gets a wrong answer of its own.
     pub mistake: Misconception,
@@ -61,8 +61,11 @@ pub struct Aim {
     shared: usize,
 }
 
-/// The right answer, and the typical wrong ones.
-pub type Key = (usize, Vec<(usize, Vec<Misconception>)>);
+pub struct Key {
+    pub right: usize,
+    /// The typical wrong answers, each with its misconception.
+    pub wrong: Vec<(usize, Vec<Misconception>)>,
+}
 
 /// Draws logs, and returns a question about them if they fit the aim.
 type DrawQuestion = fn(&mut Chance, Aim) -> Option<SheetQuestion>;
@@ -70,27 +73,25 @@ type DrawQuestion = fn(&mut Chance, Aim) -> Option<SheetQuestion>;
 /// Returns the drawn questions of a sheet. No two have the same logs or the same rule.
 pub fn questions(plan: &ExamPlan, code: u32) -> Vec<SheetQuestion> {
     let chance = &mut Chance::new(u64::from(code));
-    let (level, mut rules) = (plan.level, changed_rule::in_random_order(chance, plan.level));
+    let level = plan.level;
+    let mut rules = changed_rule::in_random_order(chance, level);
+    // `Mixed` is the first kind, and stands for the others in turn.
+    let kinds =
+        if plan.kind == QuestionKind::Mixed { &QuestionKind::ALL[1..] } else { core::slice::from_ref(&plan.kind) };
+
     let mut questions: Vec<SheetQuestion> = Vec::new();
     while questions.len() < plan.count as usize {
-        let kind =
-            if plan.kind == QuestionKind::Mixed { QuestionKind::ALL[1 + questions.len() % 5] } else { plan.kind };
-        let mut aim = |tested: AimsByLevel| Aim {
-            level,
-            mistake: *chance.pick(tested[level as usize]),
-            may_be_guessed: chance.once_in(3),
-            shared: draw::below(chance, 4),
-        };
-        let (aim, ask): (Aim, DrawQuestion) = match kind {
+        let (aim, ask): (Aim, DrawQuestion) = match kinds[questions.len() % kinds.len()] {
             QuestionKind::Mixed | QuestionKind::Possible => (aim_at_history(chance, level), history),
-            QuestionKind::Winner => (aim(TESTED_BY_WINNER), winner),
-            QuestionKind::Safe => (aim(TESTED_BY_SAFE), safe),
-            QuestionKind::Reply => (aim(broadcast::TESTED), broadcast::question),
+            QuestionKind::Winner => (Aim::draw(chance, level, TESTED_BY_WINNER), winner),
+            QuestionKind::Safe => (Aim::draw(chance, level, TESTED_BY_SAFE), safe),
+            QuestionKind::Reply => (Aim::draw(chance, level, broadcast::TESTED), broadcast::question),
             QuestionKind::Rule => {
                 questions.push(rules.next().expect("a sheet has no more such questions than there are rules"));
                 continue;
             }
         };
+
         let is_new =
             |new: &SheetQuestion| questions.iter().all(|old| !draw::are_alike(&old.table.logs, &new.table.logs));
         questions.extend((0..TRIES).find_map(|_| ask(chance, aim).filter(is_new)));
@@ -99,9 +100,18 @@ pub fn questions(plan: &ExamPlan, code: u32) -> Vec<SheetQuestion> {
 }
 
 impl Aim {
+    fn draw(chance: &mut Chance, level: Level, tested: AimsByLevel) -> Aim {
+        Aim {
+            level,
+            mistake: *chance.pick(tested[level as usize]),
+            may_be_guessed: chance.once_in(3),
+            shared: draw::below(chance, 4),
+        }
+    }
+
     /// Draws logs that can exist; `None` if one is empty.
     pub fn logs(self, chance: &mut Chance, count: usize) -> Option<Logs> {
-        draw::without_empty(draw::logs_after(chance, self.level, count, true, self.shared))
+        draw::without_empty(draw::logs_after(chance, self.level, count, Leaders::Elected, self.shared))
     }
 
     /// Returns the key if it has the wrong answer of this aim. `guesses` are the answers that need no terms.
@@ -112,24 +122,30 @@ impl Aim {
         guesses: &[usize],
     ) -> Option<Key> {
         let right = answer(None);
-        if answer(Some(self.mistake)) == right || guesses.contains(&right) && !self.may_be_guessed {
+        let is_too_easy = guesses.contains(&right) && !self.may_be_guessed;
+        if answer(Some(self.mistake)) == right || is_too_easy {
             return None;
         }
-        Some(key(all, answer)).filter(|(_, wrong)| wrong.iter().any(|(_, mistakes)| *mistakes == [self.mistake]))
+
+        let key = key(all, answer);
+        let shows_mistake = key.wrong.iter().any(|(_, mistakes)| *mistakes == [self.mistake]);
+        shows_mistake.then_some(key)
     }
 }
 
 /// Returns the key. `answer` returns what a student with a misconception says.
 pub fn key(all: &[Misconception], answer: &dyn Fn(Option<Misconception>) -> usize) -> Key {
-    (answer(None), wrong_answers(all, answer).into_iter().map(|(mistake, wrong)| (wrong, vec![mistake])).collect())
+    let wrong = wrong_answers(all, answer).into_iter().map(|(mistake, wrong)| (wrong, vec![mistake])).collect();
+    Key { right: answer(None), wrong }
 }
 
-/// Returns the answer that has a tick at some of these places.
+/// Encodes the ticks in `count` boxes as an answer, with one bit for each box.
 pub fn ticks(count: usize, is_ticked: &dyn Fn(usize) -> bool) -> usize {
-    (0..count).filter(|place| is_ticked(*place)).map(|place| 1 << place).sum()
+    (0..count).filter(|position| is_ticked(*position)).map(|position| 1 << position).sum()
 }
 
-/// Draws the look of logs, and then one of two aims for this look: the answer is yes for one, and no for the other.
+/// Draws the aim of "Can these logs exist?". The two misconceptions of a pair get logs that look alike, but those of
+/// the first can exist, and those of the second cannot.
 fn aim_at_history(chance: &mut Chance, level: Level) -> Aim {
     let pairs: &[[Misconception; 2]] = match level {
         Level::Easy => {
@@ -139,50 +155,61 @@ fn aim_at_history(chance: &mut Chance, level: Level) -> Aim {
         Level::Hard => &[[LogsNeverConflict, AnyLogWins], [MajorityIsSafe, TwoLeaders]],
     };
     let pair = chance.pick(pairs);
-    let shared = draw::below(chance, 3).max((pair[0] == NoTermSkipped).into());
+
+    // The logs of the pair with `NoTermSkipped` have no conflict, so they share at least their first entry.
+    let min_shared = usize::from(pair[0] == NoTermSkipped);
+    let shared = draw::below(chance, 3).max(min_shared);
     Aim { level, mistake: *chance.pick(pair), may_be_guessed: true, shared }
 }
 
 /// Draws "Can these logs exist?".
 fn history(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     let Aim { level, mistake, shared, .. } = aim;
-    let logs = draw::logs_after(chance, level, possible::servers(level), mistake != AnyLogWins, shared);
+    let logs = draw::logs_after(chance, level, possible::servers(level), possible::leaders(mistake), shared);
     let logs = possible::spoiled(chance, draw::without_empty(logs)?, mistake);
+
+    // The logs have either a skipped term or a conflict, and never both.
+    let has_look = if matches!(mistake, NoTermSkipped | TermsDecrease) {
+        possible::skips(&logs) && possible::conflicts(&logs) == 0
+    } else {
+        !possible::skips(&logs) && possible::conflicts(&logs) > 0
+    };
     let differs_at_first = logs.servers.iter().any(|row| row.log[0] != logs.servers[0].log[0]);
-    let agrees = matches!(mistake, NoTermSkipped | TermsDecrease);
-    if differs_at_first != (shared == 0)
-        || possible::skips(&logs) != agrees
-        || (possible::conflicts(&logs) == 0) != agrees
-    {
+    if !has_look || differs_at_first != (shared == 0) {
         return None;
     }
     Some(SheetQuestion::of(QuestionKind::Possible, possible::about(logs, level, mistake)?))
 }
 
-/// Draws "Who can win?". Servers are down at each level, because otherwise a majority can always win. Three servers would
-/// allow too few answers.
+/// Draws "Who can win?". Servers are down at each level, because otherwise a majority can always win.
 fn winner(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
+    // Three servers would allow too few answers.
     let count = if aim.level == Level::Hard { 7 } else { 5 };
-    let crashes = draw::below(chance, count / 2 + 2);
-    let down: ServerSet = (0..crashes).fold(0, |down, _| down | 1 << draw::below(chance, count));
+    let majority = count / 2 + 1;
+    let crashes = draw::below(chance, majority + 1);
+    let down = draw::crashed_servers(chance, count, crashes);
     let cluster = Electorate { logs: aim.logs(chance, count)?, down };
+
     let answer = |belief| winners(&cluster, belief);
-    let beliefs = if aim.level == Level::Easy { &OF_WINNERS[..4] } else { OF_WINNERS };
-    let (right, wrong) = aim.key(beliefs, &answer, &[answer(Some(LongerLogWins)), answer(Some(AnyLogWins))])?;
+    let guesses = [answer(Some(LongerLogWins)), answer(Some(AnyLogWins))];
+    let Key { right, wrong } = aim.key(beliefs_about_winners(aim.level), &answer, &guesses)?;
+
     let state = if down == 0 { "All" } else { "A server that is down stays down. All other" };
     let text = format!(
         "{state} servers are followers, and no message is in flight. Which of them can become the next leader?"
     );
-    let (reason, proof) = (cluster.tally(), Proof::Run(cluster.proof_of_winners()));
-    let mut table = LogTable { logs: cluster.logs, ..LogTable::default() };
-    table.down = (0..count).filter(|place| down & 1 << place != 0).map(|n| table.logs.servers[n].server).collect();
+    let reason = cluster.tally();
+    let proof = Proof::Run(cluster.proof_of_winners());
+    let down = (0..count).filter(|row| !cluster.is_up(*row)).map(|row| cluster.logs.servers[row].server).collect();
+    let table = LogTable { logs: cluster.logs, down, ..LogTable::default() };
     let field = all_servers(&table);
     Some(SheetQuestion { kind: QuestionKind::Winner, table, text, field, right, wrong, reason, proof })
 }
 
-/// Returns the servers that can win, in Raft or by a misconception. The newest log still needs a majority.
+/// Returns the ticks of the servers that can win. Unlike in edition 1, `NewestLogWins` also demands a majority.
 pub fn winners(cluster: &Electorate, belief: Option<Misconception>) -> usize {
-    let wins = |place| cluster.wins(place, belief) && (belief != Some(NewestLogWins) || cluster.wins(place, None));
+    let wins =
+        |position| cluster.wins(position, belief) && (belief != Some(NewestLogWins) || cluster.wins(position, None));
     ticks(cluster.logs.servers.len(), &wins)
 }
 
@@ -201,20 +228,25 @@ fn safe(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     let count = if aim.level == Level::Easy { 3 } else { 5 };
     let logs = Aim { shared: aim.shared.min(2), ..aim }.logs(chance, count)?;
     let mut cluster = Electorate { logs, down: 0 };
+
     // Without a conflict, the middle length is always the answer, so these logs must be rare.
     let may_agree = aim.may_be_guessed && aim.shared == 0;
     if !may_agree && possible::conflicts(&cluster.logs) == 0 || !cluster.suits(aim.mistake) {
         return None;
     }
+
+    // Up to two more entries on each side. The higher index goes first, because an insertion shifts later entries.
     let last_safe = cluster.safe(None).len();
     for index in [last_safe + 1, last_safe] {
         draw::repeat_entries(&mut cluster.logs, index, draw::below(chance, 3));
     }
+
+    // A student who ignores the terms guesses the median length, or the next shorter log.
     let mut lengths: Vec<usize> = cluster.logs.servers.iter().map(|row| row.log.len()).collect();
     compact::sort(&mut lengths);
-    let beliefs = [MajorityIsSafe, SafeOnAll, NewestLogWins, LongerLogWins];
     let guesses = &lengths[count / 2 - 1..=count / 2];
-    let (right, wrong) = aim.key(&beliefs, &|belief| cluster.safe(belief).len(), guesses)?;
+    let Key { right, wrong } = aim.key(OF_SAFE_ENTRIES, &|belief| cluster.safe(belief).len(), guesses)?;
+
     let (reason, proof) = cluster.proof_of_safe_entries()?;
     Some(SheetQuestion {
         kind: QuestionKind::Safe,

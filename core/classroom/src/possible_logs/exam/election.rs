@@ -1,4 +1,10 @@
 //! "Who can win?" and "Which entries are safe?". Both follow from the comparison of logs in an election (§5.4.1).
+//!
+//! [`Electorate`] computes the answers for both editions; a `row` is the index of a server in it. A `belief` is a
+//! student's misconception, or `None` for the rules of Raft.
+//!
+//! [`winner`] and [`safe`] draw the questions of edition 1, and return `None` if the logs do not show the misconception
+//! that is their `aim`. The order of the draws is frozen, because a seed must keep its exam.
 
 use alloc::format;
 use alloc::string::String;
@@ -9,6 +15,8 @@ use raft_sim_engine::world::rng::Chance;
 use super::super::run::shown;
 use super::super::{Logs, ServerSet, common, end};
 use super::Misconception::{self, *};
+use super::draw::Leaders;
+use super::question::NO_SERVER;
 use super::{AimsByLevel, Choice, Level, Question, boxes, choices, draw, entry};
 
 pub const TESTED_BY_WINNER: AimsByLevel = [
@@ -20,9 +28,20 @@ pub const TESTED_BY_WINNER: AimsByLevel = [
 pub const TESTED_BY_SAFE: AimsByLevel =
     [&[SafeOnAll, NewestLogWins], &[SafeOnAll, LongerLogWins], &[MajorityIsSafe, MajorityIsSafe, LongerLogWins]];
 
+/// The misconceptions about elections.
+pub const OF_WINNERS: &[Misconception] =
+    &[LongerLogWins, RunningMajority, NewestLogWins, AnyLogWins, LastTermOnly, EqualLogLoses];
+/// The misconceptions about safe entries.
+pub const OF_SAFE_ENTRIES: &[Misconception] = &[MajorityIsSafe, SafeOnAll, NewestLogWins, LongerLogWins];
+
 /// The meaning of "safe" in a question.
 pub const SAFE: &str =
     "An entry is safe if every future leader will have it, whatever happens, even if it is not committed yet.";
+
+/// Returns the misconceptions whose answers a question about the winners recognises.
+pub fn beliefs_about_winners(level: Level) -> &'static [Misconception] {
+    if level == Level::Easy { &[LongerLogWins, RunningMajority, NewestLogWins, AnyLogWins] } else { OF_WINNERS }
+}
 
 /// Returns true if a log is good enough for a vote, in Raft or by a misconception.
 pub fn is_up_to_date(candidate: Position, voter: Position, belief: Option<Misconception>) -> bool {
@@ -43,21 +62,32 @@ pub struct Electorate {
 
 /// Draws a question about the possible winners.
 pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
-    let count = 3 + 2 * level as usize;
-    let down = if level == Level::Hard { 1 << draw::below(chance, count) | 1 << draw::below(chance, count) } else { 0 };
-    let cluster = Electorate { logs: draw::logs(chance, level, count, true), down };
-    let beliefs = [LongerLogWins, RunningMajority, NewestLogWins, AnyLogWins, LastTermOnly, EqualLogLoses];
-    let beliefs = if level == Level::Easy { &beliefs[..4] } else { &beliefs };
-    // Of three random logs, nearly always two can win.
-    let all_win = (0..count).all(|place| cluster.wins(place, None));
+    let (count, crashes) = match level {
+        Level::Easy => (3, 0),
+        Level::Medium => (5, 0),
+        Level::Hard => (7, 2),
+    };
+    let down = draw::crashed_servers(chance, count, crashes);
+    let cluster = Electorate { logs: draw::logs(chance, level, count, Leaders::Elected), down };
+
+    // Of three random logs, nearly always two can win. This aim provides the questions in which all three can.
+    let all_win = (0..count).all(|row| cluster.wins(row, None));
     if level == Level::Easy && aim == NewestLogWins && !all_win {
         return None;
     }
-    let choices = choices(aim, beliefs, &|belief| cluster.winners(belief)).filter(|all| are_enough(all, chance))?;
-    // A candidate could already have the vote of a server that is down now, or whose log has grown since.
+    let choices = choices(aim, beliefs_about_winners(level), &|belief| cluster.winners(belief))?;
+    if !are_enough(&choices, chance) {
+        return None;
+    }
+
+    // The text rules out a running election: its candidate could already have the vote of a server that is down now, or
+    // whose log has grown since.
     let state = match down {
         0 => "All servers are followers".into(),
-        _ => format!("{} will stay down. All other servers are followers", cluster.logs.names(&|n| !cluster.is_up(n))),
+        _ => format!(
+            "{} will stay down. All other servers are followers",
+            cluster.logs.names(&|row| !cluster.is_up(row))
+        ),
     };
     let text = format!("{state}, and no message is in flight. Exactly which servers can become the next leader?");
     let reason = cluster.tally();
@@ -68,53 +98,58 @@ pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Q
 /// Draws a question about the safe entries.
 pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
     let count = if level == Level::Easy { 3 } else { 5 };
-    let cluster = Electorate { logs: draw::logs(chance, level, count, true), down: 0 };
+    let cluster = Electorate { logs: draw::logs(chance, level, count, Leaders::Elected), down: 0 };
     if !cluster.suits(aim) {
         return None;
     }
+
     let answer = |belief| format!("Up to index {}: {}", cluster.safe(belief).len(), boxes(cluster.safe(belief)));
-    let beliefs = [MajorityIsSafe, SafeOnAll, NewestLogWins, LongerLogWins];
-    let choices = choices(aim, &beliefs, &answer).filter(|all| are_enough(all, chance))?;
+    let choices = choices(aim, OF_SAFE_ENTRIES, &answer)?;
+    if !are_enough(&choices, chance) {
+        return None;
+    }
+
     let (reason, proof) = cluster.proof_of_safe_entries()?;
     let text =
         format!("All servers are followers, and no message is in flight. {SAFE} Exactly which entries are safe?");
     Some(Question { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
 }
 
-/// Most questions have three or four answers. Some have two, or the right one would always be that of middle size.
+/// Accepts three or four answers, and sometimes two. Otherwise the right one would always be that of middle size.
 fn are_enough(choices: &[Choice], chance: &mut Chance) -> bool {
     choices.len() > 2 || chance.once_in(3)
 }
 
 impl Electorate {
-    fn log(&self, place: usize) -> &[Term] {
-        &self.logs.servers[place].log
+    fn log(&self, row: usize) -> &[Term] {
+        &self.logs.servers[row].log
     }
 
-    fn is_up(&self, place: usize) -> bool {
-        self.down & 1 << place == 0
+    pub fn is_up(&self, row: usize) -> bool {
+        self.down & 1 << row == 0
     }
 
-    fn votes(&self, place: usize, belief: Option<Misconception>) -> usize {
-        let grants = |voter| voter == place || is_up_to_date(end(self.log(place)), end(self.log(voter)), belief);
+    fn votes(&self, row: usize, belief: Option<Misconception>) -> usize {
+        let grants = |voter| voter == row || is_up_to_date(end(self.log(row)), end(self.log(voter)), belief);
         (0..self.logs.servers.len()).filter(|voter| self.is_up(*voter) && grants(*voter)).count()
     }
 
     /// Returns true if a server can win, in Raft or by a misconception.
-    pub fn wins(&self, place: usize, belief: Option<Misconception>) -> bool {
+    pub fn wins(&self, row: usize, belief: Option<Misconception>) -> bool {
         let all = self.logs.servers.len();
         let running = all - self.down.count_ones() as usize;
         let needed = match belief {
+            // Only the newest log gets the votes of all running servers.
             Some(NewestLogWins) => running,
             Some(RunningMajority) => running / 2 + 1,
             _ => all / 2 + 1,
         };
-        self.is_up(place) && self.votes(place, belief) >= needed
+        self.is_up(row) && self.votes(row, belief) >= needed
     }
 
     fn winners(&self, belief: Option<Misconception>) -> String {
-        let names = self.logs.names(&|place| self.wins(place, belief));
-        if names.is_empty() { "No server".into() } else { names }
+        let names = self.logs.names(&|row| self.wins(row, belief));
+        if names.is_empty() { NO_SERVER.into() } else { names }
     }
 
     /// Explains the votes of each candidate.
@@ -126,8 +161,8 @@ impl Electorate {
             count / 2 + 1
         );
         let mut before = ':';
-        for place in (0..count).filter(|place| self.is_up(*place)) {
-            text += &format!("{before} {} gets {}", self.logs.servers[place].server, self.votes(place, None));
+        for row in (0..count).filter(|row| self.is_up(*row)) {
+            text += &format!("{before} {} gets {}", self.logs.servers[row].server, self.votes(row, None));
             before = ',';
         }
         text + "."
@@ -135,26 +170,36 @@ impl Electorate {
 
     /// Returns the terms of the safe entries, in Raft or by a misconception.
     pub fn safe(&self, belief: Option<Misconception>) -> &[Term] {
-        let places = || 0..self.logs.servers.len();
         if belief == Some(MajorityIsSafe) {
-            let copies = |part: &[Term]| places().filter(|place| self.log(*place).starts_with(part)).count();
-            let mut longest: &[Term] = &[];
-            for log in places().map(|place| self.log(place)) {
-                while let Some(part) = log.get(..=longest.len()).filter(|part| copies(part) > places().len() / 2) {
-                    longest = part;
-                }
-            }
-            return longest;
+            return self.prefix_on_majority();
         }
-        let counted = places().filter(|place| belief == Some(SafeOnAll) || self.wins(*place, belief));
-        counted.map(|place| self.log(place)).reduce(|one, other| &one[..common(one, other)]).unwrap_or_default()
+
+        // The safe entries are the common prefix of all possible leaders.
+        let rows = (0..self.logs.servers.len()).filter(|row| belief == Some(SafeOnAll) || self.wins(*row, belief));
+        rows.map(|row| self.log(row)).reduce(|one, other| &one[..common(one, other)]).unwrap_or_default()
     }
 
-    /// Returns true if the next election alone decides which entries are safe, and if the logs have the case of Figure 8
-    /// only for this aim.
+    /// Returns the longest prefix that a majority of the logs share.
+    fn prefix_on_majority(&self) -> &[Term] {
+        let servers = &self.logs.servers;
+        let copies = |prefix: &[Term]| servers.iter().filter(|row| row.log.starts_with(prefix)).count();
+
+        let mut longest: &[Term] = &[];
+        for row in servers {
+            while let Some(longer) = row.log.get(..=longest.len())
+                && copies(longer) > servers.len() / 2
+            {
+                longest = longer;
+            }
+        }
+        longest
+    }
+
+    /// Returns true if the next election alone decides which entries are safe, and if the logs have the case of
+    /// Figure 8 exactly when the aim needs it.
     pub fn suits(&self, aim: Misconception) -> bool {
-        (self.safe(None) != self.safe(Some(MajorityIsSafe))) == (aim == MajorityIsSafe)
-            && self.logs.later_winners(&[]).is_empty()
+        let has_figure_8 = self.safe(None) != self.prefix_on_majority();
+        has_figure_8 == (aim == MajorityIsSafe) && self.logs.later_winners(&[]).is_empty()
     }
 
     /// Returns the run that shows who can win.
@@ -164,8 +209,8 @@ impl Electorate {
 
     /// Returns the reason for the safe entries, and a run that shows the loss of the entry that looks safest.
     pub fn proof_of_safe_entries(&self) -> Option<(String, String)> {
-        let (logs, safe, on_majority) = (&self.logs, self.safe(None), self.safe(Some(MajorityIsSafe)));
-        let (count, winners) = (logs.servers.len(), self.winners(None));
+        let safe = self.safe(None);
+        let winners = self.winners(None);
         let mut reason = match safe.len() {
             0 => format!("{winners} can win, and no entry is in all of their logs."),
             index => format!(
@@ -173,35 +218,53 @@ impl Electorate {
                  candidate without this part, so no leader can remove it."
             ),
         };
+
+        // The first entry after the safe ones looks safest if it is on a majority, or else in the newest log.
+        let on_majority = self.prefix_on_majority();
         let tempting = if safe == on_majority { self.safe(Some(NewestLogWins)) } else { on_majority };
-        let lost = tempting.get(..=safe.len());
-        let has_lost = |place| lost.is_some_and(|lost| self.log(place).starts_with(lost));
-        let place = (0..count).find(|place| self.wins(*place, None) && !has_lost(*place))?;
-        let leader = logs.servers[place].server;
-        if let Some(lost) = lost.map(end).map(entry) {
-            let holders = logs.names(&has_lost);
+        let up_to_lost = tempting.get(..=safe.len());
+        let has_lost_entry = |row| up_to_lost.is_some_and(|prefix| self.log(row).starts_with(prefix));
+
+        let leader_row = (0..self.logs.servers.len()).find(|row| self.wins(*row, None) && !has_lost_entry(*row))?;
+        if let Some(prefix) = up_to_lost {
+            let leader = self.logs.servers[leader_row].server;
+            let lost = entry(end(prefix));
+            let holders = self.logs.names(&has_lost_entry);
             reason += &format!(" {leader} can win without the entry at {lost}, and overwrite it on {holders}.");
         }
-        let mut proof = self.elections("Which entries are safe?", place);
-        proof += &format!("heartbeat {leader}\nwrite x=1 to {leader}\nwhen quiet\n");
-        for row in &logs.servers {
-            let term = logs.newest_term().0 + count as u64;
-            proof += &format!("expect {} log = {} {term}\n", row.server, shown(self.log(place)));
+
+        let proof = self.overwriting_run(leader_row) + &format!("stop {reason}\n");
+        Some((format!("{} So {reason}", self.tally()), proof))
+    }
+
+    /// Returns a run in which a server wins the last election, and gives all servers its log with one new entry.
+    fn overwriting_run(&self, leader_row: usize) -> String {
+        let leader = self.logs.servers[leader_row].server;
+        let mut run = self.elections("Which entries are safe?", leader_row);
+        run += &format!("heartbeat {leader}\nwrite x=1 to {leader}\nwhen quiet\n");
+
+        // Each server has started one election.
+        let term = self.logs.newest_term().0 + self.logs.servers.len() as u64;
+        for row in &self.logs.servers {
+            run += &format!("expect {} log = {} {term}\n", row.server, shown(self.log(leader_row)));
         }
-        Some((format!("{} So {reason}", self.tally()), proof + &format!("stop {reason}\n")))
+        run
     }
 
     /// Returns a run in which each running server starts an election, with `last` at the end. No winner changes a log.
     fn elections(&self, title: &str, last: usize) -> String {
         let count = self.logs.servers.len();
-        let (mut text, mut steps) = (self.logs.proof(title) + "at 0ms\n", String::new());
-        for place in (1..=count).map(|n| (last + n) % count) {
-            let (server, votes) = (self.logs.servers[place].server, self.votes(place, None));
-            if !self.is_up(place) {
-                text += &format!("crash {server}\n");
+        let mut setup = self.logs.proof_header(title) + "at 0ms\n";
+        let mut steps = String::new();
+        for row in (1..=count).map(|offset| (last + offset) % count) {
+            let server = self.logs.servers[row].server;
+            if !self.is_up(row) {
+                setup += &format!("crash {server}\n");
                 continue;
             }
-            let (role, result) = match self.wins(place, None) {
+
+            let votes = self.votes(row, None);
+            let (role, result) = match self.wins(row, None) {
                 true => ("leader", "wins. Its first messages are lost, so the logs stay the same.\ndrop all"),
                 false => ("candidate", "does not win."),
             };
@@ -210,6 +273,6 @@ impl Electorate {
                  note {server} gets {votes} of {count} votes and {result}\nafter 75ms\n"
             );
         }
-        text + &steps
+        setup + &steps
     }
 }

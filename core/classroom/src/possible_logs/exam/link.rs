@@ -24,6 +24,7 @@ impl ExamPlan {
             let (kind, most) = (kind.name(), kind.most());
             return Err(format!("the kind {kind} has only {most} questions, and not {count}: write at most {most}"));
         }
+
         let own = own.iter().map(|hex| OwnQuestion::read(&from_hex(hex)?)).collect::<Result<_, _>>()?;
         let edition = if edition == 1 { Edition::First } else { Edition::Second };
         Ok(ExamPlan { edition, kind, level, count, seed, own })
@@ -44,8 +45,8 @@ impl ExamPlan {
 impl AnswerSheet {
     /// Returns the link that opens the questions with the chosen answers, and without the key.
     pub fn link(&self) -> String {
-        let (form, answers) = (self.plan.link_form(), self.answers.clone());
-        SheetLink { form, student: self.student, answers, code: self.code }.to_string()
+        SheetLink { form: self.plan.link_form(), student: self.student, answers: self.answers.clone(), code: self.code }
+            .to_string()
     }
 
     /// Reads a link, also one that a mail filter has percent-encoded.
@@ -59,7 +60,7 @@ impl AnswerSheet {
         self.plan.link_form().to_string()
     }
 
-    /// Returns the same without the instructor's own logs.
+    /// Returns [`AnswerSheet::form`] without the instructor's own logs.
     pub(crate) fn short_form(&self) -> String {
         self.plan.link_form().without_own()
     }

@@ -25,8 +25,31 @@ pub struct SheetMarks {
 impl ExamPlan {
     /// Grades the link that a student hands in. The error says why it is no sheet of this exam.
     pub fn grade(&self, link: &str) -> Result<SheetMarks, String> {
+        let sheet = self.read_own_sheet(link)?;
+        let mut marks = SheetMarks { sheet, points: 0, chosen: Default::default(), offered: Default::default() };
+        for (question, answer) in marks.sheet.questions().iter().zip(&marks.sheet.answers) {
+            let answer = match *answer {
+                None => continue,
+                Some(answer) if question.field.accepts(answer) => answer,
+                // In edition 1, a letter that the question does not offer only gets no point.
+                Some(_) if marks.sheet.edition() == Edition::First => continue,
+                Some(_) => return Err(DAMAGED.into()),
+            };
+
+            marks.points += usize::from(answer == question.right);
+            for (position, mistake) in Misconception::ALL.iter().enumerate() {
+                marks.chosen[position] += usize::from(question.mistakes(answer).contains(mistake));
+                marks.offered[position] += usize::from(question.wrong.iter().any(|(_, all)| all.contains(mistake)));
+            }
+        }
+        Ok(marks)
+    }
+
+    /// Returns the sheet of a link with its answers, if this exam gives that student the same questions.
+    fn read_own_sheet(&self, link: &str) -> Result<AnswerSheet, String> {
         let given = read_sheet(link)?;
         let mut sheet = self.sheet(given.student);
+
         let (theirs, ours) = (given.form.without_own(), sheet.plan.link_form().without_own());
         if theirs != ours {
             return Err(format!("the sheet has the questions {theirs}, and the exam has {ours}"));
@@ -37,21 +60,9 @@ impl ExamPlan {
         if given.code != sheet.code {
             return Err(format!("the sheet is not from the exam with seed {}", self.seed));
         }
+
         sheet.answers = given.answers;
-        let mut marks = SheetMarks { sheet, points: 0, chosen: Default::default(), offered: Default::default() };
-        for (question, answer) in marks.sheet.questions().iter().zip(&marks.sheet.answers) {
-            let answer = match *answer {
-                Some(answer) if question.field.accepts(answer) => answer,
-                Some(_) if marks.sheet.edition() != Edition::First => return Err(DAMAGED.into()),
-                _ => continue,
-            };
-            marks.points += usize::from(answer == question.right);
-            for (place, mistake) in Misconception::ALL.iter().enumerate() {
-                marks.chosen[place] += usize::from(question.mistakes(answer).contains(mistake));
-                marks.offered[place] += usize::from(question.wrong.iter().any(|(_, all)| all.contains(mistake)));
-            }
-        }
-        Ok(marks)
+        Ok(sheet)
     }
 }
 
@@ -81,8 +92,8 @@ impl fmt::Display for SheetMarks {
         if self.sheet.answered() < all {
             write!(f, ", {} without an answer", all - self.sheet.answered())?;
         }
-        for (place, (mistake, count)) in self.misconceptions().enumerate() {
-            write!(f, "{} {} ({count})", if place == 0 { ':' } else { ',' }, mistake.name())?;
+        for (position, (mistake, count)) in self.misconceptions().enumerate() {
+            write!(f, "{} {} ({count})", if position == 0 { ':' } else { ',' }, mistake.name())?;
         }
         Ok(())
     }

@@ -1,7 +1,10 @@
 //! Exam questions with a key.
 //!
-//! A question about logs starts with a misconception. Random logs are drawn until a student with this misconception
-//! gives a wrong answer that no other misconception gives, so the answer names the mistake.
+//! A question about logs starts with a misconception, its *aim*. Random logs are drawn until a student with this
+//! misconception gives a wrong answer that no other misconception gives, so the answer names the mistake.
+//!
+//! A student's link holds only a seed and the answers. Within an edition, the order and the ranges of all random draws
+//! must therefore stay as they are.
 //!
 //! [`ExamPlan`] is an exam of any [`Edition`]. [`Exam`], [`Sheet`], [`Question`] and [`Marks`] are those of edition 1.
 //!
@@ -32,6 +35,7 @@ mod misconception;
 mod draw;
 mod possible;
 mod election;
+mod receiver;
 mod reply;
 mod edition_2;
 mod broadcast;
@@ -67,6 +71,8 @@ pub const RULES: &str = concat!(
 
 /// The number of logs that are drawn for a misconception. Then another one gets its turn.
 const TRIES: usize = 3_000;
+/// The maximum number of answers that a question of edition 1 offers.
+const MAX_CHOICES: usize = 4;
 
 /// The choices of an instructor in edition 1. They determine all sheets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -130,7 +136,7 @@ pub struct Sheet {
     pub student: u32,
     /// The seed of the questions.
     code: u32,
-    /// The place of the chosen answer for each question.
+    /// The position of the chosen answer for each question, from 0.
     pub answers: Vec<Option<usize>>,
 }
 
@@ -211,11 +217,14 @@ impl Sheet {
                 Kind::Safe => (election::TESTED_BY_SAFE, election::safe),
                 Kind::Reply => (reply::TESTED, reply::question),
             };
+
             let aim = *chance.pick(tested[self.level as usize]);
             let is_new = |new: &Question| questions.iter().all(|old| !draw::are_alike(&old.logs, &new.logs));
             let Some(mut question) = (0..TRIES).find_map(|_| ask(chance, self.level, aim).filter(is_new)) else {
                 continue;
             };
+
+            // "Yes" always comes before "No".
             if kind != Kind::Possible {
                 draw::shuffle(chance, &mut question.choices);
             }
@@ -224,8 +233,9 @@ impl Sheet {
         questions
     }
 
-    fn kind_at(&self, place: usize) -> Kind {
-        if self.kind == Kind::Mixed { Kind::ALL[1 + place % 4] } else { self.kind }
+    fn kind_at(&self, position: usize) -> Kind {
+        let [_mixed, in_turn @ ..] = Kind::ALL;
+        if self.kind == Kind::Mixed { in_turn[position % in_turn.len()] } else { self.kind }
     }
 
     /// Returns the name that a sheet shares with its key.
@@ -242,11 +252,11 @@ impl Sheet {
 /// Draws logs, and returns a question about them if they can show the misconception.
 type DrawQuestion = fn(&mut Chance, Level, Misconception) -> Option<Question>;
 
-/// The misconceptions that a kind of questions aims at, for each level.
+/// The misconceptions that a kind of questions aims at, for each level. A repeated one is drawn more often.
 type AimsByLevel = [&'static [Misconception]; 3];
 
 impl Question {
-    /// Returns the place of the right answer.
+    /// Returns the position of the right answer in `choices`.
     pub fn right(&self) -> usize {
         self.choices.iter().position(|choice| choice.mistakes.is_empty()).expect("one answer is right")
     }
@@ -257,9 +267,9 @@ impl Question {
     }
 }
 
-/// Returns the letter of the answer at a place.
-pub fn letter(place: usize) -> char {
-    char::from(b'A' + place as u8)
+/// Returns the letter of the answer at a position: `A` for 0.
+pub fn letter(position: usize) -> char {
+    char::from(b'A' + position as u8)
 }
 
 /// Returns entries as boxes with their terms: `[1][1][2]`.
@@ -272,18 +282,19 @@ fn entry(at: Position) -> String {
     format!("index {} (term {})", at.index, at.term)
 }
 
-/// Returns the wrong answer of each misconception. `answer` returns what a student with a misconception says. An answer
-/// that two of them share is left out, because it would name neither.
+/// Returns the wrong answer of each misconception. `answer` returns what a student with a misconception says, and the
+/// right answer for `None`. An answer that two misconceptions share is left out, because it would name neither.
 fn wrong_answers<T: PartialEq + Clone>(
     all: &[Misconception],
     answer: &dyn Fn(Option<Misconception>) -> T,
 ) -> Vec<(Misconception, T)> {
-    let (right, given) = (answer(None), all.iter().map(|mistake| answer(Some(*mistake))).collect::<Vec<T>>());
-    let is_telling = |one: &T| *one != right && given.iter().filter(|other| *other == one).count() == 1;
-    all.iter().copied().zip(given.iter().cloned()).filter(|(_, one)| is_telling(one)).collect()
+    let right = answer(None);
+    let answers: Vec<T> = all.iter().map(|mistake| answer(Some(*mistake))).collect();
+    let is_unique = |given: &T| answers.iter().filter(|other| *other == given).count() == 1;
+    all.iter().copied().zip(answers.iter().cloned()).filter(|(_, given)| *given != right && is_unique(given)).collect()
 }
 
-/// Returns the right answer, the answer of `aim`, and up to two more.
+/// Returns the right answer, then that of `aim`, then other wrong ones; `None` if `aim` has no wrong answer of its own.
 fn choices(
     aim: Misconception,
     all: &[Misconception],
@@ -293,11 +304,13 @@ fn choices(
     if answer(Some(aim)) == right {
         return None;
     }
+
     let mut choices = vec![Choice { text: right, mistakes: Vec::new() }];
     for (mistake, text) in wrong_answers(all, answer) {
-        choices.insert(if mistake == aim { 1 } else { choices.len() }, Choice { text, mistakes: vec![mistake] });
+        let position = if mistake == aim { 1 } else { choices.len() };
+        choices.insert(position, Choice { text, mistakes: vec![mistake] });
     }
-    choices.truncate(4);
+    choices.truncate(MAX_CHOICES);
     (choices.get(1)?.mistakes == [aim]).then_some(choices)
 }
 
@@ -307,14 +320,14 @@ impl Logs {
         self.servers.iter().map(|row| row.log.len()).max().unwrap_or_default()
     }
 
-    /// Returns the servers at some places as a list: `S1, S2 and S4`.
+    /// Lists the servers whose positions fit: `S1, S2 and S4`.
     fn names(&self, fits: &dyn Fn(usize) -> bool) -> String {
-        let places = (0..self.servers.len()).filter(|place| fits(*place));
-        Text::list(places.map(|place| self.servers[place].server)).to_string()
+        let positions = (0..self.servers.len()).filter(|position| fits(*position));
+        Text::list(positions.map(|position| self.servers[position].server)).to_string()
     }
 
     /// Returns the header of a run from these logs in which nothing happens without a step.
-    fn proof(&self, title: &str) -> String {
+    fn proof_header(&self, title: &str) -> String {
         self.start_as(title) + super::run::CALM
     }
 }

@@ -7,9 +7,9 @@ use alloc::{format, vec};
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::text::Text;
 
-use super::super::{LogAnswer, LogTable};
-use super::edition_2::{OF_WINNERS, all_servers, key, safe_up_to, winners};
-use super::election::Electorate;
+use super::super::{LogAnswer, LogTable, ServerSet};
+use super::edition_2::{Key, all_servers, key, safe_up_to, winners};
+use super::election::{Electorate, OF_WINNERS};
 use super::{AnswerField, Proof, QuestionKind, SheetQuestion, possible};
 
 /// A question about given logs, with its key.
@@ -22,9 +22,11 @@ impl OwnQuestion {
 
     /// Creates a question, or says why it has no single right answer.
     pub fn new(kind: QuestionKind, table: &LogTable) -> Result<OwnQuestion, String> {
-        // A sheet has the logs as its link has them.
+        // Students get the logs through a link, so the key must use only what a link keeps.
         let table = LogTable::from_link(&table.link()).ok_or("the question has no log: write \"S1: 1 1 2\"")?;
-        let (answer, is_down) = (table.answer(), !table.down.is_empty());
+        let answer = table.answer();
+
+        // This is "Can these logs exist?", with 0 for yes and 1 for no. Other kinds replace its text, field and key.
         let mut question = SheetQuestion {
             kind,
             text: possible::ASKED.into(),
@@ -47,14 +49,8 @@ impl OwnQuestion {
             }
             _ => return Err(no_kind(kind.name())),
         };
-        let SheetQuestion { table, text, .. } = &mut question;
-        let notes = [
-            table.logs.no_op.then(|| Text::verbatim("In this question, each new leader appends a no-op entry.")),
-            table.leader.map(|server| Text::verbatim(format!("{server} is the leader."))),
-            (is_down && kind != QuestionKind::Possible).then(|| Text::verbatim("A server that is down stays down.")),
-        ];
-        let sentences = notes.into_iter().flatten().chain(table.assumptions()).chain([Text::verbatim(&*text)]);
-        *text = table.with_names(&Text::sentences(sentences));
+
+        question.text = question.table.with_names(&with_assumptions(&question));
         question.reason = question.table.with_names(&reason);
         Ok(OwnQuestion(question))
     }
@@ -63,15 +59,16 @@ impl OwnQuestion {
     pub fn read(text: &str) -> Result<OwnQuestion, String> {
         let (kind, logs) = text.split_once('=').unwrap_or((text, ""));
         let kind = Self::KINDS.iter().find(|known| known.name() == kind).ok_or_else(|| no_kind(kind))?;
+
         let table = match LogTable::from_link(logs) {
             Some(table) => table,
             None if logs.trim().is_empty() => LogTable::default(),
             None => LogTable::read([logs]).map_err(|error| format!("{error}"))?,
         };
-        match table.logs.servers.is_empty() {
-            true => Err(format!("the question has no logs: write \"{}=1 1 2; 1 1; 1\"", kind.name())),
-            false => OwnQuestion::new(*kind, &table),
+        if table.logs.servers.is_empty() {
+            return Err(format!("the question has no logs: write \"{}=1 1 2; 1 1; 1\"", kind.name()));
         }
+        OwnQuestion::new(*kind, &table)
     }
 
     /// Returns the text that [`OwnQuestion::read`] reads.
@@ -85,6 +82,18 @@ impl OwnQuestion {
     }
 }
 
+/// Returns the text of a question after the sentences that its key depends on.
+fn with_assumptions(question: &SheetQuestion) -> Text {
+    let SheetQuestion { kind, table, text, .. } = question;
+    let crashes_matter = !table.down.is_empty() && *kind != QuestionKind::Possible;
+    let notes = [
+        table.logs.no_op.then(|| Text::verbatim("In this question, each new leader appends a no-op entry.")),
+        table.leader.map(|server| Text::verbatim(format!("{server} is the leader."))),
+        crashes_matter.then(|| Text::verbatim("A server that is down stays down.")),
+    ];
+    Text::sentences(notes.into_iter().flatten().chain(table.assumptions()).chain([Text::verbatim(text)]))
+}
+
 fn no_kind(given: &str) -> String {
     format!("\"{}\" is no question about logs: write possible=LOGS, winner=LOGS or safe=LOGS", shown(given))
 }
@@ -92,9 +101,15 @@ fn no_kind(given: &str) -> String {
 /// Makes it a question about the next election, and returns the reason.
 fn ask_for_winners(question: &mut SheetQuestion, answer: LogAnswer) -> Text {
     let table = &question.table;
-    let down = table.logs.servers.iter().rfold(0, |down: u8, row| down << 1 | u8::from(table.is_down(row.server)));
+    let mut down: ServerSet = 0;
+    for (position, row) in table.logs.servers.iter().enumerate() {
+        down |= ServerSet::from(table.is_down(row.server)) << position;
+    }
     let cluster = Electorate { logs: table.logs.clone(), down };
-    (question.right, question.wrong) = key(OF_WINNERS, &|belief| winners(&cluster, belief));
+
+    let Key { right, wrong } = key(OF_WINNERS, &|belief| winners(&cluster, belief));
+    question.right = right;
+    question.wrong = wrong;
     question.field = all_servers(table);
     question.text = "No log changes before a new election starts. Which servers can win it?".into();
     Text::sentences(answer.candidates)
@@ -104,9 +119,11 @@ fn ask_for_winners(question: &mut SheetQuestion, answer: LogAnswer) -> Text {
 fn ask_for_safe_entries(question: &mut SheetQuestion, answer: &LogAnswer) -> Result<Text, String> {
     let table = &question.table;
     let winners = table.logs.winners(&table.down);
-    if winners.is_empty() || table.leader.is_some_and(|leader| !table.is_down(leader) && !winners.contains(&leader)) {
+    if winners.is_empty() || table.stranded_leader(&winners).is_some() {
         return Err("too many servers are down to say which entries are safe: leave out \"down\"".into());
     }
+
+    // The safe entries are a prefix of a log, so their number is the last safe index.
     question.right = answer.outlook.entries.iter().filter(|fate| fate.lost_if_wins.is_none()).count();
     question.field = AnswerField::Index(table.logs.longest());
     question.text = safe_up_to();

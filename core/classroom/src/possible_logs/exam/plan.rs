@@ -48,14 +48,14 @@ impl QuestionKind {
 
     /// Returns its question in a few words.
     pub fn title(self) -> &'static str {
-        [
-            "All kinds",
-            "Could these logs exist?",
-            "Who can win?",
-            "Which entries are safe?",
-            "What does a request cause?",
-            "A rule is changed: what can break?",
-        ][self as usize]
+        match self {
+            QuestionKind::Mixed => "All kinds",
+            QuestionKind::Possible => "Could these logs exist?",
+            QuestionKind::Winner => "Who can win?",
+            QuestionKind::Safe => "Which entries are safe?",
+            QuestionKind::Reply => "What does a request cause?",
+            QuestionKind::Rule => "A rule is changed: what can break?",
+        }
     }
 
     /// Returns the most questions of this kind that one sheet can have.
@@ -78,7 +78,7 @@ pub struct ExamPlan {
     pub count: u32,
     /// The seed. Sheets and the links for students do not show it.
     pub seed: u32,
-    /// The questions about the instructor's own logs. They stand first on each sheet.
+    /// The questions about the instructor's own logs. They come first on each sheet.
     pub own: Vec<OwnQuestion>,
 }
 
@@ -121,9 +121,23 @@ impl ExamPlan {
     /// Returns the sheet of a student, without answers.
     pub fn sheet(&self, student: u32) -> AnswerSheet {
         let plan = ExamPlan { seed: 0, ..self.clone().fitted() };
+
+        // The sheet gets a seed of its own, so its link does not show that of the exam. It is drawn from one number
+        // that holds, from the highest bits down: the exam's seed, the kind, the level, the edition and the student.
         let choices = (plan.kind as u64) << 28 | (plan.level as u64) << 24 | (plan.edition as u64 - 1) << 20;
-        let code = Chance::new((u64::from(self.seed) << 32 | choices) ^ u64::from(student)).below(1 << 32) as u32;
+        let packed = (u64::from(self.seed) << 32 | choices) ^ u64::from(student);
+        let code = Chance::new(packed).below(1 << 32) as u32;
+
         AnswerSheet { answers: vec![None; plan.own.len() + plan.count as usize], plan, student, code }
+    }
+
+    /// Returns the same exam as the type of edition 1, if it is of this edition.
+    pub(super) fn of_edition_1(&self) -> Option<Exam> {
+        if self.edition != Edition::First {
+            return None;
+        }
+        let kind = *Kind::ALL.get(self.kind as usize)?;
+        Some(Exam { kind, level: self.level, count: self.count, seed: self.seed })
     }
 }
 
@@ -133,7 +147,9 @@ impl AnswerSheet {
         match self.of_edition_1() {
             Some(sheet) => {
                 let numbered = sheet.questions().into_iter().enumerate();
-                numbered.map(|(place, question)| SheetQuestion::of(sheet.kind_at(place).into(), question)).collect()
+                numbered
+                    .map(|(position, question)| SheetQuestion::of(sheet.kind_at(position).into(), question))
+                    .collect()
             }
             None => {
                 let own = self.plan.own.iter().map(|own| own.question().clone());
@@ -149,10 +165,11 @@ impl AnswerSheet {
 
     /// Returns the assumptions of its questions.
     pub fn rules(&self) -> &'static str {
+        let has_logs = self.plan.kind != QuestionKind::Rule || !self.plan.own.is_empty();
         match self.edition() {
             Edition::First => RULES,
-            _ if self.plan.kind == QuestionKind::Rule && self.plan.own.is_empty() => edition_2::RULES_WITHOUT_LOGS,
-            _ => edition_2::RULES,
+            Edition::Second if has_logs => edition_2::RULES,
+            Edition::Second => edition_2::RULES_WITHOUT_LOGS,
         }
     }
 
@@ -170,14 +187,6 @@ impl AnswerSheet {
     pub(super) fn of_edition_1(&self) -> Option<Sheet> {
         let Exam { kind, level, .. } = self.plan.of_edition_1()?;
         Some(Sheet { kind, level, student: self.student, code: self.code, answers: self.answers.clone() })
-    }
-}
-
-impl ExamPlan {
-    /// Returns the same exam as the type of edition 1, if it is of this edition.
-    pub(super) fn of_edition_1(&self) -> Option<Exam> {
-        let kind = *Kind::ALL.get(self.kind as usize).filter(|_| self.edition == Edition::First)?;
-        Some(Exam { kind, level: self.level, count: self.count, seed: self.seed })
     }
 }
 

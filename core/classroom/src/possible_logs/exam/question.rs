@@ -25,7 +25,7 @@ pub struct SheetQuestion {
     pub table: LogTable,
     /// The question.
     pub text: String,
-    /// The place for the answer.
+    /// The form in which a student answers.
     pub field: AnswerField,
     /// The right answer.
     pub right: usize,
@@ -33,23 +33,23 @@ pub struct SheetQuestion {
     pub wrong: Vec<(usize, Vec<Misconception>)>,
     /// The reason for the right answer.
     pub reason: String,
-    /// The thing that shows the right answer.
+    /// The evidence for the right answer.
     pub proof: Proof,
 }
 
-/// The place for an answer. Each answer is one number.
+/// The form in which a student answers. Each answer is encoded as one number.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum AnswerField {
-    /// Answers with letters. The number is the place of the chosen one.
+    /// Answers with letters. The number is the position of the chosen one, from 0.
     OneOf(Vec<String>),
-    /// A tick box for each of these servers, and one for none. The number has a bit for each server.
+    /// A tick box for each of these servers, and a last one for none. The number has a bit for each server.
     Servers(Vec<String>),
     /// An index from 0 to this one.
     Index(usize),
 }
 
-/// The thing that a key links to.
+/// The evidence that a key links to.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Proof {
@@ -76,7 +76,7 @@ pub struct ShownLog {
 }
 
 impl SheetQuestion {
-    /// Takes a question of edition 1.
+    /// Converts a question of edition 1.
     pub(crate) fn of(kind: QuestionKind, question: Question) -> SheetQuestion {
         let wrong = question.choices.iter().map(|choice| choice.mistakes.clone()).enumerate();
         SheetQuestion {
@@ -144,28 +144,32 @@ impl AnswerField {
     pub fn boxes(&self) -> Vec<String> {
         match self {
             AnswerField::OneOf(texts) => {
-                texts.iter().enumerate().map(|(place, text)| format!("{}. {text}", letter(place))).collect()
+                texts.iter().enumerate().map(|(position, text)| format!("{}. {text}", letter(position))).collect()
             }
             AnswerField::Servers(names) => [&names[..], &[NO_SERVER.into()]].concat(),
             AnswerField::Index(_) => vec![],
         }
     }
 
-    /// Returns true if an answer has a tick in the box at this place.
-    pub fn is_ticked(&self, answer: usize, place: usize) -> bool {
+    /// Returns true if an answer has a tick in the box at this position.
+    pub fn is_ticked(&self, answer: usize, position: usize) -> bool {
         match self {
-            AnswerField::Servers(names) if place == names.len() => answer == 0,
-            AnswerField::Servers(_) => answer & 1 << place != 0,
-            _ => answer == place,
+            AnswerField::Servers(names) if position == names.len() => answer == 0,
+            AnswerField::Servers(_) => answer & (1 << position) != 0,
+            AnswerField::OneOf(_) | AnswerField::Index(_) => answer == position,
         }
     }
 
     /// Returns the answer after a click on a box. Without any tick, the question has no answer.
-    pub fn clicked(&self, answer: Option<usize>, place: usize) -> Option<usize> {
+    pub fn clicked(&self, answer: Option<usize>, position: usize) -> Option<usize> {
         match self {
-            AnswerField::Servers(names) if place == names.len() => (answer != Some(0)).then_some(0),
-            AnswerField::Servers(_) => Some(answer.unwrap_or(0) ^ 1 << place).filter(|ticks| *ticks != 0),
-            _ => Some(place),
+            // The box for no server replaces all other ticks, and a second click clears it.
+            AnswerField::Servers(names) if position == names.len() => (answer != Some(0)).then_some(0),
+            AnswerField::Servers(_) => {
+                let ticks = answer.unwrap_or(0) ^ (1 << position);
+                (ticks != 0).then_some(ticks)
+            }
+            AnswerField::OneOf(_) | AnswerField::Index(_) => Some(position),
         }
     }
 
@@ -184,7 +188,7 @@ impl AnswerField {
             AnswerField::OneOf(_) => letter(answer).into(),
             AnswerField::Servers(_) if answer == 0 => NO_SERVER.into(),
             AnswerField::Servers(names) => {
-                let ticked = names.iter().enumerate().filter(|(place, _)| self.is_ticked(answer, *place));
+                let ticked = names.iter().enumerate().filter(|(position, _)| self.is_ticked(answer, *position));
                 Text::list(ticked.map(|(_, name)| Text::verbatim(name))).to_string()
             }
             AnswerField::Index(_) => format!("index {answer}"),
