@@ -1,4 +1,4 @@
-//! An exam as files: a sheet and its key to print, the links for a class, and Moodle XML. `page` is the address of the
+//! An exam as files: a sheet and its key to print, the links for a class, and Moodle XML. `page` is the URL of the
 //! playground, with which each link starts.
 
 mod moodle;
@@ -21,26 +21,36 @@ const STYLE: &str = "body{font:11pt/1.4 system-ui,sans-serif;max-width:48rem;mar
 /// The additional style for a row of tick boxes, and for the typical mistakes below it.
 const STYLE_OF_EDITION_2: &str = ".servers li{display:inline-block;margin-right:1.2em}p small{display:inline;margin:0}";
 
+/// The numbers of underscores on which a student writes a name and an index.
+const NAME_BLANK: usize = 36;
+const INDEX_BLANK: usize = 6;
+
 /// Returns a web page with the questions.
 pub fn sheet_page(sheet: &AnswerSheet) -> String {
     let mut html = head("Questions about Raft", sheet);
-    html += &format!("<p>Name: {}</p>\n<p>{}</p>\n", "_".repeat(36), sheet.rules());
-    for (place, question) in sheet.questions().iter().enumerate() {
-        html += &section(place, question, None);
+    html += &format!("<p>Name: {}</p>\n<p>{}</p>\n", "_".repeat(NAME_BLANK), sheet.rules());
+    for (position, question) in sheet.questions().iter().enumerate() {
+        html += &section(position, question, &blank_field(&question.field), "");
     }
     html + "</main>\n</html>\n"
 }
 
 /// Returns a web page with the right answers, their reasons and runs, and the student's answers if the sheet has any.
 pub fn key_page(exam: &ExamPlan, sheet: &AnswerSheet, page: &str) -> String {
-    let (mut answers, mut sections) = (String::new(), String::new());
-    for (place, question) in sheet.questions().iter().enumerate() {
+    let mut answers = String::new();
+    let mut sections = String::new();
+    for (position, question) in sheet.questions().iter().enumerate() {
         let words = |answer| escaped(&question.field.words(answer));
-        answers += &format!("{}&nbsp;<b>{}</b>&emsp; ", place + 1, words(question.right));
-        let given = sheet.answers[place].map(|given| format!("<p><b>The student chose {}.</b></p>", words(given)));
-        sections += &section(place, question, Some(&(given.unwrap_or_default() + &reason(question, page))));
+        answers += &format!("{}&nbsp;<b>{}</b>&emsp; ", position + 1, words(question.right));
+
+        let given = sheet.answers[position].map(|given| format!("<p><b>The student chose {}.</b></p>", words(given)));
+        let notes = given.unwrap_or_default() + &reason(question, page) + &typical_wrong_answers(question);
+        sections += &section(position, question, &solved_field(question), &notes);
     }
-    let (head, page, link) = (head("Key", sheet), escaped(page), exam.link());
+
+    let head = head("Key", sheet);
+    let page = escaped(page);
+    let link = exam.link();
     let name = if exam.own.is_empty() { &link } else { "your link, with your own logs" };
     format!("{head}<p>Exam: <a href=\"{page}{link}\">{name}</a></p>\n<p>{answers}</p>\n{sections}</main>\n</html>\n")
 }
@@ -88,32 +98,62 @@ fn head(title: &str, sheet: &AnswerSheet) -> String {
     )
 }
 
-/// Returns a question. With a reason, the right answer is marked.
-fn section(place: usize, question: &SheetQuestion, reason: Option<&str>) -> String {
-    let SheetQuestion { field, right, .. } = question;
-    let has_letters = matches!(field, AnswerField::OneOf(_));
-    let mut html = format!(
+/// Returns a question with the list items of its answer field, and the notes of a key below them.
+fn section(position: usize, question: &SheetQuestion, items: &str, notes: &str) -> String {
+    let opening = format!(
         "<section><p><b>{}.</b> {}</p><div>{}<ul{}>",
-        place + 1,
+        position + 1,
         escaped(&question.text).replace(" = ", "&nbsp;=&nbsp;"),
         table(question),
-        if has_letters { "" } else { " class=\"servers\"" }
+        if has_letters(question) { "" } else { " class=\"servers\"" }
     );
-    for (place, text) in field.boxes().iter().map(|text| escaped(text)).enumerate() {
-        html += &match reason {
-            Some(_) if field.is_ticked(*right, place) => format!("<li>☒ <b>{text}</b></li>"),
-            Some(_) if has_letters => format!("<li>☐ {text}{}</li>", mistakes(question.mistakes(place))),
-            _ => format!("<li>☐ {text}</li>"),
+    opening + items + "</ul></div>" + notes + "</section>\n"
+}
+
+fn has_letters(question: &SheetQuestion) -> bool {
+    matches!(question.field, AnswerField::OneOf(_))
+}
+
+fn blank_field(field: &AnswerField) -> String {
+    if let AnswerField::Index(_) = field {
+        return format!("<li>Up to index {}</li>", "_".repeat(INDEX_BLANK));
+    }
+    field.boxes().iter().map(|text| format!("<li>☐ {text}</li>", text = escaped(text))).collect()
+}
+
+/// Returns the answer field with the right answer. Each wrong answer with a letter names its misconceptions.
+fn solved_field(question: &SheetQuestion) -> String {
+    let SheetQuestion { field, right, .. } = question;
+    if let AnswerField::Index(_) = field {
+        return format!("<li>Up to index <b>{right}</b></li>");
+    }
+
+    let mut html = String::new();
+    for (position, text) in field.boxes().iter().map(|text| escaped(text)).enumerate() {
+        html += &if field.is_ticked(*right, position) {
+            format!("<li>☒ <b>{text}</b></li>")
+        } else if has_letters(question) {
+            format!("<li>☐ {text}{}</li>", mistakes(question.mistakes(position)))
+        } else {
+            format!("<li>☐ {text}</li>")
         };
     }
-    if let AnswerField::Index(_) = field {
-        html += &format!("<li>Up to index {}</li>", reason.map_or("_".repeat(6), |_| format!("<b>{right}</b>")));
+    html
+}
+
+/// Lists the wrong answers with their misconceptions, unless [`solved_field`] shows them already.
+fn typical_wrong_answers(question: &SheetQuestion) -> String {
+    let mut html = String::new();
+    if !has_letters(question) {
+        for (wrong, causes) in &question.wrong {
+            html += &format!(
+                "<p><small>Wrong: {}.</small>{}</p>",
+                escaped(&question.field.words(*wrong)),
+                mistakes(causes)
+            );
+        }
     }
-    html = html + "</ul></div>" + reason.unwrap_or_default();
-    for (wrong, all) in question.wrong.iter().filter(|_| reason.is_some() && !has_letters) {
-        html += &format!("<p><small>Wrong: {}.</small>{}</p>", escaped(&field.words(*wrong)), mistakes(all));
-    }
-    html + "</section>\n"
+    html
 }
 
 /// Returns the logs. Their style is in attributes, because a question in Moodle has no style sheet.
@@ -122,10 +162,12 @@ fn table(question: &SheetQuestion) -> String {
     if rows.is_empty() {
         return String::new();
     }
+
     let mut html = String::from("<table style=\"border-collapse:collapse;text-align:center\"><tr><td>index&nbsp;</td>");
     for index in 1..=question.columns() {
         html += &format!("<th scope=\"col\" style=\"width:1.8em;font-weight:normal\">{index}</th>");
     }
+
     for row in rows {
         html += &format!("</tr><tr><th scope=\"row\">{}</th>", escaped(&row.name));
         for term in &row.terms {
@@ -140,7 +182,8 @@ fn table(question: &SheetQuestion) -> String {
 }
 
 fn reason(question: &SheetQuestion, page: &str) -> String {
-    let (link, words) = (escaped(&[page, &question.link()].concat()), question.proof.words());
+    let link = escaped(&[page, &question.link()].concat());
+    let words = question.proof.words();
     format!("<p>{} <a href=\"{link}\">{words}</a></p>", escaped(&question.reason))
 }
 
