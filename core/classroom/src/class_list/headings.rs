@@ -1,4 +1,6 @@
 //! The column names of class lists, in the languages of the common forms and learning platforms.
+//!
+//! Each list of words is one string with spaces. A heading matches it if any of its own words is in the list.
 
 use alloc::string::String;
 use alloc::vec;
@@ -49,20 +51,40 @@ impl Heading {
         own.any(|own| words.split(' ').any(|word| word == own))
     }
 
-    fn is(&self, words: &str) -> bool {
+    /// Returns true for one of these words, unless another word changes its meaning: `Name`, but not `File name`.
+    fn means(&self, words: &str) -> bool {
         self.has_word(words) && !self.has_word(ACCOUNTS) && !self.has_word(OTHERS)
     }
+
+    fn name_part(&self) -> Option<NamePart> {
+        match (self.means(GIVEN), self.means(FAMILY)) {
+            (true, true) => Some(NamePart::Both),
+            (true, false) => Some(NamePart::Given),
+            (false, true) => Some(NamePart::Family),
+            (false, false) => self.means(NAMES).then_some(NamePart::Whole),
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum NamePart {
+    /// `Name`
+    Whole,
+    /// `First and last name`
+    Both,
+    Given,
+    Family,
 }
 
 /// Returns true if a row has the name of a column with links or students.
 pub fn is_header(row: &[&str]) -> bool {
-    let is_known = |heading: Heading| [LINKS, NAMES, GIVEN, FAMILY].iter().any(|words| heading.is(words));
+    let is_known = |heading: Heading| [LINKS, NAMES, GIVEN, FAMILY].iter().any(|words| heading.means(words));
     row.iter().any(|cell| is_known(Heading::new(cell)))
 }
 
 /// Returns true if a column contains links, by its name.
 pub fn is_link(heading: &str) -> bool {
-    Heading::new(heading).is(LINKS)
+    Heading::new(heading).means(LINKS)
 }
 
 /// Returns true if a column identifies a student without a name, by its name.
@@ -70,7 +92,7 @@ pub fn is_account(heading: &str) -> bool {
     Heading::new(heading).has_word(ACCOUNTS)
 }
 
-/// Returns true if a row is the sum of the others, by its first words.
+/// Returns true if the name in a row, such as `Total`, says that it summarises the other rows.
 pub fn is_sum(name: &str) -> bool {
     SUMS.contains(&name.trim().to_lowercase().as_str())
 }
@@ -92,45 +114,49 @@ pub enum ColumnKind {
 pub fn kind(heading: &str) -> ColumnKind {
     let heading = Heading::new(heading);
     let has = |words| heading.has_word(words);
-    match has(NUMBERS) {
-        // `Student ID (last 4 digits)`
-        true if has(NAMES) && has("digits") => ColumnKind::Id,
-        _ if has(NOT_STUDENTS) => ColumnKind::Other,
-        // Blackboard's `Question ID 1`. The word alone is not enough: `Question 1: your student ID`.
-        true if heading.0.starts_with("question id") => ColumnKind::Other,
-        _ if has(EMAILS) => ColumnKind::Email,
-        // `github_id` belongs to an account, and no gradebook knows it.
-        true if has("github gitlab") => ColumnKind::Login,
-        _ if has(STUDENT_NUMBERS) => ColumnKind::StudentNumber,
-        // `SIS User ID`, `ID number`
-        true if has(NAMES) || has("user") || has("id") && has("number nummer") => ColumnKind::StudentNumber,
-        _ if has(LOGINS) => ColumnKind::Login,
-        true => ColumnKind::Id,
-        false => ColumnKind::Unknown,
-    }
+    let is_number = has(NUMBERS);
+    // `Student ID (last 4 digits)`
+    let is_partial_number = is_number && has(NAMES) && has("digits");
+    // Blackboard's `Question ID 1`. The word alone is not enough: `Question 1: your student ID`.
+    let is_question_id = is_number && heading.0.starts_with("question id");
+    // `github_id` belongs to an account, and no gradebook knows it.
+    let is_account_id = is_number && has("github gitlab");
+    // `Student ID`, `SIS User ID`, `ID number`
+    let is_personal_number = is_number && (has(NAMES) || has("user") || has("id") && has("number nummer"));
+
+    let by_priority = [
+        (is_partial_number, ColumnKind::Id),
+        (has(NOT_STUDENTS) || is_question_id, ColumnKind::Other),
+        (has(EMAILS), ColumnKind::Email),
+        (is_account_id, ColumnKind::Login),
+        (has(STUDENT_NUMBERS) || is_personal_number, ColumnKind::StudentNumber),
+        (has(LOGINS), ColumnKind::Login),
+        (is_number, ColumnKind::Id),
+    ];
+    by_priority.into_iter().find(|(applies, _)| *applies).map_or(ColumnKind::Unknown, |(_, kind)| kind)
 }
 
-/// Returns the columns that make up a student's name. `filled` returns the number of names in a column: a form without a
-/// login has an empty column `Name`, and asks for the name in another one.
-pub fn name_columns(header: &[&str], filled: impl Fn(usize) -> usize) -> Vec<usize> {
+/// Returns the columns that make up a student's name. `filled_cells` counts the names in a column.
+pub fn name_columns(header: &[&str], filled_cells: &dyn Fn(usize) -> usize) -> Vec<usize> {
     let headings: Vec<Heading> = header.iter().map(|heading| Heading::new(heading)).collect();
-    let find = |fits: &dyn Fn(&Heading) -> bool| {
+    // Of the columns that fit, the first with the most names wins. A form without a login has an empty column `Name`,
+    // and asks for the name in another one.
+    let fullest = |fits: &dyn Fn(&Heading) -> bool| {
         let columns = (0..headings.len()).rev().filter(|column| fits(&headings[*column]));
-        columns.max_by_key(|column| filled(*column)).filter(|column| filled(*column) > 0)
+        columns.max_by_key(|column| filled_cells(*column)).filter(|column| filled_cells(*column) > 0)
     };
+
     // In GitHub Classroom, `identifier` is the teacher's name for a student, and `name` is from the student's profile.
     let is_from_github = headings.iter().any(|heading| heading.has_word("github"));
     let is_identifier =
         |heading: &Heading| heading.0.trim_start_matches("roster").trim_start_matches(['_', ' ']) == "identifier";
-    if is_from_github && let Some(identifier) = find(&is_identifier) {
+    if is_from_github && let Some(identifier) = fullest(&is_identifier) {
         return vec![identifier];
     }
-    let given = find(&|heading| heading.is(GIVEN) && !heading.is(FAMILY));
-    let family = find(&|heading| heading.is(FAMILY) && !heading.is(GIVEN));
-    let whole = find(&|heading| heading.is(NAMES) && !heading.is(GIVEN) && !heading.is(FAMILY));
-    let whole = whole.or_else(|| find(&|heading| heading.is(GIVEN) && heading.is(FAMILY)));
-    match (whole, given, family) {
-        (Some(whole), ..) => vec![whole],
-        (None, given, family) => given.into_iter().chain(family).collect(),
+
+    let column_of = |part: NamePart| fullest(&|heading| heading.name_part() == Some(part));
+    match column_of(NamePart::Whole).or_else(|| column_of(NamePart::Both)) {
+        Some(column) => vec![column],
+        None => [NamePart::Given, NamePart::Family].into_iter().filter_map(column_of).collect(),
     }
 }

@@ -1,4 +1,4 @@
-//! Levels as a homework: a mark for each level and student.
+//! Levels as homework: a mark for each level and student.
 
 use alloc::format;
 use alloc::string::String;
@@ -48,26 +48,19 @@ impl Homework {
 
     /// Returns the best mark for each level, or the reason why no link of a student can be read.
     pub(super) fn grade(&self, handed_in: &[Solution]) -> Result<Vec<LevelMark>, String> {
-        let (mut read, mut unread) = (Vec::new(), None);
+        let mut readable = Vec::new();
+        let mut last_error = None;
         for Solution::Link(link) | Solution::Text(link) in handed_in {
             match Solutions::read(link) {
-                Ok(solutions) => read.push(solutions.with_names(self.numbered)),
-                Err(why) => unread = Some(why),
+                Ok(solutions) => readable.push(solutions.with_names(self.numbered)),
+                Err(error) => last_error = Some(error),
             }
         }
-        if let Some(why) = unread.filter(|_| read.is_empty()) {
-            return Err(why.into());
+
+        match last_error {
+            Some(error) if readable.is_empty() => Err(error.into()),
+            _ => Ok(self.levels.iter().map(|(_, level)| LevelMark::best(level, &readable)).collect()),
         }
-        let mark = |(_, level): &(String, Arc<Level>)| {
-            let games =
-                read.iter().filter_map(|solutions| solutions.game(level)).map(|game| game.map(|won| won.made()));
-            match games.min_by_key(|made| made.as_ref().map_or(usize::MAX, Vec::len)) {
-                Some(Ok(made)) => LevelMark::Won(made),
-                Some(Err(why)) => LevelMark::NotWon(why.into()),
-                None => LevelMark::Missing,
-            }
-        };
-        Ok(self.levels.iter().map(mark).collect())
     }
 
     /// Returns the marks of a student in words.
@@ -83,8 +76,19 @@ impl Homework {
 }
 
 impl LevelMark {
+    /// Returns the win with the fewest moves, or else the first failed attempt.
+    fn best(level: &Arc<Level>, links: &[Solutions]) -> LevelMark {
+        let attempts =
+            links.iter().filter_map(|solutions| solutions.game(level)).map(|game| game.map(|won| won.made()));
+        match attempts.min_by_key(|attempt| attempt.as_ref().map_or(usize::MAX, Vec::len)) {
+            Some(Ok(moves)) => LevelMark::Won(moves),
+            Some(Err(why)) => LevelMark::NotWon(why.into()),
+            None => LevelMark::Missing,
+        }
+    }
+
     /// Returns the number of moves of a win.
     pub fn moves(&self) -> Option<usize> {
-        if let LevelMark::Won(made) = self { Some(made.len()) } else { None }
+        if let LevelMark::Won(moves) = self { Some(moves.len()) } else { None }
     }
 }

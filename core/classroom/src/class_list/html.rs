@@ -4,49 +4,57 @@ use alloc::borrow::Cow;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The maximum size of a tag in bytes. A tag can contain the address of a link.
-const MOST_TAG: usize = 32 * 1024;
+/// The limit is high because a tag can contain a share link.
+const MAX_TAG_BYTES: usize = 32 * 1024;
 /// The maximum numbers of columns and rows of a merged cell. They keep the text of a small file small.
-const WIDEST_CELL: usize = 20;
-const HIGHEST_CELL: usize = 100;
+const MAX_COLSPAN: usize = 20;
+const MAX_ROWSPAN: usize = 100;
 
-/// Returns a text without tags and entities. The address of a link replaces its tag. A row of a table becomes a line,
+/// Returns a text without tags and entities. The URL of a link replaces its tag. A row of a table becomes a line,
 /// and its cells end with a tab. A text without tags and entities does not change.
 pub fn text(html: &str) -> Cow<'_, str> {
     if next_tag(html, 0).is_none() {
         return decode(html);
     }
+
     // In HTML with these tags, tags break lines and line ends do not.
     let has_blocks = ["</p>", "</td>", "</div>", "</li>"].iter().any(|tag| html.contains(tag));
-    let (mut out, mut from) = (String::with_capacity(html.len()), 0);
-    let mut cells = MergedCells::default();
     let push = |out: &mut String, text: &str| match has_blocks {
         true => out.extend(text.chars().map(|c| if c == '\n' || c == '\r' { ' ' } else { c })),
         false => out.push_str(text),
     };
-    while let Some((start, end)) = next_tag(html, from) {
-        push(&mut out, &html[from..start]);
+
+    let mut out = String::with_capacity(html.len());
+    let mut cells = MergedCells::default();
+    let mut done = 0;
+    while let Some((start, end)) = next_tag(html, done) {
+        push(&mut out, &html[done..start]);
+
         let tag = &html[start + 1..end - 1];
         let name = tag.split(char::is_whitespace).next().unwrap_or_default().to_ascii_lowercase();
-        from = end;
+        done = end;
         match name.as_str() {
             "a" => out.extend([" ", attribute(tag, "href").unwrap_or_default(), " "]),
-            "td" | "th" => out += &"\t".repeat(cells.start(tag)),
+            "td" | "th" => {
+                let covered_columns = cells.start(tag);
+                out += &"\t".repeat(covered_columns);
+            }
             "/td" | "/th" => out += &"\t".repeat(cells.width.max(1)),
             "/tr" => {
                 cells.end_row();
                 out.push('\n');
             }
             "br" | "br/" | "/p" | "/div" | "/li" => out.push('\n'),
-            "script" | "style" => from = html[end..].find("</").map_or(html.len(), |at| end + at),
+            "script" | "style" => done = html[end..].find("</").map_or(html.len(), |at| end + at),
             _ => {}
         }
     }
-    push(&mut out, &html[from..]);
+    push(&mut out, &html[done..]);
     Cow::Owned(decode(&out).into_owned())
 }
 
-/// The cells of a table that cover several rows or columns. HTML leaves out the places that they cover.
+/// The cells of a table that cover several rows or columns. HTML leaves out the cells that they cover, but the text
+/// needs a tab for each, or later cells would slip into other columns.
 #[derive(Default)]
 struct MergedCells {
     /// For each column, the number of rows from this one on that an earlier cell covers.
@@ -58,21 +66,24 @@ struct MergedCells {
 }
 
 impl MergedCells {
-    /// Starts the cell of a tag. Returns the number of covered places before it.
+    /// Starts the cell of a tag. Returns the number of columns before it that cells from earlier rows cover.
     fn start(&mut self, tag: &str) -> usize {
         let span = |name| attribute(tag, name).and_then(|count| count.parse().ok()).unwrap_or(1);
         let skipped = self.covered[self.column..].iter().take_while(|rows| **rows > 0).count();
         let first = self.column + skipped;
-        self.width = span("colspan").clamp(1, WIDEST_CELL);
+        self.width = span("colspan").clamp(1, MAX_COLSPAN);
         self.column = first + self.width;
+
         self.covered.resize(self.covered.len().max(self.column), 0);
-        self.covered[first..self.column].fill(span("rowspan").min(HIGHEST_CELL));
+        self.covered[first..self.column].fill(span("rowspan").min(MAX_ROWSPAN));
         skipped
     }
 
     fn end_row(&mut self) {
         self.column = 0;
-        self.covered.iter_mut().for_each(|rows| *rows = rows.saturating_sub(1));
+        for rows in &mut self.covered {
+            *rows = rows.saturating_sub(1);
+        }
         let used = self.covered.iter().rposition(|rows| *rows > 0).map_or(0, |last| last + 1);
         self.covered.truncate(used);
     }
@@ -88,11 +99,12 @@ fn next_tag(html: &str, from: usize) -> Option<(usize, usize)> {
     html[from..].match_indices('<').find_map(|(at, _)| {
         let start = from + at;
         let name = html[start + 1..].trim_start_matches(['/', '!']);
-        let behind = name.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '-');
-        if behind.len() == name.len() || !behind.starts_with(|c: char| c.is_whitespace() || c == '>' || c == '/') {
+        let after_name = name.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '-');
+        let has_name = after_name.len() < name.len();
+        if !has_name || !after_name.starts_with(|c: char| c.is_whitespace() || c == '>' || c == '/') {
             return None;
         }
-        let length = html.as_bytes()[start..].iter().take(MOST_TAG).position(|byte| *byte == b'>')?;
+        let length = html.as_bytes()[start..].iter().take(MAX_TAG_BYTES).position(|byte| *byte == b'>')?;
         Some((start, start + length + 1))
     })
 }

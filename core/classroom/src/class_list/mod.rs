@@ -4,6 +4,8 @@
 //! each student, with the name before it or on the line above. [`Roster::read`] recognises both kinds. [`Results`]
 //! grades the submissions.
 
+mod delimited;
+mod grouping;
 mod headings;
 mod homework;
 mod html;
@@ -28,6 +30,9 @@ pub use identity::Identity;
 pub use results::{Count, Results, Row, unread};
 pub use roster::{Roster, Student};
 pub use students::{account_of, of_each_student, of_student, student_of};
+
+/// The number of bytes in which the headers of a mail are searched.
+const MAX_MAIL_HEADERS: usize = 64 * 1024;
 
 /// A class list.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -82,14 +87,15 @@ impl Roster {
         let lines = if text.contains('\n') { Cow::Borrowed(text) } else { Cow::Owned(text.replace('\r', "\n")) };
         // A quote stays encoded: it would end a cell.
         let text = lines.split("&quot;").map(html::decode).collect::<Vec<_>>().join("&quot;");
+
+        // The text of an HTML table has tabs between its cells. Other HTML stays for now: it can be inside a CSV cell.
         let page = html::text(&text);
-        let text = if page.contains('\t') && !text.contains('\t') { &*page } else { &*text };
-        // Excel reads the delimiter from such a first line.
-        let hint =
-            text.strip_prefix("sep=").and_then(|rest| Some((*rest.as_bytes().first()?, rest.split_once('\n')?.1)));
-        match hint.or_else(|| Some((table::delimiter(text)?, text))) {
-            Some((delimiter, text)) if delimiter.is_ascii() => table::read(table::split(text, delimiter)),
-            _ => plain::read(&html::text(text)).into_iter().map(|one| Student::new("", one)).collect(),
+        let is_html_table = page.contains('\t') && !text.contains('\t');
+        let text = if is_html_table { &*page } else { &*text };
+
+        match delimited::rows(text) {
+            Some(rows) => table::read(rows),
+            None => plain::read(&html::text(text)).into_iter().map(|submission| Student::new("", submission)).collect(),
         }
     }
 
@@ -110,7 +116,7 @@ impl Roster {
 
 /// Returns true if a file is a mailbox, or a mail with all its headers.
 pub fn is_mail(bytes: &[u8]) -> bool {
-    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(64 * 1024)]).to_lowercase();
+    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(MAX_MAIL_HEADERS)]).to_lowercase();
     let mut headers = head.lines().take_while(|line| !line.is_empty());
     bytes.starts_with(b"From ")
         || headers.any(|line| line.starts_with("mime-version:") || line.starts_with("message-id:"))
@@ -118,6 +124,7 @@ pub fn is_mail(bytes: &[u8]) -> bool {
 
 /// Returns true if a file is a spreadsheet or another document of an office program.
 pub fn is_workbook(bytes: &[u8]) -> bool {
+    // The signatures of ZIP (`.xlsx`, `.ods`) and of the older compound files (`.xls`).
     bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xD0\xCF\x11\xE0")
 }
 
@@ -135,29 +142,36 @@ pub fn is_scenario(text: &str) -> bool {
 }
 
 /// Returns a name without the marks around it: of lists, quotations, Markdown and cells.
-fn label(text: &str) -> String {
+fn clean_name(text: &str) -> String {
+    let visible: String = text.chars().map(|c| if is_forbidden(c) || c.is_whitespace() { ' ' } else { c }).collect();
+    // If a line break has split the URL of a link, its start follows the name.
+    let url_start = visible.find("http").filter(|at| visible[*at..].contains("://"));
+    let mut name = without_list_marks(&visible[..url_start.unwrap_or(visible.len())]);
+
+    // Marks can be nested, as in `**[Ada]**:`.
+    loop {
+        let inner = without_outer_marks(name);
+        if inner == name {
+            return name.into();
+        }
+        name = inner;
+    }
+}
+
+/// Removes the `>` of a quotation, a bullet, and a number such as `1.` or `1)`.
+fn without_list_marks(text: &str) -> &str {
+    let text = text.trim_matches([' ', '>']);
+    let text = ["- ", "* ", "• "].iter().find_map(|bullet| text.strip_prefix(bullet)).unwrap_or(text);
+    let after_number = text.trim_start_matches(|c: char| c.is_ascii_digit());
+    [". ", ") "].iter().find_map(|mark| after_number.strip_prefix(mark)).unwrap_or(text)
+}
+
+/// Removes the separators at both ends, and then one pair of quotes, brackets or marks of emphasis.
+fn without_outer_marks(text: &str) -> &str {
     const PAIRS: [(&str, &str); 8] =
         [("\"", "\""), ("'", "'"), ("**", "**"), ("*", "*"), ("_", "_"), ("`", "`"), ("[", "]"), ("<", ">")];
-    let visible: String = text.chars().map(|c| if is_forbidden(c) || c.is_whitespace() { ' ' } else { c }).collect();
-    // A line end can cut an address after its first letters.
-    let name = visible.find("http").filter(|at| visible[*at..].contains("://")).map_or(&*visible, |at| &visible[..at]);
-    let mut name = name.trim_matches(|c: char| c == ' ' || c == '>');
-    if let Some(rest) = ["- ", "* ", "• "].iter().find_map(|mark| name.strip_prefix(mark)) {
-        name = rest;
-    }
-    // The number of an item: `1.` or `1)`.
-    let unnumbered = name.trim_start_matches(|c: char| c.is_ascii_digit());
-    if let Some(rest) = [". ", ") "].iter().find_map(|mark| unnumbered.strip_prefix(mark)) {
-        name = rest;
-    }
-    loop {
-        let open = name.trim().trim_end_matches([':', ';', ',', '=', '|', '→', '–', '—', '(', '[', '<', ' ']);
-        let open = open.strip_suffix(" -").unwrap_or(open).trim_start_matches(['|', ',', ';', ' ']);
-        let inner = PAIRS.iter().find_map(|(from, to)| open.strip_prefix(from)?.strip_suffix(to));
-        match inner {
-            Some(inner) => name = inner,
-            None if open == name => return name.into(),
-            None => name = open,
-        }
-    }
+
+    let text = text.trim().trim_end_matches([':', ';', ',', '=', '|', '→', '–', '—', '(', '[', '<', ' ']);
+    let text = text.strip_suffix(" -").unwrap_or(text).trim_start_matches(['|', ',', ';', ' ']);
+    PAIRS.iter().find_map(|(open, close)| text.strip_prefix(open)?.strip_suffix(close)).unwrap_or(text)
 }

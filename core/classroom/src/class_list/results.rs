@@ -1,4 +1,9 @@
 //! The results of a class: a row for each submission.
+//!
+//! A class hands in one of three things: solutions of an exercise, sheets of an exam, or levels as homework. Each has
+//! its own `add` method, and fills its own fields of a [`Row`].
+
+mod csv;
 
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -14,7 +19,7 @@ use crate::possible_logs::exam::{Exam, ExamPlan, Marks, Misconception, SheetMark
 /// The start of a solution that stands for a file without a text.
 const UNREAD: &str = "cannot read ";
 /// The maximum number of names for equal runs in one row.
-const MOST_NAMES: usize = 5;
+const MAX_NAMES: usize = 5;
 
 /// The results of a class.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -22,14 +27,16 @@ pub struct Results {
     rows: Vec<Row>,
     /// The questions of the exercise that students answer with a text.
     questions: Vec<String>,
-    /// The rows with the same run.
-    equal: BTreeMap<String, Vec<usize>>,
+    /// The numbers of the rows for each [`Row::run`].
+    rows_by_run: BTreeMap<String, Vec<usize>>,
     /// True if the submissions are the sheets of an exam.
     is_exam: bool,
     /// The headings of the levels, if the submissions are a homework.
     levels: Vec<String>,
-    /// True if some student has a number, and the same for an email address.
-    has_identity: [bool; 2],
+    /// True if some student has a student number.
+    has_numbers: bool,
+    /// True if some student has an email address.
+    has_emails: bool,
 }
 
 /// The frequency of a misconception in a class.
@@ -52,7 +59,7 @@ pub struct Row {
     pub name: String,
     /// The verdict; `None` if nothing was submitted, and in an exam.
     pub verdict: Option<Verdict>,
-    /// The place of the solution that counts, in the submission.
+    /// The position of the solution that counts, in the submission.
     pub best: usize,
     /// The student's answers and explanations.
     pub written: Written,
@@ -60,6 +67,7 @@ pub struct Row {
     pub marks: Option<Marks>,
     identity: Identity,
     sheet_marks: Option<SheetMarks>,
+    /// A text that is equal for students who hand in the same run or the same exam sheet.
     run: Option<String>,
     /// The number of solutions that the student submitted.
     tries: usize,
@@ -69,7 +77,7 @@ pub struct Row {
     levels: Option<(Vec<LevelMark>, String)>,
 }
 
-/// Returns the solution that stands for a file which cannot be read. Its reason has the name of the file, and what it is.
+/// Returns the solution that stands for a file which cannot be read. Its reason names the file, and what it is.
 pub fn unread(file: &str, what: &str) -> Solution {
     Solution::Link(format!("{UNREAD}{file}: {what}"))
 }
@@ -77,19 +85,20 @@ pub fn unread(file: &str, what: &str) -> Solution {
 impl Results {
     /// Grades a submission and adds its row. Of several solutions the best one counts.
     pub fn add(&mut self, exercise: &Exercise, submission: &Submission) {
+        if self.rows.is_empty() {
+            self.questions = exercise.questions();
+        }
+
         let graded = submission.solutions.iter().map(|solution| match solution {
             Solution::Link(link) => exercise.grade(link),
             Solution::Text(text) => exercise.grade_text(text),
         });
-        let counts = graded.enumerate().min_by_key(|(_, graded)| rank(&graded.verdict));
-        let (best, author, verdict, run, written) = match counts {
-            Some((best, Graded { author, verdict, run, written })) => (best, author, Some(verdict), run, written),
-            None => (0, None, None, None, Written::default()),
-        };
-        if self.rows.is_empty() {
-            self.questions = exercise.questions();
+        match graded.enumerate().min_by_key(|(_, graded)| rank(&graded.verdict)) {
+            Some((best, Graded { author, verdict, run, written })) => {
+                self.push(submission, author, Row { verdict: Some(verdict), best, written, run, ..Row::default() });
+            }
+            None => self.push(submission, None, Row::default()),
         }
-        self.push(submission, author, Row { verdict, best, written, run, ..Row::default() });
     }
 
     /// Does the same as [`Results::add_answers`] for an exam of edition 1.
@@ -101,14 +110,23 @@ impl Results {
     /// the best one did, a student could hand in every answer.
     pub fn add_answers(&mut self, exam: &ExamPlan, submission: &Submission) {
         self.is_exam = true;
+
         let mut row = Row::default();
-        for (best, Solution::Link(link) | Solution::Text(link)) in submission.solutions.iter().enumerate() {
+        for (position, Solution::Link(link) | Solution::Text(link)) in submission.solutions.iter().enumerate() {
             match exam.grade(link) {
                 Ok(new) if row.sheet_marks().is_none_or(|old| old.sheet.answered() <= new.sheet.answered()) => {
-                    let (run, marks) = (Some(new.sheet.name()), new.of_edition_1());
-                    row = Row { best, run, marks, sheet_marks: Some(new), ..Row::default() };
+                    row = Row {
+                        best: position,
+                        run: Some(new.sheet.name()),
+                        marks: new.of_edition_1(),
+                        sheet_marks: Some(new),
+                        ..Row::default()
+                    };
                 }
-                Err(why) if row.sheet_marks.is_none() => (row.best, row.unread) = (best, Some(why)),
+                // An error counts only until a sheet can be read.
+                Err(why) if row.sheet_marks.is_none() => {
+                    row = Row { best: position, unread: Some(why), ..Row::default() }
+                }
                 _ => {}
             }
         }
@@ -130,18 +148,14 @@ impl Results {
     pub fn identify(&mut self, identity: &Identity) {
         if let Some(row) = self.rows.last_mut() {
             row.identity.clone_from(identity);
-            self.has_identity[0] |= !identity.number.is_empty();
-            self.has_identity[1] |= !identity.email.is_empty();
+            self.has_numbers |= !identity.number.is_empty();
+            self.has_emails |= !identity.email.is_empty();
         }
     }
 
     /// Returns the last cells of a row or a header: the number and the email address, each if some student has one.
     pub fn identity_columns<'a>(&self, number: &'a str, email: &'a str) -> Vec<&'a str> {
-        [number, email]
-            .into_iter()
-            .zip(self.has_identity)
-            .filter_map(|(text, is_used)| is_used.then_some(text))
-            .collect()
+        [self.has_numbers.then_some(number), self.has_emails.then_some(email)].into_iter().flatten().collect()
     }
 
     /// Returns the headings of the levels of a homework. [`Row::levels`] has the same order.
@@ -149,13 +163,16 @@ impl Results {
         &self.levels
     }
 
+    /// Completes a row and adds it. Its name comes from the list, or else from the solution's author or the file.
     fn push(&mut self, submission: &Submission, author: Option<String>, row: Row) {
         if let Some(run) = &row.run {
-            self.equal.entry(run.clone()).or_default().push(self.rows.len());
+            self.rows_by_run.entry(run.clone()).or_default().push(self.rows.len());
         }
-        let named = |name: &String| (!name.is_empty()).then(|| name.clone());
-        let name = named(&submission.name).or(author).or_else(|| named(&submission.file)).unwrap_or_default();
+
+        let non_empty = |name: &String| (!name.is_empty()).then(|| name.clone());
+        let name = non_empty(&submission.name).or(author).or_else(|| non_empty(&submission.file)).unwrap_or_default();
         let tries = submission.solutions.len();
+        // For a file that cannot be read, the reason from `unread` replaces that of the grader.
         let unread = match submission.solutions.get(row.best) {
             Some(Solution::Link(text)) if text.starts_with(UNREAD) => Some(text.clone()),
             _ => row.unread,
@@ -166,13 +183,14 @@ impl Results {
     /// Returns the misconceptions that the answers to an exam show, those of the most students first.
     pub fn misconceptions(&self) -> Vec<Count> {
         let mut counts: Vec<Count> = Vec::new();
-        for (place, misconception) in Misconception::ALL.into_iter().enumerate() {
+        for (position, misconception) in Misconception::ALL.into_iter().enumerate() {
             let mut count = Count { misconception, students: 0, chosen: 0, offered: 0 };
             for marks in self.rows.iter().filter_map(Row::sheet_marks) {
-                count.students += usize::from(marks.chosen[place] > 0);
-                count.chosen += marks.chosen[place];
-                count.offered += marks.offered[place];
+                count.students += usize::from(marks.chosen[position] > 0);
+                count.chosen += marks.chosen[position];
+                count.offered += marks.offered[position];
             }
+
             if count.chosen > 0 {
                 let rank = |count: &Count| (count.students, count.chosen);
                 counts.insert(counts.partition_point(|other| rank(other) >= rank(&count)), count);
@@ -204,77 +222,19 @@ impl Results {
     /// Returns the names of the other students with the same run; a student without a name has the number of the row.
     pub fn same_run(&self, row: usize) -> Vec<String> {
         let Some(run) = self.rows.get(row).and_then(|row| row.run.as_ref()) else { return Vec::new() };
-        let others = self.equal.get(run).into_iter().flatten().filter(|other| **other != row);
+        let others = self.rows_by_run.get(run).into_iter().flatten().filter(|other| **other != row);
         let name = |other: &usize| match &*self.rows[*other].name {
             "" => format!("number {}", other + 1),
             name => name.to_string(),
         };
         let mut names: Vec<String> = others.map(name).filter(|name| *name != self.rows[row].name).collect();
-        let more = names.len().saturating_sub(MOST_NAMES);
+
+        let more = names.len().saturating_sub(MAX_NAMES);
         if more > 0 {
-            names.truncate(MOST_NAMES);
+            names.truncate(MAX_NAMES);
             names.push(format!("{more} more"));
         }
         names
-    }
-
-    /// Returns the table for a spreadsheet: UTF-8 with a byte-order mark, which Excel needs.
-    pub fn csv(&self) -> String {
-        let (header, rows) = match self.levels[..] {
-            _ if self.is_exam => self.exam_csv(),
-            [] => self.exercise_csv(),
-            _ => self.homework_csv(),
-        };
-        let mut out = format!(
-            "\u{FEFF}number,name,verdict,{header}{}\n",
-            cells(self.identity_columns("student_number", "email"))
-        );
-        for ((row, middle), number) in self.rows.iter().zip(rows).zip(1..) {
-            let identity = cells(self.identity_columns(&row.identity.number, &row.identity.email));
-            out += &format!("{number},{},{},{middle}{identity}\n", cell(&row.name), row.word());
-        }
-        out
-    }
-
-    /// Returns the columns between the verdict and the identity: their header, and their text in each row.
-    fn exercise_csv(&self) -> (String, Vec<String>) {
-        let explanations = self.has_explanations().then_some("explanations");
-        let line = |(place, row): (usize, &Row)| {
-            let at = match row.verdict {
-                Some(Verdict::Solved(at)) => at.0.to_string(),
-                _ => String::new(),
-            };
-            // A row without a solution has no answers.
-            let answers = (0..self.questions.len()).map(|n| row.written.answers.get(n).cloned().unwrap_or_default());
-            let written = answers.chain(explanations.map(|_| row.written.explanations.join("; ")));
-            at + &cells([row.reason(), self.same_run(place).join("; ")].into_iter().chain(written))
-        };
-        let header = format!("solved_at_us,reason,same_run_as{}{}", cells(&self.questions), cells(explanations));
-        (header, self.rows.iter().enumerate().map(line).collect())
-    }
-
-    /// Returns the number of wins, and a column for each level with the number of moves.
-    fn homework_csv(&self) -> (String, Vec<String>) {
-        let line = |row: &Row| {
-            let won = row.levels().iter().filter_map(LevelMark::moves).count();
-            let moves = (0..self.levels.len()).map(|place| Some(row.levels().get(place)?.moves()?.to_string()));
-            format!("{},{won}{}", cell(&row.reason()), cells(moves.map(Option::unwrap_or_default)))
-        };
-        (format!("reason,levels_won{}", cells(&self.levels)), self.rows.iter().map(line).collect())
-    }
-
-    /// Returns the points, and a column for each misconception of the class.
-    fn exam_csv(&self) -> (String, Vec<String>) {
-        let counts = self.misconceptions();
-        let line = |(place, row): (usize, &Row)| {
-            let marks = row.sheet_marks().map_or(",".repeat(2 + counts.len()), |marks| {
-                let chosen = counts.iter().map(|count| marks.chosen[count.misconception as usize].to_string());
-                format!(",{},{}{}", marks.sheet.student, marks.points, cells(chosen))
-            });
-            format!("{},{}{marks}", cell(&row.reason()), cell(&self.same_run(place).join("; ")))
-        };
-        let names = cells(counts.iter().map(|count| count.misconception.name()));
-        (format!("reason,same_sheet_as,sheet,points{names}"), self.rows.iter().enumerate().map(line).collect())
     }
 }
 
@@ -296,14 +256,16 @@ impl Row {
 
     /// Returns one word for the result.
     pub fn word(&self) -> &'static str {
-        match (&self.verdict, &self.sheet_marks) {
-            (Some(verdict), _) => verdict.word(),
-            (_, Some(marks)) if marks.points == marks.sheet.answers.len() => "solved",
-            (_, Some(_)) => "graded",
-            _ if self.levels().iter().any(|mark| mark.moves().is_none()) => "not-reached",
-            _ if self.levels.is_some() => "solved",
-            _ if self.unread.is_some() => "unreadable",
-            _ => "missing",
+        if let Some(verdict) = &self.verdict {
+            verdict.word()
+        } else if let Some(marks) = &self.sheet_marks {
+            if marks.points == marks.sheet.answers.len() { "solved" } else { "graded" }
+        } else if let Some((marks, _)) = &self.levels {
+            if marks.iter().all(|mark| mark.moves().is_some()) { "solved" } else { "not-reached" }
+        } else if self.unread.is_some() {
+            "unreadable"
+        } else {
+            "missing"
         }
     }
 
@@ -319,11 +281,12 @@ impl Row {
                 marks.to_string()
             };
         }
-        let reason = match &self.verdict {
-            _ if self.unread.is_some() => self.unread.clone().unwrap_or_default(),
-            None => "nothing was submitted".to_string(),
-            Some(Verdict::Unreadable(LinkError::Scenario(error))) => format!("line {error}"),
-            Some(verdict) => verdict.to_string(),
+
+        let reason = match (&self.unread, &self.verdict) {
+            (Some(why), _) => why.clone(),
+            (None, None) => "nothing was submitted".to_string(),
+            (None, Some(Verdict::Unreadable(LinkError::Scenario(error)))) => format!("line {error}"),
+            (None, Some(verdict)) => verdict.to_string(),
         };
         if self.tries > 1 { format!("{reason}; the best of {} solutions", self.tries) } else { reason }
     }
@@ -341,26 +304,4 @@ fn rank(verdict: &Verdict) -> u8 {
         Verdict::Other(_) | Verdict::Elsewhere => 2,
         Verdict::Unreadable(_) => 3,
     }
-}
-
-/// Returns cells that continue a row, each after its comma.
-fn cells(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    texts.into_iter().fold(String::new(), |row, text| row + "," + &cell(text.as_ref()))
-}
-
-/// Quotes a cell if necessary. A spreadsheet would execute text that starts like a formula, also after a `;`, which
-/// separates cells in some countries.
-fn cell(text: &str) -> String {
-    let (mut out, mut is_start) = (String::new(), true);
-    for c in text.chars() {
-        if is_start && "=+-@＝＋－＠".contains(c) {
-            out.push('\'');
-        }
-        is_start = ";,\t\r\n".contains(c) || is_start && (c == ' ' || c == '"');
-        out.push(c);
-    }
-    if out == text && !text.contains([',', ';', '"', '\t', '\r', '\n']) {
-        return out;
-    }
-    format!("\"{}\"", out.replace('"', "\"\""))
 }

@@ -1,4 +1,7 @@
 //! The students of a class with their identities. A student with several rows, files or mails gets one submission.
+//!
+//! Each row, file or mail is first an *entry* of its own. [`groups`] decides which entries belong together, and
+//! [`Roster::merged`] joins them. *Namesakes* are different students with the same name.
 
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -8,6 +11,7 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
+use super::grouping::groups;
 use super::identity::is_rounded;
 use super::students::comparable;
 use super::{ClassList, Identity, Submission, of_student};
@@ -40,6 +44,15 @@ impl Student {
         Student { identity: Identity::of_account(account), submission }
     }
 
+    /// Appends a key to the name, as in `Ada (ada@example.org)`, unless the name is this key.
+    fn add_label(&mut self, comparable_name: &str) {
+        let Student { identity, submission } = self;
+        let label = if identity.label.is_empty() { &identity.number } else { &identity.label }.to_lowercase();
+        if !label.is_empty() && label != comparable_name {
+            submission.name = format!("{} ({label})", submission.name);
+        }
+    }
+
     /// Adds another entry of this student. The earlier values stay.
     fn absorb(&mut self, other: &Student) {
         let Student { identity, submission } = self;
@@ -55,6 +68,7 @@ impl Student {
                 own.clone_from(new);
             }
         }
+
         for solution in &other.submission.solutions {
             if !submission.solutions.contains(solution) {
                 submission.solutions.push(solution.clone());
@@ -73,30 +87,43 @@ impl Roster {
                 number = Text::verbatim(&*entry.identity.number)
             ));
         }
-        let mut by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+
         for group in groups(&entries) {
             let mut student = Student::default();
-            group.iter().for_each(|entry| student.absorb(entry));
-            self.notes.extend(disagreement(&group).map(|values| {
+            for entry in &group {
+                student.absorb(entry);
+            }
+            if let Some(values) = disagreement(&group) {
                 let name = Text::verbatim(&*student.submission.name);
-                text!("The rows of {name} count as one student, although they differ: {values}.", name, values)
-            }));
-            by_name.entry(comparable(&student.submission.name)).or_default().push(self.students.len());
+                self.notes.push(text!(
+                    "The rows of {name} count as one student, although they differ: {values}.",
+                    name,
+                    values
+                ));
+            }
             self.students.push(student);
         }
+
+        self.label_namesakes();
+        self
+    }
+
+    fn label_namesakes(&mut self) {
+        let mut by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (row, student) in self.students.iter().enumerate() {
+            by_name.entry(comparable(&student.submission.name)).or_default().push(row);
+        }
+
         for (name, namesakes) in by_name.iter().filter(|(name, rows)| !name.is_empty() && rows.len() > 1) {
-            let labelled = namesakes.iter().map(|row| {
-                let Student { identity, submission } = &mut self.students[*row];
-                let label = if identity.label.is_empty() { &identity.number } else { &identity.label }.to_lowercase();
-                if !label.is_empty() && label != *name {
-                    submission.name = format!("{} ({label})", submission.name);
-                }
-                submission.name.clone()
-            });
-            let names = Text::verbatim(labelled.collect::<Vec<_>>().join("; "));
+            let mut labelled = Vec::new();
+            for row in namesakes {
+                let student = &mut self.students[*row];
+                student.add_label(name);
+                labelled.push(student.submission.name.clone());
+            }
+            let names = Text::verbatim(labelled.join("; "));
             self.notes.push(text!("These students have the same name and are graded separately: {names}.", names));
         }
-        self
     }
 
     /// Returns the entries of a file or mail that seems to come from one student: they get this name and
@@ -108,16 +135,19 @@ impl Roster {
         self.of_folder(name, account)
     }
 
-    /// Does the same for a file in a student's folder. Only different identities make it a list, and names do not.
+    /// Does the same as [`Roster::of_owner`] for a file in a student's folder. Only different identities make it a
+    /// list, and different names do not.
     pub fn of_folder(mut self, name: &str, account: &str) -> Vec<Student> {
         // A table without solutions, such as a student's measurements, has numbers but no students.
         if self.students.iter().all(|entry| entry.submission.solutions.is_empty()) {
             self.students.clear();
         }
-        let is_identified = |group: &&Vec<&Student>| group.iter().any(|entry| known_keys(entry) > 0);
+
+        let is_identified = |group: &&Vec<&Student>| group.iter().any(|entry| entry.identity.known_keys() > 0);
         if groups(&self.students).iter().filter(is_identified).count() > 1 {
             return self.students;
         }
+
         let owner = Student::new(account, Submission { name: name.into(), ..Submission::default() });
         let of_owner = |entry: &Student| {
             let mut student = owner.clone();
@@ -143,98 +173,30 @@ impl From<Roster> for ClassList {
     }
 }
 
-fn known_keys(entry: &Student) -> usize {
-    entry.identity.keys().iter().filter(|key| !key.is_empty()).count()
-}
-
-/// Returns the entries of each student, in the order of the list.
-fn groups(entries: &[Student]) -> Vec<Vec<&Student>> {
-    let mut index = StudentIndex::default();
-    let mut student_of = vec![0; entries.len()];
-    // Complete entries go first, so an entry with only a name sees all students that it could belong to.
-    for count in (0..=3).rev() {
-        for (row, entry) in entries.iter().enumerate().filter(|(_, entry)| known_keys(entry) == count) {
-            student_of[row] = index.add(entry);
-        }
-    }
-    let mut groups = vec![Vec::new(); index.keys.len()];
-    entries.iter().zip(&student_of).for_each(|(entry, student)| groups[*student].push(entry));
-    student_of.iter().map(|student| core::mem::take(&mut groups[*student])).filter(|group| !group.is_empty()).collect()
-}
-
-/// The students found so far, numbered from 0.
-#[derive(Default)]
-struct StudentIndex {
-    /// [`Identity::keys`] of each student.
-    keys: Vec<[String; 3]>,
-    /// The students with each email address, login, number and name.
-    by_value: [BTreeMap<String, Vec<usize>>; 4],
-}
-
-impl StudentIndex {
-    /// Returns the student of an entry, who is new if no known one fits.
-    fn add(&mut self, entry: &Student) -> usize {
-        let [email, login, number] = entry.identity.keys();
-        let values = [email, login, number, comparable(&entry.submission.name)];
-        let student = self.find(&values, &entry.identity).unwrap_or_else(|| {
-            self.keys.push(Default::default());
-            self.keys.len() - 1
-        });
-        for (field, value) in values.into_iter().enumerate().filter(|(_, value)| !value.is_empty()) {
-            if let Some(key) = self.keys[student].get_mut(field).filter(|key| key.is_empty()) {
-                key.clone_from(&value);
-            }
-            let students = self.by_value[field].entry(value).or_default();
-            if !students.contains(&student) {
-                students.push(student);
-            }
-        }
-        student
-    }
-
-    fn find(&self, values: &[String; 4], identity: &Identity) -> Option<usize> {
-        let [same_email, same_login, same_number, same_name] =
-            [0, 1, 2, 3].map(|field| self.by_value[field].get(&values[field]).map_or(&[][..], Vec::as_slice));
-        let agrees = |student: &&usize| {
-            self.keys[**student].iter().zip(values).all(|(old, new)| old.is_empty() || new.is_empty() || old == new)
-        };
-        // A platform gives each person one login, whereas a student can type any address or number.
-        let allows_login = |student: &&usize| {
-            let [_, old, _] = &self.keys[**student];
-            let [_, new, ..] = values;
-            old.is_empty() || new.is_empty() || old == new
-        };
-        let by_email = same_email.iter().find(allows_login);
-        let by_number = || {
-            if is_rounded(&identity.number) {
-                return None;
-            }
-            let fits = |student: &&usize| same_name.contains(student) || !identity.is_number_guessed && agrees(student);
-            same_number.iter().filter(allows_login).find(fits)
-        };
-        let by_name = || {
-            let mut candidates = same_name.iter().filter(agrees);
-            candidates.next().filter(|_| candidates.next().is_none())
-        };
-        let by_login = || same_login.iter().find(|student| same_name.contains(student) || agrees(student));
-        by_email.or_else(by_login).or_else(by_number).or_else(by_name).copied()
-    }
-}
-
 /// Returns the values that suggest that the entries of a student belong to different people.
 fn disagreement(entries: &[&Student]) -> Option<Text> {
-    let differing = |value: fn(&Student) -> String| {
-        let mut values: Vec<String> = Vec::new();
-        for value in entries.iter().map(|entry| value(entry)).filter(|value| !value.is_empty()) {
-            if !values.iter().any(|known| comparable(known) == comparable(&value)) {
-                values.push(value);
-            }
-        }
-        (values.len() > 1).then(|| Text::verbatim(values.join("; ")))
-    };
+    if let Some(numbers) = differing_values(entries, |entry| entry.identity.number.clone()) {
+        return Some(numbers);
+    }
+
+    // Without a certain student number, any of the other numbers could be the real one.
     let has_certain_number = |entry: &&Student| !entry.identity.number.is_empty() && !entry.identity.is_number_guessed;
-    let others = || differing(|entry| entry.identity.possible_numbers.join(" "));
-    differing(|entry| entry.identity.number.clone())
-        .or_else(|| others().filter(|_| !entries.iter().all(has_certain_number)))
-        .or_else(|| differing(|entry| entry.submission.name.clone()))
+    if !entries.iter().all(has_certain_number)
+        && let Some(numbers) = differing_values(entries, |entry| entry.identity.possible_numbers.join(" "))
+    {
+        return Some(numbers);
+    }
+
+    differing_values(entries, |entry| entry.submission.name.clone())
+}
+
+/// Lists the known values of a field, if the entries have more than one.
+fn differing_values(entries: &[&Student], field: fn(&Student) -> String) -> Option<Text> {
+    let mut values: Vec<String> = Vec::new();
+    for value in entries.iter().map(|entry| field(entry)).filter(|value| !value.is_empty()) {
+        if !values.iter().any(|known| comparable(known) == comparable(&value)) {
+            values.push(value);
+        }
+    }
+    (values.len() > 1).then(|| Text::verbatim(values.join("; ")))
 }

@@ -29,8 +29,8 @@ pub(super) fn comparable(name: &str) -> String {
     if is_nobody(name) {
         return String::new();
     }
-    let turned = name.split_once(',').map(|(family, given)| format!("{given} {family}"));
-    let name = turned.unwrap_or_else(|| name.to_string()).to_lowercase();
+    let given_first = name.split_once(',').map(|(family, given)| format!("{given} {family}"));
+    let name = given_first.unwrap_or_else(|| name.to_string()).to_lowercase();
     name.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
@@ -38,28 +38,38 @@ pub(super) fn comparable(name: &str) -> String {
 /// `Ada Example_123_assignsubmission_file_`, `Exercise 3_ada_attempt_2026-12-01` and `exampleada_123_4567_solution`. In
 /// other names, such as `s1023456` and `group_2`, digits belong to the name.
 pub fn student_of(name: &str) -> &str {
-    match account_of(name) {
-        "" => name,
-        account => match account.rsplit_once('_') {
-            Some((student, _)) => student.strip_suffix("_LATE").unwrap_or(student),
-            None => account,
-        },
+    let account = account_of(name);
+    if account.is_empty() {
+        return name;
+    }
+
+    // The part after the last `_` is the student's ID.
+    match account.rsplit_once('_') {
+        Some((student, _)) => student.strip_suffix("_LATE").unwrap_or(student),
+        None => account,
     }
 }
 
-/// Returns the part of such a name that two students with the same name do not share; empty for other names.
+/// Returns the part of a platform's file name that two students with the same name do not share; empty for other names.
 pub fn account_of(name: &str) -> &str {
+    // Moodle: `Ada Example_123_assignsubmission_file_` gives `Ada Example_123`.
     if let Some((account, _)) = name.split_once("_assignsubmission_") {
         return account;
     }
+
+    // Blackboard: `Exercise 3_ada_attempt_2026-12-01` gives `ada`.
     if let Some((before, _)) = name.split_once("_attempt_") {
         return before.rsplit('_').next().unwrap_or(before);
     }
+
+    // Canvas: `exampleada_123_4567_solution` gives `exampleada_123`. A late file has `LATE` as its second part.
     let parts: Vec<&str> = name.splitn(5, '_').collect();
     let is_id = |part: &str| part.len() > 2 && part.bytes().all(|byte| byte.is_ascii_digit());
     match &*parts {
-        [student, id, other, _, ..] if is_id(id) && is_id(other) => &name[..student.len() + 1 + id.len()],
-        [student, "LATE", id, other, _] if is_id(id) && is_id(other) => &name[..student.len() + 6 + id.len()],
+        [student, id, other, _, ..] if is_id(id) && is_id(other) => &name[..student.len() + "_".len() + id.len()],
+        [student, "LATE", id, other, _] if is_id(id) && is_id(other) => {
+            &name[..student.len() + "_LATE_".len() + id.len()]
+        }
         _ => "",
     }
 }
@@ -70,6 +80,7 @@ pub fn of_student(found: Vec<Submission>, student: &str) -> Vec<Submission> {
         found.iter().map(|one| comparable(&one.name)).filter(|name| !name.is_empty()).collect();
     compact::sort(&mut names);
     names.dedup();
+
     let solutions: Vec<Solution> = found.iter().flat_map(|submission| submission.solutions.iter().cloned()).collect();
     if names.len() > 1 && solutions.len() > 1 {
         return found;
