@@ -44,35 +44,50 @@ pub struct Merged<'a> {
 /// Merges the texts into a catalog. Unused translations move to its end unless `prune` is set, because they often need
 /// only a small change to fit a reworded text.
 pub fn merge<'a>(old: &'a Catalog, texts: &'a [Text], prune: bool) -> Merged<'a> {
+    // The header of a catalog is an entry with an empty `msgid`.
     let mut content: String = old.preheader.iter().map(|line| comment("#", line)).collect();
     content += "msgid \"\"\nmsgstr \"\"\n";
     content.extend(old.metadata.export_for_po().lines().map(|line| quoted(&format!("{line}\n")) + "\n"));
+
     let mut untranslated = Vec::new();
     for Text { english, files } in texts {
-        let known = old.find_message(None, english, None);
-        if known.is_none_or(|known| !known.is_translated() || known.is_fuzzy()) {
+        let old_entry = old.find_message(None, english, None);
+        if old_entry.is_none_or(|entry| !entry.is_translated() || entry.is_fuzzy()) {
             untranslated.push(english.as_str());
         }
-        content += &entry(english, known, &comment("#:", &files.join(" ")));
+        content += &format_entry(english, old_entry, &comment("#:", &files.join(" ")));
     }
+
     let used: BTreeSet<&str> = texts.iter().map(|text| text.english.as_str()).collect();
-    let unused: Vec<_> = old.messages().filter(|old| old.is_translated() && !used.contains(old.msgid())).collect();
+    let unused: Vec<_> =
+        old.messages().filter(|entry| entry.is_translated() && !used.contains(entry.msgid())).collect();
     if !prune {
-        content.extend(unused.iter().map(|old| entry(old.msgid(), Some(*old), &comment("#.", "unused"))));
+        for &entry in &unused {
+            content += &format_entry(entry.msgid(), Some(entry), &comment("#.", "unused"));
+        }
     }
-    Merged { content, untranslated, unused: unused.iter().map(|old| old.msgid()).collect() }
+
+    Merged { content, untranslated, unused: unused.iter().map(|entry| entry.msgid()).collect() }
 }
 
-/// Formats an entry as `msgmerge --no-wrap` does. The writer of `polib` wraps lines, which hides a sentence from `grep`.
-fn entry(english: &str, known: Option<&dyn MessageView>, origin: &str) -> String {
-    let remarks = known.map_or("", MessageView::translator_comments);
-    let remarks: String = remarks.lines().map(|line| comment("#", line)).collect();
-    let flags = known.map(MessageView::flags).filter(|flags| !flags.is_empty());
-    let flags = flags.map(|flags| comment("#,", &flags.to_string())).unwrap_or_default();
-    let translation = known.and_then(|known| known.msgstr().ok()).unwrap_or_default();
+/// Formats an entry as `msgmerge --no-wrap` does, because the writer of `polib` wraps lines, which hides a sentence
+/// from `grep`. `origin` is the comment that says where the text is used.
+fn format_entry(english: &str, old_entry: Option<&dyn MessageView>, origin: &str) -> String {
+    let mut remarks = String::new();
+    let mut flags = String::new();
+    let mut translation = "";
+    if let Some(old) = old_entry {
+        remarks.extend(old.translator_comments().lines().map(|line| comment("#", line)));
+        if !old.flags().is_empty() {
+            flags = comment("#,", &old.flags().to_string());
+        }
+        translation = old.msgstr().unwrap_or_default();
+    }
+
     format!("\n{remarks}{origin}{flags}msgid {}\nmsgstr {}\n", quoted(english), quoted(translation))
 }
 
+/// Formats a comment line. Its sign is `#` for a translator's remark, `#.` for ours, `#:` for files and `#,` for flags.
 fn comment(sign: &str, line: &str) -> String {
     format!("{}\n", format!("{sign} {line}").trim_end())
 }

@@ -1,4 +1,6 @@
 //! The texts of files other than Rust: scenarios, courses, answers, log problems and scripts.
+//!
+//! A string that may or may not be a text is returned without `is_text`, and counts only if a catalog translates it.
 
 use std::collections::BTreeSet;
 
@@ -28,33 +30,39 @@ pub fn scenario(source: &str) -> Vec<Literal> {
     let mut found = Vec::new();
     for line in source.lines().map(str::trim).filter(|line| !line.starts_with('#')) {
         match statement(line) {
+            // The text follows a colon, as in `guide crash S1: Crash it.`
             Some(("guide" | "option", rest)) => found.extend(rest.split_once(": ").map(|(_, words)| text(words))),
             Some((word, rest)) if STATEMENTS.contains(&word) => found.push(text(rest)),
-            statement => {
-                found.extend(quoted(line).iter().map(|value| text(value)));
+            Some(("ask", rest)) => {
+                found.extend(quoted_texts(line));
                 // An answer of one word needs no quotation marks, so it looks like a server or a condition.
-                if let Some(("ask", rest)) = statement {
-                    let words = rest.rsplit('"').step_by(2).flat_map(|part| part.split([' ', '(', ')']));
-                    found.extend(words.map(|word| Literal { value: word.to_owned(), is_text: false }));
-                }
+                let outside_quotes = rest.rsplit('"').step_by(2);
+                let words = outside_quotes.flat_map(|part| part.split([' ', '(', ')']));
+                found.extend(words.map(|word| Literal { value: word.to_owned(), is_text: false }));
             }
+            _ => found.extend(quoted_texts(line)),
         }
     }
     found
 }
 
-/// Splits a line such as `only 2 after 10ms note S1 leads.` into its statement and the rest.
+/// Splits a line into its statement and the rest: `only 2 after 10ms note S1 leads.` gives `note` and `S1 leads.`
 fn statement(line: &str) -> Option<(&str, &str)> {
     match line.split_once(' ')? {
         ("only", rest) => statement(rest.trim_start_matches(|letter: char| letter == ' ' || letter.is_ascii_digit())),
-        ("at" | "after", rest) => statement(rest.split_once(' ')?.1),
+        ("at" | "after", rest) => {
+            let (_time, rest) = rest.split_once(' ')?;
+            statement(rest)
+        }
         statement => Some(statement),
     }
 }
 
-fn quoted(line: &str) -> Vec<String> {
-    // An escaped quotation mark does not end a text, and no line contains a line break.
-    line.replace("\\\"", "\n").split('"').skip(1).step_by(2).map(|text| text.replace('\n', "\"")).collect()
+fn quoted_texts(line: &str) -> Vec<Literal> {
+    // An escaped quotation mark does not end a text. A line break stands in for it, because no line contains one.
+    let masked = line.replace("\\\"", "\n");
+    let inside_quotes = masked.split('"').skip(1).step_by(2);
+    inside_quotes.map(|part| text(&part.replace('\n', "\""))).collect()
 }
 
 /// Returns the texts of a course or of the answers, in which each line starts with a keyword.
@@ -67,17 +75,25 @@ pub fn keyword_lines(source: &str) -> Vec<Literal> {
 pub fn log_problems(source: &str) -> Outcome<Vec<Literal>> {
     let mut found = Vec::new();
     let table = DeTable::parse(source).map_err(|error| error.to_string())?;
-    strings(&DeValue::Table(table.into_inner()), false, &mut found);
+    collect_strings(&DeValue::Table(table.into_inner()), None, &mut found);
     Ok(found)
 }
 
-fn strings(value: &DeValue<'_>, is_text: bool, found: &mut Vec<Literal>) {
+/// Adds all strings in a value to `found`. `field` is the name of the innermost field that contains the value.
+fn collect_strings(value: &DeValue<'_>, field: Option<&str>, found: &mut Vec<Literal>) {
     match value {
-        DeValue::String(value) => found.push(Literal { value: value.to_string(), is_text }),
-        DeValue::Array(items) => items.iter().for_each(|item| strings(item.get_ref(), is_text, found)),
+        DeValue::String(value) => {
+            let is_text = field.is_some_and(|field| PROBLEM_FIELDS.contains(&field));
+            found.push(Literal { value: value.to_string(), is_text });
+        }
+        DeValue::Array(items) => {
+            for item in items.iter() {
+                collect_strings(item.get_ref(), field, found);
+            }
+        }
         DeValue::Table(fields) => {
             for (name, value) in fields {
-                strings(value.get_ref(), PROBLEM_FIELDS.contains(&name.get_ref().as_ref()), found);
+                collect_strings(value.get_ref(), Some(name.get_ref().as_ref()), found);
             }
         }
         _ => {}
@@ -87,8 +103,10 @@ fn strings(value: &DeValue<'_>, is_text: bool, found: &mut Vec<Literal>) {
 /// Returns the known texts that a script contains as a string. The scripts have only a few error messages, which are
 /// not worth a JavaScript parser.
 pub fn script(source: &str, known: &BTreeSet<&str>) -> Vec<Literal> {
-    let joined = source.split("\" +\n").map(|part| part.trim_start().strip_prefix('"').unwrap_or(part));
-    let joined: String = joined.collect();
+    // `"Try again " +` with `"later"` on the next line becomes `"Try again later"`.
+    let parts = source.split("\" +\n").map(|part| part.trim_start().strip_prefix('"').unwrap_or(part));
+    let joined: String = parts.collect();
+
     known.iter().filter(|known| joined.contains(&format!("\"{known}\""))).map(|known| text(known)).collect()
 }
 

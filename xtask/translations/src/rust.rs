@@ -1,4 +1,8 @@
 //! The string literals of a Rust file, from its syntax tree and the trees of its views.
+//!
+//! A *text* is a literal that a user reads. Its position shows that: the tables below list the arguments, fields and
+//! props that take one. In `t(if name == "on" { "Pause" } else { "Play" })`, both branches are texts, because they can
+//! become the argument of `t`, and `"on"` is not.
 
 use proc_macro2::{TokenStream, TokenTree};
 use rstml::node::{Node, NodeAttribute, NodeBlock};
@@ -46,6 +50,7 @@ struct Collector {
 }
 
 impl Collector {
+    /// Sets `in_text` for the duration of `visit`.
     fn visit_as(&mut self, is_text: bool, visit: impl FnOnce(&mut Self)) {
         let outer = std::mem::replace(&mut self.in_text, is_text);
         visit(self);
@@ -64,19 +69,23 @@ impl Collector {
                 Node::Block(NodeBlock::ValidBlock(block)) => self.visit_block(block),
                 Node::Fragment(fragment) => self.visit_view(&fragment.children),
                 Node::Element(element) => {
-                    let name = element.name().to_string();
-                    let is_component = name.rsplit(':').next().is_some_and(|name| name.starts_with(char::is_uppercase));
-                    for attribute in element.attributes() {
-                        if let NodeAttribute::Attribute(attribute) = attribute
-                            && let Some(value) = attribute.value()
-                        {
-                            let is_text = is_component && PROPS.contains(&attribute.key.to_string().as_str());
-                            self.visit_as(is_text, |this| this.visit_expr(value));
-                        }
-                    }
+                    self.visit_element_attributes(&element.name().to_string(), element.attributes());
                     self.visit_view(&element.children);
                 }
                 _ => {}
+            }
+        }
+    }
+
+    fn visit_element_attributes(&mut self, tag: &str, attributes: &[NodeAttribute]) {
+        // A component has a capital initial, which can follow a path, as in `tabs::Tab`.
+        let is_component = tag.rsplit(':').next().is_some_and(|name| name.starts_with(char::is_uppercase));
+        for attribute in attributes {
+            if let NodeAttribute::Attribute(attribute) = attribute
+                && let Some(value) = attribute.value()
+            {
+                let is_text = is_component && PROPS.contains(&attribute.key.to_string().as_str());
+                self.visit_as(is_text, |this| this.visit_expr(value));
             }
         }
     }
@@ -100,11 +109,12 @@ impl Visit<'_> for Collector {
     fn visit_lit_str(&mut self, literal: &LitStr) {
         let value = literal.value();
         let is_prose = value.contains(' ') || value.starts_with(char::is_uppercase);
-        self.found.push(Literal { is_text: self.in_text || self.is_text_module && is_prose, value });
+        let is_text = self.in_text || (self.is_text_module && is_prose);
+        self.found.push(Literal { value, is_text });
     }
 
+    // The literals in attributes and patterns are skipped.
     fn visit_attribute(&mut self, _: &Attribute) {}
-
     fn visit_pat(&mut self, _: &syn::Pat) {}
 
     fn visit_item_mod(&mut self, module: &syn::ItemMod) {
@@ -115,7 +125,7 @@ impl Visit<'_> for Collector {
 
     fn visit_expr(&mut self, expression: &Expr) {
         match expression {
-            // The value of these is that of a literal inside them.
+            // A literal inside these can become their value, so they keep `in_text`.
             Expr::Lit(_) | Expr::If(_) | Expr::Match(_) | Expr::Block(_) | Expr::Paren(_) | Expr::Closure(_) => {
                 visit::visit_expr(self, expression);
             }
@@ -125,8 +135,9 @@ impl Visit<'_> for Collector {
 
     fn visit_expr_call(&mut self, call: &syn::ExprCall) {
         self.visit_expr(&call.func);
-        let is_keyword = matches!(&*call.func, Expr::Path(function) if CALLS.contains(&name(&function.path).as_str()));
-        self.visit_arguments(is_keyword, &call.args);
+        let takes_text =
+            matches!(&*call.func, Expr::Path(function) if CALLS.contains(&last_segment(&function.path).as_str()));
+        self.visit_arguments(takes_text, &call.args);
     }
 
     fn visit_expr_method_call(&mut self, call: &syn::ExprMethodCall) {
@@ -143,7 +154,7 @@ impl Visit<'_> for Collector {
     }
 
     fn visit_macro(&mut self, call: &syn::Macro) {
-        let name = name(&call.path);
+        let name = last_segment(&call.path);
         self.visit_as(false, |this| {
             if name == "view"
                 && let Ok(nodes) = rstml::parse2(call.tokens.clone())
@@ -158,8 +169,7 @@ impl Visit<'_> for Collector {
     }
 }
 
-/// Returns the last segment of a path.
-fn name(path: &syn::Path) -> String {
+fn last_segment(path: &syn::Path) -> String {
     path.segments.last().map(|segment| segment.ident.to_string()).unwrap_or_default()
 }
 

@@ -5,7 +5,8 @@ use std::fs;
 
 use crate::{Outcome, content, root, rust};
 
-/// The files and folders to search. Their order is the order of a catalog.
+/// The files and folders to search. Their order is the order of a catalog. Code must come before the `.txt` and `.raft`
+/// files, because the first file of a text decides which table gets it: see `xtask/src/translations.rs`.
 const SOURCES: [&str; 17] = [
     "web/src",
     "www/boot.js",
@@ -26,6 +27,9 @@ const SOURCES: [&str; 17] = [
     "www/course",
 ];
 
+/// The number of letters from which a word needs a translation, unlike the unit `ms`.
+const MIN_WORD_LENGTH: usize = 3;
+
 /// A string in a source file.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Literal {
@@ -33,6 +37,19 @@ pub struct Literal {
     pub value: String,
     /// True if its position shows that a reader sees it. Any other string is a text only if a catalog translates it.
     pub is_text: bool,
+}
+
+impl Literal {
+    /// Returns the key of this string in a catalog, or `None` if it needs no translation.
+    fn msgid(&self, known: &BTreeSet<&str>) -> Option<&str> {
+        // The page looks a plain text up without the spaces around it, and a template as it is.
+        let value = self.value.as_str();
+        let is_template = value.contains('{');
+        let english = if known.contains(value) || is_template { value } else { value.trim() };
+
+        let is_translatable = self.is_text && has_words(english) && !english.contains('\n');
+        (known.contains(english) || is_translatable).then_some(english)
+    }
 }
 
 /// A text of the page.
@@ -47,16 +64,16 @@ pub struct Text {
 pub fn extract(known: &BTreeSet<&str>) -> Outcome<Vec<Text>> {
     let mut texts: Vec<Text> = Vec::new();
     let mut positions: HashMap<String, usize> = HashMap::new();
+
     for file in SOURCES.into_iter().flat_map(|source| files(source.to_owned())) {
-        for Literal { value, is_text } in literals(&file, known).map_err(|error| format!("{file}: {error}"))? {
-            // The page looks a plain text up without the spaces around it, and a template as it is.
-            let english = if known.contains(value.as_str()) || value.contains('{') { &value } else { value.trim() };
-            if known.contains(english) || is_text && has_words(english) && !english.contains('\n') {
-                let position = *positions.entry(english.to_owned()).or_insert(texts.len());
-                match texts.get_mut(position) {
-                    None => texts.push(Text { english: english.to_owned(), files: vec![file.clone()] }),
-                    Some(text) if !text.files.contains(&file) => text.files.push(file.clone()),
-                    Some(_) => {}
+        for literal in literals(&file, known).map_err(|error| format!("{file}: {error}"))? {
+            let Some(english) = literal.msgid(known) else { continue };
+            match positions.get(english) {
+                Some(&position) if texts[position].files.contains(&file) => {}
+                Some(&position) => texts[position].files.push(file.clone()),
+                None => {
+                    positions.insert(english.to_owned(), texts.len());
+                    texts.push(Text { english: english.to_owned(), files: vec![file.clone()] });
                 }
             }
         }
@@ -69,6 +86,7 @@ fn files(path: String) -> Vec<String> {
     if path.ends_with("tests.rs") || path.ends_with("/tests") {
         return Vec::new();
     }
+
     let Ok(folder) = fs::read_dir(root().join(&path)) else { return vec![path] };
     let names: BTreeSet<String> = folder.flatten().map(|entry| entry.file_name().to_string_lossy().into()).collect();
     names.into_iter().flat_map(|name| files(format!("{path}/{name}"))).collect()
@@ -86,12 +104,13 @@ fn literals(file: &str, known: &BTreeSet<&str>) -> Outcome<Vec<Literal>> {
     }
 }
 
-/// Returns true if a text has a word outside its gaps. Names such as `AppendEntries` are the same in each language.
+/// Returns true if a text has a word outside its placeholders, such as `{voter}`. Names such as `AppendEntries` do not
+/// count, because they are the same in each language.
 fn has_words(text: &str) -> bool {
-    let outside = text.split('{').flat_map(|part| part.rsplit('}').next());
-    let mut words = outside.flat_map(|part| part.split(|letter: char| !letter.is_ascii_alphabetic()));
+    let outside_braces = text.split('{').flat_map(|part| part.rsplit('}').next());
+    let mut words = outside_braces.flat_map(|part| part.split(|letter: char| !letter.is_ascii_alphabetic()));
     let is_name = |word: &str| word.chars().skip(1).any(char::is_uppercase) || ["Figure", "thesis"].contains(&word);
-    words.any(|word| word.len() > 2 && !is_name(word))
+    words.any(|word| word.len() >= MIN_WORD_LENGTH && !is_name(word))
 }
 
 #[cfg(test)]
