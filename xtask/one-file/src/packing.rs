@@ -1,42 +1,69 @@
-//! A file as text inside a page. `starter.js` reads this form.
+//! A file as text inside a page. `starter.js` reads this form, and must change with it.
+//!
+//! The file is compressed with gzip and written in base 91, which is shorter than base64. The digits are the characters
+//! from `#` to `~` without `<`, so that no text can end its script element.
 
 use libdeflater::{CompressionLvl, Compressor};
 
+const BASE: u32 = 91;
+
+/// The number of bits that two digits hold, because 2^13 < 91 × 91.
+const PAIR_BITS: u32 = 13;
+
+/// The number of bits that a single digit holds, because 2^6 < 91.
+const DIGIT_BITS: u32 = 6;
+
 /// Returns the element that holds a compressed file.
-pub fn element(name: &str, kind: &str, content: &[u8]) -> String {
+pub fn element(name: &str, media_type: &str, content: &[u8]) -> String {
     // The best level of this library is a twentieth smaller than that of zlib, and browsers read both.
     let mut gzip = Compressor::new(CompressionLvl::best());
     let mut compressed = vec![0; gzip.gzip_compress_bound(content.len())];
     let length = gzip.gzip_compress(content, &mut compressed).expect("the bound is large enough");
-    let text = as_text(&compressed[..length]);
-    format!("<script type=\"application/gzip\" data-file=\"{name}\" data-type=\"{kind}\">{text}</script>\n")
+
+    let text = base91(&compressed[..length]);
+    format!("<script type=\"application/gzip\" data-file=\"{name}\" data-type=\"{media_type}\">{text}</script>\n")
 }
 
-/// Writes bytes as text: two characters for 13 bits, which is shorter than base64. The 91 characters are those from `#`
-/// to `~` without `<`, so no text ends its script.
-fn as_text(bytes: &[u8]) -> String {
-    let character = |value: u32| char::from(value as u8 + if value < 25 { 35 } else { 36 });
+/// Writes each group of [`PAIR_BITS`] bits as two digits. The low bits and the low digit come first.
+fn base91(bytes: &[u8]) -> String {
     let mut text = String::new();
-    let (mut bits, mut count) = (0_u32, 0);
+    let mut buffer = 0_u32;
+    let mut buffered_bits = 0;
+
     for &byte in bytes {
-        bits |= u32::from(byte) << count;
-        count += 8;
-        if count >= 13 {
-            text.extend([(bits & 8191) % 91, (bits & 8191) / 91].map(character));
-            bits >>= 13;
-            count -= 13;
+        buffer |= u32::from(byte) << buffered_bits;
+        buffered_bits += u8::BITS;
+        if buffered_bits >= PAIR_BITS {
+            let group = buffer & ((1 << PAIR_BITS) - 1);
+            text.extend([digit(group % BASE), digit(group / BASE)]);
+            buffer >>= PAIR_BITS;
+            buffered_bits -= PAIR_BITS;
         }
     }
-    text.extend((count > 0).then(|| character(bits % 91)));
-    text.extend((count > 6).then(|| character(bits / 91)));
+
+    // An incomplete last group gets only the digits that it needs.
+    if buffered_bits > 0 {
+        text.push(digit(buffer % BASE));
+    }
+    if buffered_bits > DIGIT_BITS {
+        text.push(digit(buffer / BASE));
+    }
     text
+}
+
+fn digit(value: u32) -> char {
+    let code = b'#' + value as u8;
+    char::from(if code < b'<' { code } else { code + 1 })
 }
 
 /// Writes all texts of a language's table, and then all translations: similar lines compress better.
 pub fn columns(table: &str) -> String {
-    let (mut texts, mut translations) = (vec![], vec![]);
+    let mut texts = vec![];
+    let mut translations = vec![];
     for line in table.lines() {
-        if texts.len() > translations.len() {
+        // In the table, the line after a text is its translation.
+        let follows_text = texts.len() > translations.len();
+        if follows_text {
             translations.push(line);
         } else if !line.is_empty() && !line.starts_with("# ") {
             texts.push(line);
