@@ -9,15 +9,15 @@ pub struct LastRun {
     file: PathBuf,
     /// The command line and the module, as they were before this run.
     input: String,
-    folder: PathBuf,
+    output_folder: PathBuf,
 }
 
 impl LastRun {
-    pub fn of(command_line: &[String], module: &Path, folder: &Path) -> LastRun {
+    pub fn of(command_line: &[String], module: &Path, output_folder: &Path) -> LastRun {
         LastRun {
             file: module.with_extension("bindgen"),
             input: format!("{command_line:?}\n{}", describe(module)),
-            folder: folder.to_owned(),
+            output_folder: output_folder.to_owned(),
         }
     }
 
@@ -30,8 +30,9 @@ impl LastRun {
         fs::write(&self.file, self.state())
     }
 
+    /// Describes the input and the present output files, as the record stores them.
     fn state(&self) -> String {
-        let entries = fs::read_dir(&self.folder).into_iter().flatten().flatten();
+        let entries = fs::read_dir(&self.output_folder).into_iter().flatten().flatten();
         let mut outputs: Vec<String> = entries.map(|entry| describe(&entry.path())).collect();
         outputs.sort();
         format!("{}{}", self.input, outputs.concat())
