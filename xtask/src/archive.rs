@@ -1,4 +1,4 @@
-//! `cargo xtask archive`: `raftlab` for one system as a release has it, with the page inside and the licences beside it.
+//! `cargo xtask archive`: the released `raftlab` for one system, with the page inside and the licences beside it.
 
 use std::path::{Path, PathBuf};
 
@@ -15,10 +15,12 @@ pub fn archive(target: &str, dist: &Path) -> Outcome {
     if !page.is_file() {
         return Err(format!("{} is missing: `cargo xtask dist` writes it", page.display()));
     }
+
     run(command("rustup").args(["target", "add", target]))?;
     let mut build = cargo();
     build.args(["build", "--release", "--locked", "--package", "raftlab", "--target", target]);
     run(build.env("RAFTLAB_PAGE", page))?;
+
     let program = if target.contains("windows") { "raftlab.exe" } else { "raftlab" };
     let program = target_dir().join(target).join("release").join(program);
     let file = pack(&program, target, &dist, &target_dir().join("package"))?;
@@ -38,10 +40,11 @@ pub fn pack(program: &Path, target: &str, dist: &Path, to: &Path) -> Outcome<Pat
         files::copy(Path::new(MUSL_LICENCE), &folder.join("licence-of-musl.txt"))
             .map_err(|error| format!("{error}\nthe program contains musl: install the package `musl-tools`"))?;
     }
+
     // The paths are relative, because GNU tar reads `C:` as the name of a host.
-    let inside = files::inside(&folder);
+    let entries = files::inside(&folder);
     let mut tar = command("tar");
     tar.current_dir(&folder).args(["-czf", &format!("../{name}.tar.gz")]);
-    run(tar.args(inside.iter().filter_map(|path| path.file_name())))?;
+    run(tar.args(entries.iter().filter_map(|path| path.file_name())))?;
     Ok(folder.with_file_name(format!("{name}.tar.gz")))
 }

@@ -1,12 +1,13 @@
 //! `cargo xtask bench`: measures the core beside raft-rs, the simulator and the example store beside etcd, and the
 //! page in browsers. See docs/benchmarks.md.
 
+use std::path::PathBuf;
 use std::process::Command;
 
 use crate::engines::{FIREFOX, WEBKIT};
 use crate::run::{Outcome, cargo, command, command_line, find, run, target_dir, with_path};
 use crate::tools::{self, PAGE_TARGET};
-use crate::workspaces::{BENCH, built, cargo_for};
+use crate::workspaces::{BENCH, build_folder, cargo_for};
 use crate::{dist, etcd, node};
 
 /// Builds the benchmark and runs the named parts. Only the results go to the standard output.
@@ -22,27 +23,24 @@ pub fn bench(arguments: &[String]) -> Outcome {
 /// Measures the core and the simulator in one process.
 fn in_process(arguments: &[String]) -> Outcome {
     build(&["--release", "--bin", "raft-bench"])?;
+
     let mut arguments = arguments.to_vec();
     let has = |name| arguments.iter().any(|argument| argument.trim_start_matches("--") == name);
     if has("wasm") {
         tools::targets()?;
         // The history is measured with the settings of the page, the core with those of the benchmark.
-        let (profile, features) = if has("history") { ("page", "sim") } else { ("release", "") };
-        build(&[
-            "--lib",
-            "--no-default-features",
-            "--features",
-            features,
-            "--profile",
-            profile,
-            "--target",
-            PAGE_TARGET,
-        ])?;
-        let module = built(BENCH).join(PAGE_TARGET).join(profile).join("raft_bench.wasm");
+        let module = if has("history") { build_wasm("page", "sim")? } else { build_wasm("release", "")? };
         arguments.push(module.to_string_lossy().into_owned());
     }
-    let program = built(BENCH).join("release").join(format!("raft-bench{}", std::env::consts::EXE_SUFFIX));
+
+    let program = build_folder(BENCH).join("release").join(format!("raft-bench{}", std::env::consts::EXE_SUFFIX));
     measure(command(program).args(arguments))
+}
+
+/// Builds the benchmark as a WebAssembly module, and returns its path.
+fn build_wasm(profile: &str, features: &str) -> Outcome<PathBuf> {
+    build(&["--lib", "--no-default-features", "--features", features, "--profile", profile, "--target", PAGE_TARGET])?;
+    Ok(build_folder(BENCH).join(PAGE_TARGET).join(profile).join("raft_bench.wasm"))
 }
 
 /// Compares the simulator with etcd and with the paper.
@@ -50,30 +48,32 @@ fn model(options: &[String]) -> Outcome {
     if find("strace").is_none() {
         return Err("strace is missing, which slows down etcd's disks: `sudo apt-get install strace`".into());
     }
-    measure(beside_etcd()?.arg("model").args(options))
+    measure(etcd_benchmark()?.arg("model").args(options))
 }
 
 /// Compares the example `kv_store` with etcd, on the disk of the build folder.
 fn store(options: &[String]) -> Outcome {
-    let mut benchmark = beside_etcd()?;
+    let mut benchmark = etcd_benchmark()?;
     let example = ["--package", "raft-core", "--features", "serde", "--example", "kv_store"];
     run(cargo().args(["build", "--quiet", "--release"]).args(example))?;
     let program = target_dir().join("release/examples/kv_store");
-    measure(benchmark.arg("store").arg(program).arg(built(BENCH).join("data")).args(options))
+    measure(benchmark.arg("store").arg(program).arg(build_folder(BENCH).join("data")).args(options))
 }
 
-/// Returns the command of the benchmarks that start etcd.
-fn beside_etcd() -> Outcome<Command> {
+/// Builds the benchmarks that start etcd, and returns their command with etcd on its search path.
+fn etcd_benchmark() -> Outcome<Command> {
     if !cfg!(target_os = "linux") {
         return Err("this benchmark runs only on Linux".into());
     }
+
     etcd::require()?;
     build(&["--package", "raft-bench-servers", "--profile", "servers"])?;
-    let mut benchmark = command(built(BENCH).join("servers/raft-bench-servers"));
+    let mut benchmark = command(build_folder(BENCH).join("servers/raft-bench-servers"));
     with_path(&mut benchmark, &[etcd::install()?]);
     Ok(benchmark)
 }
 
+/// Runs a benchmark. Unlike [`run`], it keeps the command line out of the standard output.
 fn measure(benchmark: &mut Command) -> Outcome {
     let status = benchmark.status().map_err(|error| error.to_string())?;
     if status.success() { Ok(()) } else { Err("the benchmark failed".into()) }
@@ -81,14 +81,17 @@ fn measure(benchmark: &mut Command) -> Outcome {
 
 /// Measures the page in browsers. Builds the release folder first, unless `--built` is given.
 fn page(arguments: &[String]) -> Outcome {
-    let (built, parts): (Vec<_>, Vec<_>) = arguments.iter().partition(|argument| *argument == "--built");
+    let is_built = arguments.iter().any(|argument| argument == "--built");
+    let parts = arguments.iter().filter(|argument| *argument != "--built");
+
     let mut node = node::for_tests()?;
-    node.args(node::with_web_sockets());
+    node.args(node::web_sockets_option());
     for engine in [FIREFOX, WEBKIT] {
         engine.install();
         engine.configure(&mut node);
     }
-    if built.is_empty() {
+
+    if !is_built {
         dist::dist()?;
     }
     run(node.arg("tests/e2e/bench.mjs").args(parts))

@@ -19,26 +19,34 @@ const VERSION: &str = "0.2.126";
 
 /// Returns the path of the tool that trunk uses. Installs the tool if it is missing.
 pub fn provide() -> Outcome<PathBuf> {
-    let folder = cache_of_trunk().join(format!("{PROGRAM}-{VERSION}"));
+    let folder = trunk_cache().join(format!("{PROGRAM}-{VERSION}"));
     let cached = folder.join(format!("{PROGRAM}{EXE_SUFFIX}"));
-    // The cache can hold our reduced tool of an earlier release, which refuses this option.
-    let option = "--omit-default-module-path";
-    let is_right = |path: &PathBuf| version(command(path).args([option, "--version"])).as_deref() == Some(VERSION);
-    if let Some(found) = find(PROGRAM).into_iter().chain([cached.clone()]).find(is_right) {
+    if let Some(found) = find(PROGRAM).into_iter().chain([cached.clone()]).find(|path| is_usable(path)) {
         return Ok(found);
     }
-    if !prebuilt::wasm_bindgen(VERSION).is_some_and(|archive| archive.install(PROGRAM, VERSION, &folder)) {
-        // Trunk takes any file with this name, so the file gets its name when it is whole.
-        let partial = cached.with_extension("partial");
-        files::copy(&compile()?, &partial)?;
-        fs::rename(&partial, &cached).map_err(files::at(&cached))?;
-        println!(
-            "Put a reduced {PROGRAM} {VERSION} into trunk's cache, which your other projects share. \
-             It has only the options that trunk passes.\nTo remove it, delete the folder {}",
-            folder.display()
-        );
+
+    if let Some(archive) = prebuilt::wasm_bindgen(VERSION)
+        && archive.install(PROGRAM, VERSION, &folder)
+    {
+        return Ok(cached);
     }
+
+    // Trunk takes any file with the tool's name, so the copy gets this name only when it is complete.
+    let partial = cached.with_extension("partial");
+    files::copy(&compile()?, &partial)?;
+    fs::rename(&partial, &cached).map_err(files::at(&cached))?;
+    println!(
+        "Put a reduced {PROGRAM} {VERSION} into trunk's cache, which your other projects share. \
+         It has only the options that trunk passes.\nTo remove it, delete the folder {}",
+        folder.display()
+    );
     Ok(cached)
+}
+
+fn is_usable(tool: &Path) -> bool {
+    // The cache can hold our reduced tool of an earlier release, which refuses this option.
+    let option = "--omit-default-module-path";
+    version(command(tool).args([option, "--version"])).as_deref() == Some(VERSION)
 }
 
 /// Compiles `xtask/bindgen`, and returns the path of the program.
@@ -53,12 +61,12 @@ pub fn write(tool: &Path, module: &Path, name: &str, folder: &Path) -> Outcome {
 }
 
 /// The folder in which trunk keeps its tools.
-fn cache_of_trunk() -> PathBuf {
-    let named = |variable| env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute());
+fn trunk_cache() -> PathBuf {
+    let from_env = |variable| env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute());
     let home = env::home_dir().unwrap_or_default();
     match env::consts::OS {
         "macos" => home.join("Library/Caches/dev.trunkrs.trunk"),
-        "windows" => named("LOCALAPPDATA").unwrap_or_else(|| home.join("AppData/Local")).join("trunkrs/trunk/cache"),
-        _ => named("XDG_CACHE_HOME").unwrap_or_else(|| home.join(".cache")).join("trunk"),
+        "windows" => from_env("LOCALAPPDATA").unwrap_or_else(|| home.join("AppData/Local")).join("trunkrs/trunk/cache"),
+        _ => from_env("XDG_CACHE_HOME").unwrap_or_else(|| home.join(".cache")).join("trunk"),
     }
 }

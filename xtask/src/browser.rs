@@ -1,4 +1,7 @@
 //! Everything that runs in a browser: the tests, the size of the first visit, screenshots.
+//!
+//! The scripts are in `tests/e2e`. Most of them open either the release folder `dist`, or the *draft*: the
+//! unoptimised page that `cargo xtask serve` builds.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -8,12 +11,11 @@ use std::process::Command;
 use clap::builder::PossibleValuesParser;
 
 use crate::engines::{Engine, FIREFOX, WEBKIT};
-use crate::node::{self, e2e, with_web_sockets};
+use crate::node::{self, e2e, web_sockets_option};
 use crate::run::{Outcome, run, target_dir, with_path};
 use crate::{files, go, native, serve};
 
-/// The ending of a test file.
-const TEST: &str = ".test.mjs";
+const TEST_SUFFIX: &str = ".test.mjs";
 
 /// The test file that runs in each browser.
 const MAIN_PATHS: &str = "browsers";
@@ -66,6 +68,7 @@ const MAIN_FILES: &[&str] = &[
 pub fn tests() -> Outcome {
     let failures = target_dir().join("failed-browser-tests.txt");
     files::write(&failures, "")?;
+
     let chosen = chosen_files();
     let mut tests = test_runner()?;
     if chosen.contains(LAB) {
@@ -74,6 +77,7 @@ pub fn tests() -> Outcome {
     tests.env("RAFTLAB", native::raftlab()?);
     tests.args(["--test-reporter-destination=stdout", "--test-reporter=./tests/e2e/lib/failures.mjs"]);
     tests.arg(format!("--test-reporter-destination={}", failures.display()));
+
     run(tests.args(chosen.iter().map(path))).map_err(|error| match files::read(&failures) {
         Ok(list) if !list.is_empty() => {
             format!("the tests below failed; target/failures has screenshots\n{}", list.trim_end())
@@ -99,13 +103,15 @@ pub fn omission() -> Option<String> {
 
 /// Runs the tests of the main paths in Chromium, on the page that trunk builds.
 pub fn page() -> Outcome {
-    run(on_draft()?.arg(path(MAIN_PATHS)))
+    run(draft_test_runner()?.arg(path(MAIN_PATHS)))
 }
 
 /// Tests that the page that trunk builds has all its parts, and then a running `serve`, which replaces that page.
 pub fn trunk_build() -> Outcome {
-    let has_all_parts = run(on_draft()?.arg(path(TRUNK_BUILD)));
-    has_all_parts.and(run(on_draft()?.arg("tests/e2e/serve.mjs")))
+    // The second test runs even if the first one fails.
+    let build_test = run(draft_test_runner()?.arg(path(TRUNK_BUILD)));
+    let serve_test = run(draft_test_runner()?.arg("tests/e2e/serve.mjs"));
+    build_test.and(serve_test)
 }
 
 /// Runs the tests of the main paths in Firefox.
@@ -122,17 +128,19 @@ fn main_paths(engine: &Engine) -> Outcome {
     let mut node = node::for_tests()?;
     node.env("BROWSER", engine.name);
     engine.configure(&mut node);
-    run(node.args(with_web_sockets()).args(TEST_RUNNER).arg(path(MAIN_PATHS)))
+    run(node.args(web_sockets_option()).args(TEST_RUNNER).arg(path(MAIN_PATHS)))
 }
 
 /// Runs the browser tests of a feature, or of one test file, on the page that `serve` builds.
 pub fn feature(name: &str, title: Option<&str>) -> Outcome {
-    let mut tests = on_draft()?;
+    let mut tests = draft_test_runner()?;
     if name == LAB {
         with_go(&mut tests)?;
     }
     tests.args(title.map(|title| format!("--test-name-pattern={title}")));
-    run(tests.args(test_files().iter().filter(|file| *file == name || feature_of(file) == name).map(path)))
+
+    let files = test_files().into_iter().filter(|file| file == name || feature_of(file) == name);
+    run(tests.args(files.map(path)))
 }
 
 /// Gives the tests the newest tested Go. Without micromamba, they take the installed one or skip the lab.
@@ -144,8 +152,8 @@ fn with_go(tests: &mut Command) -> Outcome<&mut Command> {
     Ok(tests)
 }
 
-/// A test runner for the page that `trunk build` or a running `serve` writes.
-fn on_draft() -> Outcome<Command> {
+/// Brings the draft up to date, and returns a test runner that opens it.
+fn draft_test_runner() -> Outcome<Command> {
     let mut tests = test_runner()?;
     tests.env("PLAYGROUND_PAGE", serve::build()?);
     Ok(tests)
@@ -166,12 +174,12 @@ fn feature_of(file: &str) -> &str {
 /// The names of the test files without their ending, in order.
 fn test_files() -> BTreeSet<String> {
     let entries = fs::read_dir(e2e()).into_iter().flatten().flatten();
-    entries.filter_map(|entry| Some(entry.file_name().to_str()?.strip_suffix(TEST)?.to_owned())).collect()
+    entries.filter_map(|entry| Some(entry.file_name().to_str()?.strip_suffix(TEST_SUFFIX)?.to_owned())).collect()
 }
 
 fn path(file: impl AsRef<str>) -> String {
     let file = file.as_ref();
-    format!("tests/e2e/{file}{TEST}")
+    format!("tests/e2e/{file}{TEST_SUFFIX}")
 }
 
 /// Runs two test files per processor at a time, because each one waits for its page half of the time.

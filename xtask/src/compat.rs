@@ -51,16 +51,27 @@ const fn version(number: &'static str, commit: &'static str) -> Version {
 /// The list of the released files whose result a correction has changed.
 const CORRECTED: &str = "tests/links/corrected.txt";
 
-/// A kind of file, with the result that each file keeps, and its test.
-type Kind = (&'static str, &'static str, fn(&Release, &str) -> Outcome);
+/// A kind of released file, which has a test of its own.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    /// A scenario, lesson, level or trial.
+    Document,
+    Link,
+    Exercise,
+}
 
-const KINDS: [Kind; 3] = [
-    ("raft", "scenarios, lessons, levels and trials meet their expectations", Release::scenario),
-    ("tests/links", "share links replay to their digests", Release::link),
-    ("tests/exercises", "exercises give the same verdicts", Release::exercise),
-];
+impl Kind {
+    /// The result that each file of this kind must keep, for the report.
+    fn promise(self) -> &'static str {
+        match self {
+            Kind::Document => "scenarios, lessons, levels and trials meet their expectations",
+            Kind::Link => "share links replay to their digests",
+            Kind::Exercise => "exercises give the same verdicts",
+        }
+    }
+}
 
-/// Runs all tests.
+/// Fails if a released program no longer compiles, or if the files with another result are not those in [`CORRECTED`].
 pub fn compat() -> Outcome {
     let workspace = target_dir().join("compat/workspace");
     unpack(&workspace)?;
@@ -71,31 +82,27 @@ pub fn compat() -> Outcome {
              and put new variants and fields into new types"
         )
     })?;
+
+    let differences = find_differences(&workspace)?;
+    judge(&differences, &corrections(&files::read(&root().join(CORRECTED))?))
+}
+
+/// Tests the files of all releases, and returns the error of each file that fails, by its path.
+fn find_differences(workspace: &Path) -> Outcome<BTreeMap<String, String>> {
     let raftlab = native::raftlab()?;
     let mut differences = BTreeMap::new();
-    let mut known = BTreeSet::new();
+    let mut tested_contents = BTreeSet::new();
+
     for version in &VERSIONS {
-        let release =
-            Release { scenarios: version.scenarios, folder: workspace.join(version.number), raftlab: raftlab.clone() };
-        for (kind, result, test) in KINDS {
-            let (folders, ending) = match kind {
-                "raft" => ([&[version.scenarios], version.documents].concat(), kind),
-                _ => (vec![kind], "txt"),
-            };
-            let mut files = vec![];
-            for folder in folders {
-                files.extend(files_with_ending(&release.folder, &release.folder.join(folder), ending)?);
-            }
-            // A list of differences is no link.
-            files.retain(|file| file != CORRECTED);
-            // A file that did not change is tested once.
-            files.retain(|file| release.read(file).is_ok_and(|text| known.insert((kind, text))));
-            let found = differing(&files, |file| test(&release, file));
-            println!("{}: {} of {} {result}", version.number, files.len() - found.len(), files.len());
-            differences.extend(found);
+        let release = Release { version, folder: workspace.join(version.number), raftlab: &raftlab };
+        for kind in [Kind::Document, Kind::Link, Kind::Exercise] {
+            let files = release.new_files(kind, &mut tested_contents)?;
+            let failures = test_in_parallel(&files, |file| release.test(kind, file));
+            println!("{}: {} of {} {}", version.number, files.len() - failures.len(), files.len(), kind.promise());
+            differences.extend(failures);
         }
     }
-    judge(&differences, &corrections(&files::read(&root().join(CORRECTED))?))
+    Ok(differences)
 }
 
 /// Returns each file of the list with its reason, which is the last comment above it.
@@ -114,71 +121,114 @@ fn corrections(list: &str) -> Vec<(&str, &str)> {
 
 /// Fails without the git history, which has the files of the releases.
 pub fn require_history() -> Outcome {
-    VERSIONS.iter().find_map(|version| missing(version.commit)).map_or(Ok(()), Err)
+    VERSIONS.iter().try_for_each(|version| require_commit(version.commit))
 }
 
-fn missing(commit: &str) -> Option<String> {
+fn require_commit(commit: &str) -> Outcome {
     let object = format!("{commit}^{{commit}}");
     let error = match command("git").args(["cat-file", "-e", &object]).output() {
-        Ok(output) if output.status.success() => return None,
+        Ok(output) if output.status.success() => return Ok(()),
         Ok(output) => String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or_default().to_owned(),
         Err(error) => error.to_string(),
     };
-    Some(format!("the git history has no commit {commit} here ({error}); `git fetch --unshallow` completes a clone"))
+    Err(format!("the git history has no commit {commit} here ({error}); `git fetch --unshallow` completes a clone"))
 }
 
-/// Fails for each difference that is not in the table, and for each row of the table without a difference.
+/// Fails for each difference without a row in `corrected`, and for each row without a difference.
 fn judge(differences: &BTreeMap<String, String>, corrected: &[(&str, &str)]) -> Outcome {
-    let mut wrong = vec![];
+    let mut errors = vec![];
     for (file, difference) in differences {
         match corrected.iter().find(|(name, _)| name == file) {
             Some((_, reason)) => println!("{file} has another result: {reason}"),
-            None => wrong.push(format!("{file}: {difference}")),
+            None => errors.push(format!("{file}: {difference}")),
         }
     }
+
     let outdated = corrected.iter().filter(|(file, _)| !differences.contains_key(*file));
-    wrong.extend(outdated.map(|(file, _)| format!("{file}: has the same result: delete its row in {CORRECTED}")));
-    if wrong.is_empty() {
+    errors.extend(outdated.map(|(file, _)| format!("{file}: has the same result: delete its row in {CORRECTED}")));
+
+    if errors.is_empty() {
         return Ok(());
     }
-    Err(format!("{} files have another result:\n{}", wrong.len(), wrong.join("\n")))
+    Err(format!("{} files have another result:\n{}", errors.len(), errors.join("\n")))
 }
 
-/// The files whose test fails, each with its error. Uses all processors.
-fn differing(files: &[String], test: impl Fn(&str) -> Outcome + Sync) -> Vec<(String, String)> {
-    let difference = |file: &String| test(file).err().map(|error| (file.clone(), error));
-    let threads = thread::available_parallelism().map_or(1, usize::from);
+/// Returns the files whose test fails, each with its error.
+fn test_in_parallel(files: &[String], test: impl Fn(&str) -> Outcome + Sync) -> Vec<(String, String)> {
+    let test_batch = |batch: &[String]| {
+        let mut failures = vec![];
+        for file in batch {
+            if let Err(error) = test(file) {
+                failures.push((file.clone(), error));
+            }
+        }
+        failures
+    };
+
+    let cpus = thread::available_parallelism().map_or(1, usize::from);
+    let batches = files.chunks(files.len().div_ceil(cpus).max(1));
     thread::scope(|scope| {
-        let parts = files.chunks(files.len().div_ceil(threads).max(1));
-        let running: Vec<_> =
-            parts.map(|part| scope.spawn(|| part.iter().filter_map(difference).collect::<Vec<_>>())).collect();
-        running.into_iter().flat_map(|thread| thread.join().expect("a test returns its errors")).collect()
+        let threads: Vec<_> = batches.map(|batch| scope.spawn(|| test_batch(batch))).collect();
+        threads.into_iter().flat_map(|thread| thread.join().expect("a test returns its errors")).collect()
     })
 }
 
-/// The files of a release, and the command line of today.
-struct Release {
-    scenarios: &'static str,
+/// The unpacked files of a release, and the `raftlab` of today that tests them.
+struct Release<'a> {
+    version: &'a Version,
     folder: PathBuf,
-    raftlab: PathBuf,
+    raftlab: &'a Path,
 }
 
-impl Release {
+impl Release<'_> {
+    /// Returns the files of a kind whose content is not in `seen`, and adds it there. A file that is the same in
+    /// several releases is therefore tested once.
+    fn new_files(&self, kind: Kind, seen: &mut BTreeSet<(Kind, String)>) -> Outcome<Vec<String>> {
+        let (folders, extension) = match kind {
+            Kind::Document => ([&[self.version.scenarios], self.version.documents].concat(), "raft"),
+            Kind::Link => (vec!["tests/links"], "txt"),
+            Kind::Exercise => (vec!["tests/exercises"], "txt"),
+        };
+
+        let mut new_files = vec![];
+        for folder in folders {
+            for file in files_with_extension(&self.folder, &self.folder.join(folder), extension)? {
+                // The list of corrections is in the folder of the links, but is no link.
+                if file != CORRECTED
+                    && let Ok(content) = self.read(&file)
+                    && seen.insert((kind, content))
+                {
+                    new_files.push(file);
+                }
+            }
+        }
+        Ok(new_files)
+    }
+
+    fn test(&self, kind: Kind, file: &str) -> Outcome {
+        match kind {
+            Kind::Document => self.test_document(file),
+            Kind::Link => self.test_link(file),
+            Kind::Exercise => self.test_exercise(file),
+        }
+    }
+
     fn raftlab(&self, arguments: &[&str]) -> Outcome<Output> {
-        let output = Command::new(&self.raftlab).current_dir(&self.folder).args(arguments).output();
+        let output = Command::new(self.raftlab).current_dir(&self.folder).args(arguments).output();
         output.map_err(|error| format!("raftlab: {error}"))
     }
 
     /// The expectations of a scenario hold.
-    fn scenario(&self, file: &str) -> Outcome {
+    fn test_document(&self, file: &str) -> Outcome {
         let output = self.raftlab(&["check", file])?;
         if output.status.success() { Ok(()) } else { Err(String::from_utf8_lossy(&output.stdout).into_owned()) }
     }
 
     /// The state at the moment of a link has the digest in the link.
-    fn link(&self, file: &str) -> Outcome {
+    fn test_link(&self, file: &str) -> Outcome {
         let link = self.read(file)?;
         let digest = link.trim().split_once("&digest=").map(|(_, digest)| digest);
+
         let output = self.raftlab(&["run", "--state", file])?;
         let state: Value = serde_json::from_slice(&output.stdout)
             .map_err(|_| String::from_utf8_lossy(&output.stderr).trim().to_owned())?;
@@ -189,16 +239,18 @@ impl Release {
     }
 
     /// The answers to an exercise get the verdicts in the file: a link, and its verdict in the next line.
-    fn exercise(&self, file: &str) -> Outcome {
-        let exercise = file.replace("tests/", &format!("{}/", self.scenarios)).replace(".txt", ".raft");
+    fn test_exercise(&self, file: &str) -> Outcome {
+        // `tests/exercises/NAME.txt` answers the scenario `exercises/NAME.raft`.
+        let exercise = file.replace("tests/", &format!("{}/", self.version.scenarios)).replace(".txt", ".raft");
         let text = self.read(file)?;
         let lines: Vec<_> = text.lines().collect();
         let (links, verdicts): (Vec<_>, Vec<_>) = lines.chunks_exact(2).map(|pair| (pair[0], pair[1])).unzip();
+
         let output = self.raftlab(&[&["grade", &exercise], &links[..]].concat())?;
         let printed = String::from_utf8_lossy(&output.stdout);
-        let mut now = printed.lines();
+        let mut printed_lines = printed.lines();
         for verdict in verdicts {
-            let line = now.next().unwrap_or("nothing");
+            let line = printed_lines.next().unwrap_or("nothing");
             if !is_verdict(line, verdict) {
                 return Err(format!("`{line}`, expected `{verdict}`"));
             }
@@ -226,7 +278,9 @@ fn check_programs(workspace: &Path) -> Outcome {
         // With the profile, folder and lock file of the other parts, cargo can reuse their macros and build scripts.
         run(cargo.args(["--profile", native::profile(), "--target-dir"]).arg(target_dir()))
     };
-    // It turns on the feature `programs`, whose `serde_json` makes comparisons in the tests of 0.1.0 ambiguous.
+
+    // The `raftlab` of 0.1.2 is checked alone. It turns on the feature `programs`, whose `serde_json` makes
+    // comparisons in the tests of 0.1.0 ambiguous.
     let with_programs = "at-9cbdee12-raftlab";
     check(&["--workspace", "--exclude", with_programs, "--test", "it"])?;
     check(&["--package", with_programs])
@@ -235,20 +289,24 @@ fn check_programs(workspace: &Path) -> Outcome {
 /// Writes one workspace with a folder for each release, so that they share the libraries of today.
 fn unpack(workspace: &Path) -> Outcome {
     files::remove(workspace)?;
+    let archive = workspace.with_extension("tar");
+
     let mut members = vec![];
     for Version { number, commit, programs, .. } in VERSIONS {
-        let (folder, archive) = (workspace.join(number), workspace.with_extension("tar"));
+        let folder = workspace.join(number);
         fs::create_dir_all(&folder).map_err(files::at(&folder))?;
         run(command("git").args(["archive", "--output"]).arg(&archive).args([commit, "core", "docs", "tests", "www"]))?;
         run(command("tar").arg("-xf").arg(&archive).arg("-C").arg(&folder))?;
+
         for program in programs {
             let manifest = folder.join(program).join("Cargo.toml");
-            // The name of the package comes first, and no other package of the workspace may have it.
+            // Package names must be unique in a workspace. The first `name` in a manifest is that of the package.
             let renamed = files::read(&manifest)?.replacen("\nname = \"", &format!("\nname = \"at-{commit}-"), 1);
             files::write(&manifest, renamed)?;
             members.push(format!("{number}/{program}"));
         }
     }
+
     files::copy(&root().join("Cargo.lock"), &workspace.join("Cargo.lock"))?;
     let manifest = files::read(&root().join("Cargo.toml"))?;
     files::write(&workspace.join("Cargo.toml"), workspace_manifest(&manifest, &members, root()))
@@ -256,29 +314,31 @@ fn unpack(workspace: &Path) -> Outcome {
 
 /// The manifest of a workspace with other members, and with the libraries below `root`.
 fn workspace_manifest(manifest: &str, members: &[String], root: &Path) -> String {
-    let libraries = format!("path = \"{}/core/", slashed(root));
-    let line = |line: &str| match line {
+    let libraries = format!("path = \"{}/core/", with_forward_slashes(root));
+    let rewrite_line = |line: &str| match line {
         _ if line.starts_with("members") => format!("members = {members:?}"),
         _ if line.starts_with("default-members") => String::new(),
         // The old paths of the libraries are deprecated.
         "[workspace.lints.rust]" => format!("{line}\ndeprecated = \"allow\""),
         _ => line.replace("path = \"core/", &libraries),
     };
-    manifest.lines().map(line).collect::<Vec<String>>().join("\n")
+    manifest.lines().map(rewrite_line).collect::<Vec<String>>().join("\n")
 }
 
-/// A path as a manifest has it.
-fn slashed(path: &Path) -> String {
+fn with_forward_slashes(path: &Path) -> String {
     path.to_string_lossy().replace('\\', "/")
 }
 
-/// The files below a folder with this ending, as paths from the root of the commit.
-fn files_with_ending(root: &Path, folder: &Path, ending: &str) -> Outcome<Vec<String>> {
+/// The files below a folder with this extension, as sorted paths from `root`.
+fn files_with_extension(root: &Path, folder: &Path, extension: &str) -> Outcome<Vec<String>> {
     // A missing folder would test nothing.
     folder.metadata().map_err(files::at(folder))?;
-    let named = files::below(folder).into_iter().filter(|path| path.extension().is_some_and(|found| found == ending));
-    let mut found: Vec<_> =
-        named.map(|path| slashed(path.strip_prefix(root).expect("the folder is below the root"))).collect();
+
+    let mut found: Vec<_> = files::below(folder)
+        .iter()
+        .filter(|path| files::has_extension(path, extension))
+        .map(|path| with_forward_slashes(path.strip_prefix(root).expect("the folder is below the root")))
+        .collect();
     found.sort();
     Ok(found)
 }

@@ -1,10 +1,11 @@
 //! `cargo xtask dist`: builds the folder for a web server. It works under any path.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::{env, fs};
 
 use crate::parts::{self, Build};
-use crate::run::{Outcome, beside, cargo, cargo_home, command, output_of, root, run, target_dir};
+use crate::run::{Outcome, cargo, cargo_home, command, in_parallel, output_of, root, run, target_dir};
 use crate::tools::PAGE_TARGET;
 use crate::{files, licences, node, one_file, split, tools};
 
@@ -25,39 +26,57 @@ const FLAGS: [&str; 3] = [
 /// Builds the page, splits its module, and adds the pages of the scenarios and of the docs, the list of files for use
 /// without a network, compressed copies, and the page as one file.
 pub fn dist() -> Outcome {
-    let node = |script: &str| {
-        let mut node = node::for_release()?;
-        node.args([script, "dist"]);
-        Ok::<_, String>(node)
-    };
-    // A missing Node.js or Chromium shows before the long build.
-    let mut add_chunks = node("xtask/split/main.mjs")?;
+    // These commands are created first, so that a missing tool shows before the long build.
+    let mut add_chunks = release_script("xtask/split/main.mjs")?;
     let mut trunk = tools::trunk()?;
     let folder = root().join("dist");
     files::remove(&folder)?;
-    let flags = encoded(&FLAGS.map(str::to_owned).into_iter().chain(path_flags()).collect::<Vec<_>>());
-    let mut page = cargo();
-    page.args(["build", "--quiet", "--package", "raft-web", "--bin", "playground", "--target", PAGE_TARGET]);
-    page.args(["--profile", PROFILE, "--features", "split"]).env("CARGO_ENCODED_RUSTFLAGS", &flags);
-    // The linker of each module uses one processor, so both modules are built at the same time.
-    let ((), bindgen) = beside(|| run(&mut page), || split::splitter().and_then(|_| parts::prepare(Build::Release)))?;
+
+    // The linker of each module uses one processor, so the page and the workers are built at the same time.
+    let mut compile_page = page_compiler();
+    let prepare_tools_and_workers = || {
+        split::splitter()?;
+        parts::prepare(Build::Release)
+    };
+    let ((), bindgen) = in_parallel(|| run(&mut compile_page), prepare_tools_and_workers)?;
+
     // Trunk only copies the assets here, so its hook has nothing to do.
     trunk.env("CARGO_ALIAS_PAGE_PARTS", "version");
     run(trunk.args(["build", "--release", "--dist", "dist"]).arg(page_without_code()?))?;
     parts::write_simulator(Build::Release, &bindgen, &folder)?;
     parts::write_editor(&folder)?;
     licences::write_for_page(&folder)?;
+
     let linked = target_dir().join(PAGE_TARGET).join(PROFILE).join("playground.wasm");
     run(add_chunks.arg(split::split(&linked, &bindgen)?))?;
-    run(&mut node("xtask/terse.mjs")?)?;
-    run(&mut node("xtask/packed.mjs")?)?;
-    run(&mut node("xtask/still.mjs")?)?;
-    // The cards of chats and oEmbed need the full address of the page.
-    run(node("xtask/publish/main.mjs")?.arg(env::var("PLAYGROUND_URL").unwrap_or_default()))?;
-    run(&mut node("xtask/offline.mjs")?)?;
-    run(&mut node("xtask/compress.mjs")?)?;
+
+    run(&mut release_script("xtask/terse.mjs")?)?;
+    run(&mut release_script("xtask/packed.mjs")?)?;
+    run(&mut release_script("xtask/still.mjs")?)?;
+    // Link previews and oEmbed need the full URL of the page.
+    run(release_script("xtask/publish/main.mjs")?.arg(env::var("PLAYGROUND_URL").unwrap_or_default()))?;
+    // The service worker has the checksums of the files, so no later step may change one.
+    run(&mut release_script("xtask/offline.mjs")?)?;
+    run(&mut release_script("xtask/compress.mjs")?)?;
+
     // The page loads this file only to save a run in it, so the service worker does not keep it.
     one_file::write(&folder, &folder.join(one_file::NAME))
+}
+
+/// A Node.js command that runs a script on the folder `dist`. The first lines of each script say what it does.
+fn release_script(script: &str) -> Outcome<Command> {
+    let mut node = node::for_release()?;
+    node.args([script, "dist"]);
+    Ok(node)
+}
+
+/// A cargo command that compiles the page into one module, ready to be split.
+fn page_compiler() -> Command {
+    let flags: Vec<String> = FLAGS.map(str::to_owned).into_iter().chain(path_flags()).collect();
+    let mut cargo = cargo();
+    cargo.args(["build", "--quiet", "--package", "raft-web", "--bin", "playground", "--target", PAGE_TARGET]);
+    cargo.args(["--profile", PROFILE, "--features", "split"]).env("CARGO_ENCODED_RUSTFLAGS", encoded(&flags));
+    cargo
 }
 
 /// Writes a copy of `www/index.html` without its Rust crate, because trunk cannot split a module. Returns its path.
@@ -65,6 +84,7 @@ fn page_without_code() -> Outcome<PathBuf> {
     let source = root().join("www/index.html");
     let html = fs::read_to_string(&source).map_err(files::at(&source))?;
     let lines: Vec<&str> = html.lines().filter(|line| !line.contains(r#"rel="rust""#)).collect();
+
     // Trunk reads the paths of the assets relative to this file.
     let copy = root().join("target/release-page.html");
     files::write(&copy, lines.join("\n").replace(r#" href=""#, r#" href="../www/"#))?;
@@ -82,7 +102,9 @@ pub fn path_flags() -> Vec<String> {
     let mut folders = vec![root().to_owned()];
     let sysroot = output_of(command("rustc").args(["--print", "sysroot"]));
     folders.extend(sysroot.map(|path| Path::new(path.trim()).join("lib/rustlib/src/rust")));
+
     let registries = fs::read_dir(cargo_home().join("registry/src"));
     folders.extend(registries.into_iter().flatten().flatten().map(|entry| entry.path()));
+
     folders.iter().map(|folder: &PathBuf| format!("--remap-path-prefix={}=", folder.display())).collect()
 }

@@ -12,8 +12,10 @@ pub struct Engine {
     /// The name in `tests/e2e/lib/drivers.mjs`.
     pub name: &'static str,
     title: &'static str,
-    /// The programs that must be on the search path. Each one can have several names.
-    programs: &'static [&'static [&'static str]],
+    /// The possible names of the program that the tests start.
+    program_names: &'static [&'static str],
+    /// Further programs that the browser needs.
+    helpers: &'static [&'static str],
     /// The packages of Debian that contain the programs.
     packages: &'static [&'static str],
     commands: &'static Commands,
@@ -22,7 +24,8 @@ pub struct Engine {
 pub const FIREFOX: Engine = Engine {
     name: "firefox",
     title: "Firefox",
-    programs: &[&["firefox", "firefox-esr"]],
+    program_names: &["firefox", "firefox-esr"],
+    helpers: &[],
     packages: &["firefox-esr"],
     commands: &[
         ("apt-get", "sudo apt-get install firefox-esr"),
@@ -37,42 +40,45 @@ pub const FIREFOX: Engine = Engine {
 pub const WEBKIT: Engine = Engine {
     name: "webkit",
     title: "WebKit",
-    programs: &[&["WebKitWebDriver"], &["Xvfb"]],
+    program_names: &["WebKitWebDriver"],
+    helpers: &["Xvfb"],
     packages: &["webkit2gtk-driver", "xvfb"],
     commands: &[("apt-get", "sudo apt-get install webkit2gtk-driver xvfb")],
 };
 
 impl Engine {
-    /// Installs the browser if it is missing and this needs no question.
+    /// Installs a missing browser if this program runs as root on a system with apt-get.
     pub fn install(&self) {
-        if self.missing().is_some() && is_root_with_apt() {
-            // Not every system with apt-get has these packages. `missing` says what to do then.
+        if !self.missing_programs().is_empty() && is_root_with_apt() {
+            // Not every system with apt-get has these packages. `require` says what to do then.
             if let Err(error) = apt_install(self.packages) {
                 println!("{error}");
             }
         }
     }
 
-    /// Finds or installs the browser.
+    /// Finds or installs the browser. The error says how to install it by hand.
     pub fn require(&self) -> Outcome {
         self.install();
-        self.missing().map_or(Ok(()), Err)
-    }
-
-    /// Returns the reason why the browser cannot run, with the command that installs it.
-    fn missing(&self) -> Option<String> {
-        let (first, others) = self.programs.split_first().expect("a browser has a program");
-        let others = others.iter().filter(|names| program(names).is_none());
-        let missing: Vec<_> =
-            self.path().is_none().then_some(first).into_iter().chain(others).map(|names| names[0]).collect();
+        let missing = self.missing_programs();
         if missing.is_empty() {
-            return None;
+            return Ok(());
         }
+
         let how = match command_to_type(self.commands) {
             Some(line) => format!("type `{line}`"),
             None => format!("install {}", missing.join(" and ")),
         };
-        Some(format!("{} is not installed: {how}", self.title))
+        Err(format!("{} is not installed: {how}", self.title))
+    }
+
+    fn missing_programs(&self) -> Vec<&'static str> {
+        let mut missing = vec![];
+        if self.path().is_none() {
+            missing.push(self.program_names[0]);
+        }
+        missing.extend(self.helpers.iter().filter(|helper| find_program(&[helper]).is_none()));
+        missing
     }
 
     /// Passes the path of the browser to a Node.js command.
@@ -80,15 +86,15 @@ impl Engine {
         node.envs(self.path().map(|path| (self.name.to_uppercase(), path)));
     }
 
-    /// The path of its first program. A variable such as `FIREFOX` can name it.
+    /// The path of the program that the tests start. An environment variable such as `FIREFOX` can override it.
     fn path(&self) -> Option<PathBuf> {
-        let named = env::var_os(self.name.to_uppercase()).map(PathBuf::from).filter(|path| path.is_file());
-        named.or_else(|| program(self.programs[0]))
+        let from_env = env::var_os(self.name.to_uppercase()).map(PathBuf::from).filter(|path| path.is_file());
+        from_env.or_else(|| find_program(self.program_names))
     }
 }
 
 /// The path of a program: on the search path, or among the applications of macOS.
-fn program(names: &[&str]) -> Option<PathBuf> {
+fn find_program(names: &[&str]) -> Option<PathBuf> {
     let application = PathBuf::from(format!("/Applications/{0}.app/Contents/MacOS/{0}", names[0]));
     names.iter().find_map(|name| find(name)).or_else(|| Some(application).filter(|path| path.is_file()))
 }

@@ -1,10 +1,10 @@
 //! The server of etcd, for the test of `raftlab trace` and the benchmarks with a real cluster.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::run::{Outcome, command, find, run, target_dir};
-use crate::tools;
+use crate::{files, tools};
 
 /// Finds or installs etcd.
 pub fn require() -> Outcome {
@@ -17,20 +17,26 @@ pub fn require() -> Outcome {
 /// Returns the folder of the program. Installs it into `target/tools` if it is missing, from conda-forge or Debian.
 pub fn install() -> Outcome<PathBuf> {
     let folder = target_dir().join("tools").join("etcd");
-    let (of_conda, of_debian) = (folder.join("bin"), folder.join("usr/bin"));
+    let conda_bin = folder.join("bin");
+    let debian_bin = folder.join("usr/bin");
     let on_path = find("etcd").and_then(|path| Some(path.parent()?.to_owned()));
-    if let Some(bin) = on_path.iter().chain([&of_conda, &of_debian]).find(|bin| bin.join("etcd").is_file()) {
+    if let Some(bin) = on_path.iter().chain([&conda_bin, &debian_bin]).find(|bin| bin.join("etcd").is_file()) {
         return Ok(bin.clone());
     }
-    if tools::conda("etcd", &folder) {
-        return Ok(of_conda);
+
+    if tools::install_with_conda("etcd", &folder) {
+        return Ok(conda_bin);
     }
-    // The package is only unpacked, because its installation starts a server.
-    let error = |error| format!("{}: {error}", folder.display());
-    fs::create_dir_all(&folder).map_err(error)?;
-    run(command("apt-get").args(["download", "etcd-server"]).current_dir(&folder))?;
-    let mut files = fs::read_dir(&folder).map_err(error)?.flatten().map(|file| file.path());
-    let package = files.find(|file| file.extension().is_some_and(|ending| ending == "deb"));
-    run(command("dpkg").arg("--extract").arg(package.ok_or("apt-get downloaded no package")?).arg(&folder))?;
-    Ok(of_debian)
+    unpack_debian_package(&folder)?;
+    Ok(debian_bin)
+}
+
+/// Downloads the package and only unpacks it, because its installation would start a server.
+fn unpack_debian_package(folder: &Path) -> Outcome {
+    fs::create_dir_all(folder).map_err(files::at(folder))?;
+    run(command("apt-get").args(["download", "etcd-server"]).current_dir(folder))?;
+
+    let mut paths = fs::read_dir(folder).map_err(files::at(folder))?.flatten().map(|entry| entry.path());
+    let package = paths.find(|path| files::has_extension(path, "deb")).ok_or("apt-get downloaded no package")?;
+    run(command("dpkg").arg("--extract").arg(package).arg(folder))
 }

@@ -2,7 +2,6 @@
 //! docs/benchmarks.md.
 
 use std::fs;
-use std::process::Command;
 
 use serde_json::Value;
 
@@ -13,7 +12,7 @@ const START: &str = "<!-- table: blind -->\n";
 const END: &str = "<!-- end -->";
 
 /// Bugs that show only after several rare states in a row.
-const HARD: [&str; 8] = [
+const HARD_BUGS: [&str; 8] = [
     "commit-old-term",
     "nack-sets-match",
     "match-kept-across-terms",
@@ -24,34 +23,45 @@ const HARD: [&str; 8] = [
     "lease-not-checked",
 ];
 
-/// Compares the guided search with a random one. One thread gives the same result on each machine.
-pub fn table(events: &str) -> Outcome {
+/// Writes the number of events that each search needs for each bug. A search gives up after `max_events`.
+pub fn table(max_events: &str) -> Outcome {
     let mut rows = String::from("| bug | guided | random |\n|---|--:|--:|\n");
-    let mut found = [0, 0];
-    for bug in HARD {
-        let search = |more: &[&str]| {
-            let printed = explore(&[&["--json", "--jobs", "1", "--bug", bug, "--events", events], more].concat())?;
-            serde_json::from_str::<Value>(&printed).map_err(|error| format!("{bug}: {error}"))
-        };
-        let reports = [search(&[])?, search(&["--blind"])?];
-        let [guided, random] = reports.each_ref().map(effort);
+    let mut guided_finds = 0;
+    let mut random_finds = 0;
+
+    for bug in HARD_BUGS {
+        let guided = events_to_find(bug, max_events, &[])?;
+        let random = events_to_find(bug, max_events, &["--blind"])?;
+        guided_finds += u32::from(guided.is_some());
+        random_finds += u32::from(random.is_some());
+
+        let [guided, random] = [guided, random].map(|events| events.unwrap_or_else(|| "not found".into()));
         let row = format!("| `{bug}` | {guided} | {random} |\n");
         print!("{row}");
         rows += &row;
-        for (found, report) in found.iter_mut().zip(&reports) {
-            *found += u32::from(!report["found"].is_null());
-        }
     }
-    let [guided, random] = found;
-    replace(&format!("{rows}\nOf {} bugs the guided search finds {guided} and the random one {random}.\n", HARD.len()))
+
+    replace_table(&format!(
+        "{rows}\nOf {} bugs the guided search finds {guided_finds} and the random one {random_finds}.\n",
+        HARD_BUGS.len()
+    ))
+}
+
+/// Runs one search, and returns its number of events if it finds the bug.
+fn events_to_find(bug: &str, max_events: &str, options: &[&str]) -> Outcome<Option<String>> {
+    // One thread gives the same result on each machine.
+    let printed = explore(&[&["--json", "--jobs", "1", "--bug", bug, "--events", max_events], options].concat())?;
+    let report: Value = serde_json::from_str(&printed).map_err(|error| format!("{bug}: {error}"))?;
+    Ok(if report["found"].is_null() { None } else { Some(report["events"].to_string()) })
 }
 
 /// Runs `raftlab explore` and returns its output.
 fn explore(options: &[&str]) -> Outcome<String> {
-    let mut command: Command = cargo();
+    let mut command = cargo();
     command.args(["run", "--quiet", "--release", "--package", "raftlab", "--", "explore"]).args(options);
     // A search needs no page.
     command.env("RAFTLAB_PAGE", "none");
+
     let output = command.output().map_err(|error| format!("cargo: {error}"))?;
     match output.status.code() {
         // Exit code 1: a search found a schedule.
@@ -60,16 +70,12 @@ fn explore(options: &[&str]) -> Outcome<String> {
     }
 }
 
-fn effort(report: &Value) -> String {
-    if report["found"].is_null() { "not found".into() } else { report["events"].to_string() }
-}
-
-/// Replaces the table of the page.
-fn replace(rows: &str) -> Outcome {
+fn replace_table(rows: &str) -> Outcome {
     let file = root().join(PAGE);
     let page = fs::read_to_string(&file).map_err(|error| format!("{PAGE}: {error}"))?;
     let (before, rest) = page.split_once(START).ok_or(format!("{PAGE} has no {START}"))?;
     let (_, after) = rest.split_once(END).ok_or(format!("{PAGE} has no {END}"))?;
+
     fs::write(&file, format!("{before}{START}{rows}{END}{after}")).map_err(|error| format!("{PAGE}: {error}"))?;
     println!("{rows}");
     Ok(())

@@ -20,9 +20,12 @@ pub fn write(file: &Path, content: impl AsRef<[u8]>) -> Outcome {
 /// Copies a file, or a folder with all that it contains. `to` is the path of the copy.
 pub fn copy(from: &Path, to: &Path) -> Outcome {
     if from.is_dir() {
-        let copy_inside = |path: &PathBuf| copy(path, &to.join(path.file_name().unwrap_or_default()));
-        return inside(from).iter().try_for_each(copy_inside);
+        for entry in inside(from) {
+            copy(&entry, &to.join(entry.file_name().unwrap_or_default()))?;
+        }
+        return Ok(());
     }
+
     create_folder_of(to)?;
     fs::copy(from, to).map(drop).map_err(at(from))
 }
@@ -42,6 +45,10 @@ pub fn inside(folder: &Path) -> Vec<PathBuf> {
 /// The files in a folder and in all folders below it.
 pub fn below(folder: &Path) -> Vec<PathBuf> {
     inside(folder).into_iter().flat_map(|path| if path.is_dir() { below(&path) } else { vec![path] }).collect()
+}
+
+pub fn has_extension(path: &Path, extension: &str) -> bool {
+    path.extension().is_some_and(|found| found == extension)
 }
 
 /// The time of the last change of a file, if it exists.

@@ -5,20 +5,27 @@ use crate::{scripts, tools, workspaces};
 
 /// Formats all code.
 pub fn write() -> Outcome {
-    // rustfmt moves a view as a whole, and its new place can change its line breaks.
-    format(&[]).and_then(|()| format(&[])).and(scripts::format())
+    // Rust needs two passes: rustfmt moves a view as a whole, and its new indentation can change its line breaks.
+    let rust = format_rust(&[]).and_then(|()| format_rust(&[]));
+    rust.and(scripts::format())
 }
 
 /// Fails if any Rust code is not formatted.
 pub fn check() -> Outcome {
-    format(&["--check"]).map_err(|why| format!("{why}\n`cargo xtask format` formats the code"))
+    format_rust(&["--check"]).map_err(|why| format!("{why}\n`cargo xtask format` formats the code"))
 }
 
-fn format(options: &[&str]) -> Outcome {
+/// Runs all formatters, even if one of them fails, and returns the first failure.
+fn format_rust(options: &[&str]) -> Outcome {
     tools::components()?;
     let workspace = run(cargo().args(["fmt", "--all"]).args(options));
     let views = run(tools::leptosfmt()?.args(["--quiet", "web/src"]).args(options));
-    let other = |package| run(cargo().args(["fmt", "--manifest-path", &workspaces::manifest(package)]).args(options));
+    let mut outcome = workspace.and(views);
+
     // With `--all`, rustfmt would also check the main workspace again, on which these packages depend.
-    workspaces::ALL.into_iter().chain([workspaces::BENCH_SERVERS]).map(other).fold(workspace.and(views), Outcome::and)
+    for package in workspaces::ALL.into_iter().chain([workspaces::BENCH_SERVERS]) {
+        let manifest = workspaces::manifest(package);
+        outcome = outcome.and(run(cargo().args(["fmt", "--manifest-path", &manifest]).args(options)));
+    }
+    outcome
 }

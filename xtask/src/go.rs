@@ -19,14 +19,16 @@ pub fn require() -> Outcome {
 
 /// Returns the folder of the programs. Installs them from conda-forge into `target/tools` if they are missing.
 pub fn install(version: &str) -> Outcome<PathBuf> {
-    // Both lanes of a test run need Go.
+    // Two parts of a test run can need Go at the same time.
     static INSTALLING: Mutex<()> = Mutex::new(());
     let _installing = INSTALLING.lock().unwrap_or_else(PoisonError::into_inner);
+
     let folder = target_dir().join("tools").join(format!("go-{version}"));
-    match folder.join("bin/go").is_file() || tools::conda(&format!("go-nocgo={version}"), &folder) {
-        true => Ok(folder.join("bin")),
-        false => Err(format!("micromamba cannot install Go {version}")),
+    let is_installed = folder.join("bin/go").is_file();
+    if !is_installed && !tools::install_with_conda(&format!("go-nocgo={version}"), &folder) {
+        return Err(format!("micromamba cannot install Go {version}"));
     }
+    Ok(folder.join("bin"))
 }
 
 #[cfg(test)]

@@ -215,17 +215,18 @@ fn main() -> ExitCode {
         Task::Shots { baseline, dark, states } => browser::shots(&states, baseline, dark),
         Task::Pictures { names } => browser::pictures(&names),
         Task::Bench { parts } => bench::bench(&parts),
-        Task::Exhaustive { options } => program("exhaust", "release", &options),
+        Task::Exhaustive { options } => run_program("exhaust", "release", &options),
         Task::ExploreTable { events } => explore::table(&events),
         Task::Mutants { options } => {
             tools::cargo_mutants().and_then(|mut cargo| run(cargo.arg("mutants").args(options)))
         }
-        Task::Fuzz { options } => program("raft-fuzz", native::CHECKED, &options),
+        Task::Fuzz { options } => run_program("raft-fuzz", native::CHECKED, &options),
         Task::Compat => compat::require_history().and_then(|()| compat::compat()),
         Task::Translations { prune } => translations::update(prune),
         Task::Deny { checks } => deny::deny(&checks),
         Task::Parts => parts::hook(),
     };
+
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -236,6 +237,6 @@ fn main() -> ExitCode {
 }
 
 /// Builds and runs a program of the workspace.
-fn program(name: &str, profile: &str, options: &[String]) -> Outcome {
+fn run_program(name: &str, profile: &str, options: &[String]) -> Outcome {
     run(cargo().args(["run", "--quiet", "--profile", profile, "--package", name, "--bin", name, "--"]).args(options))
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use crate::run::{Outcome, beside, cargo, output_of, run, target_dir, with_path};
+use crate::run::{Outcome, cargo, in_parallel, output_of, run, target_dir, with_path};
 use crate::tools::{BARE_TARGET, PAGE_TARGET};
 use crate::{etcd, go, packages, system, tools};
 
@@ -21,7 +21,7 @@ const LAB: &str = "lab::";
 /// True if the tests use the optimised build, and make all their random runs.
 static IS_THOROUGH: AtomicBool = AtomicBool::new(false);
 
-/// Makes all native tests thorough.
+/// Applies `--thorough` to all tests that this process starts from now on.
 pub fn test_thoroughly() {
     IS_THOROUGH.store(true, Ordering::Relaxed);
 }
@@ -36,7 +36,8 @@ pub fn profile() -> &'static str {
     Effort::chosen().profile()
 }
 
-/// The optimised build takes minutes, which only the full number of random runs wins back: see `tests/effort`.
+/// The build of the tests, and their number of random runs. `Thorough` makes all runs, and only these are worth the
+/// minutes that an optimised build takes: see `tests/effort`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Effort {
     Quick,
@@ -122,18 +123,22 @@ pub fn etcd_tests() -> Outcome {
 
 /// Runs the tests that need Go, with both versions side by side.
 pub fn lab_tests() -> Outcome {
-    let [oldest, newest] = go::VERSIONS.map(|version| -> Outcome<Command> {
-        let mut tests = Effort::Thorough.workspace_tests();
-        with_path(&mut tests, &[go::install(version)?]);
-        tests.env_remove("GOROOT").env("LAB_FOLDER", format!("labs-{version}"));
-        // With more threads, each of the first tests would compile Go's library.
-        tests.args(["--test", "cli", "--", "--ignored", "--test-threads=1", LAB]);
-        Ok(tests)
-    });
-    let (mut oldest, mut newest) = (oldest?, newest?);
-    // Vet analyses the whole library first, and one version is enough for it.
+    let [oldest, newest] = go::VERSIONS.map(lab_tests_with_go);
+    let mut oldest = oldest?;
+    let mut newest = newest?;
+
+    // `go vet` analyses Go's whole library first, and one version is enough for it.
     newest.args(["--skip", "vetted"]);
-    beside(|| run(&mut oldest), || run(&mut newest)).map(drop)
+    in_parallel(|| run(&mut oldest), || run(&mut newest)).map(drop)
+}
+
+fn lab_tests_with_go(version: &str) -> Outcome<Command> {
+    let mut tests = Effort::Thorough.workspace_tests();
+    with_path(&mut tests, &[go::install(version)?]);
+    tests.env_remove("GOROOT").env("LAB_FOLDER", format!("labs-{version}"));
+    // With more threads, each of the first tests would compile Go's library.
+    tests.args(["--test", "cli", "--", "--ignored", "--test-threads=1", LAB]);
+    Ok(tests)
 }
 
 /// Builds the `raftlab` of these tests and returns its path, so that other tests need no build of their own.
@@ -146,8 +151,9 @@ pub fn raftlab() -> Outcome<PathBuf> {
 pub fn lint() -> Outcome {
     tools::components()?;
     tools::targets()?;
+
     let clippy = |options: &[&str]| run(cargo().arg("clippy").args(options).args(["--", "--deny", "warnings"]));
-    // Each profile is the one with which the same macros are built anyway: for the tests, and for the page of `serve`.
+    // The profiles are those of the tests and of `serve`, so that cargo can reuse their compiled macros.
     let workspace = clippy(&["--workspace", "--all-targets", "--profile", profile()]);
     let page = clippy(&["-p", "raft-web", "-p", "raft-worker", "--target", PAGE_TARGET]);
     // Both have run by now: one report shows all warnings.
@@ -159,9 +165,11 @@ pub fn bare_core() -> Outcome {
     tools::targets()?;
     let package = ["--package", "raft-core"];
     run(cargo().arg("build").args(package).args(["--target", BARE_TARGET]))?;
+
     let tree = output_of(cargo().arg("tree").args(package).args(["--edges", "normal"]))
         .ok_or("`cargo tree --package raft-core` failed")?;
     println!("$ cargo tree --package raft-core --edges normal\n{tree}");
+    // The first line is the core itself.
     match tree.trim().lines().count() {
         1 => Ok(()),
         lines => Err(format!("raft-core depends on {} crates", lines - 1)),

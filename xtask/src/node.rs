@@ -1,4 +1,7 @@
-//! Node.js, its packages and Chromium: what the tab *Code*, the browser tests and the release need besides Rust.
+//! Node.js, its packages and Chromium: what the Code tab, the browser tests and the release need besides Rust.
+//!
+//! A missing Node.js or Chromium is installed only for root on a system with apt-get. Anyone else gets an error with
+//! the command to type.
 
 use std::env;
 use std::fs;
@@ -14,10 +17,13 @@ use crate::tools::version;
 /// The oldest major version that runs the scripts. `xtask`, `web/program` and `tests/e2e` list their npm packages.
 const OLDEST: u32 = 20;
 
+/// The first major version that has WebSockets without an option.
+const FIRST_WITH_WEB_SOCKETS: u32 = 22;
+
 /// The package of the npm registry that replaces an older Node.js.
 const PACKAGE: &str = "node@22";
 
-const COMMANDS: &Commands = &[
+const INSTALL_NODE: &Commands = &[
     ("apt-get", "sudo apt-get install nodejs npm"),
     ("dnf", "sudo dnf install nodejs npm"),
     ("pacman", "sudo pacman -S nodejs npm"),
@@ -27,13 +33,15 @@ const COMMANDS: &Commands = &[
 ];
 
 /// Chromium without a window of its own. The tests need a third less processor time with it.
-const SHELL: &str = "chromium-headless-shell";
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// The names of Chromium and its relatives on the search path.
-const CHROMIUM: [&str; 5] = [SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+const CHROMIUM_NAMES: [&str; 5] =
+    [HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
 /// The commands for systems without a package `chromium`. Homebrew has disabled its own.
-const CHROME: &Commands = &[("brew", "brew install --cask google-chrome"), ("winget", "winget install Google.Chrome")];
+const INSTALL_CHROME: &Commands =
+    &[("brew", "brew install --cask google-chrome"), ("winget", "winget install Google.Chrome")];
 
 const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
@@ -46,7 +54,7 @@ pub fn script(folder: &Path) -> Outcome<Command> {
 
 /// The command that installs Node.js on this machine.
 pub fn install_command() -> Option<&'static str> {
-    command_to_type(COMMANDS)
+    command_to_type(INSTALL_NODE)
 }
 
 /// A Node.js command for the browser tests, which use the packages of the release and their own.
@@ -60,6 +68,7 @@ pub fn for_tests() -> Outcome<Command> {
 pub fn for_release() -> Outcome<Command> {
     let mut node = script(&release_tools())?;
     node.env("CHROMIUM", chromium()?);
+
     // The course is also recorded in Chinese. Where no font can be installed, the tests say what is missing.
     let has_chinese = output_of(program("fc-list").arg(":lang=zh")).is_some_and(|fonts| !fonts.trim().is_empty());
     if !has_chinese && is_root_with_apt() {
@@ -103,11 +112,12 @@ fn program(name: &str) -> Command {
     program
 }
 
-/// Installs Node.js where this needs no question, or returns the command to type.
+/// Finds or installs a Node.js that is new enough.
 pub fn require() -> Outcome {
     if is_new_enough() {
         return Ok(());
     }
+
     if find(NPM).is_none() && is_root_with_apt() {
         apt_install(&["nodejs", "npm"])?;
     }
@@ -116,6 +126,7 @@ pub fn require() -> Outcome {
         let quiet = ["--no-audit", "--no-fund"];
         run(command(NPM).args(["install", PACKAGE, "--prefix"]).arg(target_dir().join("tools/node")).args(quiet))?;
     }
+
     if is_new_enough() {
         return Ok(());
     }
@@ -136,8 +147,8 @@ fn major_version() -> Option<u32> {
 }
 
 /// The option with which an older Node.js has WebSockets. The tests talk to Firefox through one.
-pub fn with_web_sockets() -> Option<&'static str> {
-    major_version().is_some_and(|major| major < 22).then_some("--experimental-websocket")
+pub fn web_sockets_option() -> Option<&'static str> {
+    (major_version()? < FIRST_WITH_WEB_SOCKETS).then_some("--experimental-websocket")
 }
 
 /// Installs the packages of a folder's lock file, unless they are installed.
@@ -145,52 +156,61 @@ pub fn install_packages(folder: &Path) -> Outcome {
     // Two parts of a test run can need the same packages at the same time.
     static INSTALLING: Mutex<()> = Mutex::new(());
     let _installing = INSTALLING.lock().unwrap_or_else(PoisonError::into_inner);
+
+    // The stamp is a copy of the lock file from the last installation.
     let lock = folder.join("package-lock.json");
     let stamp = folder.join("node_modules").join(".installed-lock.json");
     let wanted = fs::read(&lock).map_err(files::at(&lock))?;
     if fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
         return Ok(());
     }
+
     let quiet = ["--ignore-scripts", "--no-audit", "--no-fund"];
     run(program(NPM).current_dir(folder).arg("ci").args(quiet))?;
     files::write(&stamp, wanted)
 }
 
-/// Finds Chromium, or installs it where this needs no question.
+/// Finds or installs Chromium. The environment variable `CHROMIUM` overrides the search.
 fn chromium() -> Outcome<PathBuf> {
     if let Some(named) = env::var_os("CHROMIUM").map(PathBuf::from) {
-        return match named.is_file() {
-            true => Ok(named),
-            false => Err(format!("CHROMIUM={} is not a file", named.display())),
-        };
+        if !named.is_file() {
+            return Err(format!("CHROMIUM={} is not a file", named.display()));
+        }
+        return Ok(named);
     }
+
     // A new machine has no font. Ubuntu has no package of Chromium.
-    if find(SHELL).is_none() && is_root_with_apt() && is_debian() {
-        _ = apt_install(&[SHELL, "fonts-dejavu-core"]);
+    if find(HEADLESS_SHELL).is_none() && is_root_with_apt() && is_debian() {
+        _ = apt_install(&[HEADLESS_SHELL, "fonts-dejavu-core"]);
     }
+    if let Some(path) = installed_chromium() {
+        return Ok(path);
+    }
+
     // Playwright can download a Chromium, but verifies no checksum. So that choice is left to the user.
-    installed_chromium().ok_or_else(|| {
-        let chrome = command_to_type(CHROME).filter(|_| !cfg!(target_os = "linux"));
-        let how = chrome.map_or_else(|| how_to_install("chromium"), |line| format!("type `{line}`"));
-        format!("Chromium, Chrome or Edge is missing: {how}, or set CHROMIUM to its path")
-    })
+    let how = match command_to_type(INSTALL_CHROME) {
+        Some(line) if !cfg!(target_os = "linux") => format!("type `{line}`"),
+        _ => how_to_install("chromium"),
+    };
+    Err(format!("Chromium, Chrome or Edge is missing: {how}, or set CHROMIUM to its path"))
 }
 
 fn installed_chromium() -> Option<PathBuf> {
-    let elsewhere = || applications().chain(playwrights_chromium()).find(|path| path.is_file());
-    CHROMIUM.into_iter().find_map(find).or_else(elsewhere)
+    let elsewhere = || applications().into_iter().chain(playwrights_chromium()).find(|path| path.is_file());
+    CHROMIUM_NAMES.into_iter().find_map(find).or_else(elsewhere)
 }
 
 /// The paths of Chromium and its relatives on macOS and Windows, which are not on the search path.
-fn applications() -> impl Iterator<Item = PathBuf> {
-    let on_macos = ["Chromium", "Google Chrome", "Microsoft Edge"]
-        .map(|name| PathBuf::from(format!("/Applications/{name}.app/Contents/MacOS/{name}")));
-    let on_windows = [r"Google\Chrome\Application\chrome.exe", r"Microsoft\Edge\Application\msedge.exe"];
-    let in_each_folder = |program| {
+fn applications() -> Vec<PathBuf> {
+    let mut paths = vec![];
+    for name in ["Chromium", "Google Chrome", "Microsoft Edge"] {
+        paths.push(PathBuf::from(format!("/Applications/{name}.app/Contents/MacOS/{name}")));
+    }
+    for program in [r"Google\Chrome\Application\chrome.exe", r"Microsoft\Edge\Application\msedge.exe"] {
         let folders = ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"].into_iter().filter_map(env::var_os);
-        folders.map(move |folder| Path::new(&folder).join(program))
-    };
-    on_macos.into_iter().chain(on_windows.into_iter().flat_map(in_each_folder))
+        paths.extend(folders.map(|folder| Path::new(&folder).join(program)));
+    }
+    paths
 }
 
 /// The path at which playwright installs Chromium.

@@ -1,4 +1,7 @@
-//! The page as one file, which opens from a disk and is the page of `raftlab`. The program `xtask/one-file` writes it.
+//! The page as one file, which opens from a disk and is the page of `raftlab`.
+//!
+//! The *packer*, `xtask/one-file`, turns the folder of a built page into that file. A served page looks for the file in
+//! its own folder when a user saves a run as HTML.
 
 mod on_demand;
 
@@ -8,7 +11,7 @@ use std::{env, fs};
 
 pub use self::on_demand::answer_requests;
 use crate::parts::{self, Build};
-use crate::run::{Outcome, beside, command, root, run, target_dir};
+use crate::run::{Outcome, command, in_parallel, root, run, target_dir};
 use crate::{bindgen, files, serve, styles, tools, translations};
 
 /// The name of the file beside a page.
@@ -18,11 +21,11 @@ const NEXT_STEP: &str = "In the page, click Share and \"Save as one HTML file\".
 
 /// Writes a built page as one file. Its share links start with `PLAYGROUND_URL`.
 pub fn write(page: &Path, file: &Path) -> Outcome {
-    let address = env::var("PLAYGROUND_URL").unwrap_or_default();
-    run(command(packer()?).arg(page).arg(file).arg(address))
+    let url = env::var("PLAYGROUND_URL").unwrap_or_default();
+    run(command(compile_packer()?).arg(page).arg(file).arg(url))
 }
 
-fn packer() -> Outcome<PathBuf> {
+fn compile_packer() -> Outcome<PathBuf> {
     tools::compile_own("one-file")
 }
 
@@ -39,10 +42,12 @@ fn pack(page: &Path) -> Outcome<PathBuf> {
     let file = page.join(NAME);
     let partial = page.join(format!("{NAME}.{}", std::process::id()));
     let build_time = || files::modified(&page.join("index.html"));
+
     while !file.is_file() {
-        let built = build_time().ok_or_else(|| format!("{} has no page: wait for `trunk serve`", page.display()))?;
+        let time_before =
+            build_time().ok_or_else(|| format!("{} has no page: wait for `trunk serve`", page.display()))?;
         let packed = write(page, &partial);
-        if build_time() == Some(built) {
+        if build_time() == Some(time_before) {
             packed?;
             fs::rename(&partial, &file).map_err(files::at(&file))?;
         } else {
@@ -59,11 +64,13 @@ pub fn build_for_serve() -> Outcome {
     let built = target_dir().join(NAME);
     let started = SystemTime::now();
     with_cargo_alone(&built)?;
-    // The build takes minutes, and the file lacks an edit that is made during them.
+    // The build takes minutes. With the time of its start, the file counts as outdated after an edit during the build.
     files::set_modified(&built, started)?;
+
     for page in [serve::folder(), root().join("dist")] {
-        // A release, which has a service worker, keeps its own smaller file.
-        if page.join("index.html").is_file() && !page.join("sw.js").exists() {
+        // Only a release has a service worker. It keeps its own file, which is smaller.
+        let is_draft = page.join("index.html").is_file() && !page.join("sw.js").exists();
+        if is_draft {
             add_to(&page)?;
         }
     }
@@ -84,15 +91,17 @@ pub fn with_cargo_alone(file: &Path) -> Outcome {
     // Commands run in the root of the repository.
     let file = path::absolute(file).map_err(files::at(file))?;
     files::create_folder_of(&file)?;
-    let (tool, ()) = beside(bindgen::compile, || parts::compile(Build::Installed))?;
+    let (tool, ()) = in_parallel(bindgen::compile, || parts::compile(Build::Installed))?;
+
     let page = Build::Installed.folder().join("page");
     files::remove(&page)?;
     files::copy(&root().join("www"), &page)?;
     styles::write(&page)?;
     translations::write_tables(&page.join("lang"))?;
     files::copy(&root().join("docs/model.md"), &page.join("model.md"))?;
+
     let module = Build::Installed.folder().join("playground.wasm");
-    beside(
+    in_parallel(
         || bindgen::write(&tool, &module, "playground", &page),
         || parts::write_simulator(Build::Installed, &tool, &page),
     )?;

@@ -7,7 +7,7 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
-use crate::run::{Outcome, beside, cargo, root, run, target_dir};
+use crate::run::{Outcome, cargo, in_parallel, root, run, target_dir};
 use crate::tools::PAGE_TARGET;
 use crate::{bindgen, dist, files, node, one_file, styles, tools, translations};
 
@@ -29,39 +29,42 @@ pub enum Build {
 }
 
 impl Build {
-    /// The profile of cargo for the workers, and the name of its folder.
-    fn profile(self) -> (&'static str, &'static str) {
+    /// The profile of cargo for the workers.
+    fn profile(self) -> &'static str {
         match self {
-            Build::Draft => ("dev", "debug"),
-            Build::Installed => ("wasm-installed", "wasm-installed"),
-            Build::Release => ("wasm-worker", "wasm-worker"),
+            Build::Draft => "dev",
+            Build::Installed => "wasm-installed",
+            Build::Release => "wasm-worker",
         }
     }
 
     /// The folder of the compiled modules.
     pub fn folder(self) -> PathBuf {
-        target_dir().join(PAGE_TARGET).join(self.profile().1)
+        let name = if self == Build::Draft { "debug" } else { self.profile() };
+        target_dir().join(PAGE_TARGET).join(name)
     }
 }
 
-/// Adds the parts to the page that trunk builds. The page is useful without its editor, so a failure of the editor
-/// does not stop the build.
+/// Adds the parts to the page that trunk builds.
 pub fn hook() -> Outcome {
     let page = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").ok_or("this is a step of `trunk build`")?);
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let build = if is_release { Build::Release } else { Build::Draft };
-    let editor = || {
-        if !node::is_new_enough() {
-            return write_missing_node(&page);
-        }
-        if let Err(error) = write_editor(&page) {
-            eprintln!("The Code tab will not load: {error}");
-        }
-        Ok(())
-    };
-    beside(editor, || write_simulator(build, &prepare(build)?, &page))?;
+
+    in_parallel(|| write_editor_if_possible(&page), || write_simulator(build, &prepare(build)?, &page))?;
     // Trunk replaces its whole folder with each build.
     one_file::add_to(&page)
+}
+
+/// The page is useful without its editor, so a failure to bundle the editor does not stop the build.
+fn write_editor_if_possible(page: &Path) -> Outcome {
+    if !node::is_new_enough() {
+        return write_missing_node(page);
+    }
+    if let Err(error) = write_editor(page) {
+        eprintln!("The Code tab will not load: {error}");
+    }
+    Ok(())
 }
 
 /// Writes the stylesheets and the language tables, compiles the workers, and meanwhile installs wasm-bindgen. Returns
@@ -70,13 +73,13 @@ pub fn prepare(build: Build) -> Outcome<PathBuf> {
     styles::write(&root().join(styles::FOR_TRUNK))?;
     translations::write_tables(&root().join(translations::FOR_TRUNK))?;
     tools::targets()?;
-    beside(bindgen::provide, || compile(build)).map(|(tool, ())| tool)
+    in_parallel(bindgen::provide, || compile(build)).map(|(tool, ())| tool)
 }
 
 /// Compiles the workers. Except for a release, the same command compiles the page, so both share all crates.
 pub fn compile(build: Build) -> Outcome {
     let mut cargo = cargo();
-    cargo.args(["build", "--target", PAGE_TARGET, "--profile", build.profile().0, "--package", "raft-worker"]);
+    cargo.args(["build", "--target", PAGE_TARGET, "--profile", build.profile(), "--package", "raft-worker"]);
     match build {
         Build::Draft | Build::Installed => cargo.args(["--package", "raft-web"]),
         Build::Release => cargo.arg("--quiet").env("CARGO_ENCODED_RUSTFLAGS", dist::encoded(&dist::path_flags())),
@@ -86,12 +89,15 @@ pub fn compile(build: Build) -> Outcome {
 
 /// Writes the compiled module of the workers and its script into a page.
 pub fn write_simulator(build: Build, bindgen: &Path, page: &Path) -> Outcome {
-    let (module, bound) = (build.folder().join("raft_worker.wasm"), build.folder().join(SIMULATOR));
-    // Most changes concern only the page. The tool writes the script last.
-    if files::modified(&bound.join(format!("{SIMULATOR}.js"))) <= files::modified(&module) {
-        bindgen::write(bindgen, &module, SIMULATOR, &bound)?;
+    let module = build.folder().join("raft_worker.wasm");
+    let bindings = build.folder().join(SIMULATOR);
+
+    // Most changes concern only the page, and leave the bindings valid. wasm-bindgen writes their script last.
+    let is_outdated = files::modified(&bindings.join(format!("{SIMULATOR}.js"))) <= files::modified(&module);
+    if is_outdated {
+        bindgen::write(bindgen, &module, SIMULATOR, &bindings)?;
     }
-    files::copy(&bound, &page.join(SIMULATOR))
+    files::copy(&bindings, &page.join(SIMULATOR))
 }
 
 /// Bundles the editor and the interpreter from their npm packages into a page.
@@ -104,7 +110,7 @@ pub fn write_editor(page: &Path) -> Outcome {
     run(node::script(&installed)?.arg("xtask/program.mjs").arg(installed).arg(page.join(EDITOR)))
 }
 
-/// Writes scripts in the editor's place that tell the tab *Code* how to install Node.js.
+/// Writes scripts in the editor's place that tell the Code tab how to install Node.js.
 fn write_missing_node(page: &Path) -> Outcome {
     let install = node::install_command().unwrap_or_default();
     println!("The Code tab needs Node.js with npm. All other parts of the page work without it.");

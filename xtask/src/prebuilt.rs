@@ -11,6 +11,8 @@ use crate::files;
 use crate::run::{Outcome, command, output_of};
 use crate::tools::version;
 
+const SHA256_HEX_DIGITS: usize = 64;
+
 /// An archive of a release.
 pub struct Archive {
     url: String,
@@ -20,7 +22,8 @@ pub struct Archive {
 
 /// The archive of trunk for this machine.
 pub fn trunk(version: &str) -> Option<Archive> {
-    let (platform, ending) = (platform()?, if cfg!(windows) { "zip" } else { "tar.gz" });
+    let platform = platform()?;
+    let ending = if cfg!(windows) { "zip" } else { "tar.gz" };
     let url = format!("https://github.com/trunk-rs/trunk/releases/download/v{version}/trunk-{platform}.{ending}");
     Some(Archive { url, checksum_extension: "sha256" })
 }
@@ -44,8 +47,8 @@ fn platform() -> Option<String> {
 }
 
 impl Archive {
-    /// Puts a program of the archive into a folder. Returns false, and leaves no program there, if the archive cannot be
-    /// fetched or verified, or if its program does not run here with the wanted version. The caller then compiles it.
+    /// Puts a program of the archive into a folder. Returns false, and leaves no program there, if the archive cannot
+    /// be fetched or verified, or if its program does not run here with the wanted version.
     pub fn install(&self, program: &str, wanted: &str, folder: &Path) -> bool {
         let outcome = self.try_install(program, wanted, folder);
         match &outcome {
@@ -56,12 +59,10 @@ impl Archive {
     }
 
     fn try_install(&self, program: &str, wanted: &str, folder: &Path) -> Outcome {
-        let (file, scratch) = (format!("{program}{EXE_SUFFIX}"), folder.join("download"));
-        let outcome = unpack(&self.verified_bytes()?, &scratch).and_then(|()| {
-            let found = files::below(&scratch).into_iter().find(|path| path.ends_with(&file));
-            let runs = found.filter(|path| version(command(path).arg("--version")).as_deref() == Some(wanted));
-            files::copy(&runs.ok_or("its archive has no program that runs on this machine")?, &folder.join(&file))
-        });
+        let bytes = self.verified_bytes()?;
+        let scratch = folder.join("download");
+        let outcome = unpack(&bytes, &scratch).and_then(|()| copy_program(program, wanted, &scratch, folder));
+
         // This only saves space. A failure does not matter.
         _ = files::remove(&scratch);
         outcome
@@ -71,8 +72,9 @@ impl Archive {
         let checksum_url = format!("{}.{}", self.url, self.checksum_extension);
         let line = String::from_utf8_lossy(&fetch(&checksum_url)?).to_lowercase();
         // The name of the archive can follow the digits.
-        let published = line.split_whitespace().next().filter(|digits| digits.len() == 64);
+        let published = line.split_whitespace().next().filter(|digits| digits.len() == SHA256_HEX_DIGITS);
         let published = published.ok_or_else(|| format!("{checksum_url} contains no SHA-256"))?;
+
         let bytes = fetch(&self.url)?;
         let actual = format!("{:x}", Sha256::digest(&bytes));
         if actual != published {
@@ -86,8 +88,12 @@ fn fetch(url: &str) -> Outcome<Vec<u8>> {
     let mut curl = command("curl");
     // A network that drops packets delays the build by seconds, and not for ever.
     curl.args(["--fail", "--silent", "--location", "--connect-timeout", "5", "--speed-time", "20"]);
-    let output = curl.args(["--proto-redir", "=https", url]).output().ok().filter(|output| output.status.success());
-    output.map(|output| output.stdout).ok_or_else(|| format!("curl cannot fetch {url}"))
+    curl.args(["--proto-redir", "=https", url]);
+
+    match curl.output() {
+        Ok(output) if output.status.success() => Ok(output.stdout),
+        _ => Err(format!("curl cannot fetch {url}")),
+    }
 }
 
 fn unpack(archive: &[u8], folder: &Path) -> Outcome {
@@ -96,6 +102,17 @@ fn unpack(archive: &[u8], folder: &Path) -> Outcome {
     files::write(&folder.join("archive"), archive)?;
     output_of(command("tar").current_dir(folder).args(["-xf", "archive"])).ok_or("tar cannot open its archive")?;
     Ok(())
+}
+
+/// Copies a program from an unpacked archive into a folder, if it runs here and has the wanted version.
+fn copy_program(program: &str, wanted: &str, unpacked: &Path, folder: &Path) -> Outcome {
+    let file = format!("{program}{EXE_SUFFIX}");
+    if let Some(path) = files::below(unpacked).iter().find(|path| path.ends_with(&file))
+        && version(command(path).arg("--version")).as_deref() == Some(wanted)
+    {
+        return files::copy(path, &folder.join(&file));
+    }
+    Err("its archive has no program that runs on this machine".into())
 }
 
 #[cfg(all(test, unix))]

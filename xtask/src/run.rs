@@ -65,8 +65,8 @@ pub fn output_of(command: &mut Command) -> Option<String> {
     output.status.success().then_some(printed)
 }
 
-/// Runs two steps at the same time.
-pub fn beside<A: Send, B>(
+/// Runs two steps at the same time, and waits for both even if one fails.
+pub fn in_parallel<A: Send, B>(
     first: impl FnOnce() -> Outcome<A> + Send,
     second: impl FnOnce() -> Outcome<B>,
 ) -> Outcome<(A, B)> {

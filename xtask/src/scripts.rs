@@ -42,15 +42,18 @@ fn check_types() -> Outcome {
     let mut tsc = tool(TSC)?;
     // The scripts of the release use the types of their packages.
     node::install_packages(&node::release_tools())?;
+
     println!("$ {}", command_line(tsc.args(["--project", TOOLS, "--pretty", "false"])));
     let output = tsc.output().map_err(|error| format!("tsc could not be run: {error}"))?;
     if !output.status.success() && output.stdout.is_empty() {
         return Err(format!("tsc failed ({})\n{}", output.status, String::from_utf8_lossy(&output.stderr)));
     }
+
     let errors = errors_outside(&exempt_files()?, &String::from_utf8_lossy(&output.stdout));
     if errors.is_empty() { Ok(()) } else { Err(format!("tsc found type errors\n{errors}")) }
 }
 
+/// Returns the files that `biome.json` excludes with a pattern such as `!www/boot.js`.
 fn exempt_files() -> Outcome<Vec<String>> {
     let config = files::read(&root().join("biome.json"))?;
     let config: Value = serde_json::from_str(&config).map_err(|error| format!("biome.json: {error}"))?;
@@ -60,15 +63,18 @@ fn exempt_files() -> Outcome<Vec<String>> {
 
 /// Removes the errors of tests and exempt files. An error starts with `FILE(`, and its other lines are indented.
 fn errors_outside(exempt: &[String], report: &str) -> String {
+    let mut errors = String::new();
     let mut is_exempt = false;
-    let lines = report.split_inclusive('\n').filter(|line| {
+    for line in report.split_inclusive('\n') {
         if !line.starts_with(' ') {
             let file = line.split('(').next().unwrap_or_default();
             is_exempt = file.starts_with("tests/") || exempt.iter().any(|name| name == file);
         }
-        !is_exempt
-    });
-    lines.collect()
+        if !is_exempt {
+            errors += line;
+        }
+    }
+    errors
 }
 
 #[cfg(test)]

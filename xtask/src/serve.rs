@@ -1,4 +1,7 @@
 //! `cargo xtask serve`: installs what `trunk serve` needs, and runs it.
+//!
+//! The browser tests use the same folder. A running `serve` holds a lock on a file, so that [`build`] waits for its
+//! result instead of starting a second trunk.
 
 use std::env;
 use std::fs::{File, TryLockError};
@@ -15,7 +18,9 @@ use crate::{node, one_file, tools};
 const SOURCES: [&str; 5] = ["www", "web", "core", "docs/model.md", "Cargo.toml"];
 
 /// The longest time that a running `serve` needs after the compiler.
-const BINDINGS: Duration = Duration::from_secs(60);
+const BUILD_TIMEOUT: Duration = Duration::from_secs(60);
+
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Returns the time of the latest change to the sources of the page.
 pub fn last_change_of_sources() -> Option<SystemTime> {
@@ -33,12 +38,15 @@ pub fn serve(open: bool, options: &[String]) -> Outcome {
     if let Err(reason) = node::require() {
         println!("The page has no Code tab. {reason}");
     }
+
     // The lock lasts until this program ends. Several servers can share it.
-    let lock = lock()?;
+    let lock = open_lock_file()?;
     lock.lock_shared().map_err(|error| format!("target/serve.lock: {error}"))?;
+
     trunk.arg("serve").arg("--dist").arg(folder());
-    let packer = one_file::answer_requests(folder()).map_err(|error| format!("cannot listen on 127.0.0.1: {error}"))?;
-    trunk.env("TRUNK_SERVE_PROXY_BACKEND", packer).env("TRUNK_SERVE_PROXY_NO_SYSTEM_PROXY", "true");
+    // Trunk forwards the request for the page as one file to this URL.
+    let url = one_file::answer_requests(folder()).map_err(|error| format!("cannot listen on 127.0.0.1: {error}"))?;
+    trunk.env("TRUNK_SERVE_PROXY_BACKEND", url).env("TRUNK_SERVE_PROXY_NO_SYSTEM_PROXY", "true");
     if open && a_browser_can_open() {
         trunk.arg("--open");
     }
@@ -47,7 +55,7 @@ pub fn serve(open: bool, options: &[String]) -> Outcome {
 
 /// Builds the page from the sources as they are now, and returns its folder. If `serve` runs, its build is used.
 pub fn build() -> Outcome<PathBuf> {
-    let lock = lock()?;
+    let lock = open_lock_file()?;
     match lock.try_lock() {
         Ok(()) => run(tools::trunk()?.arg("build").arg("--dist").arg(folder()))?,
         Err(TryLockError::WouldBlock) => wait_for_server()?,
@@ -56,8 +64,7 @@ pub fn build() -> Outcome<PathBuf> {
     Ok(folder())
 }
 
-/// The file that `serve` locks while it runs.
-fn lock() -> Outcome<File> {
+fn open_lock_file() -> Outcome<File> {
     File::create(target_dir().join("serve.lock")).map_err(|error| format!("target/serve.lock: {error}"))
 }
 
@@ -67,12 +74,13 @@ fn wait_for_server() -> Outcome {
     let changed = last_change_of_sources();
     // If trunk compiles the page at this time, cargo waits and prints the same errors.
     parts::compile(Build::Draft)?;
+
     let started = Instant::now();
     while modified(&folder().join("index.html")) < changed {
-        if started.elapsed() > BINDINGS {
+        if started.elapsed() > BUILD_TIMEOUT {
             return Err("`cargo xtask serve` did not build the last change: see its terminal".into());
         }
-        sleep(Duration::from_millis(200));
+        sleep(POLL_INTERVAL);
     }
     Ok(())
 }
@@ -84,7 +92,7 @@ fn last_change(path: &Path) -> Option<SystemTime> {
 
 /// False in continuous integration and on a machine without a screen.
 fn a_browser_can_open() -> bool {
-    let set = |name| env::var_os(name).is_some_and(|value| !value.is_empty());
-    let screen = !cfg!(target_os = "linux") || set("DISPLAY") || set("WAYLAND_DISPLAY");
-    screen && !set("CI")
+    let is_set = |name| env::var_os(name).is_some_and(|value| !value.is_empty());
+    let has_screen = !cfg!(target_os = "linux") || is_set("DISPLAY") || is_set("WAYLAND_DISPLAY");
+    has_screen && !is_set("CI")
 }

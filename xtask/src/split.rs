@@ -3,7 +3,7 @@
 use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
 
-use crate::run::{Outcome, beside, command, run, target_dir};
+use crate::run::{Outcome, command, in_parallel, run, target_dir};
 use crate::{files, node, tools};
 
 /// The package of the splitter, and the version that fits `wasm_split_helpers` and wasm-bindgen in Cargo.toml.
@@ -43,23 +43,26 @@ pub fn splitter() -> Outcome<PathBuf> {
 pub fn split(linked: &Path, bindgen: &Path) -> Outcome<PathBuf> {
     let folder = linked.with_file_name("chunks");
     files::remove(&folder)?;
-    // The splitter needs the linker's relocations, which the other two tools drop.
-    run(command(splitter()?).arg(linked).arg(&folder).args(["--out-name", STEM]))?;
-    let first = folder.join(format!("{STEM}.wasm"));
-    let options = ["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle", "--out-dir"];
-    run(command(bindgen).arg(&first).args(options).arg(&folder))?;
-    std::fs::remove_file(&first).map_err(files::at(&first))?;
 
-    // The tools are about half of the code.
-    let modules = files::inside(&folder).into_iter().filter(|path| path.extension().is_some_and(|it| it == "wasm"));
+    // The splitter runs first, because it needs the linker's relocations, which wasm-bindgen and wasm-opt drop.
+    run(command(splitter()?).arg(linked).arg(&folder).args(["--out-name", STEM]))?;
+
+    let first_chunk = folder.join(format!("{STEM}.wasm"));
+    let options = ["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle", "--out-dir"];
+    run(command(bindgen).arg(&first_chunk).args(options).arg(&folder))?;
+    std::fs::remove_file(&first_chunk).map_err(files::at(&first_chunk))?;
+
+    // The chunk `tools` is about half of the code, so it gets a thread of its own.
+    let modules = files::inside(&folder).into_iter().filter(|path| files::has_extension(path, "wasm"));
     let (tools, others): (Vec<_>, Vec<_>) = modules.partition(|path| path.ends_with("split_tools.wasm"));
-    beside(|| optimise(&tools), || optimise(&others))?;
+    in_parallel(|| optimise(&tools), || optimise(&others))?;
     Ok(folder)
 }
 
 fn optimise(modules: &[PathBuf]) -> Outcome {
     let wasm_opt = node::release_tools().join("node_modules/binaryen/bin/wasm-opt");
-    modules.iter().try_for_each(|module| {
-        run(node::script(&node::release_tools())?.arg(&wasm_opt).args(WASM_OPT).arg(module).arg("-o").arg(module))
-    })
+    for module in modules {
+        run(node::script(&node::release_tools())?.arg(&wasm_opt).args(WASM_OPT).arg(module).arg("-o").arg(module))?;
+    }
+    Ok(())
 }

@@ -15,7 +15,8 @@ pub const FOR_TRUNK: &str = "target/styles";
 pub fn write(folder: &Path) -> Outcome {
     let www = root().join("www");
     let mut unused = files::inside(&www.join("styles"));
-    unused.retain(|file| file.extension().is_some_and(|extension| extension == "css"));
+    unused.retain(|file| files::has_extension(file, "css"));
+
     for sheet in SHEETS {
         let mut joined = String::new();
         for line in files::read(&www.join(sheet))?.lines() {
@@ -31,5 +32,9 @@ pub fn write(folder: &Path) -> Outcome {
         }
         files::write(&folder.join(sheet), joined)?;
     }
-    unused.first().map_or(Ok(()), |file| Err(format!("{}: import this file in www/later.css", file.display())))
+
+    match unused.first() {
+        Some(file) => Err(format!("{}: import this file in www/later.css", file.display())),
+        None => Ok(()),
+    }
 }

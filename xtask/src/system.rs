@@ -1,4 +1,4 @@
-//! Packages of the operating system: installs them where this needs no question, or names the command to type.
+//! Packages of the operating system: installs them for root on a system with apt-get, or names the command to type.
 
 use std::fs;
 
@@ -29,7 +29,7 @@ pub fn how_to_install(package: &str) -> String {
     }
 }
 
-/// Finds a program, or installs its package where this needs no question.
+/// Finds a program or installs its package. If neither is possible, the error has the command to type.
 pub fn require(program: &str, package: &str) -> Outcome {
     match find(program) {
         Some(_) => Ok(()),
@@ -47,7 +47,7 @@ pub fn apt_install(packages: &[&str]) -> Outcome {
         .args(packages))
 }
 
-/// True if packages of Debian can be installed without a question.
+/// True if packages of Debian can be installed without asking for a password.
 pub fn is_root_with_apt() -> bool {
     find("apt-get").is_some() && output_of(command("id").arg("-u")).is_some_and(|id| id.trim() == "0")
 }

@@ -1,4 +1,10 @@
-//! `cargo xtask test`: runs parts of the table and prints a summary.
+//! `cargo xtask test`: runs groups of tests, called *parts*, and prints a summary. `table.rs` lists the parts, and
+//! gives each a [`Stage`]. The stages run in this order, with two lanes at the same time:
+//!
+//! ```text
+//! Quick ─┬─ Dist ── OnDist ─┬─ Alone
+//!        └───── Source ─────┘
+//! ```
 
 mod table;
 
@@ -8,7 +14,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser};
 
 use self::table::{PARTS, Part, Stage};
 use crate::native;
-use crate::run::{Outcome, beside};
+use crate::run::{Outcome, in_parallel};
 
 /// The arguments of the command.
 #[derive(clap::Args)]
@@ -32,8 +38,10 @@ pub struct Options {
 
 impl Options {
     fn selects(&self, part: &Part) -> bool {
+        if !self.parts.is_empty() {
+            return self.parts.iter().any(|name| name == part.name);
+        }
         match part.stage {
-            _ if !self.parts.is_empty() => self.parts.iter().any(|name| name == part.name),
             Stage::Quick => true,
             Stage::Dist if self.built => false,
             _ => self.all,
@@ -65,6 +73,7 @@ pub fn test(options: &Options) -> Outcome {
     if options.thorough || options.all {
         native::test_thoroughly();
     }
+
     let mut reports = vec![];
     let mut ready = vec![];
     // Tools come first, because two parts that run at once cannot both use the package manager.
@@ -77,65 +86,97 @@ pub fn test(options: &Options) -> Outcome {
             }
         }
     }
-    let has = |stage| ready.iter().any(|part| part.stage == stage);
-    if has(Stage::OnDist) && !has(Stage::Dist) && !options.built {
+
+    // The tests of the release folder need its build, even if that part is not selected.
+    let has_stage = |stage| ready.iter().any(|part| part.stage == stage);
+    if has_stage(Stage::OnDist) && !has_stage(Stage::Dist) && !options.built {
         ready.extend(PARTS.iter().filter(|part| part.stage == Stage::Dist));
     }
 
-    let parts_of = |stage| ready.iter().copied().filter(move |part| part.stage == stage);
-    let run_stage = |stage| Vec::from_iter(parts_of(stage).map(|part| report(part, part.run)));
-    reports.extend(run_stage(Stage::Quick));
-    let release_lane = || {
-        let mut reports = run_stage(Stage::Dist);
-        let has_dist = reports.iter().all(|report| matches!(report.verdict, Verdict::Passed));
-        let without_dist = || Err("not run: the release folder did not build".into());
-        let run = |part: &'static Part| report(part, if has_dist { part.run } else { without_dist });
-        reports.extend(parts_of(Stage::OnDist).map(run));
-        Ok(reports)
-    };
-    let (of_release, of_source) = beside(release_lane, || Ok(run_stage(Stage::Source)))?;
-    reports.extend(of_source.into_iter().chain(of_release));
-    reports.extend(run_stage(Stage::Alone));
+    reports.extend(run_stage(&ready, Stage::Quick));
+    let (release_reports, source_reports) =
+        in_parallel(|| Ok(run_release_lane(&ready)), || Ok(run_stage(&ready, Stage::Source)))?;
+    reports.extend(source_reports);
+    reports.extend(release_reports);
+    reports.extend(run_stage(&ready, Stage::Alone));
+
     summarise(&reports, started.elapsed())
 }
 
-fn report(part: &'static Part, run: fn() -> Outcome) -> Report {
-    println!("\n━━ {}: {}", part.name, part.about);
-    let started = Instant::now();
-    let outcome = run().inspect_err(|error| println!("{error}"));
-    Report { part, took: started.elapsed(), verdict: outcome.map_or_else(Verdict::Failed, |()| Verdict::Passed) }
+/// Builds the release folder and tests it. If the build fails, its tests fail without running.
+fn run_release_lane(parts: &[&'static Part]) -> Vec<Report> {
+    let mut reports = run_stage(parts, Stage::Dist);
+    let has_dist = reports.iter().all(|report| matches!(report.verdict, Verdict::Passed));
+
+    let fail = || Err("not run: the release folder did not build".into());
+    for part in parts.iter().filter(|part| part.stage == Stage::OnDist) {
+        reports.push(run_part(part, if has_dist { part.run } else { fail }));
+    }
+    reports
 }
 
-fn summarise(reports: &[Report], took: Duration) -> Outcome {
-    println!("\n━━ summary");
-    let line = |mark: &str, name: &str, took: Duration, text: &str| {
-        println!("{mark:8} {name:9} {:3} min {:02} s  {text}", took.as_secs() / 60, took.as_secs() % 60);
+fn run_stage(parts: &[&'static Part], stage: Stage) -> Vec<Report> {
+    parts.iter().filter(|part| part.stage == stage).map(|part| run_part(part, part.run)).collect()
+}
+
+fn run_part(part: &'static Part, run: fn() -> Outcome) -> Report {
+    println!("\n━━ {}: {}", part.name, part.about);
+    let started = Instant::now();
+    let verdict = match run() {
+        Ok(()) => Verdict::Passed,
+        Err(error) => {
+            println!("{error}");
+            Verdict::Failed(error)
+        }
     };
-    let (mut passed, mut failed, mut skipped) = (vec![], vec![], vec![]);
-    for Report { part, took, verdict } in reports {
-        let (names, mark, text) = match verdict {
-            Verdict::Passed => (&mut passed, "ok", part.about),
-            Verdict::Skipped(advice) => (&mut skipped, "skipped", advice.as_str()),
-            Verdict::Failed(error) => (&mut failed, "FAILED", error.lines().next().unwrap_or_default()),
-        };
-        names.push(part.name);
-        line(mark, part.name, *took, text);
-        if let Some(omission) = (part.omission)() {
-            println!("{:33}{omission}", "");
-        }
-    }
-    line("", "total", took, "");
-    // The details come last, because a CI service may keep only the end of a log.
+    Report { part, took: started.elapsed(), verdict }
+}
+
+/// Prints the summary, and fails if a part has failed.
+fn summarise(reports: &[Report], took: Duration) -> Outcome {
+    print_table(reports, took);
+
+    let mut passed = 0;
+    let mut skipped = 0;
+    let mut failed = vec![];
     for Report { part, verdict, .. } in reports {
-        if let Verdict::Failed(error) = verdict
-            && let Some((_, details)) = error.split_once('\n')
-        {
-            println!("\n{}:\n{details}", part.name);
+        match verdict {
+            Verdict::Passed => passed += 1,
+            Verdict::Skipped(_) => skipped += 1,
+            Verdict::Failed(error) => {
+                failed.push(part.name);
+                // The details come last, because a CI service may keep only the end of a log.
+                if let Some((_, details)) = error.split_once('\n') {
+                    println!("\n{}:\n{details}", part.name);
+                }
+            }
         }
     }
-    println!("\n{} passed, {} failed, {} skipped", passed.len(), failed.len(), skipped.len());
+
+    println!("\n{passed} passed, {} failed, {skipped} skipped", failed.len());
     if failed.is_empty() {
         return Ok(());
     }
     Err(format!("{} failed; to run only this: `cargo xtask test {}`", failed.join(", "), failed.join(" ")))
+}
+
+fn print_table(reports: &[Report], total: Duration) {
+    let print_row = |status: &str, name: &str, took: Duration, text: &str| {
+        println!("{status:8} {name:9} {:3} min {:02} s  {text}", took.as_secs() / 60, took.as_secs() % 60);
+    };
+
+    println!("\n━━ summary");
+    for Report { part, took, verdict } in reports {
+        let (status, text) = match verdict {
+            Verdict::Passed => ("ok", part.about),
+            Verdict::Skipped(advice) => ("skipped", advice.as_str()),
+            Verdict::Failed(error) => ("FAILED", error.lines().next().unwrap_or_default()),
+        };
+        print_row(status, part.name, *took, text);
+        if let Some(omission) = (part.omission)() {
+            // The indentation is the width of the columns before the text.
+            println!("{:33}{omission}", "");
+        }
+    }
+    print_row("", "total", total, "");
 }

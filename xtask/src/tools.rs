@@ -1,8 +1,8 @@
 //! The tools that build and test the project, with their versions.
 //!
-//! A tool on the search path is used if it has the right version. Otherwise a prebuilt one goes into `target/tools`: from
-//! conda-forge with micromamba, or from its makers. Without a verified download, cargo builds the tool in minutes. It
-//! installs a missing tool into its own folder, and a tool of another version stays as it is.
+//! A tool in `target/tools` or on the search path is used if it has the right version. Otherwise a prebuilt one goes
+//! into `target/tools`: from conda-forge with micromamba, or from its makers. Without a verified download,
+//! `cargo install` builds the tool in minutes. It never replaces another version that the user has installed.
 
 use std::env;
 use std::fs;
@@ -20,6 +20,7 @@ struct Tool {
     version: &'static str,
     /// The arguments before `--version`.
     subcommand: &'static [&'static str],
+    /// The options of `cargo install`.
     options: &'static [&'static str],
     /// True if conda-forge has a build of it.
     on_conda: bool,
@@ -97,6 +98,7 @@ pub fn trunk() -> Outcome<Command> {
     let mut path = vec![];
     path.extend(provide(&TRUNK)?);
     path.extend(node::search_path());
+
     let mut trunk = command(TRUNK.program);
     // The search path of the command decides which trunk runs.
     with_path(&mut trunk, &path).env("TRUNK_SKIP_VERSION_CHECK", "true");
@@ -137,16 +139,17 @@ pub fn compile_own(package: &str) -> Outcome<PathBuf> {
 
 /// Installs the missing targets of the compiler.
 pub fn targets() -> Outcome {
-    let missing: Vec<_> = TARGETS.into_iter().filter(|name| !has(name)).collect();
+    let missing: Vec<_> = TARGETS.into_iter().filter(|name| !has_target(name)).collect();
     if missing.is_empty() {
         return Ok(());
     }
+
     let names = missing.join(" ");
     run(command("rustup").args(["target", "add"]).args(missing))
         .map_err(|why| format!("{why}\nthe compiler lacks {names}: install rustup (https://rustup.rs)"))
 }
 
-fn has(target: &str) -> bool {
+fn has_target(target: &str) -> bool {
     let rustc = env::var_os("RUSTC").unwrap_or_else(|| "rustc".into());
     output_of(command(rustc).args(["--print", "target-libdir", "--target", target]))
         .is_some_and(|dir| Path::new(dir.trim()).is_dir())
@@ -166,68 +169,79 @@ pub fn components() -> Outcome {
 fn provide(tool: &Tool) -> Outcome<Option<PathBuf>> {
     let folder = target_dir().join("tools").join(format!("{}-{}", tool.package, tool.version));
     let bin = folder.join("bin");
-    let right = Some(tool.version);
-    if version_of(tool, &bin.join(tool.program)).as_deref() == right {
+    if has_right_version(tool, &bin) {
         return Ok(Some(bin));
     }
-    let installed = find(tool.program).map(|path| version_of(tool, &path));
-    let from_makers = |archive: Archive| archive.install(tool.program, tool.version, &bin);
-    let is_fetched = || from_conda(tool, &folder) || (tool.archive)(tool.version).is_some_and(from_makers);
-    if installed.as_ref().is_none_or(|found| found.as_deref() != right) && is_fetched() {
+
+    let on_path = find(tool.program);
+    let version_on_path = on_path.as_ref().and_then(|path| version_of(tool, path));
+    if version_on_path.as_deref() == Some(tool.version) {
+        return Ok(None);
+    }
+
+    if install_prebuilt(tool, &folder) {
         return Ok(Some(bin));
     }
-    match installed {
-        Some(found) if found.as_deref() == right => Ok(None),
-        Some(found) => {
-            let found = found.unwrap_or_else(|| "of unknown version".into());
-            println!("{0} {found} stays. {0} {1} goes into target/tools.", tool.program, tool.version);
-            install(tool, Some(&folder)).map(|()| Some(bin))
-        }
-        None => install(tool, None).map(|()| Some(cargo_bin())),
+
+    if on_path.is_none() {
+        cargo_install(tool.package, tool.version, tool.options, None)?;
+        return Ok(Some(cargo_bin()));
     }
+
+    let found = version_on_path.unwrap_or_else(|| "of unknown version".into());
+    println!("{0} {found} stays. {0} {1} goes into target/tools.", tool.program, tool.version);
+    cargo_install(tool.package, tool.version, tool.options, Some(&folder))?;
+    Ok(Some(bin))
 }
 
-/// Installs a tool from conda-forge. Returns false if that is not possible.
-fn from_conda(tool: &Tool, folder: &Path) -> bool {
-    let is_created = tool.on_conda && conda(&format!("{}={}", tool.package, tool.version), folder);
-    is_created && version_of(tool, &folder.join("bin").join(tool.program)).as_deref() == Some(tool.version)
+/// Downloads a tool into `folder/bin`, from conda-forge or else from its makers. Returns false if neither works.
+fn install_prebuilt(tool: &Tool, folder: &Path) -> bool {
+    let bin = folder.join("bin");
+    let package = format!("{}={}", tool.package, tool.version);
+    if tool.on_conda && install_with_conda(&package, folder) && has_right_version(tool, &bin) {
+        return true;
+    }
+
+    let Some(archive) = (tool.archive)(tool.version) else { return false };
+    archive.install(tool.program, tool.version, &bin)
 }
 
 /// Installs a package of conda-forge into a folder of its own. Returns false if that is not possible.
-pub fn conda(package: &str, folder: &Path) -> bool {
+pub fn install_with_conda(package: &str, folder: &Path) -> bool {
     let mut create = command("micromamba");
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"]);
     find("micromamba").is_some() && run(create.arg(folder).arg(package)).is_ok()
-}
-
-fn install(tool: &Tool, root: Option<&Path>) -> Outcome {
-    cargo_install(tool.package, tool.version, tool.options, root)
 }
 
 /// Compiles a program of the crates registry without optimisation, into `root` or the folder of cargo.
 pub fn cargo_install(package: &str, version: &str, options: &[&str], root: Option<&Path>) -> Outcome {
     println!("Installing {package} {version}: a few minutes, once.");
     // Two tools can be installed at once, and each one removes its folder.
-    let building = target_dir().join("tools").join(format!("build-{package}"));
+    let build_folder = target_dir().join("tools").join(format!("build-{package}"));
     let mut install = cargo();
     install
         .args(["install", "--locked", package, "--version", version])
         .args(options)
         .envs(QUICK_BUILD)
         // An interrupted installation continues from here.
-        .env("CARGO_TARGET_DIR", &building);
+        .env("CARGO_TARGET_DIR", &build_folder);
     if let Some(root) = root {
         install.arg("--root").arg(root);
     }
+
     run(&mut install)?;
     // This only saves space. A failure does not matter.
-    let _ = fs::remove_dir_all(building);
+    let _ = fs::remove_dir_all(build_folder);
     Ok(())
 }
 
 /// The folder of `cargo install`.
 fn cargo_bin() -> PathBuf {
     env::var_os("CARGO_INSTALL_ROOT").map_or_else(cargo_home, PathBuf::from).join("bin")
+}
+
+fn has_right_version(tool: &Tool, bin: &Path) -> bool {
+    version_of(tool, &bin.join(tool.program)).as_deref() == Some(tool.version)
 }
 
 fn version_of(tool: &Tool, program: &Path) -> Option<String> {

@@ -25,13 +25,15 @@ pub fn require_msgfmt() -> Outcome {
 /// Checks the catalogs with gettext, which is stricter than our reader.
 pub fn check() -> Outcome {
     let compiled = root().join("target/checked.mo");
-    let check = |file| run(command("msgfmt").args(["--check", "--statistics", "-o"]).arg(&compiled).arg(file));
-    catalogs().into_iter().try_for_each(check)
+    for file in catalogs() {
+        run(command("msgfmt").args(["--check", "--statistics", "-o"]).arg(&compiled).arg(file))?;
+    }
+    Ok(())
 }
 
 fn catalogs() -> Vec<PathBuf> {
     let mut catalogs = files::inside(&root().join("www/lang"));
-    catalogs.retain(|file| file.extension().is_some_and(|extension| extension == "po"));
+    catalogs.retain(|file| files::has_extension(file, "po"));
     catalogs
 }
 
@@ -43,9 +45,11 @@ pub fn write_tables(folder: &Path) -> Outcome {
         let (page, scenarios) = read_tables(&file)?;
         files::write(&folder.join(format!("{tag}.txt")), page)?;
         files::write(&folder.join(format!("{tag}.scenarios.txt")), scenarios)?;
+
+        // The essay has a catalog of its own, whose entries all go into one table.
         let essay = root().join(format!("www/course/essay.{tag}.po"));
-        let (unreferenced, referenced) = if essay.exists() { read_tables(&essay)? } else { Default::default() };
-        files::write(&folder.join(format!("{tag}.essay.txt")), unreferenced + &referenced)?;
+        let (page, scenarios) = if essay.exists() { read_tables(&essay)? } else { Default::default() };
+        files::write(&folder.join(format!("{tag}.essay.txt")), page + &scenarios)?;
     }
     Ok(())
 }
@@ -55,15 +59,20 @@ fn read_tables(file: &Path) -> Outcome<(String, String)> {
     tables(&catalog).map_err(|error| format!("{}: {error}", file.display()))
 }
 
+/// Splits the finished translations into two tables: that of the page, and that of the texts that only scenarios and
+/// courses use.
 fn tables(catalog: &Catalog) -> Outcome<(String, String)> {
-    let (mut page, mut scenarios) = (String::new(), String::new());
+    let mut page = String::new();
+    let mut scenarios = String::new();
     for entry in catalog.messages().filter(|entry| entry.is_translated() && !entry.is_fuzzy()) {
-        let (english, translation) = (entry.msgid(), entry.msgstr().map_err(|error| error.to_string())?);
+        let english = entry.msgid();
+        let translation = entry.msgstr().map_err(|error| error.to_string())?;
         // A row is two lines, so a third would shift all later rows.
         if english.contains('\n') || translation.contains('\n') {
             return Err(format!("remove the line break from the entry {english:?}"));
         }
-        // The files of code come first among the references of an entry.
+
+        // An entry lists the files that use it, and code comes first. So the first file tells if any code uses it.
         let first = entry.source().split_whitespace().next().unwrap_or_default();
         let table = if first.ends_with(".raft") || first.ends_with(".txt") { &mut scenarios } else { &mut page };
         table.extend([english, "\n", translation, "\n\n"]);

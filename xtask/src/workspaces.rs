@@ -21,15 +21,16 @@ pub fn manifest(workspace: &str) -> String {
     format!("{workspace}/Cargo.toml")
 }
 
-/// The build folder of a workspace.
-pub fn built(workspace: &str) -> PathBuf {
+pub fn build_folder(workspace: &str) -> PathBuf {
     target_dir().join(Path::new(workspace).file_name().expect("a workspace has a folder"))
 }
 
 /// A cargo command for a workspace.
 pub fn cargo_for(workspace: &str, command: &str) -> Command {
     let mut cargo = cargo();
-    cargo.args([command, "--quiet", "--manifest-path", &manifest(workspace), "--target-dir"]).arg(built(workspace));
+    cargo
+        .args([command, "--quiet", "--manifest-path", &manifest(workspace), "--target-dir"])
+        .arg(build_folder(workspace));
     // Crates that are the same in both workspaces are built once.
     cargo.env("CARGO_BUILD_BUILD_DIR", target_dir());
     cargo
@@ -40,11 +41,8 @@ pub fn peer_tests() -> Outcome {
     for workspace in ALL {
         run(cargo_for(workspace, "clippy").args(["--workspace", "--all-targets", "--", "--deny", "warnings"]))?;
     }
+
     // The output of these tests is the result, so it is shown.
-    run(cargo_for(PEERS, "test").env("RAFTLAB", native::raftlab()?).args([
-        "--no-fail-fast",
-        "--",
-        "--nocapture",
-        "--test-threads=1",
-    ]))
+    let options = ["--no-fail-fast", "--", "--nocapture", "--test-threads=1"];
+    run(cargo_for(PEERS, "test").env("RAFTLAB", native::raftlab()?).args(options))
 }

@@ -7,26 +7,30 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 use std::{fs, thread};
 
-use super::{NAME, pack, packer};
+use super::{NAME, compile_packer, pack};
 use crate::files;
 
 /// The longest wait for a request, so that a silent connection cannot block the others.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Answers each request with the page in a folder as one file, until this program ends. Returns the URL to ask.
 pub fn answer_requests(page: PathBuf) -> io::Result<String> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     let url = format!("http://{}/{NAME}", listener.local_addr()?);
     let started = SystemTime::now();
+
     thread::spawn(move || {
-        // The packer is compiled after the first page, which needs all processors, and before the first click.
+        // Trunk's first build needs all processors, so the packer is compiled after it.
         while files::modified(&page.join("index.html")) < Some(started) {
-            thread::sleep(Duration::from_millis(500));
+            thread::sleep(POLL_INTERVAL);
         }
-        // A request tries again, and then reports the error.
-        _ = packer();
+        // If this fails, the first request compiles it again and reports the error.
+        _ = compile_packer();
+
         for connection in listener.incoming().flatten() {
-            // It fails only if the page has gone.
+            // An error concerns only this connection, such as that of a closed tab.
             _ = answer(connection, &page);
         }
     });
@@ -41,6 +45,7 @@ fn answer(mut connection: TcpStream, page: &Path) -> io::Result<()> {
             break;
         }
     }
+
     let (status, body) = match pack(page).and_then(|file| fs::read(&file).map_err(files::at(&file))) {
         Ok(html) => ("200 OK", html),
         Err(error) => {
@@ -48,6 +53,7 @@ fn answer(mut connection: TcpStream, page: &Path) -> io::Result<()> {
             ("500 Internal Server Error", vec![])
         }
     };
+
     let headers = "Content-Type: text/html; charset=utf-8\r\nCache-Control: no-store\r\nConnection: close";
     write!(connection, "HTTP/1.1 {status}\r\n{headers}\r\nContent-Length: {}\r\n\r\n", body.len())?;
     connection.write_all(&body)

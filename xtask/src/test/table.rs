@@ -4,7 +4,7 @@ use crate::engines::{FIREFOX, WEBKIT};
 use crate::run::Outcome;
 use crate::{browser, compat, dist, etcd, format, go, native, node, packages, scripts, translations, workspaces};
 
-/// Finds a tool, or installs it where this needs no question. The error says how to install it.
+/// Finds a tool, or installs it if that needs no password. The error says how to install it by hand.
 type Requirement = fn() -> Outcome;
 
 /// A group of tests that can run alone.
