@@ -3,6 +3,9 @@
 //! Examples: an election by a bare majority, entries that reach only one follower, a leader that crashes with entries
 //! on few servers, two servers that are leaders in turn. The sequences use knowledge of the protocol and no knowledge
 //! of the bugs.
+//!
+//! Each sequence is a method that returns its first action, and queues the later steps as [`Aim`]s. An aim becomes an
+//! action only when its turn comes, because it may refer to a message that does not exist yet.
 
 use alloc::vec::Vec;
 
@@ -16,16 +19,19 @@ use raft_sim_scenario::budget::{Budget, Fault};
 use raft_sim_scenario::{Action, Protocol, Reconfiguration, Who};
 
 use super::draw;
-use super::walk::{Walk, is_running_leader, may_stand, select, servers_flights};
+use super::walk::{Walk, is_running_leader, may_campaign, select, servers_flights};
 
 /// The values that clients write.
 const VALUES: [&str; 5] = ["1", "2", "3", "4", "5"];
+
+/// The maximum number of messages with which a follower catches up.
+const CATCH_UP_MESSAGES: u8 = 8;
 
 /// A planned step of a sequence. It is skipped if it is impossible when its turn comes.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Aim {
     /// The server's election timer expires.
-    Stand(ServerId),
+    Campaign(ServerId),
     /// The server's election timer expires, and just enough servers vote for it.
     Elect(ServerId),
     /// The leader sends heartbeats.
@@ -48,66 +54,77 @@ pub(crate) enum Aim {
     Crash(ServerId),
     Restart(ServerId),
     /// Simulated time passes.
-    Pass(Time),
+    Wait(Time),
     /// Time passes until the server's promise to vote only for its leader ends.
-    Outlast(ServerId),
+    OutlastLease(ServerId),
     /// A client writes at another leader.
     WriteElsewhere(ServerId),
     /// The server is isolated.
     Isolate(ServerId),
 }
 
-/// The sequences.
 impl Walk<'_> {
-    pub(crate) fn aim(&mut self, aims: impl IntoIterator<Item = Aim>) {
+    pub(crate) fn plan(&mut self, aims: impl IntoIterator<Item = Aim>) {
         self.aims.extend(aims);
     }
 
     /// A server starts an election, and just enough servers vote for it.
     pub(crate) fn elect(&mut self, world: &World) -> Option<Action> {
-        let id = self.any(world, |server| may_stand(world, server))?;
-        self.toward(Aim::Elect(id), world)
+        let id = self.pick_server(world, |server| may_campaign(world, server))?;
+        self.action_for(Aim::Elect(id), world)
     }
 
-    /// Requests just enough votes from servers that would grant them, if there are enough (§5.4.1).
-    fn elect_it(&mut self, id: ServerId, world: &World) -> Option<Action> {
-        let server = world.server(id).filter(|server| may_stand(world, server))?;
-        let members = server.view()?.members;
-        let need = members.voters.len() / 2;
-        let mut others: Vec<ServerId> = members.voters.iter().copied().filter(|other| *other != id).collect();
-        let (own, any_log) = (server.log().last(), world.protocol() == Protocol::MultiPaxos);
-        let would = |other: &ServerId| {
-            world.server(*other).is_some_and(|other| other.runs() && (any_log || other.log().last() <= own))
-        };
-        if others.iter().copied().filter(would).count() >= need {
-            others.retain(would);
-        }
-        while others.len() > need {
-            let place = self.chance.below(others.len() as u64) as usize;
-            others.swap_remove(place);
-        }
+    /// Returns the timeout of a server, and puts its vote requests and their replies before all other aims.
+    fn start_election(&mut self, id: ServerId, world: &World) -> Option<Action> {
+        let candidate = world.server(id).filter(|server| may_campaign(world, server))?;
+        let voters = self.pick_voters(candidate, world)?;
+
         let rounds = if world.settings().all().pre_vote { 2 } else { 1 };
-        // A follower that sees a newer term for the first time needs a second request.
         for _ in 0..rounds {
-            for other in others.iter().rev() {
-                self.aims.push_front(Aim::Newest(*other, id));
-                self.aims.push_front(Aim::Newest(id, *other));
+            for voter in voters.iter().rev() {
+                self.aims.push_front(Aim::Newest(*voter, id));
+                self.aims.push_front(Aim::Newest(id, *voter));
             }
         }
         Some(Action::Timeout(Who::Server(id)))
     }
 
-    fn catch_up(&mut self, leader: ServerId, other: ServerId, left: u8, world: &World) -> Option<Action> {
+    /// Picks just enough other voters for a majority, if possible among those that would grant their vote (§5.4.1).
+    fn pick_voters(&mut self, candidate: &Server, world: &World) -> Option<Vec<ServerId>> {
+        let members = candidate.view()?.members;
+        let needed = members.voters.len() / 2;
+        let mut voters: Vec<ServerId> = members.voters.iter().copied().filter(|id| *id != candidate.id).collect();
+
+        let log_end = candidate.log().last();
+        let ignores_logs = world.protocol() == Protocol::MultiPaxos;
+        let would_grant = |id: &ServerId| {
+            world.server(*id).is_some_and(|voter| voter.runs() && (ignores_logs || voter.log().last() <= log_end))
+        };
+        if voters.iter().copied().filter(would_grant).count() >= needed {
+            voters.retain(would_grant);
+        }
+
+        while voters.len() > needed {
+            let index = self.chance.below(voters.len() as u64) as usize;
+            voters.swap_remove(index);
+        }
+        Some(voters)
+    }
+
+    /// Returns one action of an [`Aim::CatchUp`], and queues the rest.
+    fn catch_up(&mut self, leader: ServerId, follower: ServerId, left: u8, world: &World) -> Option<Action> {
         let server = world.server(leader).filter(|server| server.runs())?;
-        let known = server.view()?.followers.iter().find(|known| known.server == other)?;
-        if left == 0 || known.matched >= server.log().last_index() {
+        let progress = server.view()?.followers.iter().find(|progress| progress.server == follower)?;
+        if left == 0 || progress.matched >= server.log().last_index() {
             return None;
         }
-        self.aims.push_front(Aim::CatchUp(leader, other, left - 1));
-        let (one, two) = (Place::Server(leader), Place::Server(other));
-        let between = |flight: &&Flight| [(one, two), (two, one)].contains(&(flight.from, flight.to));
-        let said = |flight: &&Flight| matches!(&flight.parcel, Parcel::Raft(said) if said.term == server.term());
-        match servers_flights(world).filter(between).find(said) {
+        self.aims.push_front(Aim::CatchUp(leader, follower, left - 1));
+
+        let (one, two) = (Place::Server(leader), Place::Server(follower));
+        let is_between = |flight: &&Flight| [(one, two), (two, one)].contains(&(flight.from, flight.to));
+        let is_of_term =
+            |flight: &&Flight| matches!(&flight.parcel, Parcel::Raft(envelope) if envelope.term == server.term());
+        match servers_flights(world).filter(is_between).find(is_of_term) {
             Some(flight) => select(world, flight).map(Action::Deliver),
             None => Some(Action::Heartbeat(Who::Server(leader))),
         }
@@ -115,100 +132,106 @@ impl Walk<'_> {
 
     /// A leader's entries reach one follower, and the leader receives the acknowledgement.
     pub(crate) fn replicate(&mut self, world: &World) -> Option<Action> {
-        let leader = self.any(world, is_running_leader)?;
-        let other = self.any(world, |server| server.id != leader && server.runs())?;
+        let leader = self.pick_server(world, is_running_leader)?;
+        let other = self.pick_server(world, |server| server.id != leader && server.runs())?;
+
+        match self.chance.below(3) {
+            0 => self.plan([Aim::Write(leader)]),
+            1 => self.plan([Aim::Heartbeat(leader)]),
+            _ => {}
+        }
         let there_and_back = [Aim::Newest(leader, other), Aim::Newest(other, leader)];
-        let first = self.chance.below(3);
-        if first == 0 {
-            self.aim([Aim::Write(leader)]);
-        }
-        if first == 1 {
-            self.aim([Aim::Heartbeat(leader)]);
-        }
-        self.aim(there_and_back);
+        self.plan(there_and_back);
         if self.chance.once_in(2) {
-            self.aim(there_and_back);
+            self.plan(there_and_back);
         }
+
         let next = self.aims.pop_front()?;
-        self.toward(next, world)
+        self.action_for(next, world)
     }
 
     /// A leader accepts a write and crashes, before or after one follower has it. Another server becomes leader.
     pub(crate) fn leader_fails(&mut self, world: &World) -> Option<Action> {
-        let leader = self.any(world, is_running_leader)?;
-        let other = self.any(world, |server| server.id != leader && server.runs())?;
+        let leader = self.pick_server(world, is_running_leader)?;
+        let other = self.pick_server(world, |server| server.id != leader && server.runs())?;
         if self.chance.once_in(2) {
-            self.aim([Aim::Newest(leader, other), Aim::Newest(other, leader)]);
+            self.plan([Aim::Newest(leader, other), Aim::Newest(other, leader)]);
         }
-        self.aim([Aim::Crash(leader)]);
-        let next = self.any(world, |server| server.id != leader && server.runs())?;
-        let voter = self.any(world, |server| server.id != leader && server.id != next)?;
+        self.plan([Aim::Crash(leader)]);
+
+        let next = self.pick_server(world, |server| server.id != leader && server.runs())?;
+        let voter = self.pick_server(world, |server| server.id != leader && server.id != next)?;
         if self.chance.once_in(2) {
-            self.aim([Aim::Restart(leader)]);
+            self.plan([Aim::Restart(leader)]);
         }
-        self.aim([Aim::Stand(next), Aim::Newest(next, voter), Aim::Newest(voter, next)]);
-        self.toward(Aim::Write(leader), world)
+        self.plan([Aim::Campaign(next), Aim::Newest(next, voter), Aim::Newest(voter, next)]);
+        self.action_for(Aim::Write(leader), world)
     }
 
     /// Two servers are leaders in turn, and their entries reach few other servers (Figures 7 and 8).
     pub(crate) fn take_turns(&mut self, world: &World, budget: &Budget) -> Option<Action> {
-        let one = self.any(world, Server::runs)?;
-        let two = self.any(world, |server| server.id != one && server.runs())?;
-        let changes = budget.left(Fault::Change) > 1 && self.chance.once_in(2);
+        let one = self.pick_server(world, Server::runs)?;
+        let two = self.pick_server(world, |server| server.id != one && server.runs())?;
+        let changes_members = budget.left(Fault::Change) > 1 && self.chance.once_in(2);
+
         for turn in 0..2 + self.chance.below(3) {
-            let (leads, other) = if turn % 2 == 0 { (one, two) } else { (two, one) };
+            let (leader, other) = if turn % 2 == 0 { (one, two) } else { (two, one) };
+
             // The old leader restarts, learns of the new leader, or knows nothing yet.
+            let has_led = turn >= 2;
             match self.chance.below(4) {
-                _ if turn < 2 => {}
-                0 | 1 => self.aim([Aim::Crash(leads), Aim::Restart(leads)]),
-                2 => self.aim([Aim::Oldest(other, leads)]),
+                0 | 1 if has_led => self.plan([Aim::Crash(leader), Aim::Restart(leader)]),
+                2 if has_led => self.plan([Aim::Oldest(other, leader)]),
                 _ => {}
             }
+
             // The first election can fail, because votes of its term may already be given.
-            self.aim([Aim::Elect(leads), Aim::Elect(leads)]);
-            if changes && self.chance.below(3) > 0 {
-                self.aim([Aim::Change(leads)]);
+            self.plan([Aim::Elect(leader), Aim::Elect(leader)]);
+            if changes_members && self.chance.below(3) > 0 {
+                self.plan([Aim::Change(leader)]);
             } else {
                 let writes = self.chance.below(3) as usize;
-                self.aim([Aim::Write(leads); 2].into_iter().take(writes));
+                self.plan([Aim::Write(leader); 2].into_iter().take(writes));
             }
-            self.reaches_few(leads, world);
+            self.plan_catch_ups(leader, world);
         }
+
         let next = self.aims.pop_front()?;
-        self.toward(next, world)
+        self.action_for(next, world)
     }
 
-    /// Only the later of two entries reaches a follower of Multi-Paxos, or only its leader has forgotten them. Then more
-    /// elections follow.
+    /// Only the later of two entries reaches a follower of Multi-Paxos, or only its leader has forgotten them. Then
+    /// more elections follow.
     pub(crate) fn uneven_logs(&mut self, world: &World) -> Option<Action> {
-        let first = self.any(world, Server::runs)?;
-        let other = self.any(world, |server| server.id != first && server.runs())?;
-        self.aim([
-            Aim::CatchUp(first, other, 8),
+        let first = self.pick_server(world, Server::runs)?;
+        let other = self.pick_server(world, |server| server.id != first && server.runs())?;
+
+        self.plan([
+            Aim::CatchUp(first, other, CATCH_UP_MESSAGES),
             Aim::WriteMore(first),
             Aim::WriteMore(first),
             Aim::Newest(first, other),
         ]);
+
         let second = if self.chance.once_in(2) { first } else { other };
-        self.aim([Aim::Crash(first), Aim::Restart(first), Aim::Elect(second), Aim::WriteMore(second)]);
-        self.reaches_few(second, world);
-        self.aim([Aim::Elect(first), Aim::Elect(first)]);
-        self.toward(Aim::Elect(first), world)
+        self.plan([Aim::Crash(first), Aim::Restart(first), Aim::Elect(second), Aim::WriteMore(second)]);
+        self.plan_catch_ups(second, world);
+        self.plan([Aim::Elect(first), Aim::Elect(first)]);
+        self.action_for(Aim::Elect(first), world)
     }
 
     /// None, one or some of the other servers catch up with a leader.
-    fn reaches_few(&mut self, leader: ServerId, world: &World) {
-        const MESSAGES: u8 = 8;
+    fn plan_catch_ups(&mut self, leader: ServerId, world: &World) {
         match self.chance.below(3) {
             0 => {}
             1 => {
-                let other = self.any(world, |server| server.id != leader);
-                self.aim(other.map(|other| Aim::CatchUp(leader, other, MESSAGES)));
+                let other = self.pick_server(world, |server| server.id != leader);
+                self.plan(other.map(|other| Aim::CatchUp(leader, other, CATCH_UP_MESSAGES)));
             }
             _ => {
                 for server in world.servers().iter().filter(|server| server.id != leader) {
                     if self.chance.once_in(2) {
-                        self.aim([Aim::CatchUp(leader, server.id, MESSAGES)]);
+                        self.plan([Aim::CatchUp(leader, server.id, CATCH_UP_MESSAGES)]);
                     }
                 }
             }
@@ -217,68 +240,76 @@ impl Walk<'_> {
 
     /// A new leader confirms a write to a client. Then a client reads at the old leader.
     pub(crate) fn read_at_an_old_leader(&mut self, world: &World) -> Option<Action> {
-        let old = self.any(world, is_running_leader)?;
-        let new = self.any(world, |server| server.id != old && server.runs())?;
-        let voter = self.any(world, |server| ![old, new].contains(&server.id) && server.runs())?;
-        self.aim([Aim::Newest(new, voter), Aim::Newest(voter, new)]);
-        self.aim([Aim::Write(new), Aim::Newest(new, voter), Aim::Newest(voter, new)]);
-        self.aim([Aim::Newest(new, voter), Aim::Newest(voter, new), Aim::Read(old)]);
-        self.toward(Aim::Stand(new), world)
+        let old = self.pick_server(world, is_running_leader)?;
+        let new = self.pick_server(world, |server| server.id != old && server.runs())?;
+        let voter = self.pick_server(world, |server| ![old, new].contains(&server.id) && server.runs())?;
+
+        self.plan([Aim::Newest(new, voter), Aim::Newest(voter, new)]);
+        self.plan([Aim::Write(new), Aim::Newest(new, voter), Aim::Newest(voter, new)]);
+        self.plan([Aim::Newest(new, voter), Aim::Newest(voter, new), Aim::Read(old)]);
+        self.action_for(Aim::Campaign(new), world)
     }
 
     /// Mostly adds or removes one voter of the leader's configuration, which needs no joint consensus (thesis §4.1).
-    fn one_more_or_less(&mut self, leader: ServerId, world: &World) -> Reconfiguration {
+    fn draw_change(&mut self, leader: ServerId, world: &World) -> Reconfiguration {
         let servers = world.servers();
         if self.chance.once_in(4) {
             return draw::change(self.chance, servers.len() as u64);
         }
+
         let id = servers[self.chance.below(servers.len() as u64) as usize].id;
-        let votes = world.server(leader).and_then(Server::view).is_some_and(|view| view.members.voters.contains(&id));
-        if votes { Reconfiguration::Remove(Who::Server(id)) } else { Reconfiguration::Add(Who::Server(id)) }
+        let is_voter =
+            world.server(leader).and_then(Server::view).is_some_and(|view| view.members.voters.contains(&id));
+        if is_voter { Reconfiguration::Remove(Who::Server(id)) } else { Reconfiguration::Add(Who::Server(id)) }
     }
 
     /// A leader loses the connection to one other server or to all. The others elect a new leader, a client writes
     /// there, and another client reads at the old leader (thesis §6.4.1).
-    pub(crate) fn out_of_touch(&mut self, world: &World) -> Option<Action> {
-        let old = self.any(world, is_running_leader)?;
-        let other = self.any(world, |server| server.id != old && server.runs())?;
-        let mut pass = |millis: &[u64]| Aim::Pass(Time::millis(*self.chance.pick(millis)));
-        let (little, elected, told) = (pass(&[0, 1, 5, 20, 50]), pass(&[2, 5, 20, 50]), pass(&[5, 10, 30, 60]));
-        let with_one_first = self.chance.once_in(2);
-        self.aim([Aim::Outlast(other), if with_one_first { Aim::Isolate(old) } else { little }]);
-        self.aim([Aim::Stand(other), elected, Aim::WriteElsewhere(old), told, Aim::Read(old)]);
-        match with_one_first {
+    pub(crate) fn cut_off_leader(&mut self, world: &World) -> Option<Action> {
+        let old = self.pick_server(world, is_running_leader)?;
+        let other = self.pick_server(world, |server| server.id != old && server.runs())?;
+
+        let mut draw_wait = |millis: &[u64]| Aim::Wait(Time::millis(*self.chance.pick(millis)));
+        let before_election = draw_wait(&[0, 1, 5, 20, 50]);
+        let before_write = draw_wait(&[2, 5, 20, 50]);
+        let before_read = draw_wait(&[5, 10, 30, 60]);
+        let cuts_one_link_first = self.chance.once_in(2);
+
+        self.plan([Aim::OutlastLease(other), if cuts_one_link_first { Aim::Isolate(old) } else { before_election }]);
+        self.plan([Aim::Campaign(other), before_write, Aim::WriteElsewhere(old), before_read, Aim::Read(old)]);
+        match cuts_one_link_first {
             true => Some(Action::Cut { from: Who::Server(old), to: Who::Server(other), both: true }),
-            false => self.toward(Aim::Isolate(old), world),
+            false => self.action_for(Aim::Isolate(old), world),
         }
     }
 
-    /// Returns the next action towards an aim.
-    pub(crate) fn toward(&mut self, aim: Aim, world: &World) -> Option<Action> {
-        let up = |id| world.server(id).is_some_and(Server::runs);
+    /// Returns the next action towards an aim; `None` if it is impossible now.
+    pub(crate) fn action_for(&mut self, aim: Aim, world: &World) -> Option<Action> {
+        let runs = |id| world.server(id).is_some_and(Server::runs);
         let leads = |id| world.server(id).is_some_and(is_running_leader);
+
         match aim {
-            Aim::Stand(id) => world
+            Aim::Campaign(id) => world
                 .server(id)
-                .is_some_and(|server| may_stand(world, server))
+                .is_some_and(|server| may_campaign(world, server))
                 .then_some(Action::Timeout(Who::Server(id))),
-            Aim::Elect(id) => self.elect_it(id, world),
+            Aim::Elect(id) => self.start_election(id, world),
             Aim::Change(id) => leads(id).then(|| {
-                let change = self.one_more_or_less(id, world);
+                let change = self.draw_change(id, world);
                 Action::Reconfigure { change, via: Some(Who::Server(id)) }
             }),
             Aim::Heartbeat(id) => leads(id).then_some(Action::Heartbeat(Who::Server(id))),
-            Aim::Crash(id) => up(id).then_some(Action::Crash(Who::Server(id))),
+            Aim::Crash(id) => runs(id).then_some(Action::Crash(Who::Server(id))),
             Aim::Restart(id) => {
                 world.server(id).is_some_and(|server| !server.is_up()).then_some(Action::Restart(Who::Server(id)))
             }
             Aim::Isolate(id) => Some(Action::Isolate(Who::Server(id))),
             Aim::WriteElsewhere(id) => {
                 let others = world.servers().iter().filter(|server| server.id != id && is_running_leader(server));
-                self.toward(Aim::Write(others.max_by_key(|server| server.term())?.id), world)
+                self.action_for(Aim::Write(others.max_by_key(|server| server.term())?.id), world)
             }
             // The schedule needs an action after the wait. The minimiser removes this note.
-            Aim::Pass(_) | Aim::Outlast(_) => Some(Action::Note("later".into())),
+            Aim::Wait(_) | Aim::OutlastLease(_) => Some(Action::Note("later".into())),
             Aim::Newest(from, to) => select(world, on_link(world, from, to).last()?).map(Action::Deliver),
             Aim::Oldest(from, to) => select(world, on_link(world, from, to).next()?).map(Action::Deliver),
             Aim::CatchUp(leader, other, left) => self.catch_up(leader, other, left, world),
@@ -287,23 +318,24 @@ impl Walk<'_> {
                 let by = world.clients().iter().find(is_free)?.id;
                 let value = (*self.chance.pick(&VALUES)).into();
                 let operation = Operation::Set { key: "x".into(), value };
-                up(id).then_some(Action::Request { operation, to: Some(Who::Server(id)), by: Some(by) })
+                runs(id).then_some(Action::Request { operation, to: Some(Who::Server(id)), by: Some(by) })
             }
             Aim::Read(id) => {
+                // C2 reads if it exists, because C1 may be busy with a write.
                 let by = ClientId(world.clients().len().min(2) as u32);
                 let operation = Operation::Get { key: "x".into() };
-                up(id).then_some(Action::Request { operation, to: Some(Who::Server(id)), by: Some(by) })
+                runs(id).then_some(Action::Request { operation, to: Some(Who::Server(id)), by: Some(by) })
             }
         }
     }
 }
 
 /// Returns the time that an aim waits before an action.
-pub(crate) fn passes(aim: Aim, world: &World) -> Time {
-    let promise = |id| world.server(id)?.other_timers().find(|(timer, _)| *timer == Timer::Lease);
+pub(crate) fn wait_before(aim: Aim, world: &World) -> Time {
+    let lease = |id| world.server(id)?.other_timers().find(|(timer, _)| *timer == Timer::Lease);
     match aim {
-        Aim::Pass(time) => time,
-        Aim::Outlast(id) => promise(id).map_or(Time::ZERO, |(_, due)| due.since(world.now()) + Time(1)),
+        Aim::Wait(time) => time,
+        Aim::OutlastLease(id) => lease(id).map_or(Time::ZERO, |(_, due)| due.since(world.now()) + Time(1)),
         _ => Time::ZERO,
     }
 }

@@ -4,6 +4,8 @@
 //! mark of the same server. An abstract state contains the properties of each server that matter for Raft's rules,
 //! without names and numbers: its role, the relation of its term and log to the others, and its unfinished disk writes.
 //! Exchanging two servers does not change it.
+//!
+//! Distances and counts are capped, so that few states exist: a log that lacks 3 entries equals one that lacks 30.
 
 use alloc::boxed::Box;
 use core::hash::Hasher;
@@ -33,11 +35,12 @@ impl SeenNumbers {
 
     /// Adds a number. Returns true if it is new.
     fn add(&mut self, number: u64) -> bool {
-        let place = (number % BITS as u64) as usize;
-        let (word, bit) = (place / 64, 1 << (place % 64));
+        let index = (number % BITS as u64) as usize;
+        let (word, bit) = (index / 64, 1 << (index % 64));
         if self.bits[word] & bit != 0 {
             return false;
         }
+
         self.bits[word] |= bit;
         self.count += 1;
         true
@@ -47,7 +50,7 @@ impl SeenNumbers {
 /// Everything that the search has seen.
 #[derive(Clone, Debug)]
 pub(crate) struct Coverage {
-    ways: SeenNumbers,
+    transitions: SeenNumbers,
     states: SeenNumbers,
 }
 
@@ -58,67 +61,60 @@ pub(crate) enum Novelty {
     /// A new abstract state.
     State,
     /// A new mark or transition.
-    Way,
+    Transition,
 }
 
 impl Coverage {
     pub(crate) fn new() -> Coverage {
-        Coverage { ways: SeenNumbers::new(), states: SeenNumbers::new() }
+        Coverage { transitions: SeenNumbers::new(), states: SeenNumbers::new() }
     }
 
     /// Returns the numbers of transitions and states.
     pub(crate) fn counts(&self) -> (u64, u64) {
-        (self.ways.count, self.states.count)
+        (self.transitions.count, self.states.count)
     }
 
     /// Adds a world and the marks that led to it, and clears the marks.
-    pub(crate) fn look(&mut self, world: &World, marks: &mut Marks) -> Novelty {
-        let mut news = Novelty::None;
-        for place in 0..marks.made.len() {
-            let (server, mark) = marks.made[place];
-            let before =
-                marks.made[..place].iter().rev().find(|(other, _)| *other == server).map_or(0, |(_, mark)| *mark);
-            if self.ways.add(mix(before).wrapping_add(mark)) {
-                news = Novelty::Way;
+    pub(crate) fn record(&mut self, world: &World, marks: &mut Marks) -> Novelty {
+        let mut novelty = Novelty::None;
+        for (index, &(server, mark)) in marks.made.iter().enumerate() {
+            let previous = marks.made[..index].iter().rfind(|(other, _)| *other == server);
+            let previous_mark = previous.map_or(0, |(_, mark)| *mark);
+            if self.transitions.add(mix(previous_mark).wrapping_add(mark)) {
+                novelty = Novelty::Transition;
             }
         }
         marks.made.clear();
-        if self.states.add(abstract_state(world)) && news == Novelty::None {
-            news = Novelty::State;
+
+        if self.states.add(abstract_state(world)) && novelty == Novelty::None {
+            novelty = Novelty::State;
         }
-        news
+        novelty
     }
 }
 
+/// Scrambles the bits of a number, as a cheap hash function.
 fn mix(number: u64) -> u64 {
     let z = (number ^ (number >> 31)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
     z ^ (z >> 29)
 }
 
-/// Returns the abstract state of a world.
+/// Returns the hash of a world's abstract state.
 fn abstract_state(world: &World) -> u64 {
     let servers = world.servers();
-    let Some(first) = servers.first() else { return 0 };
-    let (mut newest, mut best, mut truth) = (first.term(), first.log().last(), first.log());
-    for server in &servers[1..] {
-        let last = server.log().last();
-        newest = newest.max(server.term());
-        if last > best {
-            (best, truth) = (last, server.log());
-        }
-    }
-    let committed = world.checker().committed();
-    let among = ClusterMaxima { newest, best, truth, committed };
+    let Some(maxima) = ClusterMaxima::of(world) else { return 0 };
+
     // The sum does not depend on the order of the servers.
-    let sum = servers.iter().map(|server| abstract_server(server, &among)).fold(0u64, u64::wrapping_add);
-    let old = world.network().held.iter().any(|flight| match &flight.parcel {
-        Parcel::Raft(envelope) => envelope.term < newest,
+    let sum = servers.iter().map(|server| abstract_server(server, &maxima)).fold(0u64, u64::wrapping_add);
+    let holds_stale_message = world.network().held.iter().any(|flight| match &flight.parcel {
+        Parcel::Raft(envelope) => envelope.term < maxima.newest_term,
         _ => false,
     });
+
     let mut digest = Digest::new();
     digest.write_u64(sum);
-    digest.write_u8(u8::from(old) | u8::from(overrates(servers, newest)) << 1);
-    digest.write_u64(committed.0.min(4));
+    digest.write_u8(u8::from(holds_stale_message) | u8::from(has_wrong_match_index(servers, maxima.newest_term)) << 1);
+    digest.write_u64(maxima.committed.0.min(4));
     if world.settings().all().reads != Reads::Log {
         digest.write_u64(servers.iter().map(|server| server.pending_reads() as u64).sum::<u64>().min(2));
     }
@@ -126,15 +122,17 @@ fn abstract_state(world: &World) -> u64 {
 }
 
 /// Returns true if the newest leader overestimates how far a follower's log matches its own.
-fn overrates(servers: &[Server], newest: Term) -> bool {
-    let nodes = servers.iter().filter_map(|server| server.process()).map(|process| &process.node);
-    let leader = nodes.into_iter().find(|node| node.role() == RoleName::Leader && node.brief().term == newest);
+fn has_wrong_match_index(servers: &[Server], newest_term: Term) -> bool {
+    let mut nodes = servers.iter().filter_map(|server| server.process()).map(|process| &process.node);
+    let leader = nodes.find(|node| node.role() == RoleName::Leader && node.brief().term == newest_term);
     let Some(leader) = leader else { return false };
-    let log = leader.log();
-    leader.view_in_place().followers.iter().any(|known| {
-        let own = servers.iter().find(|server| server.id == known.server).map(Server::log);
-        let told = |own: &&Log| known.matched >= own.base().index.max(log.base().index);
-        own.filter(told).is_some_and(|own| own.term(known.matched) != log.term(known.matched))
+
+    let leader_log = leader.log();
+    leader.view_in_place().followers.iter().any(|progress| {
+        let Some(follower) = servers.iter().find(|server| server.id == progress.server) else { return false };
+        let follower_log = follower.log();
+        let is_compacted = progress.matched < follower_log.base().index.max(leader_log.base().index);
+        !is_compacted && follower_log.term(progress.matched) != leader_log.term(progress.matched)
     })
 }
 
@@ -154,31 +152,58 @@ impl Bits {
 
 /// The values with which each server is compared.
 struct ClusterMaxima<'a> {
-    newest: Term,
+    newest_term: Term,
     /// The end of the most up-to-date log.
-    best: Position,
-    truth: &'a Log,
+    best_end: Position,
+    best_log: &'a Log,
     committed: Index,
 }
 
-fn abstract_server(server: &Server, among: &ClusterMaxima<'_>) -> u64 {
-    let ClusterMaxima { newest, best, truth, committed } = *among;
+impl ClusterMaxima<'_> {
+    /// Returns `None` for a world without servers.
+    fn of(world: &World) -> Option<ClusterMaxima<'_>> {
+        let (first, others) = world.servers().split_first()?;
+        let mut maxima = ClusterMaxima {
+            newest_term: first.term(),
+            best_end: first.log().last(),
+            best_log: first.log(),
+            committed: world.checker().committed(),
+        };
+
+        for server in others {
+            maxima.newest_term = maxima.newest_term.max(server.term());
+            let end = server.log().last();
+            if end > maxima.best_end {
+                maxima.best_end = end;
+                maxima.best_log = server.log();
+            }
+        }
+        Some(maxima)
+    }
+}
+
+fn abstract_server(server: &Server, maxima: &ClusterMaxima<'_>) -> u64 {
+    let ClusterMaxima { newest_term, best_end, best_log, committed } = *maxima;
     let mut bits = Bits(1);
     let process = server.process();
     let last = server.log().last();
+
     // Another order of the conditions or the roles would change the schedule of each seed.
     bits.add(2, server.condition() as u64);
-    bits.add(2, (newest.0 - server.term().0).min(3));
-    bits.add(2, (best.term.0 - last.term.0).min(3));
-    bits.add(2, best.index.0.saturating_sub(last.index.0).min(3));
+    bits.add(2, (newest_term.0 - server.term().0).min(3));
+    bits.add(2, (best_end.term.0 - last.term.0).min(3));
+    bits.add(2, best_end.index.0.saturating_sub(last.index.0).min(3));
     bits.flag(last.index >= committed);
     // True if the log matches the most up-to-date log at its end.
-    let agrees = last == best || truth.term(last.index).is_none_or(|term| term == last.term);
+    let agrees = last == best_end || best_log.term(last.index).is_none_or(|term| term == last.term);
     bits.flag(agrees);
+
+    // A server that is down has only its disk.
     let Some(process) = process else {
         bits.flag(server.disk().state.voted_for.is_some());
         return mix(bits.0);
     };
+
     let view = process.node.view_in_place();
     bits.flag(view.voted_for.is_some());
     bits.add(2, view.role as u64);
@@ -190,8 +215,10 @@ fn abstract_server(server: &Server, among: &ClusterMaxima<'_>) -> u64 {
     bits.flag(view.members_index > view.commit);
     bits.flag(view.snapshot.index.0 > 0);
     bits.add(4, view.votes.len() as u64);
+
+    // The progress of replication. A follower has no stream (0), or one that has verified some (1) or all (2) entries.
     bits.add(2, view.stream.map_or(0, |(_, verified)| 1 + u64::from(verified >= last.index)));
-    let known = view.followers.iter().filter(|follower| follower.matched >= last.index).count();
-    bits.add(4, known as u64);
+    let caught_up = view.followers.iter().filter(|follower| follower.matched >= last.index).count();
+    bits.add(4, caught_up as u64);
     mix(mix(bits.0))
 }

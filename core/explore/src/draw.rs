@@ -1,5 +1,8 @@
 //! Random settings, faults, requests and changes of a cluster. The random schedules of the tests and the explorer use
 //! the same lists.
+//!
+//! In each `match` on a random number, the count of an arm's numbers is its weight. If the arm's guard fails, the last
+//! arm applies.
 
 use alloc::format;
 use alloc::string::String;
@@ -41,11 +44,6 @@ fn draw(setting: &Setting, chance: &mut Chance) -> String {
     format!("set {} {}", setting.name, chance.pick(setting.draws))
 }
 
-/// Parses the speed of a clock.
-fn pace(text: &str) -> Pace {
-    Pace::parse(text).unwrap_or(Pace::TRUE)
-}
-
 /// The servers that are paused or down, so that only possible actions are drawn.
 #[derive(Clone, Debug, Default)]
 pub struct Idle {
@@ -64,27 +62,28 @@ pub fn server(number: u64) -> Who {
 pub fn fault(chance: &mut Chance, servers: u64, paces: &[&str], idle: &mut Idle) -> Action {
     let number = 1 + chance.below(servers);
     let other = if servers > 1 { 1 + (number + chance.below(servers - 1)) % servers } else { number };
-    let runs = !idle.down.contains(&number) && !idle.paused.contains(&number);
+    let is_running = !idle.down.contains(&number) && !idle.paused.contains(&number);
+
     match chance.below(18) {
-        0 | 1 if runs => {
+        0 | 1 if is_running => {
             idle.down.push(number);
             Action::Crash(server(number))
         }
         2 | 3 if !idle.down.is_empty() => {
-            let place = chance.below(idle.down.len() as u64) as usize;
-            Action::Restart(server(idle.down.remove(place)))
+            let index = chance.below(idle.down.len() as u64) as usize;
+            Action::Restart(server(idle.down.remove(index)))
         }
-        4 if runs => {
+        4 if is_running => {
             idle.paused.push(number);
             Action::Pause(server(number))
         }
         5 if !idle.paused.is_empty() => {
-            let place = chance.below(idle.paused.len() as u64) as usize;
-            Action::Resume(server(idle.paused.remove(place)))
+            let index = chance.below(idle.paused.len() as u64) as usize;
+            Action::Resume(server(idle.paused.remove(index)))
         }
         6 if number != other => Action::Cut { from: server(number), to: server(other), both: false },
         7 => {
-            let part: Vec<Who> = (1..=servers).filter(|_| chance.below(2) == 0).map(server).collect();
+            let part = subset(chance, servers);
             if part.is_empty() || part.len() as u64 == servers {
                 Action::Heal(Heal::All)
             } else {
@@ -92,10 +91,21 @@ pub fn fault(chance: &mut Chance, servers: u64, paces: &[&str], idle: &mut Idle)
             }
         }
         8 => Action::Heal(Heal::All),
-        9 => Action::Clock(server(number), pace(chance.pick::<&str>(paces))),
+        9 => Action::Clock(server(number), Pace::parse(chance.pick::<&str>(paces)).unwrap_or(Pace::TRUE)),
         10 => slow_disk(number, Time::millis(*chance.pick(&[0, 3, 30]))),
         _ => request(chance, servers),
     }
+}
+
+/// Chooses each server with a probability of one half.
+fn subset(chance: &mut Chance, servers: u64) -> Vec<Who> {
+    let mut chosen = Vec::new();
+    for number in 1..=servers {
+        if chance.once_in(2) {
+            chosen.push(server(number));
+        }
+    }
+    chosen
 }
 
 fn slow_disk(number: u64, fsync: Time) -> Action {
@@ -106,23 +116,24 @@ fn slow_disk(number: u64, fsync: Time) -> Action {
 pub fn request(chance: &mut Chance, servers: u64) -> Action {
     let key = *chance.pick(&["x", "x", "y"]);
     let by = ClientId(1 + chance.below(4) as u32);
-    let asks = |operation, to| Action::Request { operation, to, by: Some(by) };
+    let request = |operation, to| Action::Request { operation, to, by: Some(by) };
     let value = |n: u64| -> alloc::sync::Arc<str> { format!("{n}").into() };
     let key = || key.into();
+
     match chance.below(8) {
-        0 => asks(Operation::Get { key: key() }, None),
+        0 => request(Operation::Get { key: key() }, None),
         1 => {
             let to = server(1 + chance.below(servers));
-            asks(Operation::Get { key: key() }, Some(to))
+            request(Operation::Get { key: key() }, Some(to))
         }
-        2 => asks(Operation::Append { key: key(), value: value(chance.below(10)) }, None),
+        2 => request(Operation::Append { key: key(), value: value(chance.below(10)) }, None),
         3 => {
             let (expected, new) = (value(chance.below(4)), value(chance.below(4)));
-            asks(Operation::Cas { key: key(), expected, value: new }, None)
+            request(Operation::Cas { key: key(), expected, value: new }, None)
         }
-        4 => asks(Operation::Delete { key: key() }, None),
+        4 => request(Operation::Delete { key: key() }, None),
         5 => Action::Retry(by),
-        _ => asks(Operation::Set { key: key(), value: value(chance.below(4)) }, None),
+        _ => request(Operation::Set { key: key(), value: value(chance.below(4)) }, None),
     }
 }
 
@@ -134,7 +145,7 @@ pub fn change(chance: &mut Chance, servers: u64) -> Reconfiguration {
         3 => Reconfiguration::Remove(server(number)),
         4 => Reconfiguration::Promote(server(number)),
         _ => {
-            let mut voters: Vec<Who> = (1..=servers).filter(|_| chance.below(2) == 0).map(server).collect();
+            let mut voters = subset(chance, servers);
             if voters.is_empty() {
                 voters.push(server(number));
             }

@@ -26,8 +26,10 @@ mod coverage;
 mod search;
 mod minimise;
 mod simpler;
+mod fewer_servers;
 mod report;
 mod trials;
+mod liveness;
 
 #[cfg(test)]
 mod tests;

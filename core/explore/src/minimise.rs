@@ -1,5 +1,8 @@
-//! The minimiser: removes the unnecessary parts of a schedule. It tries servers, then operations, then simpler actions,
-//! then times, then settings, and repeats this until no single part can be removed.
+//! The minimiser: removes the unnecessary parts of a schedule.
+//!
+//! It replays one smaller candidate at a time, and keeps the candidate if it still reaches the goal. A *round* goes
+//! through all stages: servers, operations, simpler actions, waits, and the header. Rounds repeat until one changes
+//! nothing. The position in a round is a value, [`Stage`], so that the caller can pause after any candidate.
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -11,32 +14,34 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_scenario::Scenario;
 
+use super::fewer_servers::fewer_servers;
 use super::play::{Goal, Op, Play};
 use super::search::Found;
-use super::simpler::{fewer_servers, simpler, without};
+use super::simpler::{HeaderPart, simpler_actions};
 
 /// The additional time that a shorter schedule may take until the violation.
 const GRACE: Time = Time::millis(100);
 
 /// The waits that are tried in place of longer ones.
-const SHORT: [Time; 5] = [Time::ZERO, Time::millis(1), Time::millis(10), Time::millis(50), Time::millis(100)];
+const SHORT_WAITS: [Time; 5] = [Time::ZERO, Time::millis(1), Time::millis(10), Time::millis(50), Time::millis(100)];
 
 /// Clusters of up to this size count as equally small, because three servers are easy to follow.
 const FEW_SERVERS: usize = 3;
 
 /// A schedule that is being minimised.
 pub struct Minimiser {
+    /// The world in which the schedule starts, if it is not the start of the scenario. It fixes servers and header.
     from: Option<Box<World>>,
     goal: Goal,
     promise: Option<SafetyProperty>,
-    /// The current schedule.
-    now: Schedule,
+    current: Schedule,
     /// The original schedule. If servers were removed first, a second attempt starts from it, because it can lead to a
     /// shorter result.
-    found: Option<Schedule>,
+    original: Option<Schedule>,
     /// The result of the first attempt.
-    first: Option<Schedule>,
-    stage: MinimiserStage,
+    first_result: Option<Schedule>,
+    stage: Stage,
+    /// True if this round has changed the schedule.
     changed: bool,
     tests: u64,
     events: u64,
@@ -48,7 +53,7 @@ pub struct Minimiser {
 struct Schedule {
     scenario: Arc<Scenario>,
     ops: Vec<Op>,
-    /// The time until the end of the schedule.
+    /// The time from the last operation to the goal.
     tail: Time,
 }
 
@@ -57,27 +62,38 @@ impl Schedule {
         self.scenario.servers.len() + self.scenario.learners.len() + self.scenario.spares.len()
     }
 
-    /// Returns the weight of a schedule: number of operations, time, number of servers. More than a few servers count
-    /// first. A lower weight is better.
-    fn weight(&self) -> (usize, usize, Time, usize) {
-        let time = self.ops.iter().fold(self.tail, |sum, op| sum + op.wait);
-        (self.servers().max(FEW_SERVERS), self.ops.len(), time, self.servers())
+    fn weight(&self) -> Weight {
+        Weight {
+            extra_servers: self.servers().saturating_sub(FEW_SERVERS),
+            ops: self.ops.len(),
+            time: self.ops.iter().fold(self.tail, |sum, op| sum + op.wait),
+            servers: self.servers(),
+        }
     }
 }
 
-/// The next part to remove.
+/// The size of a schedule; lower is better. The derived order compares the fields from top to bottom.
+#[derive(PartialEq, PartialOrd)]
+struct Weight {
+    extra_servers: usize,
+    ops: usize,
+    time: Time,
+    servers: usize,
+}
+
+/// The next candidate. `at` is the index of an operation, and `nth` counts the alternatives.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum MinimiserStage {
+enum Stage {
     /// Use fewer servers.
     Servers { nth: usize },
     /// Remove this number of operations from this position on.
     Ops { size: usize, at: usize },
     /// Replace this operation by a simpler one.
-    Words { at: usize, nth: usize },
-    /// Shorten this wait. The wait after the last operation is the end of the schedule.
-    Times { at: usize, nth: usize },
+    Actions { at: usize, nth: usize },
+    /// Shorten the wait before this operation.
+    Waits { at: usize, nth: usize },
     /// Remove this part of the scenario's header.
-    Setup { nth: usize },
+    Header { nth: usize },
     /// No part can be removed.
     Done,
 }
@@ -85,33 +101,34 @@ enum MinimiserStage {
 impl Minimiser {
     /// Creates a minimiser for a schedule that was found.
     pub fn new(found: Found) -> Minimiser {
-        let now = Schedule { scenario: found.scenario, ops: found.ops, tail: Time::ZERO };
+        let current = Schedule { scenario: found.scenario, ops: found.ops, tail: Time::ZERO };
         let mut minimiser = Minimiser {
             from: found.from.map(Box::new),
             goal: found.goal,
             promise: found.promise,
-            now: now.clone(),
-            found: None,
-            first: None,
-            stage: MinimiserStage::Servers { nth: 0 },
+            current: current.clone(),
+            original: None,
+            first_result: None,
+            stage: Stage::Servers { nth: 0 },
             changed: false,
             tests: 0,
             events: 0,
             trace: Trace::silent(),
         };
+
         // Impossible operations are removed at once.
-        minimiser.accept(now);
-        minimiser.found = Some(minimiser.now.clone());
+        minimiser.try_schedule(current);
+        minimiser.original = Some(minimiser.current.clone());
         minimiser
     }
 
     /// Continues for about this number of events. Returns true if the schedule is minimal.
     pub fn run(&mut self, events: u64) -> bool {
         let until = self.events + events;
-        while self.stage != MinimiserStage::Done && self.events < until {
+        while self.stage != Stage::Done && self.events < until {
             self.stage = self.next(self.stage);
         }
-        self.stage == MinimiserStage::Done
+        self.stage == Stage::Done
     }
 
     /// Returns the remaining operations.
@@ -120,7 +137,10 @@ impl Minimiser {
     }
 
     fn best(&self) -> &Schedule {
-        self.first.as_ref().filter(|first| first.weight() <= self.now.weight()).unwrap_or(&self.now)
+        match &self.first_result {
+            Some(first) if first.weight() <= self.current.weight() => first,
+            _ => &self.current,
+        }
     }
 
     /// Returns the number of schedules that were tried, and the number of their events.
@@ -152,154 +172,169 @@ impl Minimiser {
         }
     }
 
-    fn next(&mut self, stage: MinimiserStage) -> MinimiserStage {
+    fn next(&mut self, stage: Stage) -> Stage {
         match stage {
-            MinimiserStage::Servers { nth } => self.fewer_servers(nth),
-            MinimiserStage::Ops { size, at } => self.fewer_ops(size, at),
-            MinimiserStage::Words { at, nth } => self.simpler_words(at, nth),
-            MinimiserStage::Times { at, nth } => self.shorter_times(at, nth),
-            MinimiserStage::Setup { nth } => self.smaller_setup(nth),
-            MinimiserStage::Done => MinimiserStage::Done,
+            Stage::Servers { nth } => self.fewer_servers(nth),
+            Stage::Ops { size, at } => self.fewer_ops(size, at),
+            Stage::Actions { at, nth } => self.simpler_action(at, nth),
+            Stage::Waits { at, nth } => self.shorter_wait(at, nth),
+            Stage::Header { nth } => self.smaller_header(nth),
+            Stage::Done => Stage::Done,
         }
     }
 
-    /// Replaces one server by another. This needs the operations of both, so it comes first.
-    fn fewer_servers(&mut self, nth: usize) -> MinimiserStage {
-        let Schedule { scenario, ops, tail } = &self.now;
-        let (fewer, tail) = (if self.from.is_some() { None } else { fewer_servers(scenario, ops, nth) }, *tail);
-        let Some(fewer) = fewer else {
+    /// Lets one server take over the actions of another. This needs the operations of both, so it comes first.
+    fn fewer_servers(&mut self, nth: usize) -> Stage {
+        let Schedule { scenario, ops, tail } = &self.current;
+        let way = if self.from.is_some() { None } else { fewer_servers(scenario, ops, nth) };
+        let Some(candidate) = way else {
             // If no server was removed, a second attempt has the same result.
-            let servers = self.now.servers();
-            self.found.take_if(|found| found.servers() == servers);
-            return self.all_ops();
+            let servers = self.current.servers();
+            self.original.take_if(|original| original.servers() == servers);
+            return self.first_ops_stage();
         };
-        let fewer = fewer.map(|(scenario, ops)| Schedule { scenario: Arc::new(scenario), ops, tail });
-        match fewer.is_some_and(|fewer| self.accept(fewer)) {
-            true => MinimiserStage::Servers { nth: 0 },
-            false => MinimiserStage::Servers { nth: nth + 1 },
+
+        if let Some((scenario, ops)) = candidate {
+            let smaller = Schedule { scenario: Arc::new(scenario), ops, tail: *tail };
+            if self.try_schedule(smaller) {
+                return Stage::Servers { nth: 0 };
+            }
         }
+        Stage::Servers { nth: nth + 1 }
     }
 
-    fn all_ops(&self) -> MinimiserStage {
-        MinimiserStage::Ops { size: self.now.ops.len().max(1), at: 0 }
+    fn first_ops_stage(&self) -> Stage {
+        Stage::Ops { size: self.current.ops.len().max(1), at: 0 }
     }
 
     /// Removes operations by delta debugging: halves, quarters, and so on, down to single operations.
-    fn fewer_ops(&mut self, size: usize, at: usize) -> MinimiserStage {
-        let Schedule { scenario, ops, tail } = self.now.clone();
+    fn fewer_ops(&mut self, size: usize, at: usize) -> Stage {
+        let Schedule { scenario, ops, tail } = self.current.clone();
         if at >= ops.len() {
             return match size {
-                0 | 1 => MinimiserStage::Words { at: 0, nth: 0 },
-                _ => MinimiserStage::Ops { size: size / 2, at: 0 },
+                0 | 1 => Stage::Actions { at: 0, nth: 0 },
+                _ => Stage::Ops { size: size / 2, at: 0 },
             };
         }
+
         let end = (at + size).min(ops.len());
         let waited = ops[at..end].iter().fold(Time::ZERO, |sum, op| sum + op.wait);
         let rest = [&ops[..at], &ops[end..]].concat();
-        let mut later = Schedule { scenario, ops: rest, tail };
-        let mut gone = self.accept(later.clone());
+        let mut shorter = Schedule { scenario, ops: rest, tail };
+        let mut is_removed = self.try_schedule(shorter.clone());
+
         // The time of the removed operation may still be necessary.
-        if !gone && waited > Time::ZERO {
-            match later.ops.get_mut(at) {
+        if !is_removed && waited > Time::ZERO {
+            match shorter.ops.get_mut(at) {
                 Some(op) => op.wait = op.wait + waited,
-                None => later.tail = later.tail + waited,
+                None => shorter.tail = shorter.tail + waited,
             }
-            gone = self.accept(later);
+            is_removed = self.try_schedule(shorter);
         }
-        match gone {
+
+        match is_removed {
             // An operation that this one needed may be removable now.
-            true if size == 1 => MinimiserStage::Ops { size, at: at.saturating_sub(1) },
-            true => MinimiserStage::Ops { size, at },
-            false => MinimiserStage::Ops { size, at: end },
+            true if size == 1 => Stage::Ops { size, at: at.saturating_sub(1) },
+            true => Stage::Ops { size, at },
+            false => Stage::Ops { size, at: end },
         }
     }
 
-    fn simpler_words(&mut self, at: usize, nth: usize) -> MinimiserStage {
-        let Some(op) = self.now.ops.get(at) else { return MinimiserStage::Times { at: 0, nth: 0 } };
-        let scenario = &self.now.scenario;
+    fn simpler_action(&mut self, at: usize, nth: usize) -> Stage {
+        let Some(op) = self.current.ops.get(at) else { return Stage::Waits { at: 0, nth: 0 } };
+        let scenario = &self.current.scenario;
         let ids: Vec<ServerId> = scenario.servers.iter().chain(&scenario.spares).copied().collect();
-        let Some(action) = simpler(&op.action, &ids).into_iter().nth(nth) else {
-            return MinimiserStage::Words { at: at + 1, nth: 0 };
+        let Some(action) = simpler_actions(&op.action, &ids).into_iter().nth(nth) else {
+            return Stage::Actions { at: at + 1, nth: 0 };
         };
-        let mut simpler = self.now.clone();
+
+        let mut simpler = self.current.clone();
         simpler.ops[at].action = action;
         let before = simpler.ops.len();
-        if self.accept(simpler) {
-            let at = if self.now.ops.len() < before { 0 } else { at };
-            return MinimiserStage::Words { at, nth: 0 };
+        if self.try_schedule(simpler) {
+            // If operations have dropped out, the indexes have moved.
+            let at = if self.current.ops.len() < before { 0 } else { at };
+            return Stage::Actions { at, nth: 0 };
         }
-        MinimiserStage::Words { at, nth: nth + 1 }
+        Stage::Actions { at, nth: nth + 1 }
     }
 
-    fn shorter_times(&mut self, at: usize, nth: usize) -> MinimiserStage {
-        let Some(wait) = self.now.ops.get(at).map(|op| op.wait) else { return MinimiserStage::Setup { nth: 0 } };
-        let Some(short) = SHORT.get(nth).filter(|short| **short < wait) else {
-            return MinimiserStage::Times { at: at + 1, nth: 0 };
+    fn shorter_wait(&mut self, at: usize, nth: usize) -> Stage {
+        let Some(wait) = self.current.ops.get(at).map(|op| op.wait) else { return Stage::Header { nth: 0 } };
+        let Some(short) = SHORT_WAITS.get(nth).filter(|short| **short < wait) else {
+            return Stage::Waits { at: at + 1, nth: 0 };
         };
-        let mut shorter = self.now.clone();
+
+        let mut shorter = self.current.clone();
         shorter.ops[at].wait = *short;
-        match self.accept(shorter) {
-            true => MinimiserStage::Times { at: at + 1, nth: 0 },
-            false => MinimiserStage::Times { at, nth: nth + 1 },
+        match self.try_schedule(shorter) {
+            true => Stage::Waits { at: at + 1, nth: 0 },
+            false => Stage::Waits { at, nth: nth + 1 },
         }
     }
 
-    fn smaller_setup(&mut self, nth: usize) -> MinimiserStage {
-        let Schedule { scenario, ops, tail } = &self.now;
-        let (smaller, tail) = (if self.from.is_some() { None } else { without(scenario, ops, nth) }, *tail);
-        let Some(smaller) = smaller else { return self.next_round() };
-        let smaller = smaller.map(|scenario| Schedule { scenario: Arc::new(scenario), ops: ops.clone(), tail });
-        match smaller.is_some_and(|smaller| self.accept(smaller)) {
-            true => MinimiserStage::Setup { nth },
-            false => MinimiserStage::Setup { nth: nth + 1 },
+    fn smaller_header(&mut self, nth: usize) -> Stage {
+        let Schedule { scenario, ops, tail } = &self.current;
+        let part = if self.from.is_some() { None } else { HeaderPart::all(scenario).nth(nth) };
+        let Some(part) = part else { return self.next_round() };
+
+        if let Some(scenario) = part.removed_from(scenario, ops) {
+            let smaller = Schedule { scenario: Arc::new(scenario), ops: ops.clone(), tail: *tail };
+            if self.try_schedule(smaller) {
+                return Stage::Header { nth };
+            }
         }
+        Stage::Header { nth: nth + 1 }
     }
 
     /// Starts another round if a part was removed. Otherwise starts the second attempt if servers were removed, or
     /// keeps the better of both results.
-    fn next_round(&mut self) -> MinimiserStage {
+    fn next_round(&mut self) -> Stage {
         if core::mem::take(&mut self.changed) {
-            return MinimiserStage::Servers { nth: 0 };
+            return Stage::Servers { nth: 0 };
         }
-        if let Some(found) = self.found.take() {
-            self.first = Some(core::mem::replace(&mut self.now, found));
-            return self.all_ops();
+
+        if let Some(original) = self.original.take() {
+            self.first_result = Some(core::mem::replace(&mut self.current, original));
+            return self.first_ops_stage();
         }
-        self.now = self.best().clone();
-        MinimiserStage::Done
+
+        self.current = self.best().clone();
+        Stage::Done
     }
 
-    /// Accepts a schedule if it violates the same safety property. Removes its impossible operations.
-    fn accept(&mut self, schedule: Schedule) -> bool {
-        let Schedule { scenario, ops, tail } = schedule;
-        self.tests += 1;
+    /// Plays a candidate. If it reaches the goal with the same violated property, it becomes the current schedule,
+    /// without the operations that did not happen, and the result is true.
+    fn try_schedule(&mut self, candidate: Schedule) -> bool {
+        let Schedule { scenario, ops, tail } = candidate;
         let mut play = Play::new(self.start(&scenario));
-        let (events, delivered) = (play.world.events(), self.trace.delivered);
-        let begin = play.world.now();
-        let mut done: Vec<Op> = Vec::new();
-        let mut last = begin;
+        let events_before = play.events(&self.trace);
+
+        let mut executed = Vec::new();
+        let mut last_action_at = play.world.now();
         for op in ops {
-            let happened = play.op(&op, &self.goal, &mut self.trace);
-            if happened {
+            if play.execute(&op, &self.goal, &mut self.trace) {
                 let now = play.world.now();
-                done.push(Op { wait: now.since(last), action: op.action });
-                last = now;
+                executed.push(Op { wait: now.since(last_action_at), action: op.action });
+                last_action_at = now;
             }
-            if play.reached || play.lost {
+            if play.is_over() {
                 break;
             }
         }
-        if !play.reached && !play.lost {
+        if !play.is_over() {
             play.wait(tail + GRACE, &self.goal, &mut self.trace);
         }
-        self.events += 1 + play.world.events() - events + self.trace.delivered - delivered;
-        if !play.reached || play.broken != self.promise {
+
+        self.tests += 1;
+        self.events += 1 + play.events(&self.trace) - events_before;
+        if !play.has_reached_goal || play.violated != self.promise {
             return false;
         }
-        let tail = play.world.now().since(last);
-        let now = Schedule { scenario, ops: done, tail };
-        self.changed |= now != self.now;
-        self.now = now;
+
+        let accepted = Schedule { scenario, ops: executed, tail: play.world.now().since(last_action_at) };
+        self.changed |= accepted != self.current;
+        self.current = accepted;
         true
     }
 }

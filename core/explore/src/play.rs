@@ -1,7 +1,7 @@
 //! The execution of a schedule on a world: a wait, then an action, and so on.
 //!
-//! The result is the same as in a [`Run`](raft_sim_engine::world::run::Run) with the steps `after TIME ACTION`, so each found
-//! schedule is a scenario with the same violation.
+//! The result is the same as in a [`Run`](raft_sim_engine::world::run::Run) with the steps `after TIME ACTION`, so each
+//! found schedule is a scenario with the same violation.
 
 use raft_core::Time;
 use raft_sim_engine::checks::safety::SafetyProperty;
@@ -10,7 +10,7 @@ use raft_sim_engine::world::event_log::Trace;
 use raft_sim_scenario::{Action, Predicate};
 
 /// The maximum number of events during one wait of a schedule.
-const MOST_WAITED: usize = 20_000;
+const MAX_EVENTS_PER_WAIT: usize = 20_000;
 
 /// One operation of a schedule: a wait and an action.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -34,56 +34,66 @@ pub enum Goal {
 #[derive(Clone)]
 pub(crate) struct Play {
     pub(crate) world: World,
-    /// The violated property, if there is one.
-    pub(crate) broken: Option<SafetyProperty>,
-    /// True if the goal is reached.
-    pub(crate) reached: bool,
+    pub(crate) violated: Option<SafetyProperty>,
+    pub(crate) has_reached_goal: bool,
     /// True if a wait had too many events. The state after it is unknown.
-    pub(crate) lost: bool,
+    pub(crate) is_abandoned: bool,
 }
 
 impl Play {
     pub(crate) fn new(world: World) -> Play {
-        Play { world, broken: None, reached: false, lost: false }
+        Play { world, violated: None, has_reached_goal: false, is_abandoned: false }
+    }
+
+    pub(crate) fn is_over(&self) -> bool {
+        self.has_reached_goal || self.is_abandoned
+    }
+
+    /// Returns a running count of the world's events and the trace's deliveries. Only differences of it have a meaning.
+    pub(crate) fn events(&self, trace: &Trace) -> u64 {
+        self.world.events() + trace.delivered
     }
 
     /// Waits, then executes the action. Returns false if the action was impossible. Nothing more happens after the goal
     /// is reached.
-    pub(crate) fn op(&mut self, op: &Op, goal: &Goal, trace: &mut Trace) -> bool {
+    pub(crate) fn execute(&mut self, op: &Op, goal: &Goal, trace: &mut Trace) -> bool {
         if self.wait(op.wait, goal, trace) {
             return false;
         }
-        let done = self.world.act(&op.action, trace).is_ok();
-        self.look(goal);
-        done
+
+        let happened = self.world.act(&op.action, trace).is_ok();
+        self.check_goal(goal);
+        happened
     }
 
     /// Lets time pass. Returns true if the schedule ends there, because the goal is reached or the wait has too many
     /// events.
     pub(crate) fn wait(&mut self, time: Time, goal: &Goal, trace: &mut Trace) -> bool {
         let until = self.world.now() + time;
-        for _ in 0..MOST_WAITED {
+        for _ in 0..MAX_EVENTS_PER_WAIT {
             if self.world.next_due().is_none_or(|due| due > until) {
                 self.world.reach(until);
                 return false;
             }
+
             self.world.step(trace);
-            self.look(goal);
-            if self.reached {
+            self.check_goal(goal);
+            if self.has_reached_goal {
                 return true;
             }
         }
-        self.lost = true;
+
+        self.is_abandoned = true;
         true
     }
 
-    fn look(&mut self, goal: &Goal) {
+    fn check_goal(&mut self, goal: &Goal) {
         match goal {
             Goal::Broken => {
-                self.broken = first_violation(&self.world);
-                self.reached = self.broken.is_some();
+                self.violated = first_violation(&self.world);
+                self.has_reached_goal = self.violated.is_some();
             }
-            Goal::Holds(predicate) => self.reached = self.world.holds(predicate),
+            Goal::Holds(predicate) => self.has_reached_goal = self.world.holds(predicate),
         }
     }
 }

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_core::{Note, Time};
 use raft_sim_engine::checks::safety::SafetyProperty;
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::event_log::{Trace, What};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::run::Run;
 use raft_sim_explain::narration;
@@ -17,12 +17,13 @@ use raft_sim_scenario::{Action, Predicate, Scenario, Step, Trigger};
 use super::play::{Goal, Op, first_violation};
 
 /// The maximum number of events in a found schedule.
-const MOST_EVENTS: usize = 10_000_000;
+const MAX_EVENTS: usize = 10_000_000;
 
 /// The maximum number of notes about the causes, in addition to the note about the violation.
-const MOST_NOTES: usize = 8;
+const MAX_NOTES: usize = 8;
 
-/// Returns the scenario of a schedule that starts in this world. It ends with the violation or the condition.
+/// Returns the scenario of a schedule that starts in this world. It ends with the violation or the condition, which
+/// comes `tail` after the last operation.
 pub(crate) fn scenario(setup: &Scenario, start: &World, ops: &[Op], tail: Time, goal: &Goal) -> Scenario {
     let numbered = scenario_of(setup, start, &numbered(ops), tail, goal);
     if passes(&numbered) { numbered } else { scenario_of(setup, start, ops, tail, goal) }
@@ -31,55 +32,71 @@ pub(crate) fn scenario(setup: &Scenario, start: &World, ops: &[Op], tail: Time, 
 /// Numbers the written values, so that a reader sees which write an answer belongs to.
 fn numbered(ops: &[Op]) -> Vec<Op> {
     let mut ops = ops.to_vec();
-    let operations = ops.iter_mut().filter_map(|op| match &mut op.action {
+    let values = ops.iter_mut().filter_map(|op| match &mut op.action {
         Action::Request { operation: Operation::Set { value, .. }, .. } => Some(value),
         _ => None,
     });
-    operations.zip(1..).for_each(|(value, number)| *value = format!("{number}").into());
+    for (value, number) in values.zip(1..) {
+        *value = format!("{number}").into();
+    }
     ops
 }
 
 fn scenario_of(setup: &Scenario, start: &World, ops: &[Op], tail: Time, goal: &Goal) -> Scenario {
-    let told = story_of(start, ops, tail);
-    let begin = start.now();
-    let mut steps: Vec<Step> = Vec::new();
-    let mut op_time = begin;
-    let mut step_time = begin;
-    for (place, op) in ops.iter().enumerate() {
-        op_time = op_time + op.wait;
-        let trigger = if place == 0 { Trigger::At(op_time) } else { Trigger::After(op_time.since(step_time)) };
-        steps.push(Step { trigger, actions: Vec::from([op.action.clone()]) });
-        step_time = op_time;
-        for caption in told.notes.iter().filter(|caption| caption.place == place) {
-            let note = Action::Note(caption.text.clone());
-            match steps.last_mut() {
-                Some(step) if caption.at <= step_time => step.actions.push(note),
-                // A caption waits for the event that it describes.
-                _ => {
-                    let trigger = Trigger::After(caption.at.since(step_time));
-                    steps.push(Step { trigger, actions: Vec::from([note]) });
-                    step_time = caption.at;
-                }
+    let story = ScheduleStory::of(start, ops, tail);
+
+    let mut script = Script { steps: Vec::new(), last_time: start.now() };
+    let mut now = start.now();
+    for (op_index, op) in ops.iter().enumerate() {
+        now = now + op.wait;
+        script.begin_step(now);
+        script.add(op.action.clone());
+
+        for caption in story.notes.iter().filter(|caption| caption.op_index == op_index) {
+            // A caption waits for the event that it describes.
+            if caption.at > script.last_time {
+                script.begin_step(caption.at);
             }
+            script.add(Action::Note(caption.text.clone()));
         }
     }
-    let wanted = match goal {
-        Goal::Broken => told.broken.map_or(Predicate::Safe, Predicate::Violated),
+
+    // The last step expects the goal.
+    if tail > Time::ZERO || ops.is_empty() {
+        script.begin_step(now + tail);
+    }
+    if let Some(text) = story.violation_note {
+        script.add(Action::Note(text));
+    }
+    let predicate = match goal {
+        Goal::Broken => story.violated.map_or(Predicate::Safe, Predicate::Violated),
         Goal::Holds(predicate) => predicate.clone(),
     };
-    let last = told.end.map(Action::Note).into_iter().chain([Action::Expect { predicate: wanted, within: None }]);
-    match steps.last_mut() {
-        Some(step) if tail == Time::ZERO => step.actions.extend(last),
-        Some(_) => {
-            steps.push(Step { trigger: Trigger::After((op_time + tail).since(step_time)), actions: last.collect() })
-        }
-        None => steps.push(Step { trigger: Trigger::At(begin + tail), actions: last.collect() }),
-    }
-    let mut all = Scenario { steps: [&setup.steps[..], &steps].concat(), ..setup.clone() };
+    script.add(Action::Expect { predicate, within: None });
+
+    let mut scenario = Scenario { steps: [&setup.steps[..], &script.steps].concat(), ..setup.clone() };
     if setup.steps.is_empty() {
-        (all.title, all.about) = opening(setup, told.broken);
+        (scenario.title, scenario.about) = title_and_about(setup, story.violated);
     }
-    expecting_all(merge_steps(all, setup.steps.len()))
+    expecting_all(merge_steps(scenario, setup.steps.len()))
+}
+
+/// The steps so far. The first one has an absolute time, and each later one counts from the step before it.
+struct Script {
+    steps: Vec<Step>,
+    last_time: Time,
+}
+
+impl Script {
+    fn begin_step(&mut self, at: Time) {
+        let trigger = if self.steps.is_empty() { Trigger::At(at) } else { Trigger::After(at.since(self.last_time)) };
+        self.steps.push(Step { trigger, actions: Vec::new() });
+        self.last_time = at;
+    }
+
+    fn add(&mut self, action: Action) {
+        self.steps.last_mut().expect("a step has begun").actions.push(action);
+    }
 }
 
 /// Returns an expectation of each violation.
@@ -91,21 +108,22 @@ pub(crate) fn expected(violations: &[Unexpected]) -> impl Iterator<Item = Action
 
 /// Adds an expectation of each other violation, because `raftlab check` accepts no unexpected one.
 fn expecting_all(mut scenario: Scenario) -> Scenario {
-    let (run, _) = Run::played(scenario.clone(), MOST_EVENTS);
+    let (run, _) = Run::played(scenario.clone(), MAX_EVENTS);
     if let Some(last) = scenario.steps.last_mut() {
         last.actions.extend(expected(&run.unexpected_violations()));
     }
     scenario
 }
 
-fn opening(setup: &Scenario, broken: Option<SafetyProperty>) -> (String, Vec<String>) {
+fn title_and_about(setup: &Scenario, violated: Option<SafetyProperty>) -> (String, Vec<String>) {
     let rules = setup.rules.iter().map(|edited| format!("the rule {}", edited.rule.name()));
     let names: Vec<String> = setup.bugs.iter().map(|bug| bug.name().into()).chain(rules).collect();
-    let title = match broken {
-        Some(promise) if names.is_empty() => format!("Found: {} is violated", narration::title(promise)),
-        Some(promise) => format!("Found: {} violates {}", names.join(" and "), narration::title(promise)),
+    let title = match violated {
+        Some(property) if names.is_empty() => format!("Found: {} is violated", narration::title(property)),
+        Some(property) => format!("Found: {} violates {}", names.join(" and "), narration::title(property)),
         None => String::from("Found by the explorer"),
     };
+
     let about = setup.bugs.iter().map(|bug| format!("{} Here: {}", bug.row().rule, bug.row().instead));
     let papers = setup
         .rules
@@ -117,63 +135,70 @@ fn opening(setup: &Scenario, broken: Option<SafetyProperty>) -> (String, Vec<Str
 /// The events that lead to the result.
 struct ScheduleStory {
     notes: Vec<Caption>,
-    broken: Option<SafetyProperty>,
-    end: Option<String>,
+    violated: Option<SafetyProperty>,
+    violation_note: Option<String>,
 }
 
 /// The sentence about one of these events.
 struct Caption {
     /// The position of the last operation before the event.
-    place: usize,
+    op_index: usize,
     at: Time,
     text: String,
 }
 
-fn story_of(start: &World, ops: &[Op], tail: Time) -> ScheduleStory {
-    let (mut world, mut trace) = (start.clone(), Trace::new());
-    let mut told = ScheduleStory { notes: Vec::new(), broken: None, end: None };
-    let pass = |world: &mut World, trace: &mut Trace, time: Time| {
-        let until = world.now() + time;
-        world.step_until(until, usize::MAX, trace);
-        world.reach(until);
-    };
-    for (place, op) in ops.iter().enumerate() {
-        pass(&mut world, &mut trace, op.wait);
-        trace.drain().for_each(|record| told.hear(place.saturating_sub(1), &record));
-        // All operations are possible: the minimiser removed the others.
-        let _ = world.act(&op.action, &mut trace);
-        trace.drain().for_each(|record| told.hear(place, &record));
-    }
-    pass(&mut world, &mut trace, tail);
-    let last = ops.len().saturating_sub(1);
-    trace.drain().for_each(|record| told.hear(last, &record));
-    told.broken = first_violation(&world);
-    let surplus = told.notes.len().saturating_sub(MOST_NOTES);
-    told.notes.drain(..surplus);
-    told
-}
-
 impl ScheduleStory {
-    fn hear(&mut self, place: usize, record: &Record) {
-        let matters = match &record.what {
-            What::Decided(_, note) => matches!(note, Note::Leads { .. } | Note::Commits { .. }),
-            What::Crashed(_, lost) => *lost > 0,
-            What::Violates(_) if self.end.is_none() => {
-                self.end = Some(narration::line(record).text.into());
-                false
+    fn of(start: &World, ops: &[Op], tail: Time) -> ScheduleStory {
+        let mut world = start.clone();
+        let mut trace = Trace::new();
+        let mut story = ScheduleStory { notes: Vec::new(), violated: None, violation_note: None };
+
+        for (op_index, op) in ops.iter().enumerate() {
+            pass_time(&mut world, op.wait, &mut trace);
+            story.take_notes(op_index.saturating_sub(1), &mut trace);
+
+            // All operations are possible: the minimiser removed the others.
+            let _ = world.act(&op.action, &mut trace);
+            story.take_notes(op_index, &mut trace);
+        }
+        pass_time(&mut world, tail, &mut trace);
+        story.take_notes(ops.len().saturating_sub(1), &mut trace);
+
+        story.violated = first_violation(&world);
+        let surplus = story.notes.len().saturating_sub(MAX_NOTES);
+        story.notes.drain(..surplus);
+        story
+    }
+
+    /// Drains a trace, and notes new leaders, commits and crashes that lose data, up to the first violation.
+    fn take_notes(&mut self, op_index: usize, trace: &mut Trace) {
+        for record in trace.drain() {
+            if self.violation_note.is_some() {
+                continue;
             }
-            _ => false,
-        };
-        if matters && self.end.is_none() {
-            self.notes.push(Caption { place, at: record.at, text: narration::line(record).text.into() });
+
+            let sentence = || String::from(narration::line(&record).text);
+            match record.what {
+                What::Violates(_) => self.violation_note = Some(sentence()),
+                What::Decided(_, Note::Leads { .. } | Note::Commits { .. }) | What::Crashed(_, 1..) => {
+                    self.notes.push(Caption { op_index, at: record.at, text: sentence() });
+                }
+                _ => {}
+            }
         }
     }
 }
 
-/// Merges steps of the same time where this changes nothing.
-fn merge_steps(scenario: Scenario, from: usize) -> Scenario {
+fn pass_time(world: &mut World, time: Time, trace: &mut Trace) {
+    let until = world.now() + time;
+    world.step_until(until, usize::MAX, trace);
+    world.reach(until);
+}
+
+/// Merges new steps of the same time, as long as the scenario still meets its expectations.
+fn merge_steps(scenario: Scenario, first_new_step: usize) -> Scenario {
     let mut best = scenario;
-    let mut at = from + 1;
+    let mut at = first_new_step + 1;
     while at < best.steps.len() {
         let mut next = best.clone();
         if next.steps[at].trigger == Trigger::After(Time::ZERO) {
@@ -191,6 +216,6 @@ fn merge_steps(scenario: Scenario, from: usize) -> Scenario {
 
 /// Returns true if all expectations of a scenario are met.
 pub(crate) fn passes(scenario: &Scenario) -> bool {
-    let (run, has_ended) = Run::played(scenario.clone(), MOST_EVENTS);
+    let (run, has_ended) = Run::played(scenario.clone(), MAX_EVENTS);
     has_ended && run.failures().is_empty()
 }

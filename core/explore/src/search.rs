@@ -1,4 +1,8 @@
 //! The search: random walks from the start, and from earlier moments that showed something new.
+//!
+//! A *walk* continues from a stored moment with a few dozen random operations. If one of them reaches new coverage, the
+//! search stores that moment, too, so later walks get deeper. A *phase* is a series of walks with the same starting
+//! world, and the next phase forgets its moments and its coverage.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -6,7 +10,7 @@ use alloc::vec::Vec;
 use raft_sim_engine::checks::safety::SafetyProperty;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::event_log::{Marks, Trace};
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_scenario::budget::{Budget, Fault};
 use raft_sim_scenario::rule::EditedRule;
@@ -22,19 +26,26 @@ use super::walk::Walk;
 pub const PHASE: u64 = 60_000;
 
 /// The maximum number of stored moments.
-const MOST_MOMENTS: usize = 256;
+const MAX_MOMENTS: usize = 256;
 
 /// The search stores one in this number of new states, because there are many and copies are expensive.
 const ONE_STATE_IN: u64 = 12;
 
 /// The minimum number of further operations that the budget must allow at a stored moment.
-const ROOM: u16 = 20;
+const MIN_STEPS_LEFT: u16 = 20;
 
-/// The maximum number of operations in a walk.
-const MOST_DRAWN: u64 = 60;
+/// The number of random moments that are compared to choose one.
+const TOURNAMENT_SIZE: usize = 3;
+
+/// The range of the number of operations that a walk draws. A planned sequence can go on after them.
+const MIN_WALK_LENGTH: u64 = 10;
+const MAX_WALK_LENGTH: u64 = 60;
 
 /// The maximum number of operations in a walk of a blind search, which always begins at the start.
-const MOST_DRAWN_BLIND: u64 = 120;
+const MAX_BLIND_WALK_LENGTH: u64 = 120;
+
+/// The initial capacity for the operations between two stored moments.
+const OPS_CAPACITY: usize = 16;
 
 /// A search for a schedule that reaches a goal.
 pub struct Explorer {
@@ -92,20 +103,20 @@ struct SearchPhase {
     scenario: Arc<Scenario>,
     moments: Vec<StoredMoment>,
     coverage: Coverage,
+    /// The value of `Progress::events` at which the phase ends.
     until: u64,
 }
 
-/// A stored moment.
 struct StoredMoment {
     world: World,
     budget: Budget,
     /// The operations since the start.
     trail: Option<Arc<Trail>>,
     /// The number of times that a search continued from it.
-    taken: u32,
+    uses: u32,
 }
 
-/// Operations, with those before them.
+/// A linked list of operations, so that stored moments share the beginning of their schedules.
 struct Trail {
     before: Option<Arc<Trail>>,
     ops: Vec<Op>,
@@ -176,7 +187,7 @@ impl Explorer {
         let until = self.progress.events + events;
         while self.found.is_none() && self.progress.events < until {
             if self.phase.as_ref().is_none_or(|phase| self.progress.events >= phase.until) {
-                self.phase = Some(self.begin());
+                self.phase = Some(self.new_phase());
             }
             self.walk();
         }
@@ -206,7 +217,7 @@ impl Explorer {
         }
     }
 
-    fn begin(&mut self) -> SearchPhase {
+    fn new_phase(&mut self) -> SearchPhase {
         self.progress.worlds += 1;
         let (scenario, world) = match &self.start {
             Start::Anywhere(bugs) => {
@@ -223,73 +234,97 @@ impl Explorer {
                 (scenario.clone(), world)
             }
         };
+
         let until = self.progress.events + PHASE;
-        let moments = alloc::vec![StoredMoment { world, budget: self.budget, trail: None, taken: 0 }];
+        let moments = alloc::vec![StoredMoment { world, budget: self.budget, trail: None, uses: 0 }];
         SearchPhase { scenario, moments, coverage: Coverage::new(), until }
     }
 
-    /// Executes one walk.
     fn walk(&mut self) {
-        let Explorer { chance, trace, goal, progress, phase, spare, .. } = self;
-        let Some(phase) = phase else { return };
-        let from = phase.choose(chance);
-        let mut budget = from.budget;
-        let mut play = Play::new(copy_of(&from.world, spare.take()));
-        let mut trail = from.trail.clone();
-        let blind = self.blind;
-        let drawn = 10 + chance.below(if blind { MOST_DRAWN_BLIND } else { MOST_DRAWN } - 10);
-        let mut ops = Vec::with_capacity(16);
-        progress.runs += 1;
-        let (events, delivered) = (play.world.events(), trace.delivered);
-        let mut walk = Walk::new(chance, !blind);
-        let mut done = 0u64;
-        let mut left = drawn;
-        while left > 0 || walk.is_aiming() {
-            left = left.saturating_sub(1);
-            let Some(op) = walk.next(&play.world, &budget) else { continue };
-            let mut spent = budget;
-            if !spent.spend(&op.action) {
-                continue;
-            }
-            let happened = play.op(&op, goal, trace);
-            // Delivered messages are counted separately.
-            done += u64::from(happened && !matches!(op.action, Action::Deliver(_) | Action::Settle(_)));
-            if happened || op.wait.0 > 0 {
-                budget = spent;
-                ops.push(op);
-            }
-            if play.reached || play.lost {
+        let Some(phase) = &mut self.phase else { return };
+        let mut attempt = Attempt::new(phase.choose(&mut self.chance), self.spare.take());
+        let events_before = attempt.play.events(&self.trace);
+
+        let max_length = if self.blind { MAX_BLIND_WALK_LENGTH } else { MAX_WALK_LENGTH };
+        let mut draws_left = MIN_WALK_LENGTH + self.chance.below(max_length - MIN_WALK_LENGTH);
+        let mut walk = Walk::new(&mut self.chance, !self.blind);
+        while draws_left > 0 || walk.has_plan() {
+            draws_left = draws_left.saturating_sub(1);
+            let Some(op) = walk.next(&attempt.play.world, &attempt.budget) else { continue };
+            let happened = attempt.execute(op, &self.goal, &mut self.trace);
+            if attempt.play.is_over() {
                 break;
             }
-            if !happened || blind {
-                continue;
-            }
-            let keep = match phase.coverage.look(&play.world, &mut trace.marks) {
-                Novelty::Way => true,
-                Novelty::State => walk.chance.once_in(ONE_STATE_IN),
-                Novelty::None => false,
-            };
-            if keep && budget.left(Fault::Step) > ROOM {
-                let since = core::mem::replace(&mut ops, Vec::with_capacity(16));
-                trail = Some(Arc::new(Trail { before: trail.take(), ops: since }));
-                phase.keep(&play.world, budget, trail.clone(), walk.chance);
+            if happened && !self.blind {
+                phase.store_if_new(&mut attempt, &mut self.trace.marks, walk.chance);
             }
         }
-        trace.marks.made.clear();
-        let (ways, states) = phase.coverage.counts();
-        (progress.ways, progress.states) = (progress.ways.max(ways), progress.states.max(states));
-        progress.events += play.world.events() - events + trace.delivered - delivered + done;
-        if play.reached {
-            progress.found = true;
-            let promise = play.broken;
-            let ops = Trail::all(trail.as_ref(), ops);
-            let from = match &self.start {
-                Start::Anywhere(_) => None,
-                Start::Moment(_, world) => Some(World::clone(world)),
-            };
-            self.found = Some(Found { scenario: phase.scenario.clone(), from, ops, goal: goal.clone(), promise });
+        self.trace.marks.made.clear();
+
+        let (transitions, states) = phase.coverage.counts();
+        self.progress.runs += 1;
+        self.progress.ways = self.progress.ways.max(transitions);
+        self.progress.states = self.progress.states.max(states);
+        self.progress.events += attempt.play.events(&self.trace) - events_before + attempt.other_actions;
+
+        if attempt.play.has_reached_goal {
+            self.progress.found = true;
+            self.found = Some(Found {
+                scenario: phase.scenario.clone(),
+                from: match &self.start {
+                    Start::Anywhere(_) => None,
+                    Start::Moment(_, world) => Some(World::clone(world)),
+                },
+                ops: Trail::all(attempt.trail.as_ref(), attempt.ops),
+                goal: self.goal.clone(),
+                promise: attempt.play.violated,
+            });
         }
-        *spare = Some(play.world);
+        self.spare = Some(attempt.play.world);
+    }
+}
+
+/// The schedule that a walk is building, and the world that it has led to.
+struct Attempt {
+    play: Play,
+    budget: Budget,
+    /// The operations up to the last stored moment.
+    trail: Option<Arc<Trail>>,
+    /// The operations since then.
+    ops: Vec<Op>,
+    /// The number of executed actions apart from deliveries, which the trace counts.
+    other_actions: u64,
+}
+
+impl Attempt {
+    fn new(from: &StoredMoment, spare: Option<World>) -> Attempt {
+        Attempt {
+            play: Play::new(copy_of(&from.world, spare)),
+            budget: from.budget,
+            trail: from.trail.clone(),
+            ops: Vec::with_capacity(OPS_CAPACITY),
+            other_actions: 0,
+        }
+    }
+
+    /// Executes an operation if the budget allows it. Returns true if its action has happened.
+    fn execute(&mut self, op: Op, goal: &Goal, trace: &mut Trace) -> bool {
+        let mut budget_after = self.budget;
+        if !budget_after.spend(&op.action) {
+            return false;
+        }
+
+        let happened = self.play.execute(&op, goal, trace);
+        if happened && !matches!(op.action, Action::Deliver(_) | Action::Settle(_)) {
+            self.other_actions += 1;
+        }
+
+        // The wait before an impossible action has changed the world, so a replay needs it.
+        if happened || op.wait.0 > 0 {
+            self.budget = budget_after;
+            self.ops.push(op);
+        }
+        happened
     }
 }
 
@@ -307,32 +342,53 @@ fn copy_of(world: &World, spare: Option<World>) -> World {
 impl SearchPhase {
     /// Returns a stored moment: of a few random ones, the one that was used least.
     fn choose(&mut self, chance: &mut Chance) -> &StoredMoment {
-        let place = self.one_of(3, chance, |moments, one, other| moments[one].taken < moments[other].taken);
-        let moment = &mut self.moments[place];
-        moment.taken += 1;
+        let index = self.tournament(chance, |one, other| one.uses < other.uses);
+        let moment = &mut self.moments[index];
+        moment.uses += 1;
         moment
     }
 
-    /// Stores a moment. If there are too many, it replaces one that was used often. The start is never replaced.
-    fn keep(&mut self, world: &World, budget: Budget, trail: Option<Arc<Trail>>, chance: &mut Chance) {
-        if self.moments.len() < MOST_MOMENTS {
-            return self.moments.push(StoredMoment { world: world.clone(), budget, trail, taken: 0 });
-        }
-        let place = self.one_of(3, chance, |moments, one, other| moments[one].taken > moments[other].taken);
-        if place > 0 {
-            let moment = &mut self.moments[place];
-            moment.world.clone_from(world);
-            (moment.budget, moment.trail, moment.taken) = (budget, trail, 0);
+    /// Adds the present moment of a walk to the coverage, and stores it if it is worth continuing from.
+    fn store_if_new(&mut self, attempt: &mut Attempt, marks: &mut Marks, chance: &mut Chance) {
+        let is_wanted = match self.coverage.record(&attempt.play.world, marks) {
+            Novelty::Transition => true,
+            Novelty::State => chance.once_in(ONE_STATE_IN),
+            Novelty::None => false,
+        };
+        if is_wanted && attempt.budget.left(Fault::Step) > MIN_STEPS_LEFT {
+            let ops = core::mem::replace(&mut attempt.ops, Vec::with_capacity(OPS_CAPACITY));
+            attempt.trail = Some(Arc::new(Trail { before: attempt.trail.take(), ops }));
+            self.store(&attempt.play.world, attempt.budget, attempt.trail.clone(), chance);
         }
     }
 
-    /// Returns the best of a few random moments.
-    fn one_of(&self, tries: usize, chance: &mut Chance, better: fn(&[StoredMoment], usize, usize) -> bool) -> usize {
+    /// Stores a moment. If there are too many, it replaces one that was used often. The start is never replaced.
+    fn store(&mut self, world: &World, budget: Budget, trail: Option<Arc<Trail>>, chance: &mut Chance) {
+        if self.moments.len() < MAX_MOMENTS {
+            self.moments.push(StoredMoment { world: world.clone(), budget, trail, uses: 0 });
+            return;
+        }
+
+        let index = self.tournament(chance, |one, other| one.uses > other.uses);
+        if index > 0 {
+            let moment = &mut self.moments[index];
+            moment.world.clone_from(world);
+            moment.budget = budget;
+            moment.trail = trail;
+            moment.uses = 0;
+        }
+    }
+
+    /// Returns the index of the winner among a few random moments.
+    fn tournament(&self, chance: &mut Chance, beats: fn(&StoredMoment, &StoredMoment) -> bool) -> usize {
         let count = self.moments.len() as u64;
-        let first = chance.below(count) as usize;
-        (1..tries).fold(first, |best, _| {
-            let other = chance.below(count) as usize;
-            if better(&self.moments, other, best) { other } else { best }
-        })
+        let mut winner = chance.below(count) as usize;
+        for _ in 1..TOURNAMENT_SIZE {
+            let rival = chance.below(count) as usize;
+            if beats(&self.moments[rival], &self.moments[winner]) {
+                winner = rival;
+            }
+        }
+        winner
     }
 }

@@ -52,53 +52,66 @@ impl Start {
     pub fn must_be_whole(&self) -> Result<(), String> {
         let Start::Moment(_, world) = self else { return Ok(()) };
         match world.checker().violations().first() {
-            Some(fell) => {
-                Err(format!("{} is already violated at {}: choose an earlier time", fell.property().name(), fell.at))
-            }
+            Some(violation) => Err(format!(
+                "{} is already violated at {}: choose an earlier time",
+                violation.property().name(),
+                violation.at
+            )),
             None => Ok(()),
         }
     }
 }
 
 /// The settings about time. With a manual network they have no effect or hide violations.
-const OF_TIME: [&str; 5] = ["set loss", "set duplicate", "set latency", "set bandwidth", "set load"];
+const TIMING_SETTINGS: [&str; 5] = ["set loss", "set duplicate", "set latency", "set bandwidth", "set load"];
 
 /// Returns a random small cluster. Most have a manual network, because it allows every order of messages.
 pub(crate) fn anywhere(protocol: Protocol, bugs: &[Bug], chance: &mut Chance) -> Scenario {
     let voters = *chance.pick(&[3, 3, 3, 3, 4, 5]);
     let spares = if chance.once_in(3) { 1 + chance.below(2) } else { 0 };
-    let manual = !chance.once_in(4);
+    let is_manual = !chance.once_in(4);
+
     let mut lines = alloc::vec![format!("raft 1\nservers {voters}")];
     if spares > 0 {
         let names: String = (voters + 1..=voters + spares).map(|number| format!(" S{number}")).collect();
         lines.push(format!("spares{names}"));
     }
     lines.push(String::from("clients 4"));
-    if manual {
+    if is_manual {
         lines.push(String::from("set network manual\nset election-timeout 5s..6s"));
     } else {
         lines.push(format!("seed {}", 1 + chance.below(1_000)));
     }
+
     // A slow disk of one server keeps its writes incomplete for a long time.
     if chance.once_in(4) {
         lines.push(format!("set fsync 50ms on S{}", 1 + chance.below(voters)));
     }
-    let drawn = draw_settings(manual, chance);
+
     // Half of the settings keep their defaults: many changes at once can hide the effect of one.
-    lines.extend(drawn.into_iter().filter(|_| chance.once_in(2)));
+    for setting in draw_settings(is_manual, chance) {
+        if chance.once_in(2) {
+            lines.push(setting);
+        }
+    }
+
     // Leases depend on time, most of all if messages are fast compared with timeouts.
-    if !manual && !chance.once_in(3) {
+    if !is_manual && !chance.once_in(3) {
         lines.push(String::from("set check-quorum on\nset reads lease"));
         if chance.once_in(2) {
             lines.push(String::from("set latency 1ms..2ms"));
         }
     }
+
     let mut scenario = parse(&lines.join("\n")).map(|parsed| parsed.scenario).unwrap_or_default();
     scenario.bugs = bugs.to_vec();
-    if protocol == Protocol::Raft {
-        return scenario;
-    }
-    // The terms of a server follow from its number, so some clusters have a gap in their numbers.
+    if protocol == Protocol::Raft { scenario } else { for_other_protocol(scenario, protocol) }
+}
+
+/// Converts a cluster of Raft, and removes its spares.
+fn for_other_protocol(mut scenario: Scenario, protocol: Protocol) -> Scenario {
+    // The terms of a server follow from its number, so a gap in the numbers is worth testing. The first spare replaces
+    // the last voter: S1 S2 S4.
     if let (Some(spare), Some(last)) = (scenario.spares.first(), scenario.servers.last_mut()) {
         let gone = Scope::Server(core::mem::replace(last, *spare));
         scenario.settings.retain(|set| set.on != gone);
@@ -106,13 +119,14 @@ pub(crate) fn anywhere(protocol: Protocol, bugs: &[Bug], chance: &mut Chance) ->
     Scenario { spares: Vec::new(), ..scenario.with_protocol(protocol) }
 }
 
-fn draw_settings(manual: bool, chance: &mut Chance) -> Vec<String> {
+fn draw_settings(is_manual: bool, chance: &mut Chance) -> Vec<String> {
     let named = [draw::settings(draw::PROMISES, chance), draw::settings(draw::SETTINGS, chance)];
     let drawn = [named.concat(), draw::other_settings(chance)].concat();
-    if !manual {
+    if !is_manual {
         return drawn;
     }
+
     // Leases need timers that expire on time, which a manual network does not have.
-    let fits = |line: &String| !OF_TIME.iter().any(|word| line.starts_with(word)) && line != "set reads lease";
+    let fits = |line: &String| !TIMING_SETTINGS.iter().any(|word| line.starts_with(word)) && line != "set reads lease";
     drawn.into_iter().filter(fits).collect()
 }
