@@ -20,14 +20,17 @@
 //! ```
 //!
 //! Each run of a lesson is an ordinary [`Scenario`], so a reader can share it, and change it with all tools.
+//! A *claim* is an `expect` line: a lesson with a false one still opens, and reports it.
 //!
 //! - `detour`: the wrong rules that a stop offers beside its switch
 //! - `fault`: the fault of a button, which the reader can also cause in the picture
 //! - `caption`: the sentences on the way from one stop to the next
+//! - `picture`: a moment as the lesson shows it
 
 mod caption;
 mod detour;
 mod fault;
+mod picture;
 
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -35,11 +38,8 @@ use alloc::vec::Vec;
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_engine::world::kv_store::{Operation, Outcome, Request};
 use raft_sim_explain::storyboard::{Ending, Walk};
-use raft_sim_picture::Moment;
 use raft_sim_picture::cause::Cause;
 use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mechanisms::MechanismSet;
@@ -54,13 +54,10 @@ pub use detour::Detour;
 pub use fault::PictureFault;
 
 /// The greatest number of events in a run of a lesson.
-const MOST_EVENTS: usize = 50_000;
+const MAX_EVENTS: usize = 50_000;
 
 /// The greatest number of reads in a run after which its answers are checked.
-const MOST_CHECKS: usize = 20;
-
-/// The time in which the picture lets a timer run out that a step ends.
-const RUNNING_OUT: Time = Time::millis(45);
+const MAX_CHECKS: usize = 20;
 
 /// The stops of a lesson, in their order.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -111,9 +108,9 @@ pub struct LessonRun {
     scenario: Scenario,
     parts: ShownParts,
     mechanisms: MechanismSet,
-    /// The timers that steps end.
+    /// The scripted `timeout` actions.
     timeouts: Vec<(Time, ServerId)>,
-    /// The event from which no order of the requests explains the answers.
+    /// The event from which the clients' history is not linearizable.
     broken_at: Option<u64>,
     pictures: StopPictures,
 }
@@ -121,15 +118,21 @@ pub struct LessonRun {
 /// The facts about the stops of a run that their pictures need.
 #[derive(Clone, PartialEq, Debug, Default)]
 struct StopPictures {
-    /// The time, the event and the cause of each stop.
-    causes: Vec<(Time, u64, Cause)>,
+    causes: Vec<StopCause>,
     extent: Extent,
     longest_log: u64,
 }
 
+#[derive(Clone, PartialEq, Debug)]
+struct StopCause {
+    at: Time,
+    event: u64,
+    cause: Cause,
+}
+
 impl StopPictures {
     fn add(&mut self, world: &World, cause: &Cause) {
-        self.causes.push((world.now(), world.events(), cause.clone()));
+        self.causes.push(StopCause { at: world.now(), event: world.events(), cause: cause.clone() });
         let logs = world.servers().iter().map(|server| server.log().last_index().0);
         self.longest_log = logs.fold(self.longest_log, u64::max);
     }
@@ -144,17 +147,19 @@ impl LessonScript {
     /// Plays the runs of a document to find the stops.
     #[doc(hidden)]
     pub fn of(document: &Document) -> Result<LessonScript, LineMistake> {
-        let wrong = |line: u32, why| LineMistake::in_text(document.source(), line, why);
+        let error_at = |line: u32, why| LineMistake::in_text(document.source(), line, why);
         if let Some(name) = &document.first_run().extras.level_name {
-            return Err(wrong(name.line, text!("a lesson has no line \"level\"")));
+            return Err(error_at(name.line, text!("a lesson has no line \"level\"")));
         }
+
         let count = document.runs().iter().take_while(|run| run.extras.detour.is_none()).count();
         let (main, detours) = document.runs().split_at(count);
+
         let mut script = LessonScript::default();
-        for (place, run) in main.iter().enumerate() {
-            script.add_run(run, place + 1 == main.len(), &wrong)?;
+        for (index, run) in main.iter().enumerate() {
+            script.add_run(run, RunEnd::of(index, main.len()), &error_at)?;
         }
-        script.add_detours(main, detours, &wrong)?;
+        script.add_detours(main, detours, &error_at)?;
         Ok(script)
     }
 
@@ -175,58 +180,83 @@ impl LessonScript {
     }
 
     /// Plays a run, and records its false claims.
-    fn play(&mut self, DocumentRun { scenario, lines, extras, .. }: &DocumentRun, wrong: Wrong<'_>) -> Played {
+    fn play(&mut self, DocumentRun { scenario, lines, extras, .. }: &DocumentRun, error_at: ErrorAt<'_>) -> Played {
         let played = Played::of(scenario, extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default());
         for failure in played.walk.failures().iter().chain(played.walk.unmet_choices()) {
             let line = failure.line(lines);
-            self.false_claims.push((failure.at, wrong(line, failure.text.clone())));
+            self.false_claims.push((failure.at, error_at(line, failure.text.clone())));
         }
         played
     }
 
-    fn add_run(&mut self, written: &DocumentRun, is_last: bool, wrong: Wrong<'_>) -> Result<(), LineMistake> {
-        let DocumentRun { scenario, lines, extras, .. } = written.clone();
-        let Played { ends, broken_at, is_cut, pictures, .. } = self.play(written, wrong);
-        let parts = extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default();
-        let mechanisms = MechanismSet::named(extras.shown_parts.as_deref().unwrap_or_default());
-        let timeouts = timeouts(&scenario, &ends);
-        let run = Arc::new(LessonRun { scenario, parts, mechanisms, timeouts, broken_at, pictures });
-        let first = self.stops.len();
+    /// Plays a run, and adds its stops with their buttons.
+    fn add_run(&mut self, written: &DocumentRun, end: RunEnd, error_at: ErrorAt<'_>) -> Result<(), LineMistake> {
+        let DocumentRun { scenario, lines, extras, .. } = written;
+        let Played { step_ends, broken_at, is_cut, pictures, .. } = self.play(written, error_at);
+        let run = Arc::new(LessonRun {
+            scenario: scenario.clone(),
+            parts: extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default(),
+            mechanisms: MechanismSet::named(extras.shown_parts.as_deref().unwrap_or_default()),
+            timeouts: timeouts(scenario, &step_ends),
+            broken_at,
+            pictures,
+        });
+
+        let first_stop = self.stops.len();
         let mut buttons = extras.buttons.iter().peekable();
-        for place in 0..run.scenario.steps.len() {
-            let line = lines.trigger(place);
-            let Some((_, event)) = ends.get(place) else { return Err(wrong(line, unreached(is_cut))) };
-            let Some(mut stop) = LessonStop::of(place, &run, *event, line).map_err(|why| wrong(line, why))? else {
-                continue;
-            };
+        for step in 0..scenario.steps.len() {
+            let line = lines.trigger(step);
+            let Some((_, event)) = step_ends.get(step) else { return Err(error_at(line, unreached(is_cut))) };
+            let stop = LessonStop::of(step, &run, *event, line).map_err(|why| error_at(line, why))?;
+            let Some(mut stop) = stop else { continue };
+
             if stop.question.is_none() {
-                let own = buttons.next_if(|button| button.value.step == place);
-                stop.button = own.map(|button| Button::of(&button.value));
+                let button = buttons.next_if(|button| button.value.step == step);
+                stop.button = button.map(|button| Button::of(&button.value));
             }
             self.stops.push(stop);
         }
-        if let Some(button) = buttons.next() {
-            return Err(wrong(
-                button.line,
-                text!("a button needs a \"stop\" in its step, and a stop has one button or one question"),
-            ));
+
+        if let Some(unused) = buttons.next() {
+            let why = text!("a button needs a \"stop\" in its step, and a stop has one button or one question");
+            return Err(error_at(unused.line, why));
         }
-        let own = &self.stops[first..];
-        if own.is_empty() {
-            let line = extras.detour.map_or(1, |name| name.line);
-            return Err(wrong(line, text!("each run of a lesson needs a \"stop\"")));
+        let new_stops = &self.stops[first_stop..];
+        if new_stops.is_empty() {
+            let line = extras.detour.as_ref().map_or(1, |name| name.line);
+            return Err(error_at(line, text!("each run of a lesson needs a \"stop\"")));
         }
-        let is_switch = |stop: &LessonStop| matches!(stop.button, Some(Button::Switch(_)));
-        match own.iter().enumerate().find(|(place, stop)| is_switch(stop) != (place + 1 == own.len() && !is_last)) {
-            Some((_, stop)) => Err(wrong(
-                stop.line,
-                text!(
-                    "each run but the last one ends with a \"switch\": start its step with \"only\" and the number of this run"
-                ),
-            )),
-            None => Ok(()),
+        check_switches(new_stops, end, error_at)
+    }
+}
+
+/// The way in which a run must end.
+#[derive(Clone, Copy, PartialEq)]
+enum RunEnd {
+    /// Its last stop has a switch, which leads to the next run.
+    Switch,
+    /// It is the last run of its lesson or detour.
+    Final,
+}
+
+impl RunEnd {
+    fn of(run_index: usize, run_count: usize) -> RunEnd {
+        if run_index + 1 == run_count { RunEnd::Final } else { RunEnd::Switch }
+    }
+}
+
+/// Refuses a missing or misplaced switch among the stops of one run.
+fn check_switches(stops: &[LessonStop], end: RunEnd, error_at: ErrorAt<'_>) -> Result<(), LineMistake> {
+    for (index, stop) in stops.iter().enumerate() {
+        let needs_switch = end == RunEnd::Switch && index + 1 == stops.len();
+        if stop.switch().is_some() != needs_switch {
+            let why = text!(
+                "each run but the last one ends with a \"switch\": start its step with \"only\" and the number of this run"
+            );
+            return Err(error_at(stop.line, why));
         }
     }
+    Ok(())
 }
 
 /// Returns the reason why a run ends before one of its steps.
@@ -234,7 +264,7 @@ fn unreached(is_cut: bool) -> Text {
     match is_cut {
         true => text!(
             "a run of a lesson has at most {n} events, and this step comes later: choose an earlier time",
-            n = MOST_EVENTS
+            n = MAX_EVENTS
         ),
         false => text!("the run does not reach this step"),
     }
@@ -259,13 +289,13 @@ impl Button {
 }
 
 /// A function that returns the mistake in a line.
-type Wrong<'a> = &'a dyn Fn(u32, Text) -> LineMistake;
+type ErrorAt<'a> = &'a dyn Fn(u32, Text) -> LineMistake;
 
 /// A scenario after its last step.
 struct Played {
     walk: Walk,
     /// The time and the number of events after each step that it has reached.
-    ends: Vec<(Time, u64)>,
+    step_ends: Vec<(Time, u64)>,
     broken_at: Option<u64>,
     /// True if it has ended at the limit of events.
     is_cut: bool,
@@ -277,10 +307,11 @@ impl Played {
         let is_read = |record: &Record| matches!(&record.what, What::Ended { operation, .. } if operation.is_read());
         let mut walk = lesson_walk(scenario).with_parts(parts);
         let mut pictures = StopPictures::default();
-        let mut ends = Vec::new();
+        let mut step_ends = Vec::new();
         let mut broken_at = None;
-        let mut checks = 0..MOST_CHECKS;
+        let mut checks_left = MAX_CHECKS;
         let mut has_read = false;
+
         while !walk.is_script_over()
             && let Some(step) = walk.next()
         {
@@ -290,27 +321,34 @@ impl Played {
             if let Some(cause) = walk.cause() {
                 pictures.add(walk.world(), cause);
             }
+
             has_read |= step.records.iter().any(is_read);
+            // Inside a step of the scenario, there is no event number yet.
             let Some(event) = walk.event() else { continue };
+            step_ends.resize(walk.steps_done(), (step.at, event));
+
             // Only a read can reveal the harm, and a check is expensive.
-            let is_checked = core::mem::take(&mut has_read) && broken_at.is_none() && checks.next().is_some();
-            if is_checked && !walk.world().holds(&Predicate::Linearizable) {
-                broken_at = Some(event);
+            if has_read && broken_at.is_none() && checks_left > 0 {
+                checks_left -= 1;
+                if !walk.world().holds(&Predicate::Linearizable) {
+                    broken_at = Some(event);
+                }
             }
-            ends.resize(walk.steps_done(), (step.at, event));
+            has_read = false;
         }
-        Played { is_cut: walk.ending() == Some(Ending::TooLong), walk, ends, broken_at, pictures }
+
+        Played { is_cut: walk.ending() == Some(Ending::TooLong), walk, step_ends, broken_at, pictures }
     }
 }
 
 /// Returns the start of a lesson's run. A lesson hides no step, and its last stop is its end.
 pub(crate) fn lesson_walk(scenario: &Scenario) -> Walk {
-    Walk::from_start(&Labelled::plain(scenario.clone())).with_max_events(MOST_EVENTS as u64).endless()
+    Walk::from_start(&Labelled::plain(scenario.clone())).with_max_events(MAX_EVENTS as u64).endless()
 }
 
-fn timeouts(scenario: &Scenario, ends: &[(Time, u64)]) -> Vec<(Time, ServerId)> {
+fn timeouts(scenario: &Scenario, step_ends: &[(Time, u64)]) -> Vec<(Time, ServerId)> {
     let mut timeouts = Vec::new();
-    for (step, (at, _)) in scenario.steps.iter().zip(ends) {
+    for (step, (at, _)) in scenario.steps.iter().zip(step_ends) {
         for action in &step.actions {
             if let Action::Timeout(Who::Server(id)) = action {
                 timeouts.push((*at, *id));
@@ -335,6 +373,7 @@ impl LessonStop {
             line,
             step,
         };
+
         for action in &run.scenario.steps[step].actions {
             match action.remark() {
                 Some(Remark::Reason(reason)) => stop.reason = reason.into(),
@@ -381,86 +420,8 @@ impl LessonRun {
     /// Returns the cause of the stop at this moment; `None` between two stops.
     #[doc(hidden)]
     pub fn cause(&self, world: &World) -> Option<&Cause> {
-        let mut causes = self.pictures.causes.iter();
-        causes.find(|(at, event, _)| *at == world.now() && *event == world.events()).map(|(.., cause)| cause)
-    }
-
-    /// Returns a moment of this run as the lesson shows it: with its parts, and always with the value of one key.
-    pub fn moment<'a>(&'a self, world: &'a World, records: &[Record]) -> Moment<'a> {
-        let mut moment = Moment::of(world, records);
-        let mut actions = self.scenario.steps.iter().flat_map(|step| &step.actions).rev();
-        let last =
-            actions.find_map(|it| if let Action::Request { operation, .. } = it { Some(operation) } else { None });
-        moment.key = last.map_or(moment.key, |operation| operation.key());
-        moment.clients.retain(|_| last.is_some());
-        if self.broken_at.is_some_and(|event| event <= world.events()) {
-            show_harm(&mut moment, world);
-        }
-        hide_overtaken_reads(&mut moment, world);
-        for (at, id) in self.timeouts.iter().filter(|(at, _)| *at > world.now()) {
-            if let Some(server) = moment.servers.iter_mut().find(|server| server.id == *id) {
-                server.shorten_timer(at.since(world.now()), RUNNING_OUT);
-            }
-        }
-        // A server with a bug can believe that its disk has written more.
-        for (shown, server) in moment.servers.iter_mut().zip(world.servers()) {
-            shown.durable = shown.durable.min(server.disk().log.last_index());
-            let fault = records.iter().rev().find_map(|record| match record.what {
-                What::Wiped(id) if id == server.id => Some(true),
-                What::Restarted(id) if id == server.id => Some(false),
-                _ => None,
-            });
-            shown.is_destroyed = fault == Some(true) && !server.is_up();
-        }
-        // Votes are the subject from the first term on, until the terms of entries take over.
-        if self.parts.has(RaftPart::Terms) && !self.parts.has(RaftPart::EntryTerms) {
-            moment.show_votes(world);
-        }
-        moment.show_mechanisms(world, records, self.mechanisms);
-        if let Some(cause) = self.cause(world) {
-            moment.show_cause(world, cause);
-        }
-        moment.show_only(self.parts);
-        moment
-    }
-}
-
-/// Marks the clients of a broken promise: each reader, and a writer whose saved write no running server has.
-fn show_harm(moment: &mut Moment<'_>, world: &World) {
-    let is_kept = |operation: &Operation| {
-        let mut entries = world.servers().iter().filter(|server| server.is_up()).flat_map(|server| server.log().iter());
-        entries.any(|entry| Request::of_entry(entry).is_some_and(|request| request.operation == *operation))
-    };
-    for client in &mut moment.clients {
-        client.is_wronged |= match client.verdict {
-            Some(Verdict::Ok(Outcome::Value(_))) => true,
-            Some(Verdict::Ok(Outcome::Done)) => !client.operation.is_some_and(is_kept),
-            _ => false,
-        };
-    }
-    // A count of copies would only distract from the harm.
-    moment.history = None;
-}
-
-/// Clears the card of a correct read once another value is saved. Beside "saved", it would look like a lost write.
-fn hide_overtaken_reads(moment: &mut Moment<'_>, world: &World) {
-    let is_overtaken = |id| {
-        let Some(Call { operation: read, result: Some((heard_at, Verdict::Ok(Outcome::Value(heard)))), .. }) =
-            world.client(id).and_then(Client::last_call)
-        else {
-            return false;
-        };
-        world.clients().iter().filter_map(Client::last_call).any(|call| match (&call.operation, &call.result) {
-            (Operation::Set { key, value }, Some((saved_at, Verdict::Ok(_)))) => {
-                key == read.key() && saved_at > heard_at && heard.as_ref() != Some(value)
-            }
-            _ => false,
-        })
-    };
-    for client in moment.clients.iter_mut().filter(|client| !client.is_wronged && is_overtaken(client.id)) {
-        client.operation = None;
-        client.verdict = None;
-        client.asked = None;
+        let stop = self.pictures.causes.iter().find(|stop| stop.at == world.now() && stop.event == world.events())?;
+        Some(&stop.cause)
     }
 }
 

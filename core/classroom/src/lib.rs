@@ -1,7 +1,8 @@
 //! The material of a class: lessons, levels, exercises, exam questions, and the lists with their solutions.
 //!
-//! - [`lesson`]: a scenario with stops, buttons, and replays with another rule; [`slides`]: a lesson or a run for a lecture.
-//! - [`level`]: a scenario without a clock, for the game; [`game`]: the moves of a player, and their comparison with Raft.
+//! - [`lesson`]: a scenario with stops, buttons, and replays with another rule.
+//! - [`slides`]: a lesson or a run for a lecture.
+//! - [`level`]: a scenario without a clock; [`game`]: the moves of a player in it, and their comparison with Raft.
 //! - `whiteboard`: a story that is drawn by hand, with its start, its waiting messages and its stops.
 //! - [`exercise`]: a scenario with a goal, and the verdict on a solution; [`prediction`]: the answers to its questions.
 //! - [`possible_logs`]: "Could these logs exist?", and exam questions about logs; [`exam_files`]: their sheet and key.

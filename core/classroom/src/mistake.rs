@@ -7,6 +7,8 @@ use core::fmt;
 use raft_sim_scenario::ParseError;
 use raft_sim_scenario::text::Text;
 
+const MAX_QUOTED_CHARS: usize = 60;
+
 /// A mistake in a lesson or a level, or a claim that is false.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
@@ -21,7 +23,8 @@ pub struct LineMistake {
 
 impl LineMistake {
     pub(crate) fn new(line: u32, found: &str, text: Text) -> LineMistake {
-        LineMistake { line, found: found.trim().chars().filter(|it| !it.is_control()).take(60).collect(), text }
+        let found = found.trim().chars().filter(|c| !c.is_control()).take(MAX_QUOTED_CHARS).collect();
+        LineMistake { line, found, text }
     }
 
     /// Returns the first mistake of a text that the parser refuses.

@@ -12,7 +12,7 @@
 //! ```
 //!
 //! `of_run.rs` and `of_lesson.rs` choose the moments and their words, and the picture's crate places them. An SVG and a
-//! file for PowerPoint have the same places.
+//! file for PowerPoint have the same layout.
 
 mod of_lesson;
 mod of_run;
@@ -23,7 +23,7 @@ use alloc::vec::Vec;
 
 use raft_core::Note;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_explain::narration::{Weight, line_at};
+use raft_sim_explain::narration::{Line, Weight, line_at};
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Quiz};
@@ -33,7 +33,11 @@ pub use of_run::MOST_SLIDES;
 pub use raft_sim_picture::slide::{HEIGHT, Paragraph, Slide, SlideText, TextRole, WIDTH};
 
 /// The most lines of the event list in the notes of a slide.
-const MOST_NOTES: usize = 12;
+const MAX_NOTES: usize = 12;
+
+/// The values for `is_strong` of [`Slide::add`].
+const STRONG: bool = true;
+const PLAIN: bool = false;
 
 /// Slides in their order.
 #[derive(Clone, Debug)]
@@ -69,32 +73,37 @@ impl Deck {
 
     /// Adds a slide without a picture, such as a cover.
     pub fn add_text(&mut self, heading: Text, paragraphs: Vec<Text>, notes: Vec<Text>, link: String) {
-        let mut slide = Slide::new(String::new(), self.say(heading), self.link(link));
-        paragraphs.into_iter().for_each(|words| slide.add(self.say(words), false));
+        let mut slide = Slide::new(String::new(), self.localise(heading), self.link(link));
+        for paragraph in paragraphs {
+            slide.add(self.localise(paragraph), PLAIN);
+        }
         slide.notes = notes.into_iter().map(self.translate).collect();
         self.slides.push(slide);
     }
 
-    fn say(&self, text: impl Into<Text>) -> String {
+    /// Returns a text in the reader's language, with the story's names for the servers.
+    fn localise(&self, text: impl Into<Text>) -> String {
         (self.translate)(self.labels.named(text.into()))
     }
 
-    fn link(&self, address: String) -> (String, String) {
-        (self.say(text!("Play from here")), address)
+    fn link(&self, url: String) -> (String, String) {
+        (self.localise(text!("Play from here")), url)
     }
 
     /// Returns a slide with the first sentence of a text as its heading. Without a text, the question is the heading.
-    fn slide(&self, label: String, said: &str, question: Option<&Quiz>, link: String) -> Slide {
-        let (heading, rest) = heading_and_rest(said);
+    fn slide(&self, label: String, caption: &str, question: Option<&Quiz>, link: String) -> Slide {
+        let (heading, rest) = heading_and_rest(caption);
         let mut slide = Slide::new(label, heading.into(), self.link(link));
-        slide.add(rest.into(), false);
+        slide.add(rest.into(), PLAIN);
+
         if let Some(quiz) = question {
-            let (question, choices) = (self.say(quiz.question.clone()), self.choices(quiz));
-            if said.is_empty() {
+            let question = self.localise(quiz.question.clone());
+            let choices = self.choices(quiz);
+            if caption.is_empty() {
                 slide.heading = question;
-                slide.add(choices, true);
+                slide.add(choices, STRONG);
             } else {
-                slide.add([question, choices].join("  ").trim_end().into(), true);
+                slide.add([question, choices].join("  ").trim_end().into(), STRONG);
             }
         }
         slide
@@ -103,8 +112,8 @@ impl Deck {
     /// Returns the answers that a question offers. Their order does not show the right one.
     fn choices(&self, quiz: &Quiz) -> String {
         let mut choices: Vec<String> = match &quiz.answers {
-            Answers::Run(_) => [true, false].map(|is_yes| self.say(yes_or_no(is_yes))).into(),
-            answers => answers.listed().iter().map(|answer| self.say(answer.text.clone())).collect(),
+            Answers::Run(_) => [true, false].map(|is_yes| self.localise(yes_or_no(is_yes))).into(),
+            answers => answers.listed().iter().map(|answer| self.localise(answer.text.clone())).collect(),
         };
         if matches!(quiz.answers, Answers::Order(_)) {
             raft_core::compact::sort(&mut choices);
@@ -116,33 +125,45 @@ impl Deck {
     fn answer(&self, quiz: &Quiz, outcome: Option<bool>, reason: &str) -> String {
         let listed = quiz.answers.listed().iter().filter(|answer| answer.right);
         let right = listed.map(|answer| Text::from(answer.text.clone())).chain(outcome.map(yes_or_no));
-        let right = right.reduce(|list, s| text!("{list}, {s}", list, s));
-        let right = right.map(|answer| text!("The answer is: {answer}.", answer)).unwrap_or_default();
-        self.say(Text::sentences([right, String::from(reason).into()]))
+        let list = right.reduce(|list, next| text!("{list}, {s}", list, s = next));
+        let sentence = list.map(|answer| text!("The answer is: {answer}.", answer)).unwrap_or_default();
+        self.localise(Text::sentences([sentence, String::from(reason).into()]))
     }
 
     /// Returns the last lines of the event list of some records, each with its reason and its section of the paper.
-    fn reasons(&self, records: &[Record]) -> Vec<String> {
-        let mut lines: Vec<_> = story(records).collect();
-        let is_cut = lines.len() > MOST_NOTES;
-        lines.retain(|(place, _)| !(is_cut && is_routine(&records[*place].what)));
-        let with_reason = |(_, line): &(usize, raft_sim_explain::narration::Line)| {
-            let said = self.say(Text::sentences([line.text.clone(), line.why.clone().unwrap_or_default()]));
-            line.section.map_or(said.clone(), |section| [&said, " (", section, ")"].concat())
-        };
-        let left_out = lines.len().saturating_sub(MOST_NOTES);
-        let more = is_cut
-            .then(|| self.say(text!("These notes leave out some steps. The link on the slide opens the whole run.")));
-        lines[left_out..].iter().map(with_reason).chain(more).collect()
+    fn event_notes(&self, records: &[Record]) -> Vec<String> {
+        let mut lines: Vec<_> = event_lines(records).collect();
+        let is_cut = lines.len() > MAX_NOTES;
+        if is_cut {
+            lines.retain(|(record, _)| !is_routine(&record.what));
+        }
+
+        let mut notes = Vec::new();
+        for (_, line) in &lines[lines.len().saturating_sub(MAX_NOTES)..] {
+            let mut note = self.localise(Text::sentences([line.text.clone(), line.why.clone().unwrap_or_default()]));
+            if let Some(section) = line.section {
+                note = [&note, " (", section, ")"].concat();
+            }
+            notes.push(note);
+        }
+
+        if is_cut {
+            let remark = text!("These notes leave out some steps. The link on the slide opens the whole run.");
+            notes.push(self.localise(remark));
+        }
+        notes
     }
 }
 
-/// Returns the lines of the event list that the scenario's author did not write, each with the place of its record.
-fn story(records: &[Record]) -> impl Iterator<Item = (usize, raft_sim_explain::narration::Line)> {
-    let is_told = |place: &usize| !is_authors(&records[*place].what) && !matches!(records[*place].what, What::Holds(_));
-    let places = (0..records.len()).filter(is_told).filter(|place| !is_undone(&records[*place..]));
-    let lines = places.filter_map(|place| Some((place, line_at(records, place)?)));
-    lines.filter(|(_, line)| line.weight == Weight::Story)
+/// Returns the main lines of the event list that the scenario's author did not write, each with its record.
+fn event_lines(records: &[Record]) -> impl Iterator<Item = (&Record, Line)> {
+    records.iter().enumerate().filter_map(|(index, record)| {
+        if is_by_author(&record.what) || is_undone(&records[index..]) {
+            return None;
+        }
+        let line = line_at(records, index)?;
+        (line.weight == Weight::Story).then_some((record, line))
+    })
 }
 
 /// Returns true if the first record heals all links, and its own event cuts some again: no picture shows them healed.
@@ -157,9 +178,9 @@ fn is_routine(what: &What) -> bool {
     matches!(what, What::Lost(..) | What::Decided(_, Note::Follows { .. }))
 }
 
-/// Returns true for a text, a question or a mark of the scenario.
-fn is_authors(what: &What) -> bool {
-    matches!(what, What::Says(_) | What::Stops(_) | What::Poses(_) | What::Marks(_))
+/// Returns true for a text, a question, a mark or a met expectation of the scenario.
+fn is_by_author(what: &What) -> bool {
+    matches!(what, What::Says(_) | What::Stops(_) | What::Poses(_) | What::Marks(_) | What::Holds(_))
 }
 
 fn yes_or_no(is_yes: bool) -> Text {

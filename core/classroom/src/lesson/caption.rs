@@ -11,11 +11,12 @@ use raft_sim_scenario::text::Text;
 use super::LessonRun;
 
 impl LessonRun {
-    /// Returns the captions of some events of this run, in their order. A repeated caption stands only at its end.
+    /// Returns the captions of some events of this run, in their order. Of equal captions, only the last one is kept.
     pub fn captions(&self, records: &[Record]) -> Vec<Text> {
         // Heartbeats are news only until the course goes on to count votes and copies.
         let is_news =
             |record: &&Record| !(matches!(record.what, What::Heartbeats(_)) && self.parts.has(RaftPart::Counts));
+
         let mut captions: Vec<Text> = Vec::new();
         for caption in records.iter().filter(is_news).filter_map(|record| self.caption(record)) {
             captions.retain(|earlier| *earlier != caption);

@@ -30,33 +30,34 @@ pub enum PictureFault {
 impl LessonStop {
     /// Returns the faults with which its button begins. `world` is the one at this stop.
     pub fn faults(&self, world: &World) -> Vec<PictureFault> {
-        let next = self.run.scenario.steps.get(self.step + 1).filter(|_| matches!(self.button, Some(Button::Deed(_))));
-        let actions = next.map_or(&[][..], |step| &step.actions);
-        let of_server = |action: &Action| match action {
+        let Some(Button::Deed(_)) = self.button else { return Vec::new() };
+        let Some(next_step) = self.run.scenario.steps.get(self.step + 1) else { return Vec::new() };
+        let actions = &next_step.actions;
+
+        let server_fault = |action: &Action| match action {
             Action::Crash(who) => world.resolve(*who).ok().map(PictureFault::Crash),
             Action::Wipe(who) => world.resolve(*who).ok().map(PictureFault::Destroy),
             Action::Timeout(who) => world.resolve(*who).ok().map(PictureFault::Timeout),
             _ => None,
         };
-        let faults: Vec<_> = actions.iter().filter_map(of_server).collect();
-        if faults.is_empty() { of_network(world, actions) } else { faults }
+        let faults: Vec<_> = actions.iter().filter_map(server_fault).collect();
+        if faults.is_empty() { network_faults(world, actions) } else { faults }
     }
 }
 
 /// Returns the links that some actions change, and the messages that they drop.
-fn of_network(before: &World, actions: &[Action]) -> Vec<PictureFault> {
-    let (mut after, mut faults) = (before.clone(), Vec::new());
+fn network_faults(before: &World, actions: &[Action]) -> Vec<PictureFault> {
+    // The actions run on a copy of the world, and the differences show what they do.
+    let mut after = before.clone();
+    let mut faults = Vec::new();
     for action in actions {
         if let Action::Drop(_) = action {
-            let mut dropped = before.clone();
-            _ = dropped.act(action, &mut Trace::silent());
-            let is_left = |id| dropped.flights().iter().any(|flight| flight.id == id && flight.lost.is_none());
-            let ids = before.flights().into_iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.id);
-            faults.extend(ids.filter(|id| !is_left(*id)).map(PictureFault::Lose));
+            faults.extend(lost_messages(before, action));
         } else {
             _ = after.act(action, &mut Trace::silent());
         }
     }
+
     for (a, b) in before.ids().flat_map(|a| before.ids().map(move |b| (a, b))) {
         match (before.is_cut(a, b), after.is_cut(a, b)) {
             (false, true) => faults.push(PictureFault::Cut(a, b)),
@@ -65,4 +66,13 @@ fn of_network(before: &World, actions: &[Action]) -> Vec<PictureFault> {
         }
     }
     faults
+}
+
+fn lost_messages(before: &World, drop: &Action) -> Vec<PictureFault> {
+    let mut after = before.clone();
+    _ = after.act(drop, &mut Trace::silent());
+
+    let survives = |id| after.flights().iter().any(|flight| flight.id == id && flight.lost.is_none());
+    let lost = before.flights().into_iter().filter(|flight| flight.lost.is_none() && !survives(flight.id));
+    lost.map(|flight| PictureFault::Lose(flight.id)).collect()
 }

@@ -4,6 +4,7 @@ use alloc::string::ToString;
 
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
+use raft_sim_picture::Moment;
 
 use super::*;
 
@@ -49,7 +50,7 @@ fn a_timer_that_a_step_ends_runs_out_before_this_step() {
     let (lesson, mut trace) = (&script.stops()[0].run, Trace::new());
     let mut run = Run::new(Arc::new(lesson.scenario().clone()), &mut trace);
     let mut timer_at = |millis| {
-        run.advance(Time::millis(millis), MOST_EVENTS, &mut trace);
+        run.advance(Time::millis(millis), MAX_EVENTS, &mut trace);
         [Moment::of(run.world(), &[]), lesson.moment(run.world(), &[])].map(|moment| moment.servers[0].timer)
     };
     let ([real, early], [_, late]) = (timer_at(50), timer_at(99));

@@ -9,54 +9,80 @@ use raft_sim_picture::slide::SlidePicture;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
-use super::{Deck, Slide};
+use super::{Deck, STRONG, Slide};
 use crate::lesson::{Button, LessonScript, LessonStop, lesson_walk};
 
+/// The answer to a slide's question, which the next slide shows.
+enum Answer {
+    /// An answer with its reason becomes the first paragraph.
+    Explained(String),
+    /// Without a reason, the next stop's text explains it. The answer then joins the label, because a paragraph would
+    /// come between the first two sentences of that text.
+    Bare(String),
+}
+
 impl Deck {
-    /// Adds the slides of a lesson. `link` returns the address of a stop, which is counted from 0.
+    /// Adds the slides of a lesson. `link` returns the URL of a stop, which is counted from 0.
     pub fn add_lesson(&mut self, label: Text, script: &LessonScript, link: &dyn Fn(usize, &LessonStop) -> String) {
-        let (label, mut place, mut answer) = (self.say(label), 0, (String::new(), false));
-        for stops in script.stops().chunk_by(|one, next| Arc::ptr_eq(&one.run, &next.run)) {
-            let mut walk = lesson_walk(stops[0].run.scenario());
+        let label = self.localise(label);
+        let mut index = 0;
+        let mut previous_answer = None;
+
+        for stops_of_run in script.stops().chunk_by(|one, next| Arc::ptr_eq(&one.run, &next.run)) {
+            let mut walk = lesson_walk(stops_of_run[0].run.scenario());
             let mut records = Vec::new();
-            for stop in stops {
-                let shown = records.len();
+            for stop in stops_of_run {
+                let first_new_record = records.len();
                 while walk.event() != Some(stop.event)
                     && let Some(step) = walk.next()
                 {
                     records.extend(step.records);
                 }
-                let (said, question) = (self.say(stop.text.clone()), stop.question.as_ref());
-                let mut slide = self.slide(label.clone(), &said, question, link(place, stop));
+
+                let caption = self.localise(stop.text.clone());
+                let mut slide = self.slide(label.clone(), &caption, stop.question.as_ref(), link(index, stop));
                 let moment = stop.run.moment(walk.world(), &records);
-                slide.picture = Some(SlidePicture::of(moment, &said, question.is_some(), self.translate));
-                let own = question.map(|quiz| self.answer(quiz, None, &stop.reason)).unwrap_or_default();
-                slide.notes.extend((!own.is_empty()).then(|| own.clone()));
-                match core::mem::replace(&mut answer, (own, question.is_some() && stop.reason.is_empty())) {
-                    // The stop's own text gives the reason, and continues its heading.
-                    (answer, true) => slide.label = [&label, " · ", &answer].concat(),
-                    (answer, false) => slide.add_answer(answer),
+                slide.picture = Some(SlidePicture::of(moment, &caption, stop.question.is_some(), self.translate));
+
+                match previous_answer {
+                    Some(Answer::Explained(answer)) => slide.add_answer(answer),
+                    Some(Answer::Bare(answer)) => slide.label = [&label, " · ", &answer].concat(),
+                    None => {}
                 }
-                // The story speaks of terms and votes, which the first chapters do not have.
+                previous_answer = self.note_answer(&mut slide, stop);
+
+                // The event list speaks of terms and votes, which the first chapters do not have.
                 if stop.run.parts().has(RaftPart::Terms) {
-                    slide.notes.extend(self.reasons(&records[shown..]));
+                    slide.notes.extend(self.event_notes(&records[first_new_record..]));
                 }
-                match stop.options.is_empty() {
-                    true => self.add_button(&mut slide, stop, script.stops().get(place + 1)),
-                    false => answer = (self.add_choice(&mut slide, stop), true),
+
+                if stop.options.is_empty() {
+                    self.add_button(&mut slide, stop, script.stops().get(index + 1));
+                } else {
+                    previous_answer = Some(Answer::Bare(self.add_choice(&mut slide, stop)));
                 }
                 self.slides.push(slide);
-                place += 1;
+                index += 1;
             }
         }
     }
 
+    /// Writes the answer to a stop's question into the speaker's notes, and returns it for the next slide.
+    fn note_answer(&self, slide: &mut Slide, stop: &LessonStop) -> Option<Answer> {
+        let answer = self.answer(stop.question.as_ref()?, None, &stop.reason);
+        if !answer.is_empty() {
+            slide.notes.push(answer.clone());
+        }
+        Some(if stop.reason.is_empty() { Answer::Bare(answer) } else { Answer::Explained(answer) })
+    }
+
     /// Asks the class for a rule. The notes say how each other one ends. Returns the answer, for the next slide.
     fn add_choice(&self, slide: &mut Slide, stop: &LessonStop) -> String {
-        let (mut rules, mut answer) = (Vec::new(), String::new());
+        let mut rules = Vec::new();
+        let mut answer = String::new();
         for (words, detour) in stop.choices() {
             let rule = Text::from(String::from(words));
-            rules.push(self.say(rule.clone()));
+            rules.push(self.localise(rule.clone()));
             match detour.and_then(|detour| Some((detour.script.stops().last()?, detour.verdict()))) {
                 Some((end, verdict)) => {
                     let opening = match verdict {
@@ -64,40 +90,43 @@ impl Deck {
                         None => text!("“{rule}” survives one fault, and fails on another.", rule),
                     };
                     let sentences = [opening, end.text.clone().into()].into_iter().chain(verdict);
-                    slide.notes.push(self.say(Text::sentences(sentences)));
+                    slide.notes.push(self.localise(Text::sentences(sentences)));
                 }
-                None => answer = self.say(text!("New rule: {rule}", rule)),
+                None => answer = self.localise(text!("New rule: {rule}", rule)),
             }
         }
+
         slide.notes.insert(0, answer.clone());
-        slide.add([self.say(text!("Which rule would you add?")), rules.join(" · ")].join("  "), true);
+        slide.add([self.localise(text!("Which rule would you add?")), rules.join(" · ")].join("  "), STRONG);
         answer
     }
 
     fn add_button(&self, slide: &mut Slide, stop: &LessonStop, next: Option<&LessonStop>) {
         match &stop.button {
             Some(Button::Switch(rule)) if !next.is_some_and(|next| has_same_rules(stop, next)) => {
-                slide.add(self.say(text!("New rule: {rule}", rule = rule.clone())), true)
+                slide.add(self.localise(text!("New rule: {rule}", rule = rule.clone())), STRONG)
             }
             Some(Button::Deed(label) | Button::Switch(label)) => {
-                slide.next = self.say(text!("Next: {deed}", deed = label.clone()))
+                slide.next = self.localise(text!("Next: {deed}", deed = label.clone()))
             }
             None => {}
         }
     }
 
-    /// Ends the last so many slides with a rule: it stands on the last one, and its source is in the notes of each.
+    /// Concludes the last `slides` slides with a rule: the last one shows it, and the notes of each name its source.
     pub fn conclude(&mut self, slides: usize, rule: Text, source: Text) {
-        let (rule, source) = (self.say(rule), self.say(source));
+        let (rule, source) = (self.localise(rule), self.localise(source));
         for slide in self.slides.iter_mut().rev().take(slides) {
             slide.notes.push(source.clone());
         }
-        self.slides.last_mut().into_iter().for_each(|slide| slide.add(rule.clone(), true));
+        if let Some(last) = self.slides.last_mut() {
+            last.add(rule, STRONG);
+        }
     }
 }
 
-/// Returns true if the runs of two stops show all of Raft, and differ only in their steps. A lesson that hides parts can
-/// play a rule by its steps.
+/// Returns true if the runs of two stops show all of Raft, and differ only in their steps. In a lesson that hides
+/// parts, the steps alone can act out a new rule.
 fn has_same_rules(one: &LessonStop, other: &LessonStop) -> bool {
     let setup = |stop: &LessonStop| Scenario { steps: Vec::new(), ..stop.run.scenario().clone() };
     one.run.parts() == Default::default() && setup(one) == setup(other)

@@ -1,5 +1,5 @@
 //! The slides of a run: one for each stop and mark, for its first violation, and for its end. A run without stops and
-//! marks has one for each turn of its story.
+//! marks has one for each turning point, such as a new leader or a crash.
 
 use alloc::format;
 use alloc::string::String;
@@ -16,13 +16,16 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Remark, Scenario};
 
-use super::{Deck, Slide, is_routine, story};
+use super::{Deck, STRONG, Slide, event_lines, is_routine};
 
 /// The most slides of one run.
 pub const MOST_SLIDES: usize = 100;
 
+/// The number of sentences on the slide about the end of a run.
+const END_HEADLINES: usize = 2;
+
 impl Deck {
-    /// Adds the slides of a run, up to the end of its story and at least up to a time. `link` opens the run at its start.
+    /// Adds the slides of a run, up to the end of its story and at least up to a time. `link` opens its start.
     pub fn add_run(&mut self, scenario: Arc<Scenario>, until: Time, link: &str) {
         self.add_story(&Labelled::plain(scenario), until, link);
     }
@@ -32,7 +35,7 @@ impl Deck {
     pub fn add_story(&mut self, story: &Labelled, until: Time, link: &str) {
         let walk = Walk::new(story);
         let mut actions = story.scenario.steps.iter().flat_map(|step| &step.actions);
-        let has_texts =
+        let has_chosen_moments =
             !walk.stops().is_empty() || actions.any(|action| matches!(action.remark(), Some(Remark::Mark(_))));
         let deck =
             Deck { labels: story.labels.clone(), is_of_library: self.is_of_library, ..Deck::new(self.translate) };
@@ -44,21 +47,24 @@ impl Deck {
             link,
             opens_viewer,
             last_event: None,
-            has_texts,
+            has_chosen_moments,
             records: Vec::new(),
             answer: String::new(),
             violation: None,
         };
+
+        // Play to the end of the story, and then on to `until`.
         run.play_until(Time(u64::MAX));
-        // After the end of an author's story, only a violation is worth a slide.
-        if has_texts {
+        // The end of an author's story gets its slide here, because after it only a violation is worth one.
+        if has_chosen_moments {
             run.add_end();
         }
         run.walk = run.walk.endless();
         run.play_until(until);
-        if !has_texts {
+        if !has_chosen_moments {
             run.add_end();
         }
+
         self.is_cut |= run.deck.is_cut;
         self.slides.append(&mut run.deck.slides);
     }
@@ -72,8 +78,8 @@ struct RunSlides<'a> {
     opens_viewer: bool,
     /// The number of events before the last slide.
     last_event: Option<u64>,
-    /// True if the author has chosen the moments.
-    has_texts: bool,
+    /// True if the author has written stops or marks.
+    has_chosen_moments: bool,
     /// The records since the last slide.
     records: Vec<Record>,
     /// The answer to the question of the last slide.
@@ -84,36 +90,37 @@ struct RunSlides<'a> {
 
 impl RunSlides<'_> {
     fn play_until(&mut self, until: Time) {
-        let mut is_due = false;
+        let mut needs_slide = false;
         while !self.deck.is_cut && self.walk.next_due().is_some_and(|due| due <= until) {
             let was_safe = self.walk.world().checker().violations().is_empty();
             let Some(step) = self.walk.next() else {
                 self.deck.is_cut = self.walk.ending() == Some(Ending::TooLong);
                 return;
             };
+
             for record in &step.records {
-                is_due |= match record.what {
-                    What::Marks(_) => true,
-                    What::Violates(_) if was_safe => {
-                        self.violation.get_or_insert_with(|| line(record).text);
-                        // A drawn story shows it at its next stop.
-                        !self.walk.story().is_drawn()
-                    }
-                    _ => !self.has_texts && is_turn(&record.what),
-                };
+                if was_safe && matches!(record.what, What::Violates(_)) {
+                    self.violation.get_or_insert_with(|| line(record).text);
+                    // A drawn story shows it at its next stop.
+                    needs_slide |= !self.walk.story().is_drawn();
+                }
+                needs_slide |= matches!(record.what, What::Marks(_));
+                needs_slide |= !self.has_chosen_moments && is_turning_point(&record.what);
             }
             self.records.extend(step.records);
-            // A moment without a text shares the slide of the next stop in its step, or else shows the end of its event.
+
+            // A moment without a text shares the slide of the next stop in its step. If there is none, it gets its own
+            // slide once the event is complete.
             match step.stop.map(|index| self.walk.stops()[index].clone()) {
                 Some(stop) => self.add_slide(stop.caption(), Some(&stop)),
-                None if is_due && self.walk.event().is_some() => self.add_event(),
+                None if needs_slide && self.walk.event().is_some() => self.add_event(),
                 None => continue,
             }
-            is_due = false;
+            needs_slide = false;
         }
     }
 
-    /// Adds the end of an event with a mark, a turn or the first violation.
+    /// Adds the end of an event with a mark, a turning point or the first violation.
     fn add_event(&mut self) {
         let is_shown = !self.has_news() && self.last_event == Some(self.walk.world().events());
         if is_shown && let Some(mut last) = self.deck.slides.pop() {
@@ -127,22 +134,22 @@ impl RunSlides<'_> {
     }
 
     fn has_news(&self) -> bool {
-        story(&self.records).any(|(index, _)| !is_routine(&self.records[index].what))
+        event_lines(&self.records).any(|(record, _)| !is_routine(&record.what))
     }
 
     /// Returns the link to a stop in the viewer, or else to the present event.
     fn link(&self, stop: Option<&StopText>) -> String {
-        match self.walk.stops().iter().position(|other| Some(other) == stop).filter(|_| self.opens_viewer) {
-            Some(index) => format!("{}&stop={}", self.link, index + 1),
-            None => format!("{}&event={}", self.link, self.walk.world().events()),
+        match self.walk.stops().iter().position(|other| Some(other) == stop) {
+            Some(index) if self.opens_viewer => format!("{}&stop={}", self.link, index + 1),
+            _ => format!("{}&event={}", self.link, self.walk.world().events()),
         }
     }
 
     /// Adds the end, unless the last slide leaves nothing to tell.
     fn add_end(&mut self) {
         let has_news = self.has_news() || !self.answer.is_empty() || self.violation.is_some();
-        if self.deck.slides.is_empty() || has_news && !self.deck.is_cut {
-            let news = headlines(story(&self.records).map(|(index, _)| &self.records[index]), 2);
+        if self.deck.slides.is_empty() || (has_news && !self.deck.is_cut) {
+            let news = headlines(event_lines(&self.records).map(|(record, _)| record), END_HEADLINES);
             let sentences = news.into_iter().map(|record| headline(record, self.walk.world().protocol()));
             self.add_slide(Text::sentences(sentences), None);
         }
@@ -154,25 +161,30 @@ impl RunSlides<'_> {
             self.deck.is_cut = true;
             return;
         }
+
         let question = stop.and_then(|stop| stop.question.as_ref());
         let is_asked = question.is_some();
-        let said = self.deck.say(if caption.is_empty() && !is_asked { self.latest_news() } else { caption });
+        let shown_text = self.deck.localise(if caption.is_empty() && !is_asked { self.latest_news() } else { caption });
         // A title can give the answer away.
-        let title = if is_asked { String::new() } else { self.deck.say(self.walk.story().scenario.title.clone()) };
-        let mut slide = self.deck.slide(self.with_marks(title), &said, question, self.link(stop));
+        let title = if is_asked { String::new() } else { self.deck.localise(self.walk.story().scenario.title.clone()) };
+        let mut slide = self.deck.slide(self.with_marks(title), &shown_text, question, self.link(stop));
 
         let answer = stop.and_then(|stop| self.answer_of(stop)).unwrap_or_default();
-        slide.notes.extend((!answer.is_empty()).then(|| answer.clone()));
-        slide.add_answer(core::mem::replace(&mut self.answer, answer));
-        self.add_warnings(&mut slide, &said, is_asked);
-        slide.notes.extend(self.deck.reasons(&self.records));
+        if !answer.is_empty() {
+            slide.notes.push(answer.clone());
+        }
+        let previous_answer = core::mem::replace(&mut self.answer, answer);
+        slide.add_answer(previous_answer);
+        self.add_warnings(&mut slide, &shown_text, is_asked);
+        slide.notes.extend(self.deck.event_notes(&self.records));
 
         let mut style = self.walk.style();
         style.is_ring = Surface::Slide.arrangement(self.walk.story(), self.deck.is_of_library) == Arrangement::Ring;
         style.mentions = stop.map(|stop| self.walk.subject(stop, self.deck.translate));
         style.has_warning = true;
         style.has_no_text = style.is_whiteboard && slide.paragraphs.is_empty();
-        slide.picture = Some(self.walk.picture(&said, is_asked, self.deck.translate, &style));
+        slide.picture = Some(self.walk.picture(&shown_text, is_asked, self.deck.translate, &style));
+
         self.deck.slides.push(slide);
         self.last_event = Some(self.walk.world().events());
         self.records.clear();
@@ -181,7 +193,7 @@ impl RunSlides<'_> {
     /// Appends the names of the marks since the last slide to a label.
     fn with_marks(&self, label: String) -> String {
         let marks = self.records.iter().filter_map(|record| match &record.what {
-            What::Marks(name) => Some(self.deck.say(name.clone())),
+            What::Marks(name) => Some(self.deck.localise(name.clone())),
             _ => None,
         });
         [label].into_iter().chain(marks).filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" · ")
@@ -193,39 +205,44 @@ impl RunSlides<'_> {
     }
 
     /// Names the broken rules and the violated property. The first slide with each of them also explains it.
-    fn add_warnings(&mut self, slide: &mut Slide, said: &str, is_asked: bool) {
-        let mut rules = Vec::new();
+    fn add_warnings(&mut self, slide: &mut Slide, shown_text: &str, is_asked: bool) {
+        let mut warnings = Vec::new();
         for (broken, correct) in self.walk.broken_rules() {
             if self.deck.slides.is_empty() && !correct.is_empty() {
-                slide.notes.push(self.deck.say(Text::sentences([broken.clone(), correct])));
+                slide.notes.push(self.deck.localise(Text::sentences([broken.clone(), correct])));
             }
-            rules.push(broken);
+            warnings.push(broken);
         }
-        // A violation can give the answer away, too.
-        let violation = self.walk.world().checker().violations().first().filter(|_| !is_asked);
-        let facts = self.violation.take_if(|_| !is_asked).map(|facts| self.deck.say(facts));
-        // The sentence with the facts names the property, too.
-        let unnamed = if facts.is_none() { violation } else { None };
-        let violated = unnamed.map(|first| text!("{property} is violated.", property = first.property().title()));
-        slide.warning = self.deck.say(Text::sentences(violated.into_iter().chain(rules)));
-        slide.add(facts.filter(|facts| !said.contains(facts)).unwrap_or_default(), true);
+
+        // A violation would give the answer to a question away.
+        if !is_asked {
+            if let Some(facts) = self.violation.take() {
+                // This sentence names the property, so the warning need not.
+                let facts = self.deck.localise(facts);
+                if !shown_text.contains(&facts) {
+                    slide.add(facts, STRONG);
+                }
+            } else if let Some(first) = self.walk.world().checker().violations().first() {
+                warnings.insert(0, text!("{property} is violated.", property = first.property().title()));
+            }
+        }
+        slide.warning = self.deck.localise(Text::sentences(warnings));
     }
 
-    /// Returns the story of the last event that has one, unless the picture shows a later time.
+    /// Returns the lines of the last event that has any, unless the picture shows a later time.
     fn latest_news(&self) -> Text {
         let now = self.walk.world().now();
-        let lines: Vec<_> = story(&self.records).map(|(index, line)| (&self.records[index], line.text)).collect();
-        match lines.last().filter(|(record, _)| record.at == now).map(|(record, _)| record.event) {
-            Some(event) => {
-                Text::sentences(lines.into_iter().filter(|(record, _)| record.event == event).map(|(_, text)| text))
-            }
-            None => text!("The cluster at {time}.", time = Text::verbatim(now)),
-        }
+        let lines: Vec<_> = event_lines(&self.records).collect();
+        let event = match lines.last() {
+            Some((record, _)) if record.at == now => record.event,
+            _ => return text!("The cluster at {time}.", time = Text::verbatim(now)),
+        };
+        Text::sentences(lines.into_iter().filter(|(record, _)| record.event == event).map(|(_, line)| line.text))
     }
 }
 
 /// Returns true for an event after which the cluster is in another situation.
-fn is_turn(what: &What) -> bool {
+fn is_turning_point(what: &What) -> bool {
     matches!(
         what,
         What::Decided(_, Note::Leads { .. } | Note::Truncates { .. })

@@ -124,7 +124,7 @@ fn long_notes_start_with_a_step_and_say_at_their_end_that_they_are_cut() {
     let deck =
         slides("at 0ms timeout S1\nat 100ms timeout S2\nat 200ms timeout S3\nat 300ms timeout S1\nat 400ms mark a\n");
     let notes = deck.slides()[0].notes();
-    assert!(notes[0].starts_with('S') && notes[MOST_NOTES].starts_with("These notes leave out"), "{notes:?}");
+    assert!(notes[0].starts_with('S') && notes[MAX_NOTES].starts_with("These notes leave out"), "{notes:?}");
 }
 
 #[test]
