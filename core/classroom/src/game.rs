@@ -66,7 +66,9 @@ impl Game {
         let mut trace = Trace::silent();
         let mut run = Run::new(Arc::new(level.start.clone()), &mut trace);
         run.advance(Time::ZERO, usize::MAX, &mut trace);
-        let (world, budget) = (run.world().clone(), level.start.allow.map(Budget::of_exercise));
+
+        let world = run.world().clone();
+        let budget = level.start.allow.map(Budget::of_exercise);
         let is_won = harm::is_goal(&level, &world);
         let start = Turn { made: None, action: None, world, records: Vec::new(), budget, is_guided: true, is_won };
         Game { level, turns: Vec::from([Arc::new(start)]) }
@@ -75,7 +77,12 @@ impl Game {
     /// Returns the game after these moves, or the number of the first impossible one, from 1.
     pub fn after(level: Arc<Level>, moves: &[Move]) -> Result<Game, usize> {
         let mut game = Game::new(level);
-        moves.iter().position(|next| !game.play(*next)).map_or(Ok(game), |place| Err(place + 1))
+        for (index, next) in moves.iter().enumerate() {
+            if !game.play(*next) {
+                return Err(index + 1);
+            }
+        }
+        Ok(game)
     }
 
     /// Returns its level.
@@ -108,14 +115,20 @@ impl Game {
         if !self.allows(next) {
             return false;
         }
-        let (before, action) = (self.turn(), self.action_of(next));
-        let (mut world, mut budget) = (before.world.clone(), before.budget);
+
+        let action = self.action_of(next);
+        let mut world = self.world().clone();
+        let mut budget = self.turn().budget;
         if let Some(action) = &action {
-            budget.iter_mut().for_each(|left| _ = left.spend(action));
+            if let Some(left) = &mut budget {
+                // `allows` has checked that the budget suffices.
+                _ = left.spend(action);
+            }
             if !act(&mut world, action, &mut trace) {
                 return false;
             }
         }
+
         let is_guided = self.guide().is_some_and(|(suggested, _)| suggested == next);
         let is_won = next == Move::GiveUp || harm::is_goal(&self.level, &world);
         let records = trace.drain().collect();
@@ -141,25 +154,32 @@ impl Game {
 
     /// Returns all possible moves.
     pub fn moves(&self) -> Vec<Move> {
-        let (ids, mut all): (Vec<ServerId>, _) = (self.world().ids().collect(), Vec::from([Move::GiveUp]));
+        let ids: Vec<ServerId> = self.world().ids().collect();
+        let mut all = Vec::from([Move::GiveUp]);
         for to in ids.iter().copied() {
             all.extend([Move::Timer(to), Move::Crash(to), Move::Restart(to)]);
             all.extend((0..self.level.cards.len()).map(|card| Move::Give { card, to }));
             for from in ids.iter().copied() {
-                all.extend((from < to).then_some(Move::Talk(from, to)));
+                if from < to {
+                    all.push(Move::Talk(from, to));
+                }
                 for place in 0..piles::waiting(self.world(), from, to).len() {
                     all.extend(Handling::ALL.map(|how| Move::Message { how, from, to, place }));
                 }
             }
         }
+
         all.retain(|next| self.allows(*next));
         all
     }
 
     /// Returns the next move of the level's guide with its sentence, as long as the player follows the guide.
     pub fn guide(&self) -> Option<(Move, &str)> {
-        let (action, says) = self.level.guide.get(self.turns.len() - 1).filter(|_| self.turn().is_guided)?;
-        Some((self.move_of(action)?, says))
+        if !self.turn().is_guided {
+            return None;
+        }
+        let (action, sentence) = self.level.guide.get(self.turns.len() - 1)?;
+        Some((self.move_of(action)?, sentence))
     }
 
     /// Returns true if it has moves, and all of them are those of the guide.
@@ -187,8 +207,8 @@ impl Game {
 
 /// Executes an action, and what follows from it at once. Returns false if it is not possible.
 fn act(world: &mut World, action: &Action, trace: &mut Trace) -> bool {
-    const MOST_EVENTS: usize = 1_000;
+    const MAX_EVENTS: usize = 1_000;
     let is_possible = world.act(action, trace).is_ok();
-    world.step_until(Time::ZERO, MOST_EVENTS, trace);
+    world.step_until(Time::ZERO, MAX_EVENTS, trace);
     is_possible
 }

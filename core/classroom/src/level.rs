@@ -37,6 +37,9 @@ use raft_sim_scenario::{Action, Predicate, Scenario, has_opening};
 use crate::game::Move;
 use crate::mistake::LineMistake;
 
+/// The bugs that a player can only see if the picture shows the votes.
+const VOTE_BUGS: [&str; 2] = ["double-vote", "vote-not-persisted"];
+
 /// A level.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Level {
@@ -53,6 +56,7 @@ pub struct Level {
     pub(crate) can_give_up: bool,
     /// The moves of a win; empty if the author gives none.
     pub(crate) solution: Vec<Move>,
+    /// The author's own [`BrokenRule::sentence`].
     broken: Option<String>,
     hints: Vec<String>,
     teaches: Option<String>,
@@ -144,20 +148,21 @@ impl Level {
 
     /// Returns the rule that it breaks; `None` if its servers follow all rules.
     pub fn broken_rule(&self) -> Option<BrokenRule> {
-        let (sentence, section, seen) = match (self.start.bugs.first().map(|bug| bug.row()), self.start.rules.first()) {
-            (Some(bug), _) => {
-                (text!("[{right}|{wrong}]", right = bug.rule, wrong = bug.instead), bug.section, bug.seen)
-            }
-            (None, Some(edited)) => {
-                let (right, wrong) = (Text::verbatim(edited.rule.paper()), Text::verbatim(edited));
-                // The paper first names a majority for elections, but a level can also break it for a commit.
-                let section = if edited.rule.name() == "majority" { "§5.2, §5.3" } else { edited.rule.row().section };
-                (text!("[{right}|{wrong}]", right, wrong), section, "")
-            }
-            (None, None) => return None,
+        let mut rule = if let Some(bug) = self.start.bugs.first().map(|bug| bug.row()) {
+            let sentence = text!("[{right}|{wrong}]", right = bug.rule, wrong = bug.instead);
+            BrokenRule { sentence, section: bug.section, seen: bug.seen.into() }
+        } else {
+            let edited = self.start.rules.first()?;
+            let (right, wrong) = (Text::verbatim(edited.rule.paper()), Text::verbatim(edited));
+            // The paper first names a majority for elections, but a level can also break it for a commit.
+            let section = if edited.rule.name() == "majority" { "§5.2, §5.3" } else { edited.rule.row().section };
+            BrokenRule { sentence: text!("[{right}|{wrong}]", right, wrong), section, seen: String::new() }
         };
-        let sentence = self.broken.as_ref().map_or(sentence, |own| own.to_string().into());
-        Some(BrokenRule { sentence, section, seen: seen.into() })
+
+        if let Some(sentence) = &self.broken {
+            rule.sentence = sentence.to_string().into();
+        }
+        Some(rule)
     }
 
     /// Returns the client that reads a lost value after a win.
@@ -169,22 +174,38 @@ impl Level {
     pub fn moment<'a>(&'a self, world: &'a World, records: &[Record]) -> Moment<'a> {
         let mut moment = Moment::of(world, records);
         moment.messages.clear();
-        let saved = moment.clients.iter().find(|client| client.verdict.is_some()).and_then(|client| client.operation);
-        let first = self.cards.first().map(|card| &card.operation);
-        moment.key = saved.or(first).map_or(moment.key, |operation| operation.key());
-        moment.clients.retain(|it| it.operation.is_some() || self.cards.iter().any(|card| card.client == it.id));
-        if let Some(witness) = moment.clients.iter_mut().find(|client| client.id == self.witness()) {
-            witness.is_wronged = true;
-            moment.key = witness.operation.map_or(moment.key, |operation| operation.key());
-        }
-        if self.start.bugs.iter().any(|bug| ["double-vote", "vote-not-persisted"].contains(&bug.name())) {
+        self.show_clients(&mut moment);
+        if self.start.bugs.iter().any(|bug| VOTE_BUGS.contains(&bug.name())) {
             moment.show_votes(world);
         }
+
+        // Time does not pass, so the animation of replaced entries is shown at its end.
         for server in &mut moment.servers {
             server.timer = None;
-            server.replaced.iter_mut().for_each(|replaced| replaced.fallen = 1.0);
+            if let Some(replaced) = &mut server.replaced {
+                replaced.fallen = 1.0;
+            }
         }
         moment
+    }
+
+    /// Hides the clients that take no part, and chooses the key whose value the servers show: that of the witness, or
+    /// else of an answered request, or else of the first card.
+    fn show_clients<'a>(&'a self, moment: &mut Moment<'a>) {
+        let answered = moment.clients.iter().find(|client| client.verdict.is_some());
+        let first_card = self.cards.first().map(|card| &card.operation);
+        let mut shown_operation = answered.and_then(|client| client.operation).or(first_card);
+
+        let has_card = |id| self.cards.iter().any(|card| card.client == id);
+        moment.clients.retain(|client| client.operation.is_some() || has_card(client.id));
+        if let Some(witness) = moment.clients.iter_mut().find(|client| client.id == self.witness()) {
+            witness.is_wronged = true;
+            shown_operation = witness.operation.or(shown_operation);
+        }
+
+        if let Some(operation) = shown_operation {
+            moment.key = operation.key();
+        }
     }
 }
 

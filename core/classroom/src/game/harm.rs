@@ -2,6 +2,8 @@
 //!
 //! A saved write counts as lost only if a client can see that: a leader lacks it, and a read from this leader succeeds
 //! with another value. So each win has a harm to show, and correct Raft has no win.
+//!
+//! The *witness* is an additional client that makes this read, on a copy of the world.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -36,7 +38,7 @@ pub struct Harm {
 
 /// A leader whose log lacks a write for which a client has heard "saved".
 #[derive(Clone, PartialEq)]
-pub(super) struct Lack {
+pub(super) struct MissingWrite {
     pub leader: ServerId,
     client: ClientId,
     serial: u64,
@@ -44,7 +46,13 @@ pub(super) struct Lack {
     value: Arc<str>,
 }
 
-impl Lack {
+/// A read by the witness that shows a lost write.
+struct ProofOfLoss {
+    world_after: World,
+    read_value: Option<Arc<str>>,
+}
+
+impl MissingWrite {
     /// Returns the write, such as `x=1`.
     pub fn write(&self) -> Text {
         key_value(&self.key, Some(&self.value))
@@ -55,11 +63,12 @@ impl Lack {
     }
 
     /// Returns the actions after which the witness has read the key from the leader.
-    fn actions(&self, world: &World, witness: ClientId) -> Vec<Action> {
+    fn read_actions(&self, world: &World, witness: ClientId) -> Vec<Action> {
         let leader = Who::Server(self.leader);
         let mut actions = Vec::from([Action::Drop(Select { link: None, kind: None, which: Which::All })]);
         let down = world.servers().iter().filter(|server| !server.is_up());
         actions.extend(down.map(|server| Action::Restart(Who::Server(server.id))));
+
         let read = Action::Request {
             operation: Operation::Get { key: self.key.clone() },
             to: Some(leader),
@@ -71,33 +80,36 @@ impl Lack {
         actions
     }
 
-    /// Returns the world after these actions, and the value that the witness has read, if it is not the saved one.
-    fn read(&self, before: &World, witness: ClientId) -> Option<(World, Option<Arc<str>>)> {
-        let (mut world, mut trace) = (before.clone(), Trace::silent());
-        self.actions(before, witness).iter().all(|action| act(&mut world, action, &mut trace)).then_some(())?;
-        let (_, Verdict::Ok(Outcome::Value(found))) = world.client(witness)?.last_call()?.result.clone()? else {
-            return None;
-        };
-        (found.as_ref() != Some(&self.value) && !self.is_on(world.server(self.leader)?)).then_some((world, found))
+    /// Lets the witness read. Returns `None` if the read fails, or if the write turns out not to be lost.
+    fn prove_loss(&self, before: &World, witness: ClientId) -> Option<ProofOfLoss> {
+        let mut world = before.clone();
+        let mut trace = Trace::silent();
+        for action in self.read_actions(before, witness) {
+            if !act(&mut world, &action, &mut trace) {
+                return None;
+            }
+        }
+
+        let (_, verdict) = world.client(witness)?.last_call()?.result.clone()?;
+        let Verdict::Ok(Outcome::Value(read_value)) = verdict else { return None };
+        let is_lost = read_value.as_ref() != Some(&self.value) && !self.is_on(world.server(self.leader)?);
+        is_lost.then_some(ProofOfLoss { world_after: world, read_value })
     }
 }
 
 /// Returns the saved writes that a leader lacks.
-pub(super) fn lacks(world: &World) -> Vec<Lack> {
+pub(super) fn missing_writes(world: &World) -> Vec<MissingWrite> {
     let mut all = Vec::new();
     for (client, call) in world.clients().iter().flat_map(|client| client.history().map(|call| (client.id, call))) {
-        let Call {
-            operation: Operation::Set { key, value },
-            result: Some((_, Verdict::Ok(Outcome::Done))),
-            serial,
-            ..
-        } = call
-        else {
-            continue;
-        };
+        let Call { operation: Operation::Set { key, value }, serial, .. } = call else { continue };
+        let Some((_, Verdict::Ok(Outcome::Done))) = call.result else { continue };
+
         for server in world.servers().iter().filter(|server| server.leads()) {
-            let lack = Lack { leader: server.id, client, serial: *serial, key: key.clone(), value: value.clone() };
-            all.extend((!lack.is_on(server)).then_some(lack));
+            let missing =
+                MissingWrite { leader: server.id, client, serial: *serial, key: key.clone(), value: value.clone() };
+            if !missing.is_on(server) {
+                all.push(missing);
+            }
         }
     }
     all
@@ -107,29 +119,33 @@ pub(super) fn lacks(world: &World) -> Vec<Lack> {
 pub(super) fn is_goal(level: &Level, world: &World) -> bool {
     match &level.goal {
         Some(predicate) => world.holds(predicate),
-        None => lacks(world).iter().any(|lack| lack.read(world, level.witness()).is_some()),
+        None => missing_writes(world).iter().any(|missing| missing.prove_loss(world, level.witness()).is_some()),
     }
 }
 
 impl Game {
     /// Returns the result of a win; `None` before it.
     pub fn harm(&self) -> Option<Harm> {
-        let (world, witness) = (self.world(), self.level.witness());
         if !self.is_won() {
             return None;
         }
-        let mut lacks = lacks(world).into_iter().filter(|_| self.level.goal.is_none());
-        if let Some((lack, (after, found))) = lacks.find_map(|lack| lack.read(world, witness).map(|read| (lack, read)))
-        {
-            return Some(self.loss(&lack, &after, found));
+
+        let world = self.world();
+        if self.level.goal.is_none() {
+            for missing in missing_writes(world) {
+                if let Some(proof) = missing.prove_loss(world, self.level.witness()) {
+                    return Some(self.harm_before_read(&missing, proof));
+                }
+            }
         }
-        let mut own = self.level.won.iter().map(|sentence| Text::from(sentence.clone()));
-        let heading = own.next().unwrap_or_else(|| text!("You have reached the goal."));
+
+        let mut sentences = self.level.won.iter().map(|sentence| Text::from(sentence.clone()));
+        let heading = sentences.next().unwrap_or_else(|| text!("You have reached the goal."));
         let violation = world.checker().violations().last();
         let violation = violation.map(|violation| self.disagreement().unwrap_or_else(|| conflict(&violation.clash)));
         Some(Harm {
             heading,
-            facts: Text::sentences(violation.into_iter().chain(own)),
+            facts: Text::sentences(violation.into_iter().chain(sentences)),
             scenario: self.scenario(),
             read: None,
         })
@@ -145,51 +161,50 @@ impl Game {
         Some(text!("{server} has {value}, and {other} has {another}.", server, value, other, another))
     }
 
-    fn loss(&self, lack: &Lack, after: &World, found: Option<Arc<str>>) -> Harm {
-        let (Lack { leader, client, .. }, witness) = (lack.clone(), self.level.witness());
-        let (write, key) = (lack.write(), Text::verbatim(&lack.key));
-        let heard = match found {
-            None => text!("{client} reads {key} through the log, and finds no value.", client = witness, key = &key),
-            Some(value) => {
-                text!("{client} reads {value}.", client = witness, value = key_value(&lack.key, Some(&value)))
-            }
-        };
-        let spread = match after.servers().iter().any(|server| lack.is_on(server)) {
-            true => text!("{leader} has reached the other servers.", leader),
-            false => text!(
-                "{leader} has reached the other servers, and no log has {write} any more.",
-                leader,
-                write = &write
-            ),
-        };
-        let has_value =
-            |server: &&Server| server.store().and_then(|store| store.value(&lack.key)) == Some(&*lack.value);
-        let rest = after.servers().iter().find(has_value).map(|server| server.id);
-        let rest = rest.map(|server| {
-            text!("{server} shows {write} only because it has applied it earlier.", server, write = &write)
-        });
-        let read = Harm {
-            heading: text!("{client} was told “saved”, and {write} is gone.", client, write = &write),
-            facts: Text::sentences([spread, heard].into_iter().chain(rest)),
-            scenario: self.scenario_with(&lack.actions(self.world(), witness)),
-            read: None,
-        };
+    fn harm_before_read(&self, missing: &MissingWrite, proof: ProofOfLoss) -> Harm {
+        let MissingWrite { leader, client, .. } = *missing;
+        let write = missing.write();
+        let outlook =
+            text!("Next, the network and all servers work again, and {leader} sends its log to the others.", leader);
+        let button = text!("Let a client read {key}", key = Text::verbatim(&missing.key));
+
         Harm {
-            heading: text!(
-                "{client} was told “saved”, and the leader {leader} lacks {write}.",
-                client,
-                leader,
-                write = &write
-            ),
-            facts: Text::sentences([
-                self.news(),
-                text!(
-                    "Next, the network and all servers work again, and {leader} sends its log to the others.",
-                    leader
-                ),
-            ]),
+            heading: text!("{client} was told “saved”, and the leader {leader} lacks {write}.", client, leader, write),
+            facts: Text::sentences([self.news(), outlook]),
             scenario: self.scenario(),
-            read: Some((text!("Let a client read {key}", key), Arc::new(read))),
+            read: Some((button, Arc::new(self.harm_after_read(missing, proof)))),
+        }
+    }
+
+    fn harm_after_read(&self, missing: &MissingWrite, proof: ProofOfLoss) -> Harm {
+        let MissingWrite { leader, client, ref key, .. } = *missing;
+        let write = &missing.write();
+        let witness = self.level.witness();
+        let servers = proof.world_after.servers();
+
+        let about_logs = match servers.iter().any(|server| missing.is_on(server)) {
+            true => text!("{leader} has reached the other servers.", leader),
+            false => text!("{leader} has reached the other servers, and no log has {write} any more.", leader, write),
+        };
+        let about_read = match proof.read_value {
+            None => text!(
+                "{client} reads {key} through the log, and finds no value.",
+                client = witness,
+                key = Text::verbatim(key)
+            ),
+            Some(value) => text!("{client} reads {value}.", client = witness, value = key_value(key, Some(&value))),
+        };
+
+        let shows_value = |server: &&Server| server.store().and_then(|store| store.value(key)) == Some(&*missing.value);
+        let about_store = servers.iter().find(shows_value).map(|server| {
+            text!("{server} shows {write} only because it has applied it earlier.", server = server.id, write)
+        });
+
+        Harm {
+            heading: text!("{client} was told “saved”, and {write} is gone.", client, write),
+            facts: Text::sentences([about_logs, about_read].into_iter().chain(about_store)),
+            scenario: self.scenario_with(&missing.read_actions(self.world(), witness)),
+            read: None,
         }
     }
 }

@@ -1,14 +1,18 @@
 //! The hint for a position: the next move of a win, or the latest earlier position from which a win is known.
+//!
+//! A *position* is identified by the number of the player's moves before it. If no known win continues the game, the
+//! search starts at the latest position, and goes back by doubling distances until it finds one. A bisection then looks
+//! for a later position that still wins.
 
 use alloc::vec::Vec;
 
 use super::search::{Search, Step};
 use super::{Game, Move};
 
-/// The numbers of moves that a search may try: from the position, from an earlier one, and from the start of the level.
-const FROM_HERE: usize = 8_000;
-const FROM_EARLIER: usize = 1_500;
-const FROM_START: usize = 40_000;
+/// The numbers of moves that a search may try: from the position, from an earlier one, and from the level's start.
+const BUDGET_FROM_HERE: usize = 8_000;
+const BUDGET_FROM_EARLIER: usize = 1_500;
+const BUDGET_FROM_START: usize = 40_000;
 
 /// A hint.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -30,9 +34,9 @@ pub struct Hints {
     work: Option<Work>,
 }
 
-/// The searches for one position.
+/// The searches for one hint. They are valid only while the game has these moves.
 struct Work {
-    made: Vec<Move>,
+    moves: Vec<Move>,
     search: Option<Search>,
     /// The positions that are still to be searched, by their number of moves, the latest one last.
     left: Vec<usize>,
@@ -46,45 +50,58 @@ impl Work {
     fn new(game: &Game) -> Work {
         let left = positions(game);
         let failed = left.last().map_or(0, |last| last + 1);
-        Work { made: game.made(), search: None, left, searched: 0, failed }
+        Work { moves: game.made(), search: None, left, searched: 0, failed }
     }
 
-    /// Returns the next position to search. `known` is the latest one with a known win.
-    fn next_position(&mut self, known: Option<usize>) -> Option<usize> {
-        // The doubling distances skip positions, so a bisection of the last gap follows.
-        let middle = known.map(|known| (known + self.failed).div_ceil(2)).filter(|middle| *middle < self.failed);
-        self.left.pop().filter(|moves| known < Some(*moves)).or(middle)
+    /// Returns the next position to search. `winnable` is the latest one with a known win.
+    fn next_position(&mut self, winnable: Option<usize>) -> Option<usize> {
+        if let Some(position) = self.left.pop()
+            && winnable.is_none_or(|winnable| winnable < position)
+        {
+            return Some(position);
+        }
+
+        let middle = (winnable? + self.failed).div_ceil(2);
+        (middle < self.failed).then_some(middle)
+    }
+
+    fn start_search(&mut self, game: &Game, position: usize) {
+        let budget = match position {
+            0 => BUDGET_FROM_START,
+            _ if position == self.moves.len() => BUDGET_FROM_HERE,
+            _ => BUDGET_FROM_EARLIER,
+        };
+        self.searched = position;
+        self.search = Some(Search::new(game.until(position), budget));
     }
 }
 
 impl Hints {
     /// Does a small piece of the work for the hint to a game that is not won. Returns `None` until the hint is known.
     pub fn advance(&mut self, game: &Game) -> Option<Hint> {
-        let made = game.made();
         if self.wins.is_empty() && !game.level.solution.is_empty() {
             self.wins.push(game.level.solution.clone());
         }
-        let continuations = self.wins.iter().filter_map(|win| win.strip_prefix(&made[..]));
+
+        let moves = game.made();
+        let continuations = self.wins.iter().filter_map(|win| win.strip_prefix(&moves[..]));
         if let Some(rest @ [next, ..]) = continuations.min_by_key(|rest| rest.len()) {
             return Some(Hint::Move(*next, rest.len()));
         }
-        let shared = |win: &Vec<Move>| win.iter().zip(&made).take_while(|(a, b)| a == b).count();
-        let known = self.wins.iter().map(shared).max();
-        self.work.take_if(|work| work.made != made);
+
+        let shared_moves = |win: &Vec<Move>| win.iter().zip(&moves).take_while(|(a, b)| a == b).count();
+        let winnable = self.wins.iter().map(shared_moves).max();
+
+        self.work.take_if(|work| work.moves != moves);
         let work = self.work.get_or_insert_with(|| Work::new(game));
         let Some(search) = &mut work.search else {
-            let Some(moves) = work.next_position(known) else {
-                return Some(known.map_or(Hint::NoWin, Hint::GoBack));
+            let Some(position) = work.next_position(winnable) else {
+                return Some(winnable.map_or(Hint::NoWin, Hint::GoBack));
             };
-            let budget = match moves {
-                0 => FROM_START,
-                _ if moves == work.made.len() => FROM_HERE,
-                _ => FROM_EARLIER,
-            };
-            work.searched = moves;
-            work.search = Some(Search::new(game.until(moves), budget));
+            work.start_search(game, position);
             return None;
         };
+
         match search.step() {
             Step::Open => return None,
             Step::Won(win) => self.wins.push(win),
@@ -96,13 +113,18 @@ impl Hints {
 }
 
 /// Returns the positions to search, the latest one last: the last one that is no dead end, and earlier ones at doubling
-/// distances.
+/// distances. For position 10, these are 0, 2, 6, 8, 9 and 10.
 fn positions(game: &Game) -> Vec<usize> {
     let last = (0..game.turns.len()).rev().find(|moves| game.until(*moves).dead_end().is_none());
-    let distances = core::iter::successors(Some(0), |distance: &usize| Some((2 * distance).max(1)));
-    let mut positions: Vec<usize> =
-        distances.map_while(|distance| last?.checked_sub(distance + 1)).map(|it| it + 1).collect();
-    positions.extend(last.map(|_| 0));
+    let Some(last) = last else { return Vec::new() };
+
+    let mut positions = Vec::new();
+    let mut distance = 0;
+    while distance < last {
+        positions.push(last - distance);
+        distance = (2 * distance).max(1);
+    }
+    positions.push(0);
     positions.reverse();
     positions
 }

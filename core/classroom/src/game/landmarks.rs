@@ -1,14 +1,16 @@
 //! A position as a set of facts, and its distance from the positions of the level's solution.
 //!
-//! The facts leave out the numbers of terms and the names of the cards, and the solution counts with its servers in any
-//! order. So a position is near to it even if the player has elected another server, or has needed more elections.
+//! A *landmark* is a position of the solution. The facts leave out the numbers of terms and the names of the cards, and
+//! each landmark exists with its servers in any order. So a position is near to one even if the player has elected
+//! another server, or has needed more elections.
 
 use alloc::vec::Vec;
 use core::hash::Hash;
 
-use raft_core::{Entry, Envelope, Message, ServerId};
+use raft_core::{Envelope, Message, ServerId, Term};
 use raft_sim_engine::world::kv_store::{ClientId, Request};
-use raft_sim_engine::world::network::Parcel;
+use raft_sim_engine::world::network::{Flight, Parcel};
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::hasher::Digest;
 
 use super::{Game, Move};
@@ -16,25 +18,52 @@ use super::{Game, Move};
 /// The most orders of the servers: all those of five.
 const MAX_ORDERS: usize = 120;
 
-/// The costs of a move that is still to be made, and of a missing fact about a write, a role, and anything else.
-const MOVE: u32 = 2;
-const WRITE: u32 = 6;
-const ROLE: u32 = 2;
-const DETAIL: u32 = 1;
+/// The cost of a move that is still to be made.
+const MOVE_COST: u32 = 2;
 
-/// A digest of something that holds in a position, with the cost of its absence.
-pub(super) type Fact = (u64, u32);
+/// The costs of a missing fact, by its subject.
+const REQUEST_COUNT_COST: u32 = 3 * WRITE_COST;
+const WRITE_COST: u32 = 6;
+const ROLE_COST: u32 = 2;
+const DETAIL_COST: u32 = 1;
 
-/// The positions of a solution in each order of the servers, each with the number of moves that follow it.
-pub(super) struct Landmarks(Vec<(u32, Vec<Fact>)>);
+/// The factor of Fibonacci hashing, which makes the high bits depend on all others.
+pub(super) const HASH_FACTOR: u64 = 0x9E37_79B9_7F4A_7C15;
+
+/// The number of high bits by which a distance compares two digests.
+const BUCKET_BITS: u32 = 12;
+
+/// Something that holds in a position, such as "S2 is a candidate".
+#[derive(PartialEq)]
+pub(super) struct Fact {
+    pub digest: u64,
+    /// The cost of its absence.
+    cost: u32,
+}
+
+impl Fact {
+    fn bucket(&self) -> usize {
+        (self.digest >> (u64::BITS - BUCKET_BITS)) as usize
+    }
+}
+
+struct Landmark {
+    moves_left: u32,
+    facts: Vec<Fact>,
+}
+
+pub(super) struct Landmarks(Vec<Landmark>);
 
 impl Landmarks {
     pub(super) fn of(game: &Game) -> Landmarks {
         let solution = &game.level.solution;
-        let (mut game, mut all) = (game.until(0), Vec::new());
-        let orders = orders(game.world().servers().len());
-        for (made, next) in solution.iter().enumerate() {
-            all.extend(orders.iter().map(|order| ((solution.len() - made) as u32, facts(&game, order))));
+        let mut game = game.until(0);
+        let orders = permutations(game.world().servers().len());
+
+        let mut all = Vec::new();
+        for (index, next) in solution.iter().enumerate() {
+            let moves_left = (solution.len() - index) as u32;
+            all.extend(orders.iter().map(|order| Landmark { moves_left, facts: facts(&game, order) }));
             game.play(*next);
         }
         Landmarks(all)
@@ -42,64 +71,129 @@ impl Landmarks {
 
     /// Returns an estimate of the effort to win from a position with these facts; 0 without a solution.
     pub(super) fn distance(&self, facts: &[Fact]) -> u32 {
-        let mut has = [false; 1 << 12];
-        facts.iter().for_each(|(fact, _)| has[(fact >> 52) as usize] = true);
-        let missing = |(fact, cost): &Fact| if has[(fact >> 52) as usize] { 0 } else { *cost };
-        self.0.iter().map(|(moves, needs)| moves * MOVE + needs.iter().map(missing).sum::<u32>()).min().unwrap_or(0)
+        let mut holds = [false; 1 << BUCKET_BITS];
+        for fact in facts {
+            holds[fact.bucket()] = true;
+        }
+
+        let cost_if_missing = |fact: &Fact| if holds[fact.bucket()] { 0 } else { fact.cost };
+        let distance_via = |landmark: &Landmark| {
+            landmark.moves_left * MOVE_COST + landmark.facts.iter().map(cost_if_missing).sum::<u32>()
+        };
+        self.0.iter().map(distance_via).min().unwrap_or(0)
     }
 }
 
-/// Returns orders of the numbers below a count.
-fn orders(count: usize) -> Vec<Vec<usize>> {
-    (0..count).fold(Vec::from([Vec::new()]), |shorter, new| {
-        let longer = |order: Vec<usize>| (0..=new).rev().map(move |at| [&order[..at], &[new], &order[at..]].concat());
-        shorter.into_iter().flat_map(longer).take(MAX_ORDERS).collect()
-    })
+/// Returns up to [`MAX_ORDERS`] orders of `0..count`, the ascending one first.
+fn permutations(count: usize) -> Vec<Vec<usize>> {
+    let mut orders: Vec<Vec<usize>> = Vec::from([Vec::new()]);
+    for new in 0..count {
+        let insert_everywhere =
+            |order: Vec<usize>| (0..=new).rev().map(move |at| [&order[..at], &[new], &order[at..]].concat());
+        orders = orders.into_iter().flat_map(insert_everywhere).take(MAX_ORDERS).collect();
+    }
+    orders
 }
 
 /// Returns the facts of a position. `order` renames the servers; an empty one keeps their names.
 pub(super) fn facts(game: &Game, order: &[usize]) -> Vec<Fact> {
-    fn digest(of: impl Hash) -> u64 {
-        Digest::of(&of).wrapping_mul(0x9E37_79B9_7F4A_7C15)
-    }
-    let (world, made) = (game.world(), game.made());
-    let name = |id: ServerId| order.get(id.0 as usize - 1).copied().unwrap_or(id.0 as usize - 1);
-    let turn_of = |client: ClientId| {
-        let given = made.iter().filter_map(|made| if let Move::Give { card, .. } = made { Some(*card) } else { None });
-        given.map(|card| game.level.cards[card].client).position(|it| it == client).ok_or(client)
-    };
-    let content = |entry: &Entry| Request::of_entry(entry).and_then(|it| it.client).map(turn_of);
-    let top = world.servers().iter().map(|server| server.term()).max();
-    let mut facts = Vec::new();
-    for (client, call) in world.clients().iter().filter_map(|client| Some((client.id, client.last_call()?))) {
-        facts.push((digest((0, turn_of(client), call.result.as_ref().map(|(_, verdict)| verdict))), WRITE));
-    }
-    facts.push((digest((1, facts.len())), 3 * WRITE));
+    let world = game.world();
+    let newest_term = world.servers().iter().map(|server| server.term()).max();
+    let mut collector = FactCollector { game, moves: game.made(), order, newest_term, facts: Vec::new() };
+
+    collector.add_requests();
     for server in world.servers() {
-        let (id, view, is_top) = (name(server.id), server.view(), Some(server.term()) == top);
-        let log = server.log().iter().fold(0, |log, entry| digest((log, content(entry))));
-        let older = world.servers().iter().any(|other| other.log().last().term > server.log().last().term);
-        facts.extend([
-            (digest((2, id, log, older)), WRITE),
-            (digest((3, id, view.as_ref().map(|view| view.role as u8))), ROLE),
-            (digest((4, id, is_top)), DETAIL),
-            (digest((5, id, server.commit())), DETAIL),
-            (digest((6, id, server.voted_for().filter(|_| is_top).map(name))), DETAIL),
-        ]);
+        collector.add_server(server);
     }
     for flight in world.flights() {
-        let Parcel::Raft(Envelope { term, message, .. }) = &flight.parcel else { continue };
-        let says = match message {
+        collector.add_message(flight);
+    }
+    collector.facts
+}
+
+/// Each kind of fact hashes a tuple that starts with a number of its own, so that two kinds never look alike.
+struct FactCollector<'a> {
+    game: &'a Game,
+    moves: Vec<Move>,
+    order: &'a [usize],
+    newest_term: Option<Term>,
+    facts: Vec<Fact>,
+}
+
+impl FactCollector<'_> {
+    fn add_requests(&mut self) {
+        let mut count: usize = 0;
+        for client in self.game.world().clients() {
+            let Some(call) = client.last_call() else { continue };
+            let verdict = call.result.as_ref().map(|(_, verdict)| verdict);
+            self.add(digest((0, self.client_name(client.id), verdict)), WRITE_COST);
+            count += 1;
+        }
+        self.add(digest((1, count)), REQUEST_COUNT_COST);
+    }
+
+    fn add_server(&mut self, server: &Server) {
+        // An entry counts only by the client that has written it.
+        let mut log: u64 = 0;
+        for entry in server.log().iter() {
+            let writer = Request::of_entry(entry).and_then(|request| request.client);
+            log = digest((log, writer.map(|client| self.client_name(client))));
+        }
+
+        let name = self.server_name(server.id);
+        let last_term = server.log().last().term;
+        let has_older_log = self.game.world().servers().iter().any(|other| other.log().last().term > last_term);
+        let is_in_newest_term = Some(server.term()) == self.newest_term;
+        let vote = if is_in_newest_term { server.voted_for().map(|id| self.server_name(id)) } else { None };
+
+        self.add(digest((2, name, log, has_older_log)), WRITE_COST);
+        self.add(digest((3, name, server.view().map(|view| view.role as u8))), ROLE_COST);
+        self.add(digest((4, name, is_in_newest_term)), DETAIL_COST);
+        self.add(digest((5, name, server.commit())), DETAIL_COST);
+        self.add(digest((6, name, vote)), DETAIL_COST);
+    }
+
+    fn add_message(&mut self, flight: &Flight) {
+        let Parcel::Raft(Envelope { term, message, .. }) = &flight.parcel else { return };
+        // Two numbers tell messages of the same kind apart. For the remaining kinds, any constant will do.
+        let content = match message {
             Message::AppendEntries { previous, entries, .. } => (previous.index.0, entries.len()),
             Message::AppendAccepted { matched, .. } => (matched.0, 0),
             Message::RequestVoteReply { refused } => (0, usize::from(refused.is_some())),
             _ => (1, 1),
         };
-        let ends = [flight.from, flight.to].map(|end| end.server().map(name));
-        let first = digest((7, ends, flight.kind(), says, Some(*term) == top));
-        // A second copy is a fact of its own.
-        let mut copies = [first, digest(first)].into_iter().map(|fact| (fact, DETAIL));
-        facts.extend(copies.find(|copy| !facts.contains(copy)));
+        let ends = [flight.from, flight.to].map(|end| end.server().map(|id| self.server_name(id)));
+        let first_copy = digest((7, ends, flight.kind(), content, Some(*term) == self.newest_term));
+
+        // A second copy is a fact of its own, and further copies do not count.
+        for copy in [first_copy, digest(first_copy)] {
+            let fact = Fact { digest: copy, cost: DETAIL_COST };
+            if !self.facts.contains(&fact) {
+                self.facts.push(fact);
+                break;
+            }
+        }
     }
-    facts
+
+    fn add(&mut self, digest: u64, cost: u32) {
+        self.facts.push(Fact { digest, cost });
+    }
+
+    fn server_name(&self, id: ServerId) -> usize {
+        let index = id.0 as usize - 1;
+        self.order.get(index).copied().unwrap_or(index)
+    }
+
+    /// Names a client by the order in which the player gave the cards, or by its id if no card of it was given.
+    fn client_name(&self, client: ClientId) -> Result<usize, ClientId> {
+        let mut senders = self.moves.iter().filter_map(|played| match played {
+            Move::Give { card, .. } => Some(self.game.level.cards[*card].client),
+            _ => None,
+        });
+        senders.position(|sender| sender == client).ok_or(client)
+    }
+}
+
+fn digest(value: impl Hash) -> u64 {
+    Digest::of(&value).wrapping_mul(HASH_FACTOR)
 }

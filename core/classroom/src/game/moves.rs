@@ -62,7 +62,11 @@ impl Handling {
     pub const ALL: [Handling; 3] = [Handling::Deliver, Handling::Drop, Handling::Duplicate];
 
     fn letter(self) -> char {
-        ['d', 'x', 'u'][self as usize]
+        match self {
+            Handling::Deliver => 'd',
+            Handling::Drop => 'x',
+            Handling::Duplicate => 'u',
+        }
     }
 }
 
@@ -74,31 +78,40 @@ impl Move {
 
     /// Reads moves such as `t1s12w11`.
     pub fn read_all(letters: &str) -> Result<Vec<Move>, Text> {
-        let (mut all, mut rest) = (Vec::new(), letters);
+        let mut all = Vec::new();
+        let mut rest = letters;
         while let Some(letter) = rest.chars().next() {
-            let tail = &rest[letter.len_utf8()..];
-            let (digits, after) = tail.split_at(tail.find(|it: char| !it.is_ascii_digit()).unwrap_or(tail.len()));
-            let found = Text::verbatim(raft_sim_scenario::characters::shown(&rest[..rest.len() - after.len()]));
-            let wrong = || text!("\"{found}\" is no move: copy the whole link again", found);
-            all.push(Move::read(letter, digits).filter(|_| all.len() <= MOST_MOVES).ok_or_else(wrong)?);
+            // Each move is a letter with the digits after it.
+            let after = rest[letter.len_utf8()..].trim_start_matches(|c: char| c.is_ascii_digit());
+            let word = &rest[..rest.len() - after.len()];
+            match Move::read(letter, &word[letter.len_utf8()..]) {
+                // A player can still give up after the last allowed move.
+                Some(next) if all.len() <= MOST_MOVES => all.push(next),
+                _ => {
+                    let found = Text::verbatim(raft_sim_scenario::characters::shown(word));
+                    return Err(text!("\"{found}\" is no move: copy the whole link again", found));
+                }
+            }
             rest = after;
         }
         Ok(all)
     }
 
     fn read(letter: char, digits: &str) -> Option<Move> {
-        let server = |place: usize| Some(ServerId(digits.get(place..=place)?.parse().ok()?));
-        let number = |from: usize| digits.get(from..)?.parse::<usize>().ok()?.checked_sub(1);
+        // A server is one digit. The number of a card or a message takes the remaining digits, and counts from 1.
+        let server = |at: usize| Some(ServerId(digits.get(at..=at)?.parse().ok()?));
+        let index_from = |from: usize| digits.get(from..)?.parse::<usize>().ok()?.checked_sub(1);
+
         Some(match (letter, digits.len()) {
             ('g', 0) => Move::GiveUp,
             ('t', 1) => Move::Timer(server(0)?),
             ('c', 1) => Move::Crash(server(0)?),
             ('r', 1) => Move::Restart(server(0)?),
-            ('w', 2) => Move::Give { card: number(1)?, to: server(0)? },
+            ('w', 2) => Move::Give { card: index_from(1)?, to: server(0)? },
             ('s', 2) => Move::talk(server(0)?, server(1)?),
             _ => {
                 let how = Handling::ALL.into_iter().find(|how| how.letter() == letter)?;
-                Move::Message { how, from: server(0)?, to: server(1)?, place: number(2)? }
+                Move::Message { how, from: server(0)?, to: server(1)?, place: index_from(2)? }
             }
         })
     }
@@ -129,14 +142,18 @@ impl Game {
         let world = self.world();
         let up = |id: ServerId| world.server(id).filter(|server| server.is_up());
         Some(match next {
-            Move::Timer(id) if up(id)?.leads() => Action::Heartbeat(Who::Server(id)),
-            Move::Timer(id) => Action::Timeout(Who::Server(id)),
+            Move::Timer(id) => match up(id)?.leads() {
+                true => Action::Heartbeat(Who::Server(id)),
+                false => Action::Timeout(Who::Server(id)),
+            },
             Move::Crash(id) => Action::Crash(Who::Server(up(id)?.id)),
-            Move::Restart(id) => Action::Restart(Who::Server(world.server(id).filter(|it| !it.is_up())?.id)),
-            Move::Give { card: place, to } => {
-                let is_given = |made: &Move| matches!(made, Move::Give { card, .. } if *card == place);
-                let is_free = up(to)?.leads() && !self.made().iter().any(is_given);
-                let card = self.level.cards.get(place).filter(|_| is_free)?;
+            Move::Restart(id) => Action::Restart(Who::Server(world.server(id).filter(|server| !server.is_up())?.id)),
+            Move::Give { card: index, to } => {
+                let gives_same_card = |earlier: &Move| matches!(earlier, Move::Give { card, .. } if *card == index);
+                if !up(to)?.leads() || self.made().iter().any(gives_same_card) {
+                    return None;
+                }
+                let card = self.level.cards.get(index)?;
                 Action::Request { operation: card.operation.clone(), to: Some(Who::Server(to)), by: Some(card.client) }
             }
             Move::Talk(a, b) if waiting(world, a, b).is_empty() && waiting(world, b, a).is_empty() => return None,
@@ -156,14 +173,6 @@ impl Game {
     /// Returns the move that an author means by an action.
     pub(super) fn move_of(&self, action: &Action) -> Option<Move> {
         let server = |who: &Who| self.world().resolve(*who).ok();
-        let message = |how, select: &Select| {
-            let (End::Server(from), End::Server(to)) = select.link? else { return None };
-            let (from, to) = (server(&from)?, server(&to)?);
-            let before = if let Which::Nth(n) = select.which { n as usize - 1 } else { 0 };
-            let all = waiting(self.world(), from, to).into_iter().enumerate();
-            let (place, _) = all.filter(|(_, it)| select.kind.is_none_or(|kind| kind == it.kind())).nth(before)?;
-            Some(Move::Message { how, from, to, place })
-        };
         match action {
             Action::Timeout(who) | Action::Heartbeat(who) => server(who).map(Move::Timer),
             Action::Crash(who) => server(who).map(Move::Crash),
@@ -173,11 +182,24 @@ impl Game {
                 Some(Move::Give { card, to: server(&to.unwrap_or(Who::Leader))? })
             }
             Action::Settle(group) if group.len() == 2 => Some(Move::talk(server(&group[0])?, server(&group[1])?)),
-            Action::Deliver(select) => message(Handling::Deliver, select),
-            Action::Drop(select) => message(Handling::Drop, select),
-            Action::Duplicate(select) => message(Handling::Duplicate, select),
+            Action::Deliver(select) => self.message_move(Handling::Deliver, select),
+            Action::Drop(select) => self.message_move(Handling::Drop, select),
+            Action::Duplicate(select) => self.message_move(Handling::Duplicate, select),
             _ => None,
         }
+    }
+
+    fn message_move(&self, how: Handling, select: &Select) -> Option<Move> {
+        let world = self.world();
+        let (End::Server(from), End::Server(to)) = select.link? else { return None };
+        let (from, to) = (world.resolve(from).ok()?, world.resolve(to).ok()?);
+
+        // A selection counts only the messages of its kind, and a move counts all on the link.
+        let skipped = if let Which::Nth(n) = select.which { n as usize - 1 } else { 0 };
+        let on_link = waiting(world, from, to).into_iter().enumerate();
+        let mut of_kind = on_link.filter(|(_, flight)| select.kind.is_none_or(|kind| kind == flight.kind()));
+        let (place, _) = of_kind.nth(skipped)?;
+        Some(Move::Message { how, from, to, place })
     }
 }
 

@@ -6,12 +6,12 @@ use raft_sim_engine::world::event_log::What;
 use raft_sim_explain::narration::{headline_between, headlines};
 use raft_sim_scenario::text::Text;
 
-use super::harm::lacks;
+use super::harm::missing_writes;
 use super::piles::waiting;
 use super::{Game, MOST_MOVES, Move};
 
 /// The greatest number of lines about one move.
-const MOST_LINES: usize = 2;
+const MAX_LINES: usize = 2;
 
 impl Game {
     /// Returns what the last move has done; empty at the start.
@@ -20,10 +20,11 @@ impl Game {
             return text!("A game has at most {n} moves. Undo some, or start over.", n = MOST_MOVES);
         }
         let Some(before) = self.world_before() else { return Text::default() };
+
         let remark = self.near_win().or_else(|| self.held_back());
         // The player looks for harm to a client, and a violation alone is no win yet.
         let records = self.turn().records.iter().filter(|record| !matches!(record.what, What::Violates(_)));
-        let chosen = headlines(records, MOST_LINES - usize::from(remark.is_some()));
+        let chosen = headlines(records, MAX_LINES - usize::from(remark.is_some()));
         Text::sentences(chosen.into_iter().map(|record| headline_between(record, before, self.world())).chain(remark))
     }
 
@@ -37,6 +38,7 @@ impl Game {
         let Some(Move::Give { to: leader, .. }) = self.turn().made else { return None };
         let (before, world) = (self.world_before()?, self.world());
         let has_appended = world.server(leader)?.log().last() != before.server(leader)?.log().last();
+
         let gets_nothing =
             |id: &ServerId| *id != leader && waiting(world, leader, *id).len() == waiting(before, leader, *id).len();
         let servers = Text::list(world.ids().filter(gets_nothing));
@@ -51,12 +53,18 @@ impl Game {
 
     /// Returns why the level is not won, if a leader lacks a saved write since the last move.
     fn near_win(&self) -> Option<Text> {
-        let before = lacks(self.world_before()?);
+        if self.is_won() || self.level.goal.is_some() {
+            return None;
+        }
+
         let world = self.world();
-        let lack = lacks(world).into_iter().find(|lack| !before.contains(lack))?;
-        let (leader, write, term) = (lack.leader, lack.write(), world.server(lack.leader)?.term());
+        let missing_before = missing_writes(self.world_before()?);
+        let missing = missing_writes(world).into_iter().find(|missing| !missing_before.contains(missing))?;
+
+        let leader = missing.leader;
+        let write = missing.write();
+        let term = world.server(leader)?.term();
         match world.servers().iter().find(|server| server.term() > term) {
-            _ if self.is_won() || self.level.goal.is_some() => None,
             Some(newer) => Some(text!(
                 "{leader} leads without {write}, but {server} is in a newer term.",
                 leader,

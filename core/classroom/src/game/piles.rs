@@ -39,7 +39,7 @@ pub struct MessageCard {
 /// Returns the messages on a link, the oldest one first.
 pub(super) fn waiting(world: &World, from: ServerId, to: ServerId) -> Vec<&Flight> {
     let link = (Place::Server(from), Place::Server(to));
-    world.network().held.iter().map(|flight| &**flight).filter(|it| (it.from, it.to) == link).collect()
+    world.network().held.iter().map(|flight| &**flight).filter(|flight| (flight.from, flight.to) == link).collect()
 }
 
 impl Game {
@@ -51,11 +51,14 @@ impl Game {
     }
 }
 
+/// Returns the card of a Raft message; `None` for any other.
 pub(crate) fn card(flight: &Flight) -> Option<MessageCard> {
     let Parcel::Raft(Envelope { term, message, .. }) = &flight.parcel else { return None };
-    let request = |name: &'static str, says| (Text::verbatim(name), false, says);
-    let reply = |says| (text!("Reply"), true, says);
-    let (name, is_reply, says) = match message {
+    let request =
+        |name: &'static str, says| MessageCard { name: Text::verbatim(name), is_reply: false, term: *term, says };
+    let reply = |says| MessageCard { name: text!("Reply"), is_reply: true, term: *term, says };
+
+    Some(match message {
         Message::RequestVote { last, .. } if last.index == Index(0) => {
             request("RequestVote", text!("“Vote for me. My log is empty.”"))
         }
@@ -65,7 +68,9 @@ pub(crate) fn card(flight: &Flight) -> Option<MessageCard> {
         ),
         Message::RequestVoteReply { refused: None } => reply(text!("“You have my vote.”")),
         Message::RequestVoteReply { .. } => reply(text!("“You do not get my vote.”")),
-        Message::AppendEntries { previous, entries, .. } => request("AppendEntries", stores(previous.index, entries)),
+        Message::AppendEntries { previous, entries, .. } => {
+            request("AppendEntries", append_entries_words(previous.index, entries))
+        }
         Message::Heartbeat { .. } => request("AppendEntries", text!("“I am the leader.”")),
         Message::AppendAccepted { matched: Index(0), .. } => reply(text!("“I follow you.”")),
         Message::AppendAccepted { matched, .. } => {
@@ -73,15 +78,18 @@ pub(crate) fn card(flight: &Flight) -> Option<MessageCard> {
         }
         Message::AppendRefused { .. } => reply(text!("“I reject your AppendEntries.”")),
         Message::HeartbeatReply { .. } => reply(text!("“I have your heartbeat.”")),
-        _ => (Text::from(raft_sim_explain::narration::kind(flight.kind())).capital(), false, Text::default()),
-    };
-    Some(MessageCard { name, is_reply, term: *term, says })
+        _ => {
+            let name = Text::from(raft_sim_explain::narration::kind(flight.kind())).capital();
+            MessageCard { name, is_reply: false, term: *term, says: Text::default() }
+        }
+    })
 }
 
-/// Returns what an AppendEntries says.
-fn stores(previous: Index, entries: &[Entry]) -> Text {
+fn append_entries_words(previous: Index, entries: &[Entry]) -> Text {
     let writes = Text::list(entries.iter().map(|entry| Text::verbatim(caption(&entry.payload))));
+    // These are the captions of a no-op and of a write whose content does not matter.
     let is_bare = |entry: &Entry| matches!(&*caption(&entry.payload), "·" | "_=_");
+
     match entries.len() {
         0 if previous == Index(0) => text!("“I am the leader.”"),
         0 => text!("“I am the leader. Do you have my entry {index}?”", index = previous),

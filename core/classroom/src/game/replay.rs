@@ -34,32 +34,40 @@ impl Game {
     pub fn replay(&self) -> Option<Replay> {
         self.level.broken_rule()?;
         let mut level = Level::clone(&self.level);
-        (level.start.bugs, level.start.rules) = (Vec::new(), Vec::new());
+        level.start.bugs.clear();
+        level.start.rules.clear();
+
         let mut correct = Game::new(Arc::new(level));
-        for (turn, n) in self.turns.iter().zip(0_usize..) {
-            let difference = match turn.made {
-                Some(next) if !correct.play(next) => Some(text!(
-                    "In correct Raft, your move {n} is not possible: the servers have sent other messages.",
-                    n
-                )),
-                _ => difference(correct.world(), &turn.world),
+        for (n, turn) in self.turns.iter().enumerate() {
+            let is_possible = match turn.made {
+                Some(next) => correct.play(next),
+                None => true,
+            };
+            let difference = if is_possible {
+                difference(correct.world(), &turn.world)
+            } else {
+                Some(text!("In correct Raft, your move {n} is not possible: the servers have sent other messages.", n))
             };
             if let Some(difference) = difference {
                 return Some(Replay { refusal: self.refusal(&correct).unwrap_or_default(), correct, difference });
             }
         }
+
         let difference = text!("In correct Raft, your moves lead to the same roles, logs and answers.");
         Some(Replay { correct, refusal: Text::default(), difference })
     }
 
     /// Returns the first refusal that only the correct game has, in the last move with such a refusal.
     fn refusal(&self, correct: &Game) -> Option<Text> {
-        correct.turns.iter().zip(&self.turns).enumerate().rev().find_map(|(n, (right, wrong))| {
-            let is_own = |record: &&Record| !wrong.records.iter().any(|other| other.what == record.what);
-            let refusal = right.records.iter().filter(|record| is_refusal(record)).find(is_own)?;
-            let sentence = headline(refusal, right.world.protocol());
-            Some(if n + 1 == correct.turns.len() { sentence } else { text!("In move {n}: {sentence}", n, sentence) })
-        })
+        for (n, (right, wrong)) in correct.turns.iter().zip(&self.turns).enumerate().rev() {
+            let is_in_both = |record: &Record| wrong.records.iter().any(|other| other.what == record.what);
+            if let Some(refusal) = right.records.iter().find(|record| is_refusal(record) && !is_in_both(record)) {
+                let sentence = headline(refusal, right.world.protocol());
+                let is_last_move = n + 1 == correct.turns.len();
+                return Some(if is_last_move { sentence } else { text!("In move {n}: {sentence}", n, sentence) });
+            }
+        }
+        None
     }
 }
 
@@ -77,38 +85,51 @@ fn is_refusal(record: &Record) -> bool {
 
 /// Returns the difference between two worlds that matters most to a client.
 fn difference(right: &World, wrong: &World) -> Option<Text> {
-    let clients = right.clients().iter().zip(wrong.clients()).map(|(right, wrong)| (answer(right), answer(wrong)));
-    let mut pairs: Vec<(Text, Text)> = clients.collect();
-    let servers = || right.servers().iter().zip(wrong.servers());
-    let role_of = |server: &Server| server.view().map(|view| view.role);
-    for is_of_leader in [true, false] {
-        let differs = |(right, wrong): &(&Server, &Server)| {
-            role_of(right) != role_of(wrong) && is_of_leader == (right.leads() || wrong.leads())
-        };
-        pairs.extend(servers().filter(differs).map(|(right, wrong)| (role(right), role(wrong))));
+    // Both worlds are described in pairs of phrases, the most important first: answers, roles, logs, commit indexes.
+    let clients = right.clients().iter().zip(wrong.clients());
+    let mut pairs: Vec<(Text, Text)> = clients.map(|(right, wrong)| (answer(right), answer(wrong))).collect();
+
+    if let Some((right, wrong)) = server_with_other_role(right, wrong) {
+        pairs.push((role(right), role(wrong)));
     }
+
+    // The terms of entries are only mentioned if all logs have the same writes.
+    let servers = || right.servers().iter().zip(wrong.servers());
     for has_terms in [false, true] {
         pairs.extend(servers().map(|(right, wrong)| (log(right, has_terms), log(wrong, has_terms))));
     }
     pairs.extend(servers().map(|(right, wrong)| (commit(right.id, right.commit()), commit(wrong.id, wrong.commit()))));
+
     let (right, wrong) = pairs.into_iter().find(|(right, wrong)| right != wrong)?;
     Some(text!("In correct Raft, {right}. In your game, {wrong}.", right, wrong))
 }
 
+/// Finds a server whose role differs, also in words. One that leads in either world is preferred.
+fn server_with_other_role<'a>(right: &'a World, wrong: &'a World) -> Option<(&'a Server, &'a Server)> {
+    let role_name = |server: &Server| server.view().map(|view| view.role);
+    let servers = right.servers().iter().zip(wrong.servers());
+    let mut changed =
+        servers.filter(|(right, wrong)| role_name(right) != role_name(wrong) && role(right) != role(wrong));
+
+    let leader = changed.clone().find(|(right, wrong)| right.leads() || wrong.leads());
+    leader.or_else(|| changed.next())
+}
+
 fn answer(client: &Client) -> Text {
-    let (call, client) = (client.last_call(), client.id);
-    let key = call.map_or("", |call| call.operation.key());
-    match call.map(|call| call.result.as_ref().map(|(_, verdict)| verdict)) {
-        None => Text::default(),
-        Some(None) => text!("{client} still waits", client),
-        Some(Some(Verdict::Ok(Outcome::Done))) => text!("{client} hears “saved”", client),
-        Some(Some(Verdict::Ok(Outcome::Value(None)))) => {
+    let Some(call) = client.last_call() else { return Text::default() };
+    let client = client.id;
+    let Some((_, verdict)) = &call.result else { return text!("{client} still waits", client) };
+
+    let key: &str = call.operation.key();
+    match verdict {
+        Verdict::Ok(Outcome::Done) => text!("{client} hears “saved”", client),
+        Verdict::Ok(Outcome::Value(None)) => {
             text!("{client} finds no value for {key}", client, key = Text::verbatim(key))
         }
-        Some(Some(Verdict::Ok(Outcome::Value(Some(value))))) => {
+        Verdict::Ok(Outcome::Value(Some(value))) => {
             text!("{client} reads {value}", client, value = key_value(key, Some(value)))
         }
-        Some(Some(_)) => text!("{client} gets another answer", client),
+        _ => text!("{client} gets another answer", client),
     }
 }
 

@@ -1,14 +1,16 @@
 //! The search for a win from one position, in steps that are short enough for a frame of the page.
 //!
-//! It first tries all sequences of two moves. Longer wins have too many neighbours for that, so it then goes on from
-//! the position that is nearest to the level's solution. Terms grow without end, so it keeps a position only if some pair
-//! of its facts has never held together at this distance. This finds many wins, and proves nothing.
+//! It first tries all sequences of two moves. There are too many longer ones, so a best-first search follows, which
+//! prefers the positions that are nearest to the level's solution. Terms grow without end, so it keeps a position only
+//! if one of its [`Fact`]s, or a pair of them, is new at this distance. Finally, it shortens the win.
+//!
+//! This finds many wins, but a failure proves nothing.
 
 use alloc::vec::Vec;
 
 use raft_sim_engine::world::event_log::Trace;
 
-use super::landmarks::{Fact, Landmarks, facts};
+use super::landmarks::{Fact, HASH_FACTOR, Landmarks, facts};
 use super::{Game, Handling, Move};
 
 /// The number of bits that record the pairs of facts.
@@ -18,23 +20,44 @@ const BITS: usize = 1 << 22;
 const MAX_OPEN: usize = 1_000;
 
 /// The cost of a position that has no new fact, but only a new pair of them.
-const FAMILIAR: u32 = 4;
+const NO_NEW_FACT_COST: u32 = 4;
 
-/// A search.
 pub(super) struct Search {
     start: Game,
-    /// The first moves whose second moves are still to be tried.
-    first_moves: Vec<Move>,
+    stage: Stage,
     landmarks: Landmarks,
     /// The positions to go on from, each with its cost. The cheapest one is the last.
     open: Vec<(u32, Game)>,
+    /// A bit set with the hashes of the facts and pairs so far.
     seen: Vec<u64>,
     /// The number of moves that it may still try.
     budget: usize,
-    /// The win that is being shortened, and the place of the next move to leave out.
-    win: Option<(Vec<Move>, usize)>,
-    /// A win that needs each of its moves, and the openings from which a win in three moves is still to be tried.
-    shortened: Option<(Vec<Move>, Vec<[Move; 2]>)>,
+}
+
+/// The stages of a search, in their order. A `win` has only the moves after the start of the search.
+enum Stage {
+    /// Try each second move after each of these.
+    TwoMoves {
+        first_moves: Vec<Move>,
+    },
+    BestFirst,
+    /// Try to leave out the move with this index.
+    Shorten {
+        win: Vec<Move>,
+        index: usize,
+    },
+    /// Try to beat the win with one of these openings and a third move.
+    ThreeMoves {
+        win: Vec<Move>,
+        openings: Vec<[Move; 2]>,
+    },
+}
+
+impl Stage {
+    /// Returns the stage for a win that cannot be shorter, so that nothing is left to try.
+    fn finished(win: Vec<Move>) -> Stage {
+        Stage::ThreeMoves { win, openings: Vec::new() }
+    }
 }
 
 /// The result of a step.
@@ -47,69 +70,85 @@ pub(super) enum Step {
 
 impl Search {
     pub(super) fn new(start: Game, budget: usize) -> Search {
-        let (first_moves, open) = (moves(&start), Vec::from([(0, start.clone())]));
-        let win = winning_move(&start).map(|next| (Vec::from([next]), 1));
-        Search {
-            landmarks: Landmarks::of(&start),
-            start,
-            first_moves,
-            open,
-            seen: alloc::vec![0; BITS / 64],
-            budget,
-            win,
-            shortened: None,
+        let stage = match winning_move(&start) {
+            Some(only) => Stage::finished(Vec::from([only])),
+            None => Stage::TwoMoves { first_moves: moves(&start) },
+        };
+        let landmarks = Landmarks::of(&start);
+        let open = Vec::from([(0, start.clone())]);
+        Search { start, stage, landmarks, open, seen: alloc::vec![0; BITS / 64], budget }
+    }
+
+    /// Tries the moves of one position. The search is over once this returns a win or a failure.
+    pub(super) fn step(&mut self) -> Step {
+        // The next stage is `BestFirst`, unless the called method sets another one.
+        match core::mem::replace(&mut self.stage, Stage::BestFirst) {
+            Stage::TwoMoves { first_moves } => self.try_first_move(first_moves),
+            Stage::BestFirst => self.expand_cheapest(),
+            Stage::Shorten { win, index } => self.shorten(win, index),
+            Stage::ThreeMoves { win, openings } => self.try_opening(win, openings),
         }
     }
 
-    /// Tries the moves of one position.
-    pub(super) fn step(&mut self) -> Step {
-        if let Some((win, place)) = self.win.take() {
-            return self.shorten(win, place);
-        }
-        if let Some((win, openings)) = self.shortened.take() {
-            return self.try_opening(win, openings);
-        }
-        if let Some(first) = self.first_moves.pop() {
-            let second = winning_move(&after(&self.start, &[first]));
-            self.win = second.map(|second| (Vec::from([first, second]), 2));
-            return Step::Open;
-        }
-        let Some((_, game)) = self.open.pop().filter(|_| self.budget > 0) else {
-            return Step::Failed;
+    fn try_first_move(&mut self, mut first_moves: Vec<Move>) -> Step {
+        let Some(first) = first_moves.pop() else { return self.expand_cheapest() };
+        self.stage = match winning_move(&after(&self.start, &[first])) {
+            Some(second) => Stage::finished(Vec::from([first, second])),
+            None => Stage::TwoMoves { first_moves },
         };
-        for line in lines(&game) {
-            self.budget = self.budget.saturating_sub(line.len());
-            let next = after(&game, &line);
+        Step::Open
+    }
+
+    fn expand_cheapest(&mut self) -> Step {
+        let Some((_, game)) = self.open.pop() else { return Step::Failed };
+        if self.budget == 0 {
+            return Step::Failed;
+        }
+
+        for continuation in continuations(&game) {
+            self.budget = self.budget.saturating_sub(continuation.len());
+            let next = after(&game, &continuation);
             if next.is_won() {
-                self.win = Some((next.made().split_off(self.start.turns.len() - 1), 0));
+                self.start_shortening(&next);
                 break;
             }
+
             let facts = facts(&next, &[]);
             let distance = self.landmarks.distance(&facts);
-            if let Some(familiarity) = self.record(&facts, distance) {
-                let cost = distance + familiarity + next.turns.len() as u32;
+            if let Some(extra_cost) = self.record(&facts, distance) {
+                let cost = distance + extra_cost + next.turns.len() as u32;
                 self.open.insert(self.open.partition_point(|(other, _)| *other > cost), (cost, next));
             }
         }
+
         self.open.drain(..self.open.len().saturating_sub(MAX_OPEN));
         Step::Open
     }
 
-    /// Leaves one move of a win out, if it still wins then. Another last move may take the place of its own.
-    fn shorten(&mut self, win: Vec<Move>, place: usize) -> Step {
-        if place >= win.len() {
-            // The solution draws the search to its own servers, even where others would save a restart or an election.
+    fn start_shortening(&mut self, won: &Game) {
+        let moves_before_start = self.start.turns.len() - 1;
+        self.stage = Stage::Shorten { win: won.made().split_off(moves_before_start), index: 0 };
+    }
+
+    /// Leaves one move of a win out, if it still wins then, perhaps with another last move.
+    fn shorten(&mut self, win: Vec<Move>, index: usize) -> Step {
+        if index >= win.len() {
+            // The search imitates the level's solution, even where other servers would save a restart or an election.
+            // So a win of four or five moves can hide one of three.
             let openings = if matches!(win.len(), 4 | 5) { openings(&self.start) } else { Vec::new() };
             return self.try_opening(win, openings);
         }
-        let mut kept = [&win[..place], &win[place + 1..]].concat();
+
+        let mut kept = [&win[..index], &win[index + 1..]].concat();
         kept.pop();
         let before_last = after(&self.start, &kept);
         let shorter = after(&before_last, winning_move(&before_last).as_slice());
-        self.win = Some(match shorter.is_won() {
-            true => (shorter.made().split_off(self.start.turns.len() - 1), 0),
-            false => (win, place + 1),
-        });
+
+        if shorter.is_won() {
+            self.start_shortening(&shorter);
+        } else {
+            self.stage = Stage::Shorten { win, index: index + 1 };
+        }
         Step::Open
     }
 
@@ -120,23 +159,32 @@ impl Search {
         if let Some(last) = winning_move(&opened) {
             return Step::Won(after(&opened, &[last]).made());
         }
-        self.shortened = Some((win, openings));
+
+        self.stage = Stage::ThreeMoves { win, openings };
         Step::Open
     }
 
-    /// Records the facts of a position. Returns the cost of its familiarity; `None` if nothing in it is new.
+    /// Records the facts of a position. Returns the position's extra cost; `None` if nothing in it is new.
     fn record(&mut self, facts: &[Fact], distance: u32) -> Option<u32> {
-        let mut is_new = |key: u64| {
-            let bit = ((key ^ u64::from(distance)).wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 32) as usize % BITS;
-            let word = &mut self.seen[bit / 64];
-            core::mem::replace(word, *word | 1 << (bit % 64)) & 1 << (bit % 64) == 0
-        };
-        let (mut has_fact, mut has_pair) = (false, false);
-        for (place, (fact, _)) in facts.iter().enumerate() {
-            has_fact |= is_new(*fact);
-            facts[..place].iter().for_each(|(other, _)| has_pair |= is_new(fact.wrapping_add(*other)));
+        let mut has_new_fact = false;
+        let mut has_new_pair = false;
+        for (index, fact) in facts.iter().enumerate() {
+            has_new_fact |= self.mark_seen(fact.digest, distance);
+            for other in &facts[..index] {
+                has_new_pair |= self.mark_seen(fact.digest.wrapping_add(other.digest), distance);
+            }
         }
-        if has_fact { Some(0) } else { has_pair.then_some(FAMILIAR) }
+        if has_new_fact { Some(0) } else { has_new_pair.then_some(NO_NEW_FACT_COST) }
+    }
+
+    /// Returns true if the digest was new at this distance.
+    fn mark_seen(&mut self, digest: u64, distance: u32) -> bool {
+        let bit = ((digest ^ u64::from(distance)).wrapping_mul(HASH_FACTOR) >> 32) as usize % BITS;
+        let mask = 1 << (bit % 64);
+        let word = &mut self.seen[bit / 64];
+        let is_new = *word & mask == 0;
+        *word |= mask;
+        is_new
     }
 }
 
@@ -158,28 +206,30 @@ fn winning_move(game: &Game) -> Option<Move> {
     moves(game).into_iter().find(|next| after(game, &[*next]).is_won())
 }
 
-/// Returns a game after those of some moves that are possible.
+/// Returns the game after some moves. Impossible ones are skipped.
 fn after(game: &Game, moves: &[Move]) -> Game {
     let mut game = game.clone();
-    moves.iter().for_each(|next| _ = game.play_into(*next, Trace::silent()));
+    for next in moves {
+        game.play_into(*next, Trace::silent());
+    }
     game
 }
 
 /// Returns the ways on from a position: single moves, and pairs whose first move alone changes little.
-fn lines(game: &Game) -> Vec<Vec<Move>> {
-    let mut lines = Vec::new();
+fn continuations(game: &Game) -> Vec<Vec<Move>> {
+    let mut continuations = Vec::new();
     for next in moves(game) {
         match next {
             // A message that waits for ever is as good as lost.
             Move::Message { how: Handling::Drop, .. } => {}
-            Move::Crash(id) => lines.push(Vec::from([next, Move::Restart(id)])),
+            Move::Crash(id) => continuations.push(Vec::from([next, Move::Restart(id)])),
             Move::Timer(id) => {
                 let others = game.world().ids().filter(|other| *other != id);
-                lines.extend(others.map(|other| Vec::from([next, Move::talk(id, other)])));
-                lines.push(Vec::from([next]));
+                continuations.extend(others.map(|other| Vec::from([next, Move::talk(id, other)])));
+                continuations.push(Vec::from([next]));
             }
-            _ => lines.push(Vec::from([next])),
+            _ => continuations.push(Vec::from([next])),
         }
     }
-    lines
+    continuations
 }

@@ -1,6 +1,6 @@
 //! The link with all wins of a player: `#solved=NAME.MOVES.NAME.MOVES.end`.
 //!
-//! It claims nothing, because each reader plays the moves again.
+//! It stores moves and no results, so it cannot be faked: whoever opens it plays the moves again.
 
 use alloc::format;
 use alloc::string::String;
@@ -21,18 +21,22 @@ pub const LEVEL_LINK: &str = "#level=";
 pub struct Solutions(Vec<(String, String)>);
 
 impl Solutions {
-    /// Reads the link with all solutions, or the address of one level with its moves. Characters after it do no harm.
+    /// Reads the link with all solutions, or the URL of one level with its moves. Characters after it do no harm.
     pub fn read(link: &str) -> Result<Solutions, Text> {
         let link = link.replace("%23", "#").replace("%3D", "=").replace("%26", "&").replace("&amp;", "&");
         if let (Some(name), Some(moves)) = (Solutions::part(&link, LEVEL_LINK), Solutions::part(&link, "&moves=")) {
             return Ok(Solutions(Vec::from([(name.into(), moves.into())])));
         }
+
         let no_link = || text!("this link has no solutions of levels: it is under the map, and has \"#solved=\"");
         let (_, rest) = link.split_once(SOLVED_LINK).ok_or_else(no_link)?;
-        let (mut words, mut all) = (rest.split('.').map(word), Vec::new());
+
+        let end_word = SOLVED_END.trim_start_matches('.');
+        let mut words = rest.split('.').map(leading_word);
+        let mut all = Vec::new();
         loop {
             match (words.next(), words.next()) {
-                (Some(name), _) if name == &SOLVED_END[1..] => return Ok(Solutions(all)),
+                (Some(name), _) if name == end_word => return Ok(Solutions(all)),
                 (Some(name), Some(moves)) => all.push((name.into(), moves.into())),
                 _ => return Err(LinkError::Cut.text()),
             }
@@ -41,7 +45,7 @@ impl Solutions {
 
     /// Returns the value after the name of a part of a link, such as `&moves=`.
     pub fn part<'a>(link: &'a str, name: &str) -> Option<&'a str> {
-        Some(word(link.split_once(name)?.1))
+        Some(leading_word(link.split_once(name)?.1))
     }
 
     /// Replaces the number of each level, from 1, by its name.
@@ -58,7 +62,7 @@ impl Solutions {
     /// Returns the link, from `#` on.
     pub fn link(&self) -> String {
         let pairs: String = self.0.iter().map(|(name, moves)| format!("{name}.{moves}.")).collect();
-        [SOLVED_LINK, &pairs, &SOLVED_END[1..]].concat()
+        [SOLVED_LINK, &pairs, SOLVED_END.trim_start_matches('.')].concat()
     }
 
     /// Returns true if it has no solution.
@@ -77,10 +81,12 @@ impl Solutions {
 
     /// Adds a won game, unless it has a win with as few moves.
     pub fn add(&mut self, game: &Game) {
-        let (level, made) = (game.level(), game.made());
-        if self.game(level).and_then(Result::ok).is_none_or(|known| known.made().len() > made.len()) {
+        let level = game.level();
+        let moves = game.made();
+        let known_win = self.game(level).and_then(Result::ok);
+        if known_win.is_none_or(|known| known.made().len() > moves.len()) {
             self.0.retain(|(name, _)| name != level.name());
-            self.0.push((level.name().into(), Move::write_all(&made)));
+            self.0.push((level.name().into(), Move::write_all(&moves)));
         }
     }
 }
@@ -92,7 +98,6 @@ impl Game {
     }
 }
 
-/// Returns the word at the start of a text.
-fn word(text: &str) -> &str {
-    &text[..text.find(|it: char| !it.is_ascii_alphanumeric() && it != '-').unwrap_or(text.len())]
+fn leading_word(text: &str) -> &str {
+    &text[..text.find(|c: char| !c.is_ascii_alphanumeric() && c != '-').unwrap_or(text.len())]
 }
