@@ -132,7 +132,7 @@ impl Graded {
 impl Exercise {
     /// Returns the exercise of a scenario, or `None` if it has no goal.
     pub fn new(scenario: Scenario) -> Option<Exercise> {
-        let setup = setup(&scenario, &scenario.rules_to_write);
+        let setup = required_header(&scenario, &scenario.rules_to_write);
         let has_goal = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
         has_goal.then_some(Exercise { scenario, setup })
     }
@@ -167,7 +167,7 @@ impl Exercise {
             Some(part) => Verdict::Other(Difference::Added(part)),
             None => self.judge(&solution, lines),
         };
-        let run = (solution.steps.len() > self.scenario.steps.len()).then(|| bare(&solution));
+        let run = (solution.steps.len() > self.scenario.steps.len()).then(|| normalised_text(&solution));
         let written = Written::of(&self.scenario, &solution);
         Graded { author: solution.author, verdict, run, written }
     }
@@ -179,10 +179,10 @@ impl Exercise {
 
     /// Judges a run.
     pub fn judge(&self, solution: &Scenario, lines: &Lines) -> Verdict {
-        if let Some(difference) = self.difference(solution) {
+        if let Some(difference) = self.header_difference(solution).or_else(|| self.step_difference(solution)) {
             return Verdict::Other(difference);
         }
-        if let Some(verdict) = self.refuses(solution, lines).or_else(|| self.wrong_rule(solution)) {
+        if let Some(verdict) = self.refused_action(solution, lines).or_else(|| self.wrong_rule(solution)) {
             return verdict;
         }
         if self.scenario.goals.is_empty() { Verdict::RulesRight } else { self.play(solution) }
@@ -190,50 +190,61 @@ impl Exercise {
 
     /// Compares the rules that the reader must write with the paper's.
     fn wrong_rule(&self, solution: &Scenario) -> Option<Verdict> {
-        self.scenario.rules_to_write.iter().find_map(|wanted| {
+        for wanted in &self.scenario.rules_to_write {
             let Some(written) = solution.rules.iter().find(|edited| edited.rule == *wanted) else {
                 return Some(Verdict::Other(Difference::Missing(format!("rule {} = …", wanted.name()))));
             };
             let comparison = written.compare();
-            let wrong = || Verdict::RuleWrong { rule: written.to_string(), why: comparison.text(*wanted).into() };
-            (comparison != Comparison::Same).then(wrong)
-        })
+            if comparison != Comparison::Same {
+                return Some(Verdict::RuleWrong { rule: written.to_string(), why: comparison.text(*wanted).into() });
+            }
+        }
+        None
     }
 
-    fn difference(&self, solution: &Scenario) -> Option<Difference> {
-        let theirs = setup(solution, &self.scenario.rules_to_write);
-        let missing = self.setup.iter().find(|line| !theirs.contains(line)).cloned().map(Difference::Missing);
-        let added = || theirs.iter().find(|line| !self.setup.contains(line)).cloned().map(Difference::Added);
-        // The lines are the same, in another order or repeated. If a setting is repeated, the last line applies.
-        let moved = || {
-            let (ours, _) = self.setup.iter().zip(&theirs).find(|(ours, theirs)| ours != theirs)?;
-            Some(Difference::Missing(ours.clone()))
-        };
-        let longer = || theirs.get(self.setup.len()).cloned().map(Difference::Added);
-        let step = || {
-            let mut given = self.scenario.steps.iter().enumerate();
-            let same = |theirs: &Step, ours: &Step| without_texts(theirs) == without_texts(ours);
-            let (_, step) = given.find(|(n, step)| solution.steps.get(*n).is_none_or(|theirs| !same(theirs, step)))?;
-            Some(Difference::Step(format_step(step).trim_end().replace("\n ", " /")))
-        };
-        missing.or_else(added).or_else(moved).or_else(longer).or_else(step)
+    fn header_difference(&self, solution: &Scenario) -> Option<Difference> {
+        let theirs = required_header(solution, &self.scenario.rules_to_write);
+        if let Some(line) = self.setup.iter().find(|line| !theirs.contains(line)) {
+            return Some(Difference::Missing(line.clone()));
+        }
+        if let Some(line) = theirs.iter().find(|line| !self.setup.contains(line)) {
+            return Some(Difference::Added(line.clone()));
+        }
+
+        // The same lines can be in another order or repeated. That matters, because the last line of a setting applies.
+        if let Some((line, _)) = self.setup.iter().zip(&theirs).find(|(ours, theirs)| ours != theirs) {
+            return Some(Difference::Missing(line.clone()));
+        }
+        theirs.get(self.setup.len()).cloned().map(Difference::Added)
+    }
+
+    fn step_difference(&self, solution: &Scenario) -> Option<Difference> {
+        for (index, step) in self.scenario.steps.iter().enumerate() {
+            let is_kept = solution.steps.get(index).is_some_and(|theirs| without_texts(theirs) == without_texts(step));
+            if !is_kept {
+                return Some(Difference::Step(format_step(step).trim_end().replace("\n ", " /")));
+            }
+        }
+        None
     }
 
     /// Finds an action that the exercise does not allow.
-    fn refuses(&self, solution: &Scenario, lines: &Lines) -> Option<Verdict> {
+    fn refused_action(&self, solution: &Scenario, lines: &Lines) -> Option<Verdict> {
         let mut budget = self.scenario.allow.map(Budget::of_exercise);
-        let own = solution.steps.iter().enumerate().skip(self.scenario.steps.len());
-        let actions = own.flat_map(|(n, step)| step.actions.iter().enumerate().map(move |(m, action)| (n, m, action)));
-        for (step, place, action) in actions {
-            let (line, text) = (lines.action(step, place), || format_action(action));
-            match action {
-                action if action.is_remark() => {}
-                Action::Set(Set { change: Change::Speed(_), .. }) => {}
-                Action::Set(_) => return Some(Verdict::Forbidden { line, action: text() }),
-                action => {
-                    if let Some(over) = budget.as_mut().and_then(|left| spend(left, self.scenario.allow, action)) {
-                        return Some(Verdict::OverBudget { line, action: text(), allowed: over });
-                    }
+        for (step_index, step) in solution.steps.iter().enumerate().skip(self.scenario.steps.len()) {
+            for (action_index, action) in step.actions.iter().enumerate() {
+                if action.is_remark() || matches!(action, Action::Set(Set { change: Change::Speed(_), .. })) {
+                    continue;
+                }
+
+                let line = lines.action(step_index, action_index);
+                if let Action::Set(_) = action {
+                    return Some(Verdict::Forbidden { line, action: format_action(action) });
+                }
+                if let Some(left) = &mut budget
+                    && let Err(allowed) = spend(left, self.scenario.allow, action)
+                {
+                    return Some(Verdict::OverBudget { line, action: format_action(action), allowed });
                 }
             }
         }
@@ -245,48 +256,62 @@ impl Exercise {
         let mut trace = Trace::silent();
         let mut run = Run::new(Arc::new(solution.clone()), &mut trace);
         let goals = &self.scenario.goals;
-        let (mut reached, mut since, mut acted) = (0, None, Time::ZERO);
+        let mut progress = GoalProgress { reached: 0, clock_start: None };
+
         for _ in 0..MOST_EVENTS {
-            if since.is_none() && run.steps_done() >= self.scenario.steps.len() {
-                since = Some(run.world().now());
+            let now = run.world().now();
+            self.update_progress(&mut progress, &run);
+            let Some(goal) = goals.get(progress.reached) else { return Verdict::Solved(now) };
+
+            // Without a time limit, the reader takes as long as necessary: the clock restarts until the last step.
+            let is_acting = goal.within.is_none() && run.steps_done() < solution.steps.len() && !run.is_halted();
+            if is_acting && let Some(clock_start) = &mut progress.clock_start {
+                *clock_start = now;
             }
-            if let Some(since) = &mut since {
-                while run.world().holds(&goals[reached].predicate) {
-                    reached += 1;
-                    *since = run.world().now();
-                    if reached == goals.len() {
-                        return Verdict::Solved(*since);
-                    }
-                }
-            }
-            // Without a time limit, the reader takes as long as necessary. The run then goes on after the last step.
-            let within = goals[reached].within;
-            let acts = within.is_none() && run.steps_done() < solution.steps.len() && !run.is_halted();
-            if acts {
-                acted = run.world().now();
-            }
-            let from = since.map_or(run.world().now(), |since| since.max(acted));
-            let until = from + within.unwrap_or(PATIENCE);
-            let stuck = since.is_none() && run.is_halted();
-            let is_late = !acts && run.next_due().is_none_or(|due| due > until);
-            if stuck || is_late || !run.step(&mut trace) {
-                return self.not_reached(reached, until, &run);
+
+            let deadline = progress.clock_start.unwrap_or(now) + goal.within.unwrap_or(PATIENCE);
+            let is_late = !is_acting && run.next_due().is_none_or(|due| due > deadline);
+            let given_step_failed = progress.clock_start.is_none() && run.is_halted();
+            if given_step_failed || is_late || !run.step(&mut trace) {
+                return self.not_reached(progress.reached, deadline, &run);
             }
         }
         Verdict::TooLong
     }
 
+    /// Passes the next goals that hold now. No goal counts before the exercise's own steps are done.
+    fn update_progress(&self, progress: &mut GoalProgress, run: &Run) {
+        if run.steps_done() < self.scenario.steps.len() {
+            return;
+        }
+
+        let now = run.world().now();
+        progress.clock_start.get_or_insert(now);
+        while self.scenario.goals.get(progress.reached).is_some_and(|goal| run.world().holds(&goal.predicate)) {
+            progress.reached += 1;
+            progress.clock_start = Some(now);
+        }
+    }
+
     fn not_reached(&self, goal: usize, until: Time, run: &Run) -> Verdict {
         let predicate: &Predicate = &self.scenario.goals[goal].predicate;
+        let failure = if run.is_halted() { run.failures().first() } else { None };
         Verdict::NotReached {
             goal: goal + 1,
             of: self.scenario.goals.len(),
             wanted: format_predicate(predicate),
             until,
             found: run.world().finding(predicate).into(),
-            failed: run.failures().iter().find(|_| run.is_halted()).map(|failure| failure.what.clone()),
+            failed: failure.map(|failure| failure.what.clone()),
         }
     }
+}
+
+struct GoalProgress {
+    /// The number of reached goals, and so the index of the next one.
+    reached: usize,
+    /// The time from which the next goal's limit counts; `None` during the exercise's own steps.
+    clock_start: Option<Time>,
 }
 
 /// Returns a step with empty texts. Solutions of an exercise stay valid when its texts change.
@@ -313,46 +338,55 @@ fn remove_answer(action: &mut Action) {
 
 /// Returns the lines of a header that a solution must keep. Its title, author, text and these rules are free. Its goals
 /// and limits are free, too: those of the exercise count, so a solution stays valid when they change.
-fn setup(scenario: &Scenario, free: &[Rule]) -> Vec<String> {
+fn required_header(scenario: &Scenario, free: &[Rule]) -> Vec<String> {
     let mut header = Scenario { steps: Vec::new(), ..scenario.clone() };
     header.rules.retain(|edited| !free.contains(&edited.rule));
-    bare(&header).lines().map(ToString::to_string).collect()
+    normalised_text(&header).lines().map(ToString::to_string).collect()
 }
 
 /// Returns the text of a scenario without title, author, texts, goals, limits, notes and answers.
-fn bare(scenario: &Scenario) -> String {
+fn normalised_text(scenario: &Scenario) -> String {
     let mut bare = Scenario { title: String::new(), author: None, lang: None, ..scenario.clone() };
     bare.about.clear();
     bare.goals.clear();
     bare.allow = None;
+
     for step in &mut bare.steps {
         step.actions
             .retain(|action| matches!(action.remark(), None | Some(Remark::Question(_) | Remark::Expectation(..))));
-        step.actions.iter_mut().for_each(remove_answer);
+        for action in &mut step.actions {
+            remove_answer(action);
+        }
     }
+
     // A time without actions matters only if the next step counts from it.
-    let waits: Vec<bool> = bare.steps.iter().skip(1).map(|step| matches!(step.trigger, Trigger::After(_))).collect();
-    let mut waits = waits.into_iter();
-    bare.steps.retain(|step| {
-        waits.next() == Some(true) || !step.actions.is_empty() || !matches!(step.trigger, Trigger::At(_))
-    });
+    let mut steps = core::mem::take(&mut bare.steps).into_iter().peekable();
+    while let Some(step) = steps.next() {
+        let is_only_time = step.actions.is_empty() && matches!(step.trigger, Trigger::At(_));
+        let next_is_relative = steps.peek().is_some_and(|next| matches!(next.trigger, Trigger::After(_)));
+        if !is_only_time || next_is_relative {
+            bare.steps.push(step);
+        }
+    }
     raft_sim_scenario::format(&bare)
 }
 
-/// Returns the part of a link that changes its own run.
+/// Returns the option of a link that overrides the seed or the number of servers of its scenario.
 fn view_changes(solution: &Scenario, view: &View) -> Option<String> {
-    let seed = view.seed.filter(|seed| *seed != solution.seed).map(|seed| format!("seed {seed}"));
-    let count = |servers: &u32| *servers as usize != solution.servers.len();
-    seed.or_else(|| view.servers.filter(count).map(|servers| format!("servers {servers}")))
+    match (view.seed, view.servers) {
+        (Some(seed), _) if seed != solution.seed => Some(format!("seed {seed}")),
+        (_, Some(servers)) if servers as usize != solution.servers.len() => Some(format!("servers {servers}")),
+        _ => None,
+    }
 }
 
-/// Spends an action of the budget. Returns the limit that it exceeds.
-fn spend(left: &mut Budget, allowed: Option<Budget>, action: &Action) -> Option<String> {
+/// Spends an action of the budget. The error is the exceeded limit, such as `1 crash`.
+fn spend(left: &mut Budget, allowed: Option<Budget>, action: &Action) -> Result<(), String> {
     if left.spend(action) {
-        return None;
+        return Ok(());
     }
     let kind = Fault::of(action).filter(|kind| left.left(*kind) == 0).unwrap_or(Fault::Step);
-    Some(kind.counted(allowed.map_or(0, |budget| budget.left(kind))))
+    Err(kind.counted(allowed.map_or(0, |budget| budget.left(kind))))
 }
 
 impl Verdict {

@@ -19,11 +19,12 @@ pub struct Prediction {
 /// Returns whether a condition becomes true before the next stop or question, or before the end of the script. Returns
 /// `None` if this is unknown after `budget` events.
 pub fn predict(run: &Run, predicate: &Predicate, budget: usize) -> Option<Prediction> {
-    let (mut run, mut trace) = (run.clone(), Trace::new());
+    let mut run = run.clone();
+    let mut trace = Trace::new();
     for _ in 0..budget {
         let yes = run.world().holds(predicate);
-        let told = trace.drain().any(|record| matches!(record.what, What::Stops(_) | What::Poses(_)));
-        if yes || told || run.is_over() || !run.step(&mut trace) {
+        let is_at_stop = trace.drain().any(|record| matches!(record.what, What::Stops(_) | What::Poses(_)));
+        if yes || is_at_stop || run.is_over() || !run.step(&mut trace) {
             return Some(Prediction { yes, at: run.world().now(), event: run.world().events() });
         }
     }

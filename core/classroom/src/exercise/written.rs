@@ -17,15 +17,19 @@ pub struct Written {
 impl Written {
     /// Reads the texts in a solution of an exercise.
     pub(super) fn of(exercise: &Scenario, solution: &Scenario) -> Written {
-        // Two questions can have the same words.
-        let mut theirs: Vec<(&str, &str)> = questions(solution).collect();
-        let mut answer_to = |question: &str| {
-            let place = theirs.iter().position(|(of, _)| *of == question)?;
-            Some(theirs.remove(place).1.to_string())
-        };
-        let answers = questions(exercise).map(|(question, _)| answer_to(question).unwrap_or_default()).collect();
-        let own = solution.steps.iter().skip(exercise.steps.len());
-        Written { answers, explanations: own.flat_map(|step| explanations(&step.actions)).collect() }
+        // Two questions can have the same words, so each answer is used only once.
+        let mut unused: Vec<(&str, &str)> = questions(solution).collect();
+        let mut answers = Vec::new();
+        for (question, _) in questions(exercise) {
+            let answer = match unused.iter().position(|(asked, _)| *asked == question) {
+                Some(index) => unused.remove(index).1,
+                None => "",
+            };
+            answers.push(answer.to_string());
+        }
+
+        let added_steps = solution.steps.iter().skip(exercise.steps.len());
+        Written { answers, explanations: added_steps.flat_map(|step| explanations(&step.actions)).collect() }
     }
 }
 
@@ -38,17 +42,17 @@ pub(super) fn questions(scenario: &Scenario) -> impl Iterator<Item = (&str, &str
     })
 }
 
-/// Returns the captions of a step, and its marks, each with the notes after it.
+/// Returns the captions and marks of a step. A mark and the note right after it are joined as `mark: note`.
 fn explanations(actions: &[Action]) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
-    let mut is_marked = false;
+    let mut follows_mark = false;
     for remark in actions.iter().filter_map(Action::remark) {
         match (&remark, all.last_mut()) {
-            (Remark::Note(text), Some(last)) if is_marked => last.extend([": ", *text]),
+            (Remark::Note(text), Some(last)) if follows_mark => last.extend([": ", *text]),
             (Remark::Mark(text) | Remark::Note(text) | Remark::Stop(text), _) => all.push(String::from(*text)),
             _ => continue,
         }
-        is_marked = matches!(remark, Remark::Mark(_));
+        follows_mark = matches!(remark, Remark::Mark(_));
     }
     all
 }
