@@ -1,9 +1,13 @@
 //! A drawn start as the beginning of a scenario, and back.
+//!
+//! A [`Setup`] becomes `start` lines and a *prelude*, a first step that elects the leader. The way back plays the
+//! prelude and reads the servers. That gives each value, but the author has typed only some, so the values that follow
+//! from the rest are cleared again.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_core::{Index, Payload};
+use raft_core::{Index, Payload, ServerId};
 use raft_sim_engine::world::kv_store::{Operation, Request};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::labels::Labels;
@@ -30,7 +34,7 @@ impl SetupRow {
     fn of_server(server: &Server, given_commit: Index) -> SetupRow {
         let write = |payload: &Payload| match payload {
             Payload::Command(command) => {
-                Some(Request::decode(command)?.operation).filter(|it| *it != Operation::filler())
+                Some(Request::decode(command)?.operation).filter(|operation| *operation != Operation::filler())
             }
             _ => None,
         };
@@ -39,6 +43,7 @@ impl SetupRow {
             (_, true) => SetupRole::Leader,
             _ => SetupRole::Follower,
         };
+
         let log = server.log().iter().map(|entry| (entry.term, write(&entry.payload))).collect();
         let commit = Some(server.commit().max(given_commit));
         SetupRow { id: server.id, role, term: Some(server.term()), vote: server.voted_for(), log, commit }
@@ -51,6 +56,7 @@ impl Setup {
         let (_, title, logs) = TEMPLATES.iter().find(|(known, ..)| *known == name)?;
         let mut setup = Setup::of_table(&LogTable::read([*logs]).expect("a template is a table"));
         setup.labels.says_drawn = true;
+
         let settings = Vec::from([Set { change: Change::Network(Network::Manual), on: Scope::All }]);
         let empty = Scenario { title: String::from(*title), settings, ..Scenario::default() };
         let scenario = setup.applied_to(&empty).expect("a test applies each template");
@@ -72,33 +78,49 @@ impl Setup {
         if !Setup::can_draw(scenario, labels) {
             return None;
         }
+
         let world = prelude::world_after(scenario);
-        let given_commit = |id| scenario.starts.iter().find(|it| it.server == id).map_or(Index(0), |it| it.commit);
-        let rows = world.servers().iter().map(|server| SetupRow::of_server(server, given_commit(server.id))).collect();
+        let row = |server: &Server| SetupRow::of_server(server, given_commit(scenario, server.id).unwrap_or_default());
+        let rows = world.servers().iter().map(row).collect();
         let mut setup = Setup { rows, labels: labels.clone(), has_no_op: Scoped::new(&scenario.settings).no_op() };
-        setup.forget_what_follows(scenario);
+
+        setup.clear_implied_votes();
+        setup.clear_implied_commits(scenario);
+        setup.clear_implied_terms();
         Some(setup)
     }
 
-    /// Counts each value as not typed if the scenario is the same without it.
-    fn forget_what_follows(&mut self, scenario: &Scenario) {
-        let leader = self.leader().map(|leader| (leader.id, leader.term));
-        for row in self.rows.iter_mut().filter(|row| row.vote.map(|vote| (vote, row.term)) == leader) {
-            row.vote = None;
+    /// Clears the votes that the leader's election brings about anyway.
+    fn clear_implied_votes(&mut self) {
+        let Some(&SetupRow { id: leader, term, .. }) = self.leader() else { return };
+        for row in &mut self.rows {
+            if row.vote == Some(leader) && row.term == term {
+                row.vote = None;
+            }
         }
-        let drawn = |setup: &Setup| setup.applied_to(&prelude::alone(scenario)).ok().map(|it| (it.starts, it.steps));
-        let given = Some(prelude::alone(scenario)).map(|it| (it.starts, it.steps));
-        let mut without_commits = self.clone();
-        for row in &mut without_commits.rows {
-            row.commit = scenario.starts.iter().find(|it| it.server == row.id && it.commit.0 > 0).map(|it| it.commit);
+    }
+
+    /// Keeps only the commit indexes of the `start` lines, unless the prelude depends on the others.
+    fn clear_implied_commits(&mut self, scenario: &Scenario) {
+        let mut cleared = self.clone();
+        for row in &mut cleared.rows {
+            row.commit = given_commit(scenario, row.id).filter(|commit| commit.0 > 0);
         }
-        if leader.is_none() || drawn(&without_commits) == given {
-            *self = without_commits;
+
+        let given = prelude::alone(scenario);
+        let is_same = |redrawn: Scenario| redrawn.starts == given.starts && redrawn.steps == given.steps;
+        if self.leader().is_none() || cleared.applied_to(&given).is_ok_and(is_same) {
+            *self = cleared;
         }
-        for place in 0..self.rows.len() {
-            let typed = self.rows[place].term.take();
-            if Some(self.term_of(&self.rows[place])) != typed || self.rows[place].vote.is_some() {
-                self.rows[place].term = typed;
+    }
+
+    /// Clears each term that a server would have anyway. A vote needs its term, so the votes must be cleared first.
+    fn clear_implied_terms(&mut self) {
+        for index in 0..self.rows.len() {
+            let typed = self.rows[index].term.take();
+            let implied = self.term_of(&self.rows[index]);
+            if typed != Some(implied) || self.rows[index].vote.is_some() {
+                self.rows[index].term = typed;
             }
         }
     }
@@ -111,14 +133,19 @@ impl Setup {
     /// Returns a story with this start in place of its own, or the reason why no scenario has this start.
     pub fn applied_to(&self, story: &Scenario) -> Result<Scenario, Text> {
         self.rows.iter().try_for_each(|row| self.check(row))?;
+
         let mut scenario = Scenario { servers: self.rows.iter().map(|row| row.id).collect(), ..story.clone() };
         if Scoped::new(&story.settings).no_op() != self.has_no_op {
             scenario.settings.retain(|set| !matches!(set.change, Change::NoOp(_)));
-            scenario.settings.extend((!self.has_no_op).then_some(Set { change: Change::NoOp(false), on: Scope::All }));
+            if !self.has_no_op {
+                scenario.settings.push(Set { change: Change::NoOp(false), on: Scope::All });
+            }
         }
+
         let later: Vec<Step> = scenario.steps.drain(..).skip(Setup::steps_in(story)).collect();
         prelude::write(self, &mut scenario)?;
         scenario.steps.extend(later);
+
         // A later step or a setting can name a server that is gone.
         match raft_sim_scenario::parse(&raft_sim_scenario::format(&scenario)) {
             Ok(_) => Ok(scenario),
@@ -126,13 +153,16 @@ impl Setup {
         }
     }
 
-    /// Checks what a `start` line cannot say.
+    /// Refuses a row that no `start` line can express.
     fn check(&self, row: &SetupRow) -> Result<(), Text> {
-        let (server, term) = (row.id, self.term_of(row));
+        let server = row.id;
+        let term = self.term_of(row);
         if let Some(before) = row.log.windows(2).position(|pair| pair[0].0 > pair[1].0) {
+            // The second entry of the pair, counted from 1.
             let index = before + 2;
             return Err(text!("Entry {index} of {server} has an older term than the entry before it.", index, server));
         }
+
         if term < row.last_term() {
             let newer = row.last_term();
             return Err(text!(
@@ -144,4 +174,9 @@ impl Setup {
         }
         Ok(())
     }
+}
+
+/// Returns the commit index in a server's `start` line.
+fn given_commit(scenario: &Scenario, server: ServerId) -> Option<Index> {
+    scenario.starts.iter().find(|start| start.server == server).map(|start| start.commit)
 }

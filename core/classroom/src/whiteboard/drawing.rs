@@ -1,4 +1,7 @@
-//! One version of a story, with the work that its text has no place for.
+//! One version of a story, with the unfinished work that its text cannot hold.
+//!
+//! A caption is either *proposed* by the whiteboard or *typed* by the author. If an edit changes what happens at a
+//! stop, a proposed caption is rewritten, and a typed one is *flagged* for the author to check.
 
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -19,7 +22,7 @@ use super::strip::{Strip, StripStop, with_caption};
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Cursor {
-    /// The number of finished steps. It decides if an edit has made the other two impossible.
+    /// The number of finished steps. It locates the moment if an edit has made the time and the event invalid.
     pub steps: usize,
     /// The time.
     pub now: Time,
@@ -47,7 +50,7 @@ pub struct Drawing {
     pub(super) typed: Option<String>,
     /// In the order of their steps.
     pub(super) stops: Vec<StopState>,
-    /// The half-typed replacements of notes, each with the digest of the note's text, which no other edit moves.
+    /// The half-typed replacements of notes. The key is the digest of the note's text, because edits move its step.
     pub(super) typed_notes: Vec<(u64, String)>,
 }
 
@@ -57,7 +60,7 @@ pub(super) struct StopState {
     pub step: usize,
     /// True if the author has kept the proposal as it was.
     pub is_proposed: bool,
-    /// The digest of the moment for which the caption was written.
+    /// The digest of the stop's proposal, or for a typed caption of its picture, when the caption was written.
     pub written_for: u64,
     /// The half-typed replacement of the caption.
     pub typed: Option<String>,
@@ -66,12 +69,16 @@ pub(super) struct StopState {
 impl StopState {
     /// Returns the state of a stop whose caption fits its picture.
     pub(super) fn of(stop: &StripStop, is_proposed: bool) -> StopState {
-        let written_for = if is_proposed { Digest::of(&stop.proposals[0].as_str()) } else { stop.picture };
+        let written_for = if is_proposed { Digest::of(&stop.proposals.current.as_str()) } else { stop.picture };
         StopState { step: stop.step, is_proposed, written_for, typed: None }
     }
 
     fn is_outdated(&self, stop: &StripStop) -> bool {
         stop.event.is_some() && self.written_for != StopState::of(stop, self.is_proposed).written_for
+    }
+
+    fn mark_up_to_date(&mut self, stop: &StripStop) {
+        self.written_for = StopState::of(stop, self.is_proposed).written_for;
     }
 }
 
@@ -82,7 +89,10 @@ impl Drawing {
 
     /// Returns the half-typed caption of the stop in a step, or for `None` that of a new stop.
     pub fn typed(&self, stop: Option<usize>) -> Option<&str> {
-        stop.map_or(self.typed.as_deref(), |step| self.state(step)?.typed.as_deref())
+        match stop {
+            Some(step) => self.state(step)?.typed.as_deref(),
+            None => self.typed.as_deref(),
+        }
     }
 
     /// Returns the half-typed replacement of a `note`, or of a step's second `stop`. Only the sandbox edits these.
@@ -110,74 +120,108 @@ impl Drawing {
     }
 
     /// Replaces the story. Each stop takes its pointer and its state to its new step. Equal steps would make this
-    /// ambiguous, so `edited` names the first step that can differ.
-    pub(super) fn set_story(&mut self, story: Labelled, edited: usize) {
+    /// ambiguous, so `first_edited` names the first step that can differ, if the caller knows it.
+    pub(super) fn set_story(&mut self, story: Labelled, first_edited: Option<usize>) {
         let old = core::mem::replace(&mut self.story, story);
-        let new = self.story.scenario.clone();
-        let (before, after) = (&old.scenario.steps, &new.steps);
-        let is_same = |(a, b): &(&Step, &Step)| a.actions == b.actions;
-        let head = before.iter().zip(after).take(edited).take_while(is_same).count();
-        let tail = before[head..].iter().rev().zip(after[head..].iter().rev()).take_while(is_same).count();
+        let diff = StepDiff::of(&old.scenario.steps, &self.story.scenario.steps, first_edited);
+
         Arc::make_mut(&mut self.story.labels).pointers = Pointers::NONE;
-        self.stops.retain_mut(|state| {
-            let mut pointer = old.pointer(state.step).filter(|pointer| has_servers_of(&new, pointer)).cloned();
-            if state.step + tail >= before.len() {
-                state.step = state.step + after.len() - before.len();
-            } else if state.step >= head && before.len() != after.len() {
-                return false;
+        for state in core::mem::take(&mut self.stops) {
+            let Some(step) = diff.new_index(state.step) else { continue };
+            let pointer = carried_pointer(&old, state.step, &self.story);
+            self.story.set_pointer(step, pointer);
+            if caption_of(&self.story.scenario.steps[step]).is_some() {
+                self.stops.push(StopState { step, ..state });
             }
-            if let Some(Pointer::Entry(at)) = &mut pointer {
-                let renumbered =
-                    (at.index.0 + self.story.labels.first_index()).saturating_sub(old.labels.first_index());
-                at.index.0 = renumbered.max(1);
-            }
-            self.story.set_pointer(state.step, pointer);
-            caption_of(&after[state.step]).is_some()
-        });
+        }
+
         let digests: Vec<u64> = self.captions().map(|text| Digest::of(&text)).collect();
         self.typed_notes.retain(|(digest, _)| digests.contains(digest));
         // An emptied field gets the next proposal.
         self.typed.take_if(|typed| typed.is_empty());
     }
 
-    /// Plays the story, and lets the proposed captions follow it. `say` translates them.
-    pub(super) fn replay(&mut self, say: fn(Text) -> String) -> Strip {
-        self.follow(Strip::of(&self.story), say)
+    /// Plays the story, and rewrites the proposed captions that no longer fit.
+    pub(super) fn replay(&mut self, translate: fn(Text) -> String) -> Strip {
+        self.update_captions(Strip::of(&self.story), translate)
     }
 
     /// Does the same for a story that has just been opened. That is no edit, so a proposal of release 0.1.5 stays.
-    pub(super) fn first_replay(&mut self, say: fn(Text) -> String) -> Strip {
+    pub(super) fn first_replay(&mut self, translate: fn(Text) -> String) -> Strip {
         let strip = Strip::of(&self.story);
         for stop in &strip.stops {
             if let Some(state) = self.state_mut(stop.step)
                 && state.is_proposed
-                && state.written_for == Digest::of(&stop.proposals[1].as_str())
+                && state.written_for == Digest::of(&stop.proposals.without_rounds.as_str())
             {
-                state.written_for = StopState::of(stop, true).written_for;
+                state.mark_up_to_date(stop);
             }
         }
-        self.follow(strip, say)
+        self.update_captions(strip, translate)
     }
 
-    fn follow(&mut self, strip: Strip, say: fn(Text) -> String) -> Strip {
+    fn update_captions(&mut self, strip: Strip, translate: fn(Text) -> String) -> Strip {
         // A link does not say which captions were proposed, but their words do.
-        let guess =
-            |stop: &StripStop| StopState::of(stop, stop.proposals.iter().any(|it| say(it.clone()) == stop.caption));
-        self.stops =
-            strip.stops.iter().map(|stop| self.state(stop.step).cloned().unwrap_or_else(|| guess(stop))).collect();
+        let state_of = |stop: &StripStop| match self.state(stop.step) {
+            Some(state) => state.clone(),
+            None => {
+                let is_proposed = stop.proposals.all().any(|proposal| translate(proposal.clone()) == stop.caption);
+                StopState::of(stop, is_proposed)
+            }
+        };
+        self.stops = strip.stops.iter().map(state_of).collect();
+
         let mut reworded: Option<Scenario> = None;
         for (state, stop) in self.stops.iter_mut().zip(&strip.stops) {
             if state.is_proposed && state.is_outdated(stop) {
-                state.written_for = StopState::of(stop, true).written_for;
-                let caption = say(stop.proposals[0].clone());
-                reworded =
-                    Some(with_caption(reworded.as_ref().unwrap_or(&self.story.scenario), stop.step, Some(caption)));
+                state.mark_up_to_date(stop);
+                let scenario = reworded.as_ref().unwrap_or(&self.story.scenario);
+                reworded = Some(with_caption(scenario, stop.step, Some(translate(stop.proposals.current.clone()))));
             }
         }
+
         let Some(scenario) = reworded else { return strip };
-        self.set_story(self.story.with_scenario(scenario), 0);
+        self.set_story(self.story.with_scenario(scenario), Some(0));
         Strip::of(&self.story)
     }
+}
+
+/// The difference between two lists of steps: both have the same prefix and suffix, and the steps between are edited.
+struct StepDiff {
+    prefix_len: usize,
+    suffix_len: usize,
+    old_len: usize,
+    new_len: usize,
+}
+
+impl StepDiff {
+    fn of(old: &[Step], new: &[Step], first_edited: Option<usize>) -> StepDiff {
+        let is_same = |(a, b): &(&Step, &Step)| a.actions == b.actions;
+        let prefix_len = old.iter().zip(new).take(first_edited.unwrap_or(old.len())).take_while(is_same).count();
+        let suffix_len = old[prefix_len..].iter().rev().zip(new[prefix_len..].iter().rev()).take_while(is_same).count();
+        StepDiff { prefix_len, suffix_len, old_len: old.len(), new_len: new.len() }
+    }
+
+    /// Returns `None` for an edited step, unless the number of steps is unchanged.
+    fn new_index(&self, old_index: usize) -> Option<usize> {
+        if old_index >= self.old_len - self.suffix_len {
+            Some(old_index + self.new_len - self.old_len)
+        } else if old_index < self.prefix_len || self.old_len == self.new_len {
+            Some(old_index)
+        } else {
+            None
+        }
+    }
+}
+
+/// Adapts the pointer of an old step to a new story. If the logs were renumbered, it stays on the same column.
+fn carried_pointer(old: &Labelled, step: usize, new: &Labelled) -> Option<Pointer> {
+    let mut pointer = old.pointer(step).filter(|pointer| has_servers_of(&new.scenario, pointer))?.clone();
+    if let Pointer::Entry(entry) = &mut pointer {
+        let renumbered = (entry.index.0 + new.labels.first_index()).saturating_sub(old.labels.first_index());
+        entry.index.0 = renumbered.max(1);
+    }
+    Some(pointer)
 }
 
 /// Returns false if a pointer names a server that is gone, which the parser would refuse.

@@ -1,7 +1,9 @@
 //! All edits of a story, and their one history.
 //!
-//! The timeline decides whether a move or a stop is possible, and knows only how to append one. The editor takes its
-//! result, and restores all that followed.
+//! The caller makes a move or a stop on the engine's timeline, which decides whether it is possible, but can only
+//! append. The editor takes the resulting scenario, and restores the steps that followed the cursor.
+//!
+//! The history stores whole versions. Apart from typing, each edit goes through `Editor::edit`.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -20,7 +22,7 @@ use super::drawing::{Cursor, Drawing, StopState};
 use super::moves::{followed_by, steps_before_moves, without_move};
 use super::setup::Setup;
 use super::stored::StoredStory;
-use super::strip::{Strip, with_caption};
+use super::strip::{Strip, only_adds_unplayed_steps, with_caption};
 
 /// A story that is being drawn.
 #[derive(Clone, Debug)]
@@ -28,27 +30,27 @@ pub struct Editor {
     drawing: Drawing,
     strip: Strip,
     cursor: Cursor,
-    earlier: Vec<(Drawing, Cursor)>,
-    undone: Vec<(Drawing, Cursor)>,
+    undo_stack: Vec<(Drawing, Cursor)>,
+    redo_stack: Vec<(Drawing, Cursor)>,
     /// True if the last edit was a key in the caption at the cursor. The next key joins it in the history.
     is_typing: bool,
-    say: fn(Text) -> String,
+    translate: fn(Text) -> String,
 }
 
 impl Editor {
-    /// Opens a story. `say` translates the proposed captions.
-    pub fn new(story: Labelled, cursor: Cursor, say: fn(Text) -> String) -> Editor {
-        Editor::of(Drawing::of(story), cursor, say)
+    /// Opens a story. `translate` translates the proposed captions.
+    pub fn new(story: Labelled, cursor: Cursor, translate: fn(Text) -> String) -> Editor {
+        Editor::of(Drawing::of(story), cursor, translate)
     }
 
     /// Opens a saved story; `None` if it is damaged.
-    pub fn reopen(stored: &StoredStory, say: fn(Text) -> String) -> Option<Editor> {
-        stored.read().map(|(drawing, cursor)| Editor::of(drawing, cursor, say))
+    pub fn reopen(stored: &StoredStory, translate: fn(Text) -> String) -> Option<Editor> {
+        stored.read().map(|(drawing, cursor)| Editor::of(drawing, cursor, translate))
     }
 
-    fn of(mut drawing: Drawing, cursor: Cursor, say: fn(Text) -> String) -> Editor {
-        let strip = drawing.first_replay(say);
-        Editor { drawing, strip, cursor, earlier: Vec::new(), undone: Vec::new(), is_typing: false, say }
+    fn of(mut drawing: Drawing, cursor: Cursor, translate: fn(Text) -> String) -> Editor {
+        let strip = drawing.first_replay(translate);
+        Editor { drawing, strip, cursor, undo_stack: Vec::new(), redo_stack: Vec::new(), is_typing: false, translate }
     }
 
     /// Notes the start from which the story was made, or could not be made. That is no edit.
@@ -112,9 +114,12 @@ impl Editor {
 
     /// Takes a story that was changed as a whole, such as by another rule or title.
     pub fn record(&mut self, story: Labelled, cursor: Cursor) {
-        self.edit(cursor, |drawing| drawing.set_story(story, usize::MAX));
-        // A rule can have been the reason for a refusal.
-        if let Some(start) = self.drawing.start.clone().filter(|_| self.drawing.refusal.is_some()) {
+        self.edit(cursor, |drawing| drawing.set_story(story, None));
+
+        // A refused start gets another try, because the old rules can have been the reason.
+        if self.drawing.refusal.is_some()
+            && let Some(start) = self.drawing.start.clone()
+        {
             self.set_start(start);
         }
     }
@@ -124,8 +129,10 @@ impl Editor {
     pub fn record_run(&mut self, run: Labelled, cursor: Cursor, reworded: Option<usize>) {
         self.edit(cursor, |drawing| {
             drawing.stops.retain(|state| Some(state.step) != reworded);
-            drawing.set_story(run.clone(), reworded.unwrap_or(usize::MAX));
+            drawing.set_story(run.clone(), reworded);
+            // `set_story` has carried the old pointers over, but those of the run count.
             drawing.story = run;
+
             // The text can have another start than the one that was drawn.
             if drawing.refusal.is_none() {
                 drawing.start = None;
@@ -146,15 +153,25 @@ impl Editor {
     /// Returns true if the steps after the cursor were made by hand, so that they can follow a new move. A written
     /// script waits for things that do not happen while the clock stands still.
     pub fn can_insert(&self) -> bool {
+        if !self.story().scenario.goals.is_empty() {
+            return false;
+        }
+        if self.story().is_drawn() {
+            return true;
+        }
+
+        // By hand, time passes only in a step without actions, and nobody adds notes or questions.
         let is_written = |action: &Action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Question(_)));
         let mut now = self.cursor.now;
-        let is_by_hand = |step: &Step| {
-            if let (Trigger::At(until), []) = (&step.trigger, &step.actions[..]) {
-                now = *until;
+        for step in self.later_steps() {
+            let Trigger::At(time) = step.trigger else { return false };
+            if step.actions.is_empty() {
+                now = time;
+            } else if time != now || step.actions.iter().any(is_written) {
+                return false;
             }
-            step.trigger == Trigger::At(now) && !step.actions.iter().any(is_written)
-        };
-        self.story().scenario.goals.is_empty() && (self.story().is_drawn() || self.later_steps().iter().all(is_by_hand))
+        }
+        true
     }
 
     /// Returns the steps after the cursor.
@@ -166,21 +183,24 @@ impl Editor {
     pub fn insert_move(&mut self, moved: &Scenario, cursor: Cursor) -> Result<(), Text> {
         let story = self.story().with_scenario(followed_by(moved, self.later_steps(), self.cursor.now)?);
         let step = self.cursor.steps;
-        self.edit(cursor, |drawing| drawing.set_story(story, step));
+        self.edit(cursor, |drawing| drawing.set_story(story, Some(step)));
         Ok(())
     }
 
     /// Removes the move in a step.
     pub fn remove_move(&mut self, step: usize) -> Result<(), Text> {
-        without_move(&self.story().scenario, step).map(|scenario| self.shorten(scenario, step))
+        let scenario = without_move(&self.story().scenario, step)?;
+        self.apply_removal(scenario, step);
+        Ok(())
     }
 
     /// Removes the stop in a step.
     pub fn remove_stop(&mut self, step: usize) {
-        self.shorten(with_caption(&self.story().scenario, step, None), step);
+        self.apply_removal(with_caption(&self.story().scenario, step, None), step);
     }
 
-    fn shorten(&mut self, scenario: Scenario, step: usize) {
+    /// Takes a scenario that lacks a step or a part of it. The cursor moves back if a whole step before it is gone.
+    fn apply_removal(&mut self, scenario: Scenario, step: usize) {
         let before = &self.story().scenario.steps;
         let mut cursor = self.cursor;
         if step < cursor.steps && scenario.steps.len() < before.len() {
@@ -191,8 +211,9 @@ impl Editor {
                 cursor = Cursor { steps: cursor.steps, ..Cursor::default() };
             }
         }
+
         let story = self.story().with_scenario(scenario);
-        self.edit(cursor, |drawing| drawing.set_story(story, step));
+        self.edit(cursor, |drawing| drawing.set_story(story, Some(step)));
     }
 
     /// Notes the text in the field of a stop, or for `None` of a new stop. Without a text, it discards the typed one.
@@ -200,6 +221,7 @@ impl Editor {
         if self.drawing.typed(stop) == typed.as_deref() {
             return;
         }
+
         self.remember_typing(length(self.drawing.typed(stop)), typed.as_deref());
         match stop.and_then(|step| self.drawing.state_mut(step)) {
             Some(state) => state.typed = typed,
@@ -212,6 +234,7 @@ impl Editor {
         if self.drawing.typed_note(note) == typed.as_deref() {
             return;
         }
+
         self.remember_typing(length(self.drawing.typed_note(note)), typed.as_deref());
         let digest = Digest::of(&note);
         self.drawing.typed_notes.retain(|(of, _)| *of != digest);
@@ -220,8 +243,9 @@ impl Editor {
 
     fn remember_typing(&mut self, length_before: usize, typed: Option<&str>) {
         // Replacing or deleting a selection is an edit of its own, so that Undo returns the words.
-        if !self.is_typing || length(typed) + 1 < length_before {
-            self.remember(self.drawing.clone());
+        let removes_several_chars = length(typed) + 1 < length_before;
+        if !self.is_typing || removes_several_chars {
+            self.push_undo(self.drawing.clone());
         }
         self.is_typing = typed.is_some();
     }
@@ -230,16 +254,22 @@ impl Editor {
     pub fn keep_stop(&mut self, story: Labelled, cursor: Cursor, pointer: Option<Pointer>) {
         let step = cursor.steps.saturating_sub(1);
         let is_new = story.scenario.steps.len() != self.story().scenario.steps.len();
+
         self.edit(cursor, |drawing| {
-            drawing.set_story(story, step);
+            drawing.set_story(story, Some(step));
             drawing.story.set_pointer(step, pointer);
             drawing.stops.retain(|state| state.step != step);
-            drawing.typed.take_if(|_| is_new);
+            if is_new {
+                drawing.typed = None;
+            }
         });
-        if let Some((stop, state)) =
-            self.strip.stops.iter().find(|it| it.step == step).zip(self.drawing.state_mut(step))
+
+        // The replay also accepts the proposals of earlier releases, but this author has seen only the current one.
+        if let Some(stop) = self.strip.stops.iter().find(|stop| stop.step == step)
+            && let Some(state) = self.drawing.state_mut(step)
         {
-            *state = StopState::of(stop, (self.say)(stop.proposals[0].clone()) == stop.caption);
+            let is_proposed = (self.translate)(stop.proposals.current.clone()) == stop.caption;
+            *state = StopState::of(stop, is_proposed);
         }
     }
 
@@ -252,7 +282,11 @@ impl Editor {
     pub fn confirm_caption(&mut self, step: usize) {
         let stop = self.strip.stops.iter().find(|stop| stop.step == step && self.drawing.is_flagged(stop));
         let Some(picture) = stop.map(|stop| stop.picture) else { return };
-        self.edit(self.cursor, |drawing| drawing.state_mut(step).into_iter().for_each(|it| it.written_for = picture));
+        self.edit(self.cursor, |drawing| {
+            if let Some(state) = drawing.state_mut(step) {
+                state.written_for = picture;
+            }
+        });
     }
 
     /// Replaces the start, and goes there. A refused one stays as it was typed.
@@ -273,13 +307,16 @@ impl Editor {
     fn begin_with(&mut self, mut setup: Setup, scenario: Scenario) {
         // A pasted table or a template replaces the names, but not the look.
         setup.labels.says_drawn = self.story().labels.says_drawn;
+
+        // Of a refused start, the story takes at least the logs if it can.
         let (scenario, refusal) = match setup.applied_to(&scenario) {
             Ok(scenario) => (scenario, None),
             Err(why) => (setup.only_logs().applied_to(&scenario).unwrap_or(scenario), Some(why)),
         };
+
         let steps = steps_before_moves(&scenario);
         self.edit(Cursor { steps, now: Time::ZERO, event: steps as u64 }, |drawing| {
-            drawing.set_story(Labelled::new(scenario, setup.labels.clone()), 0);
+            drawing.set_story(Labelled::new(scenario, setup.labels.clone()), Some(0));
             drawing.start = Some(setup);
             drawing.refusal = refusal;
         });
@@ -291,30 +328,34 @@ impl Editor {
         let mut scenario = Scenario { title, ..Scenario::clone(&self.story().scenario) };
         scenario.steps.truncate(self.cursor.steps);
         let mut drawing = self.drawing.clone();
-        drawing.set_story(self.story().with_scenario(scenario), usize::MAX);
-        Editor::of(drawing, self.cursor, self.say)
+        drawing.set_story(self.story().with_scenario(scenario), None);
+        Editor::of(drawing, self.cursor, self.translate)
     }
 
     /// Returns true if there is an edit to undo.
     pub fn can_undo(&self) -> bool {
-        !self.earlier.is_empty()
+        !self.undo_stack.is_empty()
     }
 
     /// Returns true if there is an edit to redo.
     pub fn can_redo(&self) -> bool {
-        !self.undone.is_empty()
+        !self.redo_stack.is_empty()
     }
 
     /// Takes the last edit back, and goes to its place.
     pub fn undo(&mut self) {
-        let left = self.earlier.pop().map(|version| self.swap(version));
-        self.undone.extend(left);
+        if let Some(version) = self.undo_stack.pop() {
+            let replaced = self.swap(version);
+            self.redo_stack.push(replaced);
+        }
     }
 
     /// Repeats the last edit that was taken back.
     pub fn redo(&mut self) {
-        let left = self.undone.pop().map(|version| self.swap(version));
-        self.earlier.extend(left);
+        if let Some(version) = self.redo_stack.pop() {
+            let replaced = self.swap(version);
+            self.undo_stack.push(replaced);
+        }
     }
 
     fn swap(&mut self, (drawing, cursor): (Drawing, Cursor)) -> (Drawing, Cursor) {
@@ -323,31 +364,34 @@ impl Editor {
         (core::mem::replace(&mut self.drawing, drawing), core::mem::replace(&mut self.cursor, cursor))
     }
 
+    /// Applies a change, updates the strip and the proposed captions, saves the old version, and goes to `cursor`.
     fn edit(&mut self, cursor: Cursor, change: impl FnOnce(&mut Drawing)) {
         let before = self.drawing.clone();
         change(&mut self.drawing);
+
         // Each action in the sandbox is an edit, and replaying a long run for each one would stall the page.
-        let keeps_strip =
-            self.drawing.stops == before.stops && super::strip::only_adds_unplayed_steps(&before.story, self.story());
+        let keeps_strip = self.drawing.stops == before.stops && only_adds_unplayed_steps(&before.story, self.story());
         if !keeps_strip {
             if self.story().scenario != before.story.scenario {
+                // A stop can point at a message that the edit has taken away.
                 let scenario = without_stale_choices(Scenario::clone(&self.story().scenario));
                 if scenario != *self.story().scenario {
                     self.drawing.story = self.story().with_scenario(scenario);
                 }
             }
-            self.strip = self.drawing.replay(self.say);
+            self.strip = self.drawing.replay(self.translate);
         }
+
         if self.drawing != before {
-            self.remember(before);
+            self.push_undo(before);
         }
         self.cursor = cursor;
         self.is_typing = false;
     }
 
-    fn remember(&mut self, before: Drawing) {
-        self.earlier.push((before, self.cursor));
-        self.undone.clear();
+    fn push_undo(&mut self, before: Drawing) {
+        self.undo_stack.push((before, self.cursor));
+        self.redo_stack.clear();
     }
 }
 

@@ -22,7 +22,8 @@ pub fn steps_before_moves(scenario: &Scenario) -> usize {
 /// Returns true if a story has drawn entries, and none has a value. A further entry then needs none either.
 pub fn has_bare_terms(story: &Labelled) -> bool {
     let scenario = &story.scenario;
-    let has_entries = scenario.starts.iter().any(|it| !it.log.is_empty()) || scenario.operations().next().is_some();
+    let has_entries =
+        scenario.starts.iter().any(|start| !start.log.is_empty()) || scenario.operations().next().is_some();
     story.is_drawn() && has_entries && scenario.operations().all(|operation| *operation == Operation::filler())
 }
 
@@ -30,6 +31,7 @@ pub fn has_bare_terms(story: &Labelled) -> bool {
 pub fn move_in_words(action: &Action, labels: &Labels) -> Text {
     let on = |words: Text, server: Text| text!("{words}: {server}", words, server);
     let link = |from, to| text!("{from} to {to}", from = Text::verbatim(from), to = Text::verbatim(to));
+
     match action {
         Action::Timeout(who) => on(text!("Time out"), Text::verbatim(who)),
         Action::Heartbeat(who) => on(text!("Heartbeat"), Text::verbatim(who)),
@@ -47,18 +49,21 @@ pub fn move_in_words(action: &Action, labels: &Labels) -> Text {
         Action::Drop(Select { kind: None, .. }) => text!("Drop all"),
         Action::Settle(servers) if servers.is_empty() => text!("Deliver until quiet"),
         Action::Settle(servers) => on(text!("Deliver until quiet"), Text::list(servers.iter().map(Text::verbatim))),
-        _ => {
-            let is_border = |c: char| !c.is_ascii_alphanumeric();
-            let named = |piece: &str| {
-                let word = piece.trim_end_matches(is_border);
-                String::from(labels.named(Text::verbatim(word))) + &piece[word.len()..]
-            };
-            Text::verbatim(format_action(action).split_inclusive(is_border).map(named).collect::<String>())
-        }
+        _ => Text::verbatim(with_server_names(&format_action(action), labels)),
     }
 }
 
-/// Returns a scenario with these steps after its own. They were due from a time on, and wait as long as it has grown.
+/// Replaces each word such as `S1` by the name that the author has given this server.
+fn with_server_names(statement: &str, labels: &Labels) -> String {
+    let is_separator = |c: char| !c.is_ascii_alphanumeric();
+    let rename = |piece: &str| {
+        let word = piece.trim_end_matches(is_separator);
+        String::from(labels.named(Text::verbatim(word))) + &piece[word.len()..]
+    };
+    statement.split_inclusive(is_separator).map(rename).collect()
+}
+
+/// Appends steps that used to follow the time `from`. They are delayed by as much as `beginning` ends after that time.
 pub(super) fn followed_by(beginning: &Scenario, later: &[Step], from: Time) -> Result<Scenario, Text> {
     let mut scenario = beginning.clone();
     scenario.steps.extend(shifted(later, from, end_of(&beginning.steps).unwrap_or(from)));
@@ -69,15 +74,18 @@ pub(super) fn followed_by(beginning: &Scenario, later: &[Step], from: Time) -> R
 pub(super) fn without_move(scenario: &Scenario, step: usize) -> Result<Scenario, Text> {
     let mut scenario = scenario.clone();
     let mut later = scenario.steps.split_off(step + 1);
-    // A step without actions has only let time pass.
+
+    // A step without actions has only let time pass, so the later steps become earlier by that time.
     if let (Trigger::At(until), []) = (&scenario.steps[step].trigger, &scenario.steps[step].actions[..]) {
         later = shifted(&later, *until, end_of(&scenario.steps[..step]).unwrap_or(*until));
     }
+
+    // The step of the first move by hand also makes the network manual, which the later moves need.
     let actions = &mut scenario.steps[step].actions;
-    // The first move by hand has also stopped the network, which the later ones need.
-    let is_needed = !later.is_empty() && actions.len() > 1;
-    let is_switch = |action: &Action| matches!(action, Action::Set(set) if matches!(set.change, Change::Network(_)));
-    actions.retain(|action| action.is_remark() || is_needed && is_switch(action));
+    let keeps_network = !later.is_empty() && actions.len() > 1;
+    let sets_network = |action: &Action| matches!(action, Action::Set(set) if matches!(set.change, Change::Network(_)));
+    actions.retain(|action| action.is_remark() || (keeps_network && sets_network(action)));
+
     scenario.steps.pop_if(|step| step.actions.is_empty());
     scenario.steps.extend(later);
     checked(scenario)
@@ -85,9 +93,11 @@ pub(super) fn without_move(scenario: &Scenario, step: usize) -> Result<Scenario,
 
 /// Returns the time of the last step, if the text says it.
 fn end_of(steps: &[Step]) -> Option<Time> {
-    steps.last().map_or(Some(Time::ZERO), |step| if let Trigger::At(time) = step.trigger { Some(time) } else { None })
+    let Some(last) = steps.last() else { return Some(Time::ZERO) };
+    if let Trigger::At(time) = last.trigger { Some(time) } else { None }
 }
 
+/// Moves the absolute times of steps, so that `from` becomes `to`.
 fn shifted(steps: &[Step], from: Time, to: Time) -> Vec<Step> {
     let shift = |step: &Step| match step.trigger {
         Trigger::At(time) => Step { trigger: Trigger::At(to + time.since(from)), ..step.clone() },

@@ -5,7 +5,6 @@
 //! 3. Clients write the entries of this term, and each reaches the servers that should have it.
 //! 4. All other messages are dropped, and the servers that should be down crash.
 
-use alloc::vec;
 use alloc::vec::Vec;
 
 use raft_core::{Index, Position, ServerId, Term, Time};
@@ -28,9 +27,12 @@ pub(super) fn alone(scenario: &Scenario) -> Scenario {
 
 /// Returns the world after the prelude of a scenario.
 pub(super) fn world_after(scenario: &Scenario) -> World {
-    let (mut trace, prelude) = (Trace::silent(), alone(scenario));
+    let prelude = alone(scenario);
+    let mut trace = Trace::silent();
     let mut world = World::new(&prelude, &mut trace);
-    prelude.steps.iter().flat_map(|step| &step.actions).for_each(|action| _ = world.act(action, &mut trace));
+    for action in prelude.steps.iter().flat_map(|step| &step.actions) {
+        _ = world.act(action, &mut trace);
+    }
     world
 }
 
@@ -38,42 +40,43 @@ const DROP_ALL: Action = Action::Drop(Select { link: None, kind: None, which: Wh
 
 /// Writes the `start` lines and the prelude of a setup into a scenario without steps.
 pub(super) fn write(setup: &Setup, scenario: &mut Scenario) -> Result<(), Text> {
-    let leader = setup.leader();
-    leader.map_or(Ok(()), |leader| check_election(setup, leader))?;
+    if let Some(leader) = setup.leader() {
+        check_election(setup, leader)?;
+    }
+
     let is_needed = |start: &Start| start.term > Term(0) || start.vote.is_some();
     scenario.starts = setup.rows.iter().map(|row| start_of(setup, row)).filter(is_needed).collect();
+
+    // The prelude can use any client, and the scenario gets as many as were needed.
     let world = World::new(&Scenario { clients: MAX_CLIENTS, ..scenario.clone() }, &mut Trace::silent());
     let mut prelude = Prelude { setup, world, actions: Vec::new() };
-    let settings = leader.map(|_| prelude.use_plain_settings()).unwrap_or_default();
-    if let Some(leader) = leader {
-        prelude.elect(leader);
-        prelude.replicate(leader)?;
+    prelude.play()?;
+    for action in &prelude.actions {
+        if let Action::Request { by: Some(client), .. } = action {
+            scenario.clients = scenario.clients.max(client.0);
+        }
     }
-    let down: Vec<&SetupRow> = setup.rows.iter().filter(|row| row.role == SetupRole::Down).collect();
-    if leader.is_some() || !down.is_empty() {
-        prelude.act(DROP_ALL);
+
+    if !prelude.actions.is_empty() {
+        scenario.steps.push(Step { trigger: Trigger::At(Time::ZERO), actions: prelude.actions });
     }
-    setup.rows.iter().try_for_each(|row| prelude.compare(row))?;
-    down.iter().for_each(|row| prelude.act(Action::Crash(Who::Server(row.id))));
-    settings.into_iter().for_each(|change| prelude.set(change));
-    let clients = prelude.actions.iter().filter_map(|it| if let Action::Request { by, .. } = it { *by } else { None });
-    scenario.clients = clients.map(|client| client.0).fold(scenario.clients, u32::max);
-    let actions = Some(prelude.actions).filter(|actions| !actions.is_empty());
-    scenario.steps.extend(actions.map(|actions| Step { trigger: Trigger::At(Time::ZERO), actions }));
     Ok(())
 }
 
-/// Returns true if a server is in the leader's term, and has not voted for another one.
-fn takes_part(setup: &Setup, row: &SetupRow) -> bool {
-    setup
-        .leader()
-        .is_some_and(|it| setup.term_of(it) == setup.term_of(row) && row.vote.is_none_or(|vote| vote == it.id))
+/// Returns true if a server is in the leader's term, and has not voted for another one. This includes the leader.
+fn follows_leader(setup: &Setup, row: &SetupRow) -> bool {
+    let Some(leader) = setup.leader() else { return false };
+    setup.term_of(leader) == setup.term_of(row) && row.vote.is_none_or(|vote| vote == leader.id)
 }
 
 /// Returns the number of entries that a server had before the leader's term.
 fn earlier_entries(setup: &Setup, row: &SetupRow) -> usize {
     let term = setup.term_of(row);
-    if takes_part(setup, row) { row.log.partition_point(|(own, _)| *own < term) } else { row.log.len() }
+    if follows_leader(setup, row) {
+        row.log.partition_point(|(entry_term, _)| *entry_term < term)
+    } else {
+        row.log.len()
+    }
 }
 
 fn end_before_election(setup: &Setup, row: &SetupRow) -> Position {
@@ -81,54 +84,69 @@ fn end_before_election(setup: &Setup, row: &SetupRow) -> Position {
     Position { term: row.log[..count].last().map_or(Term(0), |(term, _)| *term), index: Index(count as u64) }
 }
 
+/// Returns the state of a server before the election, which will raise the term of the leader's followers by one.
 fn start_of(setup: &Setup, row: &SetupRow) -> Start {
-    let (term, count) = (setup.term_of(row), earlier_entries(setup, row));
+    let term = setup.term_of(row);
+    let count = earlier_entries(setup, row);
     let commit = row.commit.unwrap_or_default().min(Index(count as u64));
-    let (term, vote) = if takes_part(setup, row) { (Term(term.0 - 1), None) } else { (term, row.vote) };
+    let (term, vote) = if follows_leader(setup, row) { (Term(term.0 - 1), None) } else { (term, row.vote) };
     Start { server: row.id, term, vote, log: row.log[..count].into(), commit }
 }
 
-/// Fails if the leader could not win its term, or if another server has entries of this term that are not the leader's.
+/// Fails if the leader could not win its term, or if another server has entries of this term that the leader lacks.
 fn check_election(setup: &Setup, leader: &SetupRow) -> Result<(), Text> {
-    let (server, term, own_end) = (leader.id, setup.term_of(leader), end_before_election(setup, leader));
-    let refused = |reasons: Vec<Text>| {
-        let verdict = text!("{server} cannot be the leader of term {term}.", server, term);
-        Err(Text::sentences([verdict].into_iter().chain(reasons)))
+    let term = setup.term_of(leader);
+    let refuse = |reason: Text, details: Vec<Text>| {
+        let verdict = text!("{server} cannot be the leader of term {term}.", server = leader.id, term);
+        Err(Text::sentences([verdict, reason].into_iter().chain(details)))
     };
-    if term == Term(0) || !takes_part(setup, leader) {
-        return refused(vec![text!("A leader has a term above 0, and has voted for itself.")]);
+
+    if term == Term(0) || !follows_leader(setup, leader) {
+        return refuse(text!("A leader has a term above 0, and has voted for itself."), Vec::new());
     }
-    for row in setup.rows.iter().filter(|row| row.log.iter().any(|(own, _)| *own == term)) {
-        let is_prefix = row.log.len() <= leader.log.len() && row.log.iter().zip(&leader.log).all(|(a, b)| a.0 == b.0);
-        if !is_prefix || !takes_part(setup, row) {
-            let other = row.id;
-            let reason = match is_prefix {
-                true => {
-                    text!(
-                        "{other} has an entry of this term, so the whiteboard needs it to follow {server}.",
-                        other,
-                        server
-                    )
-                }
-                false => text!("{other} has an entry of this term, but its log is not a part of the leader's.", other),
-            };
-            return refused(vec![reason]);
-        }
+    if let Some(reason) = setup.rows.iter().find_map(|row| entry_conflict(setup, leader, term, row)) {
+        return refuse(reason, Vec::new());
     }
-    let objection = |row: &SetupRow| match (row.id, setup.term_of(row)) {
-        (other, own) if own != term => Some(text!("{other} is in term {own}.", other, own)),
-        (other, _) if !takes_part(setup, row) => Some(text!("{other} has voted for another server.", other)),
-        (other, _) if end_before_election(setup, row) > own_end => {
-            Some(text!("The log of {other} is more up to date.", other))
-        }
-        _ => None,
-    };
-    let objections: Vec<Text> = setup.rows.iter().filter_map(objection).collect();
-    let (have, need) = (setup.rows.len() - objections.len(), setup.rows.len() / 2 + 1);
-    // A broken rule can elect it anyway, but the author should see this happen.
-    match have >= need {
-        true => Ok(()),
-        false => refused([text!("Votes: {have}. Needed: {need}.", have, need)].into_iter().chain(objections).collect()),
+
+    // A broken rule can elect it without a majority, but the author should see this happen.
+    let own_end = end_before_election(setup, leader);
+    let refusals: Vec<Text> = setup.rows.iter().filter_map(|row| vote_refusal(setup, term, own_end, row)).collect();
+    let have = setup.rows.len() - refusals.len();
+    let need = setup.rows.len() / 2 + 1;
+    if have < need {
+        return refuse(text!("Votes: {have}. Needed: {need}.", have, need), refusals);
+    }
+    Ok(())
+}
+
+/// Returns the reason why the leader cannot give a server its drawn entries of the leader's term.
+fn entry_conflict(setup: &Setup, leader: &SetupRow, term: Term, row: &SetupRow) -> Option<Text> {
+    if !row.log.iter().any(|(entry_term, _)| *entry_term == term) {
+        return None;
+    }
+
+    let (other, server) = (row.id, leader.id);
+    if row.common_entries(leader) < row.log.len() {
+        Some(text!("{other} has an entry of this term, but its log is not a part of the leader's.", other))
+    } else if !follows_leader(setup, row) {
+        Some(text!("{other} has an entry of this term, so the whiteboard needs it to follow {server}.", other, server))
+    } else {
+        None
+    }
+}
+
+/// Returns the reason why a server has not voted for the leader, which campaigned with this term and end of its log.
+fn vote_refusal(setup: &Setup, term: Term, leader_end: Position, row: &SetupRow) -> Option<Text> {
+    let other = row.id;
+    let own_term = setup.term_of(row);
+    if own_term != term {
+        Some(text!("{other} is in term {own}.", other, own = own_term))
+    } else if !follows_leader(setup, row) {
+        Some(text!("{other} has voted for another server.", other))
+    } else if end_before_election(setup, row) > leader_end {
+        Some(text!("The log of {other} is more up to date.", other))
+    } else {
+        None
     }
 }
 
@@ -140,6 +158,33 @@ struct Prelude<'a> {
 }
 
 impl Prelude<'_> {
+    /// Adds all actions. [`prelude_of`] recognises a prelude by its end: `drop all`, then only crashes and settings.
+    fn play(&mut self) -> Result<(), Text> {
+        let setup = self.setup;
+        let mut settings_to_restore = Vec::new();
+        if let Some(leader) = setup.leader() {
+            settings_to_restore = self.use_plain_settings();
+            self.elect(leader);
+            self.write_entries(leader)?;
+        }
+
+        let down: Vec<&SetupRow> = setup.rows.iter().filter(|row| row.role == SetupRole::Down).collect();
+        if setup.leader().is_some() || !down.is_empty() {
+            self.act(DROP_ALL);
+        }
+        for row in &setup.rows {
+            self.compare(row)?;
+        }
+
+        for row in down {
+            self.act(Action::Crash(Who::Server(row.id)));
+        }
+        for change in settings_to_restore {
+            self.set(change);
+        }
+        Ok(())
+    }
+
     /// Adds an action if it is possible. The comparison at the end finds what is then missing.
     fn act(&mut self, action: Action) {
         if self.world.act(&action, &mut Trace::silent()).is_ok() {
@@ -153,19 +198,21 @@ impl Prelude<'_> {
 
     /// Switches off what would add entries or need time. Returns the changes that undo this.
     fn use_plain_settings(&mut self) -> Vec<Change> {
-        let (now, mut undo) = (self.world.settings().all().clone(), Vec::new());
+        let settings = self.world.settings().all().clone();
+        let mut undo = Vec::new();
         let plain = [Change::Network(Network::Manual), Change::NoOp(false), Change::Fsync(Time::ZERO)];
         for change in plain {
-            if let Some(own) = now.current(change.name()).filter(|own| *own != change) {
-                undo.push(own);
+            if let Some(original) = settings.current(change.name()).filter(|original| *original != change) {
+                undo.push(original);
                 self.set(change);
             }
         }
         undo
     }
 
-    fn on_link(from: ServerId, to: ServerId, kind: Option<MessageKind>, which: Which) -> Select {
-        Select { link: Some((End::Server(Who::Server(from)), End::Server(Who::Server(to)))), kind, which }
+    fn deliver(&mut self, from: ServerId, to: ServerId, kind: Option<MessageKind>, which: Which) {
+        let link = Some((End::Server(Who::Server(from)), End::Server(Who::Server(to))));
+        self.act(Action::Deliver(Select { link, kind, which }));
     }
 
     fn settle(&mut self, leader: ServerId, followers: &[ServerId]) {
@@ -175,66 +222,81 @@ impl Prelude<'_> {
     }
 
     fn followers(&self, leader: &SetupRow, is_chosen: impl Fn(&SetupRow) -> bool) -> Vec<ServerId> {
-        let rows = self.setup.rows.iter().filter(|row| row.id != leader.id && takes_part(self.setup, row));
+        let rows = self.setup.rows.iter().filter(|row| row.id != leader.id && follows_leader(self.setup, row));
         rows.filter(|row| is_chosen(row)).map(|row| row.id).collect()
     }
 
-    /// Lets the leader win. Its first heartbeat reaches only the servers that it changes nothing in.
+    /// Lets the leader win. Its first heartbeat must not repair a drawn log or raise a typed commit index, so it
+    /// reaches only the followers for which it does neither.
     fn elect(&mut self, leader: &SetupRow) {
-        let (setup, id) = (self.setup, leader.id);
-        let (end, commit) = (end_before_election(setup, leader), start_of(setup, leader).commit);
-        let is_unchanged = |row: &SetupRow| {
-            let has_end =
-                end.index == Index(0) || row.log.get(end.index.0 as usize - 1).is_some_and(|it| it.0 == end.term);
-            has_end && row.commit.is_none_or(|own| own >= commit)
+        let end = end_before_election(self.setup, leader);
+        let commit = start_of(self.setup, leader).commit;
+        let may_get_heartbeat = |row: &SetupRow| {
+            let matches_end = end.index == Index(0) || row.has_entry(end);
+            matches_end && row.commit.is_none_or(|typed| typed >= commit)
         };
-        let (voters, reached) = (self.followers(leader, |_| true), self.followers(leader, is_unchanged));
-        self.act(Action::Timeout(Who::Server(id)));
-        for voter in voters.iter().filter(|voter| !reached.contains(voter)) {
-            self.act(Action::Deliver(Prelude::on_link(id, *voter, Some(MessageKind::Vote), Which::Oldest)));
-            self.act(Action::Deliver(Prelude::on_link(*voter, id, Some(MessageKind::VoteReply), Which::Oldest)));
+        let reached = self.followers(leader, may_get_heartbeat);
+        let only_voting = self.followers(leader, |row| !may_get_heartbeat(row));
+
+        self.act(Action::Timeout(Who::Server(leader.id)));
+        for voter in only_voting {
+            self.deliver(leader.id, voter, Some(MessageKind::Vote), Which::Oldest);
+            self.deliver(voter, leader.id, Some(MessageKind::VoteReply), Which::Oldest);
         }
-        self.settle(id, &reached);
+        self.settle(leader.id, &reached);
     }
 
     /// Writes the entries of the leader's own term, one after the other.
-    fn replicate(&mut self, leader: &SetupRow) -> Result<(), Text> {
-        let (id, term) = (leader.id, self.setup.term_of(leader));
+    fn write_entries(&mut self, leader: &SetupRow) -> Result<(), Text> {
+        let term = self.setup.term_of(leader);
         for (index, (_, write)) in (1..).zip(&leader.log).skip(earlier_entries(self.setup, leader)) {
-            let client =
-                self.world.clients().iter().find(|client| client.waits_for().is_none()).map(|client| client.id);
-            let too_many = || {
-                text!("A drawn leader has at most {count} uncommitted entries of its own term.", count = MAX_CLIENTS)
+            // Each uncommitted entry keeps its client waiting.
+            let Some(client) = self.world.clients().iter().find(|client| client.waits_for().is_none()) else {
+                let count = MAX_CLIENTS;
+                return Err(text!("A drawn leader has at most {count} uncommitted entries of its own term.", count));
             };
-            let (operation, by) = (write.clone().unwrap_or_else(Operation::filler), client.ok_or_else(too_many)?);
-            self.act(Action::Request { operation, to: Some(Who::Server(id)), by: Some(by).filter(|by| by.0 > 1) });
-            let has_it = |row: &SetupRow| row.log.get(index - 1).is_some_and(|(own, _)| *own == term);
-            let holders = self.followers(leader, has_it);
-            let would_commit = holders.len() >= self.setup.rows.len() / 2;
-            if would_commit && leader.commit.is_some_and(|commit| commit.0 < index as u64) {
-                self.copy_without_replies(id, &holders);
-            } else {
-                self.settle(id, &holders);
-            }
-            if holders.iter().any(|it| self.world.server(*it).is_some_and(|it| it.log().last_index().0 < index as u64))
-            {
-                // The leader still waits for a reply that never comes.
-                self.act(Action::Heartbeat(Who::Server(id)));
-                self.settle(id, &holders);
-            }
-            let learners = self.followers(leader, |row| has_it(row) && row.commit == Some(Index(index as u64)));
-            if !learners.is_empty() {
-                self.act(Action::Heartbeat(Who::Server(id)));
-                self.settle(id, &learners);
-            }
+
+            // C1 is the default, so the scenario need not name it.
+            let by = (client.id.0 > 1).then_some(client.id);
+            let operation = write.clone().unwrap_or_else(Operation::filler);
+            self.act(Action::Request { operation, to: Some(Who::Server(leader.id)), by });
+            self.replicate(leader, Position { term, index: Index(index) });
         }
         Ok(())
+    }
+
+    /// Copies the leader's newest entry to the followers that are drawn with it.
+    fn replicate(&mut self, leader: &SetupRow, entry: Position) {
+        let holders = self.followers(leader, |row| row.has_entry(entry));
+        let is_majority_with_leader = holders.len() >= self.setup.rows.len() / 2;
+        let must_stay_uncommitted = leader.commit.is_some_and(|commit| commit < entry.index);
+        if is_majority_with_leader && must_stay_uncommitted {
+            self.copy_without_replies(leader.id, &holders);
+        } else {
+            self.settle(leader.id, &holders);
+        }
+
+        // The leader may still wait for a reply that never comes. A heartbeat makes it send again.
+        let mut servers = holders.iter().filter_map(|id| self.world.server(*id));
+        if servers.any(|server| server.log().last_index() < entry.index) {
+            self.act(Action::Heartbeat(Who::Server(leader.id)));
+            self.settle(leader.id, &holders);
+        }
+
+        // A follower with exactly this commit index must learn it before the leader's grows.
+        let committers = self.followers(leader, |row| row.has_entry(entry) && row.commit == Some(entry.index));
+        if !committers.is_empty() {
+            self.act(Action::Heartbeat(Who::Server(leader.id)));
+            self.settle(leader.id, &committers);
+        }
     }
 
     fn copy_without_replies(&mut self, leader: ServerId, holders: &[ServerId]) {
         self.act(DROP_ALL);
         self.act(Action::Heartbeat(Who::Server(leader)));
-        holders.iter().for_each(|to| self.act(Action::Deliver(Prelude::on_link(leader, *to, None, Which::All))));
+        for holder in holders {
+            self.deliver(leader, *holder, None, Which::All);
+        }
         self.act(DROP_ALL);
     }
 
@@ -248,6 +310,7 @@ impl Prelude<'_> {
                 server = self.setup.leader().map_or(row.id, |leader| leader.id)
             ));
         }
+
         match row.commit.filter(|typed| *typed != server.commit()) {
             Some(typed) => Err(text!(
                 "{server} cannot have the commit index {typed}: on the way to these logs, it gets {real}.",

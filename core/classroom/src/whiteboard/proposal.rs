@@ -1,4 +1,7 @@
 //! The caption that the whiteboard proposes for the present moment.
+//!
+//! A link does not say whether a caption was proposed or typed, so the editor compares it with the proposal. The
+//! proposals of earlier releases are kept here to recognise the captions of older stories.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -32,10 +35,11 @@ fn since_previous_stop<'r>(scenario: &Scenario, records: &'r [Record]) -> &'r [R
     let hidden_events = Setup::steps_in(scenario) as u64;
     let records = &records[records.partition_point(|record| record.event <= hidden_events)..];
     let Some(last) = records.iter().rposition(is_move) else { return &[] };
+
     // An election that the author has only watched must not outrank the first moves by hand.
-    let by_hand = format_action(&Action::Set(Set { change: Change::Network(Network::Manual), on: Scope::All }));
+    let manual_network = format_action(&Action::Set(Set { change: Change::Network(Network::Manual), on: Scope::All }));
     let is_boundary = |record: &Record| match &record.what {
-        What::Changed(setting) => *setting == by_hand,
+        What::Changed(setting) => *setting == manual_network,
         what => what.is_text(),
     };
     let first = records[..last].iter().rposition(is_boundary).unwrap_or(0);
@@ -44,12 +48,14 @@ fn since_previous_stop<'r>(scenario: &Scenario, records: &'r [Record]) -> &'r [R
 
 fn caption(records: &[Record], rounds: &[Round], protocol: Protocol) -> Text {
     let Some(last) = records.last() else { return text!("This is the start.") };
+
     // The first record of a round stands for all of them.
     let mut is_repeat = vec![false; records.len()];
     for position in rounds.iter().flat_map(|round| &round.positions[1..]) {
         is_repeat[*position] = true;
     }
     let distinct: Vec<&Record> = (0..records.len()).filter(|at| !is_repeat[*at]).map(|at| &records[at]).collect();
+
     let sentence = |record: &Record| {
         let round = rounds.iter().find(|round| core::ptr::eq(&records[round.positions[0]], record));
         round.map_or_else(|| headline(record, protocol), Round::sentence)
@@ -60,19 +66,22 @@ fn caption(records: &[Record], rounds: &[Round], protocol: Protocol) -> Text {
     }
 }
 
-/// Returns the headlines with the last rejected AppendEntries, which leaves no trace in the logs. It takes the place of
-/// the votes before it.
+/// Returns the headlines, and also the last rejected AppendEntries, because the logs do not show a rejection. The
+/// election before a rejection is left out to make room for it.
 fn main_changes<'r>(records: &[&'r Record]) -> Vec<&'r Record> {
     let is_rejection = |record: &Record| matches!(record.what, What::Decided(_, Note::RefusesAppend { .. }));
     let Some(rejection) = records.iter().copied().rposition(is_rejection) else {
         return headlines(records.iter().copied(), MAX_SENTENCES);
     };
+
     let is_vote =
         |record: &Record| matches!(record.what, What::Decided(_, Note::GrantsVote { .. } | Note::Campaigns { .. }));
     let earlier = records[..rejection].iter().filter(|record| !is_vote(record));
     let mut chosen = headlines(earlier.chain(&records[rejection..]).copied(), MAX_SENTENCES);
     chosen.push(records[rejection]);
-    records.iter().copied().filter(|record| chosen.iter().any(|told| core::ptr::eq(*told, *record))).collect()
+
+    // This restores the order of the events, and lists the rejection only once.
+    records.iter().copied().filter(|record| chosen.iter().any(|other| core::ptr::eq(*other, *record))).collect()
 }
 
 /// Returns the most important changes of the last move alone.

@@ -52,6 +52,7 @@ impl Round {
         let mut rounds = BTreeMap::new();
         let mut campaigns = Vec::new();
         let mut last_victory = None;
+
         for (position, record) in records.iter().enumerate() {
             let What::Decided(server, note) = &record.what else { continue };
             match note {
@@ -59,14 +60,17 @@ impl Round {
                 Note::Leads { .. } => last_victory = Some(position),
                 _ => {}
             }
+
             let Some(decision) = Decision::of(note) else { continue };
-            // Votes of two elections do not add up, and neither do the entries of two leaders.
+            // Votes of two elections do not add up, and neither do the entries of two leaders. So a round is limited to
+            // an era: the candidate's last campaign, or else the last victory.
             let era = match decision {
                 Decision::Vote { candidate } | Decision::RefuseVote { candidate } => {
                     campaigns.iter().rposition(|id| *id == candidate)
                 }
                 _ => last_victory,
             };
+
             let empty = Round { decision, servers: Vec::new(), has_batch: false, positions: Vec::new() };
             let round = rounds.entry((decision, era)).or_insert(empty);
             if let Err(at) = round.servers.binary_search(server) {
@@ -75,6 +79,7 @@ impl Round {
             round.has_batch |= matches!(note, Note::Stores { first, last } if first != last);
             round.positions.push(position);
         }
+
         rounds.into_values().filter(|round| round.servers.len() > 1).collect()
     }
 

@@ -1,9 +1,12 @@
 //! The start of a story as its author draws it: servers, logs, terms and roles.
+//!
+//! The logs are a table with a row for each server and a column for each log index. The table can begin at an index
+//! above 1. The *hidden* columns before it still have entries, because each log starts at index 1.
 
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
-use raft_core::{Index, ServerId, Term};
+use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
@@ -64,6 +67,16 @@ impl SetupRow {
     pub(super) fn last_term(&self) -> Term {
         self.log.last().map_or(Term(0), |(term, _)| *term)
     }
+
+    /// The index must be at least 1.
+    pub(super) fn has_entry(&self, entry: Position) -> bool {
+        self.log.get(entry.index.0 as usize - 1).is_some_and(|(term, _)| *term == entry.term)
+    }
+
+    /// Returns the length of the prefix in which both logs have the same terms.
+    pub(super) fn common_entries(&self, other: &SetupRow) -> usize {
+        self.log.iter().zip(&other.log).take_while(|((own, _), (theirs, _))| own == theirs).count()
+    }
 }
 
 impl Setup {
@@ -71,17 +84,19 @@ impl Setup {
     pub fn of_table(table: &LogTable) -> Setup {
         let mut labels = Labels::default();
         labels.set_first_index(table.first().0);
-        let mut row = |ServerLog { server, log, term, vote, commit }: &ServerLog| {
+
+        let mut rows = Vec::new();
+        for ServerLog { server, log, term, vote, commit } in &table.logs.servers {
             labels.set_name(*server, &table.name(*server)).expect("a table has short, different names");
             let role = match table.leader() {
                 _ if table.is_down(*server) => SetupRole::Down,
                 Some((leader, _)) if leader == *server => SetupRole::Leader,
                 _ => SetupRole::Follower,
             };
-            let (log, commit) = (log.iter().map(|term| (*term, None)).collect(), Some(*commit).filter(|it| it.0 > 0));
-            SetupRow { id: *server, role, term: *term, vote: *vote, log, commit }
-        };
-        let rows = table.logs.servers.iter().map(&mut row).collect();
+            let log = log.iter().map(|term| (*term, None)).collect();
+            let commit = (commit.0 > 0).then_some(*commit);
+            rows.push(SetupRow { id: *server, role, term: *term, vote: *vote, log, commit });
+        }
         Setup { rows, labels, has_no_op: table.logs.no_op }
     }
 
@@ -93,48 +108,65 @@ impl Setup {
     /// Returns the term of a server: the typed one, or else the newest one that has had a leader.
     pub fn term_of(&self, row: &SetupRow) -> Term {
         let of_entries = self.rows.iter().flat_map(|row| &row.log).map(|(term, _)| *term).max().unwrap_or_default();
-        let led = self.table().leader().map_or(Term(0), |(_, term)| term);
-        row.term.unwrap_or(of_entries.max(led))
+        let leader_term = self.table().leader().map_or(Term(0), |(_, term)| term);
+        row.term.unwrap_or(of_entries.max(leader_term))
     }
 
     /// Types the term of a server, and clears its vote. A follower's new term leaves the leader in its own.
-    pub fn set_term(&mut self, place: usize, term: Option<Term>) {
+    pub fn set_term(&mut self, row_index: usize, term: Option<Term>) {
         let before = self.table().leader();
-        (self.rows[place].term, self.rows[place].vote) = (term, None);
+        self.rows[row_index].term = term;
+        self.rows[row_index].vote = None;
+
+        // An untyped term of the leader follows from the other terms, so it is pinned if it would change.
         if term.is_some()
             && self.table().leader() != before
             && let Some(leader) = self.rows.iter_mut().find(|row| row.role == SetupRole::Leader)
         {
-            leader.term = leader.term.or(before.map(|(_, led)| led));
+            leader.term = leader.term.or(before.map(|(_, leader_term)| leader_term));
         }
     }
 
     /// Returns a consequence of the leader's term that the author may not expect.
     pub fn advice(&self) -> Option<Text> {
-        let own = self.leader()?;
-        let (leader, term) = (own.id, self.term_of(own));
-        if own.last_term() != term {
-            let untyped: Vec<ServerId> = self.rows.iter().filter(|row| row.term.is_none()).map(|row| row.id).collect();
-            let has_spread = !untyped.is_empty() && self.rows.iter().any(|row| row.term == Some(term));
-            let servers = Text::list(&untyped);
-            return has_spread.then(|| {
-                text!(
-                    "The election of {leader} also puts {servers} in term {term}. A term that you type stays.",
-                    leader,
-                    servers,
-                    term
-                )
-            });
+        let leader = self.leader()?;
+        let term = self.term_of(leader);
+        if leader.last_term() == term {
+            self.advice_on_log_repair(leader, term)
+        } else {
+            self.advice_on_untyped_terms(leader.id, term)
         }
+    }
+
+    /// Warns that a term that was typed for one server has spread to the servers without a typed term.
+    fn advice_on_untyped_terms(&self, leader: ServerId, term: Term) -> Option<Text> {
+        let untyped: Vec<ServerId> = self.rows.iter().filter(|row| row.term.is_none()).map(|row| row.id).collect();
+        let is_term_typed = self.rows.iter().any(|row| row.term == Some(term));
+        if untyped.is_empty() || !is_term_typed {
+            return None;
+        }
+
+        Some(text!(
+            "The election of {leader} also puts {servers} in term {term}. A term that you type stays.",
+            leader,
+            servers = Text::list(&untyped),
+            term
+        ))
+    }
+
+    /// Warns that a follower that lacks only entries of the leader's own term will reject no AppendEntries.
+    fn advice_on_log_repair(&self, leader: &SetupRow, term: Term) -> Option<Text> {
         // nextIndex starts after the entries with which the leader was elected.
-        let earlier = own.log.partition_point(|(of_entry, _)| *of_entry < term);
-        let shared = |row: &SetupRow| row.log.iter().zip(&own.log).take_while(|(a, b)| a.0 == b.0).count();
-        let accepts = |row: &&SetupRow| self.term_of(row) <= term && (earlier..own.log.len()).contains(&shared(row));
+        let entries_at_election = leader.log.partition_point(|(entry_term, _)| *entry_term < term);
+        let accepts = |row: &&SetupRow| {
+            self.term_of(row) <= term && (entries_at_election..leader.log.len()).contains(&row.common_entries(leader))
+        };
         let follower = self.rows.iter().find(accepts)?.id;
+
         Some(text!(
             "{follower} will accept its missing entries at once. To show a rejection and log repair, give {leader} term {next}.",
             follower,
-            leader,
+            leader = leader.id,
             next = Term(term.0 + 1)
         ))
     }
@@ -144,42 +176,53 @@ impl Setup {
         if self.rows.len() >= MOST_SERVERS {
             return Err(text!("a drawn start has at most {count} servers", count = MOST_SERVERS));
         }
+
         let id = (1..).map(ServerId).find(|id| self.rows.iter().all(|row| row.id != *id)).expect("a name is free");
         self.rows.insert(self.rows.partition_point(|row| row.id < id), SetupRow::new(id));
         Ok(())
     }
 
     /// Removes a server, unless it is the last one.
-    pub fn remove_server(&mut self, place: usize) -> Result<(), Text> {
+    pub fn remove_server(&mut self, row_index: usize) -> Result<(), Text> {
         if self.rows.len() == 1 {
             return Err(text!("a cluster needs a server"));
         }
-        let id = self.rows.remove(place).id;
-        self.rows.iter_mut().for_each(|row| _ = row.vote.take_if(|vote| *vote == id));
+
+        let id = self.rows.remove(row_index).id;
+        for row in &mut self.rows {
+            row.vote.take_if(|vote| *vote == id);
+        }
         self.labels.set_name(id, "")
     }
 
     /// Gives a server a role. A new leader replaces the old one.
-    pub fn set_role(&mut self, place: usize, role: SetupRole) {
-        for row in self.rows.iter_mut().filter(|row| role == SetupRole::Leader && row.role == role) {
-            row.role = SetupRole::Follower;
+    pub fn set_role(&mut self, row_index: usize, role: SetupRole) {
+        if role == SetupRole::Leader {
+            for row in self.rows.iter_mut().filter(|row| row.role == SetupRole::Leader) {
+                row.role = SetupRole::Follower;
+            }
         }
-        self.rows[place].role = role;
+        self.rows[row_index].role = role;
     }
 
-    /// Sets the term of an entry. Hidden columns before it repeat this term.
-    pub fn set_entry(&mut self, place: usize, index: usize, term: u64) -> Result<(), Text> {
+    /// Sets the term of an entry. Missing entries before it are copied from another log, or else get term 1.
+    pub fn set_entry(&mut self, row_index: usize, index: usize, term: u64) -> Result<(), Text> {
         if index >= self.labels.first_index() as usize + MOST_ENTRIES {
             return Err(text!("a drawn log has at most {count} entries", count = MOST_ENTRIES));
         }
         if !(1..=MOST_TERMS).contains(&term) {
             return Err(text!("the term of an entry is a number from 1 to {most}", most = MOST_TERMS));
         }
+
         // Logs that begin in the hidden columns agree there.
-        let hidden = self.rows.iter().map(|row| &row.log).find(|log| log.len() >= index).cloned().unwrap_or_default();
-        let log = &mut self.rows[place].log;
-        while log.len() < index {
-            log.push(hidden.get(log.len()).filter(|_| log.len() + 1 < index).cloned().unwrap_or((Term(1), None)));
+        let model = self.rows.iter().map(|row| &row.log).find(|log| log.len() >= index).cloned().unwrap_or_default();
+        let log = &mut self.rows[row_index].log;
+        while log.len() + 1 < index {
+            log.push(model.get(log.len()).cloned().unwrap_or((Term(1), None)));
+        }
+
+        if log.len() < index {
+            log.push((Term(term), None));
         }
         log[index - 1].0 = Term(term);
         Ok(())
@@ -189,6 +232,7 @@ impl Setup {
     pub fn renumber(&mut self, first: u64) {
         let before = self.labels.first_index();
         for row in &mut self.rows {
+            // A lower first index removes hidden entries, and a higher one adds some.
             let removed = (before.saturating_sub(first) as usize).min(row.log.len());
             row.log.splice(..removed, (before..first).map(|_| (Term(1), None)));
             row.commit = row.commit.map(|commit| Index((commit.0 + first).saturating_sub(before)));
@@ -208,17 +252,22 @@ impl Setup {
     }
 
     /// Deletes an entry and all after it.
-    pub fn delete_from(&mut self, place: usize, index: usize) {
-        let row = &mut self.rows[place];
+    pub fn delete_from(&mut self, row_index: usize, index: usize) {
+        let row = &mut self.rows[row_index];
         row.log.truncate(index - 1);
         row.commit = row.commit.map(|commit| commit.min(Index(row.log.len() as u64)));
     }
 
     /// Gives an entry its write in all logs that have it: one index and one term are one entry (§5.3).
-    pub fn set_write(&mut self, place: usize, index: usize, write: Option<Operation>) {
-        let term = self.rows[place].log[index - 1].0;
-        let copies = self.rows.iter_mut().filter_map(|row| row.log.get_mut(index - 1)).filter(|it| it.0 == term);
-        copies.for_each(|entry| entry.1.clone_from(&write));
+    pub fn set_write(&mut self, row_index: usize, index: usize, write: Option<Operation>) {
+        let term = self.rows[row_index].log[index - 1].0;
+        for row in &mut self.rows {
+            if let Some((entry_term, entry_write)) = row.log.get_mut(index - 1)
+                && *entry_term == term
+            {
+                entry_write.clone_from(&write);
+            }
+        }
     }
 
     /// Returns the question whether Raft can reach these logs.
@@ -230,6 +279,7 @@ impl Setup {
             vote: row.vote.filter(|_| row.term.is_some()),
             commit: row.commit.unwrap_or_default(),
         };
+
         let logs = Logs { servers: self.rows.iter().map(log).collect(), no_op: self.has_no_op, confirmed: Vec::new() };
         let down = self.rows.iter().filter(|row| row.role == SetupRole::Down).map(|row| row.id).collect();
         LogTable::drawn(logs, &self.labels, self.leader().map(|row| row.id), down)
@@ -238,10 +288,13 @@ impl Setup {
 
 /// Reads a write such as `x=1` with the parser of the language; `None` for an empty text.
 pub fn read_write(typed: &str) -> Result<Option<Operation>, Text> {
+    if typed.trim().is_empty() {
+        return Ok(None);
+    }
+
     let parsed = raft_sim_scenario::parse(&["raft 1\nstart S1 log 1:", typed.trim()].concat()).ok();
     let log = parsed.and_then(|mut parsed| parsed.scenario.starts.pop()).map(|start| start.log).unwrap_or_default();
     match &log[..] {
-        _ if typed.trim().is_empty() => Ok(None),
         [(_, Some(write))] if write.to_string() == typed.replace(' ', "") => Ok(Some(write.clone())),
         _ => Err(text!("“{typed}” is not a write such as x=1", typed = typed.to_string())),
     }

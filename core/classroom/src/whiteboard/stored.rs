@@ -12,10 +12,12 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::ops::RangeInclusive;
 
 use raft_core::{Index, ServerId, Term};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
+use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::labels::{Labelled, Labels};
 use raft_sim_scenario::{MAX_SERVER_NUMBER, Scenario};
@@ -78,6 +80,7 @@ impl StoredStory {
         let Route { place: Place::Text(text), view, .. } = Route::parse(&self.link).ok()? else { return None };
         let mut drawing = Drawing::of(Document::parse(&text).ok()?.first_run().labelled());
         let mut cursor = Cursor { steps: 0, now: view.at?, event: view.event?.min(MAX_LINKED_EVENT) };
+
         for line in &self.draft {
             match line.splitn(3, ' ').collect::<Vec<_>>()[..] {
                 ["cursor", steps] => cursor.steps = steps.parse().ok()?,
@@ -101,6 +104,7 @@ impl StoredStory {
                 _ => return None,
             }
         }
+
         let is_cluster =
             |rows: &[SetupRow]| (1..=MOST_SERVERS).contains(&rows.len()) && rows.is_sorted_by(|a, b| a.id < b.id);
         drawing.start.as_ref().is_none_or(|start| is_cluster(&start.rows)).then_some((drawing, cursor))
@@ -110,22 +114,30 @@ impl StoredStory {
 impl Drawing {
     /// Returns the text of the story, with the unfinished work as comments.
     pub fn as_file(&self) -> String {
-        self.unfinished_lines().iter().fold(self.story.format(), |text, line| {
-            text + "# "
-                + line
-                + "
-"
-        })
+        let mut text = self.story.format();
+        for line in self.unfinished_lines() {
+            text = text + "# " + &line + "\n";
+        }
+        text
     }
 
     fn unfinished_lines(&self) -> Vec<String> {
         let caption = |stop: &str, typed: &str| format!("caption {stop} {}", typed.replace(char::is_control, " "));
         let mut lines: Vec<String> = self.typed.iter().map(|typed| caption("new", typed)).collect();
-        lines.extend(self.stops.iter().filter_map(|it| Some(caption(&it.step.to_string(), it.typed.as_ref()?))));
-        if let Some(start) = self.start.as_ref().filter(|_| self.refusal.is_some()) {
+        for stop in &self.stops {
+            if let Some(typed) = &stop.typed {
+                lines.push(caption(&stop.step.to_string(), typed));
+            }
+        }
+
+        // An accepted start is part of the story.
+        if self.refusal.is_some()
+            && let Some(start) = &self.start
+        {
             lines.push(format!("start {}", if start.has_no_op { "no-op" } else { "plain" }));
             lines.extend(start.rows.iter().map(row_line));
         }
+
         for (digest, typed) in &self.typed_notes {
             lines.push(format!("note {digest} {}", typed.replace(char::is_control, " ")));
         }
@@ -133,39 +145,54 @@ impl Drawing {
     }
 }
 
-/// Returns a deflated link. The shorter form is too slow for each key.
+/// Returns a deflated link. Computing the shorter form after each keystroke would be too slow.
 fn link_to(story: &Labelled, cursor: Cursor, frame: Frame) -> String {
     let view = View { at: Some(cursor.now), event: Some(cursor.event), ..View::default() };
     Route { view, frame: Some(frame), ..Place::Text(story.format()).into() }.to_string()
 }
 
+/// Returns a line such as `server 2 follower 3 - - 1 3:x=1`.
 fn row_line(row: &SetupRow) -> String {
     let role = ROLES.iter().find(|(role, _)| *role == row.role).map_or("", |(_, word)| word);
-    let facts = [row.term.map(|it| it.0), row.vote.map(|it| it.0.into()), row.commit.map(|it| it.0)];
+    let facts = [row.term.map(|term| term.0), row.vote.map(|id| id.0.into()), row.commit.map(|index| index.0)];
     let facts = facts.map(|fact| fact.map_or("-".into(), |number| number.to_string())).join(" ");
+
     let mut line = format!("server {} {role} {facts}", row.id.0);
     for (term, write) in &row.log {
-        line += &write.as_ref().map_or_else(|| format!(" {term}"), |write| format!(" {term}:{write}"));
+        line += &match write {
+            Some(write) => format!(" {term}:{write}"),
+            None => format!(" {term}"),
+        };
     }
     line
 }
 
 fn read_row(id: &str, rest: &str) -> Option<SetupRow> {
-    let number = |word: &str, max: u64| word.parse().ok().filter(|number: &u64| *number <= max);
-    let fact = |word: &str, max| if word == "-" { Some(None) } else { number(word, max).map(Some) };
-    let entry = |word: &&str| {
-        let (term, write) = word.split_once(':').unwrap_or((word, ""));
-        let write = if write.is_empty() { None } else { read_write(write).ok()? };
-        Some((Term(number(term, MOST_TERMS).filter(|term| *term > 0)?), write))
-    };
     let words: Vec<&str> = rest.split(' ').collect();
     let [role, term, vote, commit, log @ ..] = &words[..] else { return None };
+    if log.len() as u64 > MAX_INDEX {
+        return None;
+    }
+
+    // The outer `None` is an error, and the inner one a value that was not typed.
+    let read_optional = |word: &str, max| if word == "-" { Some(None) } else { read_number(word, 0..=max).map(Some) };
     Some(SetupRow {
-        id: ServerId(number(id, MAX_SERVER_NUMBER.into()).filter(|id| *id > 0)? as u32),
+        id: ServerId(read_number(id, 1..=MAX_SERVER_NUMBER.into())? as u32),
         role: ROLES.iter().find(|(_, word)| word == role)?.0,
-        term: fact(term, MOST_TERMS)?.map(Term),
-        vote: fact(vote, MAX_SERVER_NUMBER.into())?.map(|id| ServerId(id as u32)),
-        commit: fact(commit, log.len() as u64)?.map(Index),
-        log: log.iter().map(entry).collect::<Option<_>>().filter(|_| log.len() as u64 <= MAX_INDEX)?,
+        term: read_optional(term, MOST_TERMS)?.map(Term),
+        vote: read_optional(vote, MAX_SERVER_NUMBER.into())?.map(|id| ServerId(id as u32)),
+        commit: read_optional(commit, log.len() as u64)?.map(Index),
+        log: log.iter().copied().map(read_entry).collect::<Option<_>>()?,
     })
+}
+
+/// Reads `3` or `3:x=1`.
+fn read_entry(word: &str) -> Option<(Term, Option<Operation>)> {
+    let (term, write) = word.split_once(':').unwrap_or((word, ""));
+    let write = if write.is_empty() { None } else { read_write(write).ok()? };
+    Some((Term(read_number(term, 1..=MOST_TERMS)?), write))
+}
+
+fn read_number(word: &str, allowed: RangeInclusive<u64>) -> Option<u64> {
+    word.parse().ok().filter(|number| allowed.contains(number))
 }

@@ -1,12 +1,12 @@
-//! The strip under the whiteboard: a tile for each step with a `stop`. On a time axis they all coincide, so events
-//! address them.
+//! The strip under the whiteboard: a tile for each step with a `stop`. Moves by hand take no time, so a stop is
+//! identified by its event number and not by its time.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::Failure;
+use raft_sim_engine::world::event_log::{Failure, Record};
 use raft_sim_explain::storyboard::{Ending, Walk};
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labelled;
@@ -42,10 +42,50 @@ pub struct StripStop {
     pub event: Option<u64>,
     /// Its small picture.
     pub thumbnail: Thumbnail,
-    /// The caption that the whiteboard proposes here, and then those that releases 0.1.5 and 0.1.4 could propose.
-    pub(super) proposals: Vec<Text>,
+    pub(super) proposals: Proposals,
     /// A digest of all that its caption can speak of.
     pub(super) picture: u64,
+}
+
+impl StripStop {
+    /// `walk` must be right after the step, or have ended before it. `records` are all its records so far.
+    fn of(story: &Labelled, step: usize, caption: &str, walk: &Walk, records: &[Record]) -> StripStop {
+        let is_reached = walk.steps_done() > step;
+        let world = is_reached.then(|| walk.world());
+        StripStop {
+            step,
+            caption: caption.into(),
+            event: world.map(World::events),
+            thumbnail: world.map(|world| Thumbnail::of(world, story.labels.first_index())).unwrap_or_default(),
+            proposals: Proposals::of(story, records),
+            picture: picture_digest(walk, caption),
+        }
+    }
+}
+
+/// The captions that the whiteboard proposes for a stop. Saved stories can have those of earlier releases.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct Proposals {
+    pub current: Text,
+    /// The proposal of release 0.1.5.
+    pub without_rounds: Text,
+    /// Release 0.1.4 proposed one of these.
+    of_last_move: Vec<Text>,
+}
+
+impl Proposals {
+    fn of(story: &Labelled, records: &[Record]) -> Proposals {
+        let named = |text| story.labels.named(text);
+        Proposals {
+            current: named(proposed_caption(&story.scenario, records)),
+            without_rounds: named(proposal_without_rounds(&story.scenario, records)),
+            of_last_move: proposals_of_last_move(records).map(named).collect(),
+        }
+    }
+
+    pub fn all(&self) -> impl Iterator<Item = &Text> {
+        [&self.current, &self.without_rounds].into_iter().chain(&self.of_last_move)
+    }
 }
 
 /// The servers and the ends of their logs.
@@ -73,11 +113,12 @@ impl Thumbnail {
     pub fn of(world: &World, first_index: u64) -> Thumbnail {
         let last = world.servers().iter().map(|server| server.log().last_index().0).max().unwrap_or(0);
         let first = first_index.max(last.saturating_sub(THUMBNAIL_COLUMNS) + 1);
+
         let rows = world.servers().iter().map(|server| ThumbnailRow {
             leads: server.leads().then(|| server.term()),
             is_up: server.is_up(),
             terms: (first..=server.log().last_index().0)
-                .map(|it| server.log().term(Index(it)).unwrap_or_default())
+                .map(|index| server.log().term(Index(index)).unwrap_or_default())
                 .collect(),
         });
         Thumbnail { rows: rows.collect() }
@@ -90,35 +131,22 @@ impl Strip {
         let mut walk = Walk::new(story);
         let mut stops = Vec::new();
         let mut records = Vec::new();
-        let steps = &story.scenario.steps;
         let checks_all = checks_all_steps(story);
-        for (step, caption) in
-            steps.iter().map(caption_of).enumerate().filter(|(_, caption)| checks_all || caption.is_some())
-        {
+        for (step, caption) in story.scenario.steps.iter().map(caption_of).enumerate() {
+            if caption.is_none() && !checks_all {
+                continue;
+            }
+
             while walk.steps_done() <= step
                 && let Some(next) = walk.next()
             {
                 records.extend(next.records);
             }
-            let world = Some(walk.world()).filter(|_| walk.steps_done() > step);
-            stops.extend(caption.map(|caption| {
-                StripStop {
-                    step,
-                    caption: caption.into(),
-                    event: world.map(World::events),
-                    thumbnail: world.map(|it| Thumbnail::of(it, story.labels.first_index())).unwrap_or_default(),
-                    proposals: [
-                        proposed_caption(&story.scenario, &records),
-                        proposal_without_rounds(&story.scenario, &records),
-                    ]
-                    .into_iter()
-                    .chain(proposals_of_last_move(&records))
-                    .map(|text| story.labels.named(text))
-                    .collect(),
-                    picture: picture_digest(&walk, caption),
-                }
-            }));
+            if let Some(caption) = caption {
+                stops.push(StripStop::of(story, step, caption, &walk, &records));
+            }
         }
+
         let is_fatal = |failure: &&Failure| walk.ending() == Some(Ending::Halted) && failure.step == walk.steps_done();
         let failure = walk.failures().last().filter(is_fatal);
         Strip { stops, impossible: failure.map(|failure| (failure.step, why_impossible(story, failure))) }
@@ -130,11 +158,12 @@ fn checks_all_steps(story: &Labelled) -> bool {
     story.is_drawn() || story.scenario.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))
 }
 
-/// Returns true if `after` only adds steps that [`Strip::of`] would not play, so that the strip of `before` still holds.
+/// Returns true if `after` only adds steps that [`Strip::of`] would not play, so that the strip stays the same.
 pub(super) fn only_adds_unplayed_steps(before: &Labelled, after: &Labelled) -> bool {
     if checks_all_steps(before) || checks_all_steps(after) || before.labels != after.labels {
         return false;
     }
+
     let Some(added) = after.scenario.steps.strip_prefix(before.scenario.steps.as_slice()) else { return false };
     let header = |story: &Labelled| Scenario { steps: Vec::new(), ..Scenario::clone(&story.scenario) };
     !added.is_empty() && added.iter().all(|step| caption_of(step).is_none()) && header(before) == header(after)
@@ -145,12 +174,14 @@ fn picture_digest(walk: &Walk, caption: &str) -> u64 {
     let world = walk.world();
     let mut parts = Vec::new();
     for server in world.servers() {
+        // A new name matters only if the caption mentions the server.
         let name = Some(walk.story().labels.name(server.id)).filter(|name| caption.contains(name.as_str()));
         let role = (server.condition() as u8, server.view().map(|view| view.role as u8));
         parts.push(Digest::of(&(name, role, server.term(), server.voted_for(), server.commit())));
         parts.extend(server.log().iter().map(|entry| Digest::of(&entry)));
         parts.extend(world.ids().map(|other| u64::from(world.is_cut(server.id, other))));
     }
+
     let waiting = world.flights().into_iter().filter(|flight| flight.lost.is_none());
     parts.extend(waiting.map(|flight| Digest::of(&(flight.from.server(), flight.to.server(), flight.kind()))));
     Digest::of(&parts)

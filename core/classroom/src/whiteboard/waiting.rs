@@ -5,6 +5,7 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Term, Time, Timer};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::message;
 use raft_sim_picture::Moment;
 use raft_sim_scenario::text::Text;
@@ -39,14 +40,17 @@ pub struct WaitingMessage {
 impl WaitingPile {
     /// Returns all piles, ordered by their senders.
     pub fn all(world: &World) -> Vec<WaitingPile> {
-        let (mut piles, shown) = (Vec::<WaitingPile>::new(), Moment::of(world, &[]).messages);
-        for (flight, shown) in world.flights().into_iter().zip(shown).filter(|(flight, _)| flight.lost.is_none()) {
+        // The picture lists the messages in the same order as the world.
+        let pictured = Moment::of(world, &[]).messages;
+        let mut piles: Vec<WaitingPile> = Vec::new();
+        for (flight, shown) in world.flights().into_iter().zip(pictured).filter(|(flight, _)| flight.lost.is_none()) {
             let card = card(flight).unwrap_or_else(|| other_card(world, flight));
             let message = WaitingMessage { id: flight.id, card, agrees: shown.agrees };
+
             let (from, to) = (flight.from, flight.to);
             match piles.binary_search_by_key(&(from, to), |pile| (pile.from, pile.to)) {
-                Ok(place) => piles[place].messages.push(message),
-                Err(place) => piles.insert(place, WaitingPile { from, to, messages: Vec::from([message]) }),
+                Ok(index) => piles[index].messages.push(message),
+                Err(index) => piles.insert(index, WaitingPile { from, to, messages: Vec::from([message]) }),
             }
         }
         piles
@@ -63,7 +67,7 @@ impl WaitingPile {
     }
 }
 
-/// Returns the words for a message of a client or a program.
+/// Returns the words for a message of a client or a program. Its card always has term 0.
 fn other_card(world: &World, flight: &Flight) -> MessageCard {
     let says = match &flight.parcel {
         Parcel::Request { operation, .. } if flight.parcel.of_program().is_none() => Text::verbatim(operation),
@@ -86,23 +90,39 @@ pub struct Wait {
 impl Wait {
     /// Returns the wait for the disks, or else for the followers to forget their leader; `None` if nothing needs time.
     pub fn of(world: &World) -> Option<Wait> {
-        let running = || world.servers().iter().filter(|server| server.runs());
-        let writes = running().filter_map(|server| Some(server.process()?.disk.unsynced.back()?.due));
-        let leases = running().flat_map(|server| server.other_timers()).filter(|(timer, _)| *timer == Timer::Lease);
-        let (until, reason) = match writes.max() {
+        let (until, reason) = match end_of_disk_writes(world) {
             Some(until) => (until, text!("A disk is still writing.")),
-            None => (leases.map(|(_, due)| due).max()?, text!("A follower has heard from its leader recently.")),
+            None => (end_of_leases(world)?, text!("A follower has heard from its leader recently.")),
         };
-        let expires = |timer: Option<(Time, Time)>| timer.is_some_and(|(_, due)| due <= until);
-        let timed_out = Text::list(running().filter(|it| expires(it.election_timer())).map(|server| server.id));
-        let beating = Text::list(running().filter(|it| expires(it.heartbeat_timer())).map(|server| server.id));
         let time = Text::verbatim(until.since(world.now()));
-        let sentences = [
-            Some(reason),
-            Some(text!("{time} will pass.", time)),
-            (!timed_out.is_empty()).then(|| text!("{servers} will time out.", servers = &timed_out)),
-            (!beating.is_empty()).then(|| text!("{servers} will send heartbeats.", servers = &beating)),
-        ];
-        Some(Wait { until, says: Text::sentences(sentences.into_iter().flatten()) })
+        let mut sentences = Vec::from([reason, text!("{time} will pass.", time)]);
+
+        if let Some(servers) = servers_due_by(world, until, Server::election_timer) {
+            sentences.push(text!("{servers} will time out.", servers));
+        }
+        if let Some(servers) = servers_due_by(world, until, Server::heartbeat_timer) {
+            sentences.push(text!("{servers} will send heartbeats.", servers));
+        }
+        Some(Wait { until, says: Text::sentences(sentences) })
     }
+}
+
+fn running_servers(world: &World) -> impl Iterator<Item = &Server> {
+    world.servers().iter().filter(|server| server.runs())
+}
+
+fn end_of_disk_writes(world: &World) -> Option<Time> {
+    running_servers(world).filter_map(|server| Some(server.process()?.disk.unsynced.back()?.due)).max()
+}
+
+fn end_of_leases(world: &World) -> Option<Time> {
+    let timers = running_servers(world).flat_map(|server| server.other_timers());
+    timers.filter(|(timer, _)| *timer == Timer::Lease).map(|(_, due)| due).max()
+}
+
+/// Lists the servers on which this timer expires by a time; `None` if there are none.
+fn servers_due_by(world: &World, until: Time, timer: fn(&Server) -> Option<(Time, Time)>) -> Option<Text> {
+    let expiring = running_servers(world).filter(|server| timer(server).is_some_and(|(_, due)| due <= until));
+    let list = Text::list(expiring.map(|server| server.id));
+    (!list.is_empty()).then_some(list)
 }
