@@ -46,7 +46,9 @@ type Outcome<T> = Result<T, String>;
 fn main() {
     println!("cargo::rerun-if-changed=problems");
     if let Err(error) = generate() {
-        error.lines().for_each(|line| println!("cargo::error={line}"));
+        for line in error.lines() {
+            println!("cargo::error={line}");
+        }
     }
 }
 
@@ -57,11 +59,14 @@ fn generate() -> Outcome<()> {
         let members = table.references(&sets, members)?;
         table.sets.insert(name.get_ref().to_string(), members);
     }
+
     let problems = table.rows(PROBLEMS)?;
     let clues = table.rows(CLUES)?;
+    // A row can refer to a later one, so the references are checked last.
     if let Some((_, error)) = table.references.into_iter().find(|(name, _)| !table.names.contains(name)) {
         return Err(error);
     }
+
     let code = format!("static PROBLEMS: &[Problem] = &[\n{problems}];\nstatic CLUES: &[Problem] = &[\n{clues}];\n");
     let folder = env::var_os("OUT_DIR").expect("cargo sets OUT_DIR");
     fs::write(Path::new(&folder).join("problems.rs"), code).map_err(|error| error.to_string())
@@ -70,6 +75,7 @@ fn generate() -> Outcome<()> {
 /// The names in the rows so far. Its methods return Rust code.
 #[derive(Default)]
 struct Table {
+    /// The members of each set, with `|` between them.
     sets: BTreeMap<String, String>,
     names: BTreeSet<String>,
     /// Each use of a name, with the error to report if no row has it.
@@ -79,15 +85,31 @@ struct Table {
 impl Table {
     fn rows(&mut self, order: &[(&str, &[&str])]) -> Outcome<String> {
         let mut code = String::new();
-        for (array, name) in order.iter().flat_map(|(array, files)| files.iter().map(move |name| (*array, name))) {
-            let file = File::read(name)?;
-            for (key, rows) in &file.parse()? {
-                let key: &str = key.get_ref();
-                if !PROBLEMS.iter().chain(CLUES).any(|(known, files)| *known == key && files.contains(name)) {
-                    return Err(file.error(rows, &format!("this file cannot have [[{key}]]: write [[{array}]]")));
-                }
-                for row in file.list(rows)?.iter().filter(|_| key == array) {
-                    code += &self.row(&file, row, array == "clue")?;
+        for (array, files) in order {
+            for name in *files {
+                code += &self.rows_of_file(name, array)?;
+            }
+        }
+        Ok(code)
+    }
+
+    /// Returns the rows of one `[[array]]`. A file with several arrays is read once for each.
+    fn rows_of_file(&mut self, name: &str, array: &str) -> Outcome<String> {
+        let file = File::read(name)?;
+        let is_clue = array == "clue";
+
+        let mut code = String::new();
+        for (key, rows) in &file.parse()? {
+            let key: &str = key.get_ref();
+            let is_allowed = PROBLEMS.iter().chain(CLUES).any(|(known, files)| *known == key && files.contains(&name));
+            if !is_allowed {
+                return Err(file.error(rows, &format!("this file cannot have [[{key}]]: write [[{array}]]")));
+            }
+
+            let rows = file.list(rows)?;
+            if key == array {
+                for row in rows {
+                    code += &self.row(&file, row, is_clue)?;
                 }
             }
         }
@@ -100,10 +122,12 @@ impl Table {
         if !self.names.insert(name.to_owned()) {
             return Err(file.error(row, &format!("another row is already named {name:?}")));
         }
+
         let mut code = String::from(if is_clue { "kind: Kind::Clue, " } else { "" });
         for (key, value) in fields {
             code += &format!("{}: {}, ", key.get_ref().replace('-', "_"), self.field(file, key.get_ref(), value)?);
         }
+
         // A harmless row without an answer only keeps its lines from matching later rows.
         let is_harmless = fields.get("kind").and_then(|kind| kind.get_ref().as_str()) == Some("harmless");
         let needs_answer = fields.contains_key("proves") || !(is_clue || is_harmless);
@@ -138,6 +162,7 @@ impl Table {
         if value.get_ref().as_str() == Some("leaderless") {
             return Ok("LineContext::Leaderless".into());
         }
+
         let only = value.get_ref().as_table().filter(|table| table.len() == 1).and_then(|table| table.iter().next());
         let (key, names) = only.ok_or_else(|| file.error(value, "expected \"leaderless\" or { near = [\"NAME\"] }"))?;
         let variant = file.variant(value, key.get_ref(), CONDITIONS)?;
@@ -202,9 +227,11 @@ impl File {
         // Phrases are indexed by their first three bytes, and tried only at the start of a word.
         let has_start = phrase.starts_with(|first: char| first.is_ascii_alphanumeric())
             && phrase.find('*').unwrap_or(phrase.len()) >= 3;
-        if has_start && !phrase.contains('|') && !phrase.trim_end_matches('$').split('*').any(str::is_empty) {
+        let has_empty_part = phrase.trim_end_matches('$').split('*').any(str::is_empty);
+        if has_start && !phrase.contains('|') && !has_empty_part {
             return Ok(phrase.into());
         }
+
         let form = "a phrase starts with a word and three plain characters, has text after each *, and has no |";
         Err(self.error(value, &format!("{phrase:?}: {form}")))
     }
