@@ -22,104 +22,149 @@ pub struct Clock {
     pub uncertainty: Option<i64>,
 }
 
-/// A vote for a server or the leadership of a term, with the Raft group and the server.
-type Landmark = (u32, ServerId, Term, Option<ServerId>);
-/// A file, and a time of its clock.
-type FileTime = (usize, Moment);
+/// An event that several servers log: a server votes for a candidate, or leads if there is no candidate.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Landmark {
+    group: u32,
+    server: ServerId,
+    term: Term,
+    candidate: Option<ServerId>,
+}
+
+impl Landmark {
+    fn of(fact: &Fact) -> Option<Landmark> {
+        let (term, candidate) = match fact.event {
+            Event::Vote(term, candidate) => (term, Some(candidate)),
+            Event::Leads(Some(term)) => (term, None),
+            _ => return None,
+        };
+        Some(Landmark { group: fact.group, server: fact.server, term, candidate })
+    }
+}
+
+/// Returns the clock of each file. `precisions` has the precision of its time stamps in microseconds.
+pub(crate) fn compare(facts: &[Fact], precisions: &[i64]) -> Vec<Clock> {
+    let mut skews = Skews::unlimited(precisions);
+    skews.limit_by_messages(facts);
+    skews.limit_by_terms(facts);
+    skews.combine();
+
+    (0..precisions.len()).map(|file| skews.settle(file)).collect()
+}
 
 /// A limit above any real difference.
 const UNLIMITED: i64 = i64::MAX / 4;
 
-/// The limits for each pair of files: clock `a` with its correction is at most `limits[a][b]` ahead of clock `b`.
-struct SkewLimits(Vec<Vec<i64>>);
+struct Skews<'a> {
+    /// For each pair of files: correction of `a` − correction of `b` ≤ `limits[a][b]`.
+    limits: Vec<Vec<i64>>,
+    precisions: &'a [i64],
+}
 
-impl SkewLimits {
-    fn add(&mut self, first: FileTime, then: FileTime, exact: &[i64]) {
-        let ((sender, sent), (receiver, received)) = (first, then);
-        if sender != receiver && sent != Moment::default() && received != Moment::default() {
-            let limit = &mut self.0[sender][receiver];
-            *limit = (*limit).min(received.0 - sent.0 + exact[receiver]);
+impl Skews<'_> {
+    fn unlimited(precisions: &[i64]) -> Skews<'_> {
+        let mut limits = vec![vec![UNLIMITED; precisions.len()]; precisions.len()];
+        for (file, row) in limits.iter_mut().enumerate() {
+            row[file] = 0;
+        }
+        Skews { limits, precisions }
+    }
+
+    /// A server's own line about a landmark comes before the lines about its messages.
+    fn limit_by_messages(&mut self, facts: &[Fact]) {
+        let mut own_lines: BTreeMap<Landmark, &Fact> = BTreeMap::new();
+        for fact in facts.iter().filter(|fact| fact.basis.is_in_order()) {
+            if let Some(landmark) = Landmark::of(fact) {
+                own_lines.entry(landmark).or_insert(fact);
+            }
+        }
+
+        for message in facts.iter().filter(|fact| !fact.basis.is_in_order()) {
+            if let Some(own_line) = Landmark::of(message).and_then(|landmark| own_lines.get(&landmark)) {
+                self.require_order(own_line, message);
+            }
         }
     }
 
-    /// Combines the limits of several pairs. If a clock was set while the logs were written, the limits contradict each
-    /// other, and only the direct limits count.
+    /// The candidacy that starts a term comes before the other lines of this term.
+    fn limit_by_terms(&mut self, facts: &[Fact]) {
+        // The first candidacy in each file, by Raft group and term.
+        let mut candidacies: BTreeMap<(u32, Term), Vec<&Fact>> = BTreeMap::new();
+        for fact in facts.iter().filter(|fact| fact.basis.is_in_order() && fact.is_own_vote()) {
+            let of_term = candidacies.entry((fact.group, fact.term())).or_default();
+            if of_term.iter().all(|other| other.file != fact.file) {
+                of_term.push(fact);
+            }
+        }
+
+        for fact in facts {
+            let learned_term = if !fact.basis.is_in_order() {
+                Term(0)
+            } else if fact.is_own_vote() {
+                // A candidate starts its term itself, and has only learned of the previous one.
+                Term(fact.term().0.saturating_sub(1))
+            } else {
+                fact.term()
+            };
+
+            // With candidates in several files, a server can have learned of the term from any of them.
+            if let Some([only]) = candidacies.get(&(fact.group, learned_term)).map(Vec::as_slice) {
+                self.require_order(only, fact);
+            }
+        }
+    }
+
+    fn require_order(&mut self, cause: &Fact, effect: &Fact) {
+        if cause.file != effect.file && cause.at != Moment::UNKNOWN && effect.at != Moment::UNKNOWN {
+            let limit = &mut self.limits[cause.file][effect.file];
+            *limit = (*limit).min(effect.at.0 - cause.at.0 + self.precisions[effect.file]);
+        }
+    }
+
+    /// Tightens each limit by the paths through other files (Floyd–Warshall).
     fn combine(&mut self) {
-        let all = self.0.len();
-        let mut limits = self.0.clone();
-        for middle in 0..all {
-            for a in 0..all {
-                for b in 0..all {
+        let files = self.limits.len();
+        let mut limits = self.limits.clone();
+        for middle in 0..files {
+            for a in 0..files {
+                for b in 0..files {
                     let (first, second) = (limits[a][middle], limits[middle][b]);
                     if first < UNLIMITED && second < UNLIMITED {
                         limits[a][b] = limits[a][b].min(first + second);
                     }
                 }
+
+                // The limits contradict each other if a clock was set during the log. They then stay as they were.
                 if limits[a][a] < 0 {
                     return;
                 }
             }
         }
-        self.0 = limits;
+        self.limits = limits;
     }
-}
 
-/// Returns the clock of each file. `exact` is the precision of its time stamps.
-pub(crate) fn compare(facts: &[Fact], exact: &[i64]) -> Vec<Clock> {
-    let files = exact.len();
-    let mut limits = SkewLimits(vec![vec![UNLIMITED; files]; files]);
-    (0..files).for_each(|file| limits.0[file][file] = 0);
-    let own = |fact: &&Fact| fact.basis.is_in_order();
-    let mut said: BTreeMap<Landmark, FileTime> = BTreeMap::new();
-    let mut begun: BTreeMap<(u32, Term), Vec<FileTime>> = BTreeMap::new();
-    let landmark = |fact: &Fact| match fact.event {
-        Event::Vote(term, to) => Some((fact.group, fact.server, term, Some(to))),
-        Event::Leads(Some(term)) => Some((fact.group, fact.server, term, None)),
-        _ => None,
-    };
-    for fact in facts.iter().filter(own) {
-        if let Some(landmark) = landmark(fact) {
-            said.entry(landmark).or_insert((fact.source, fact.at));
+    /// Chooses the correction of a file relative to file 0, and limits the others accordingly.
+    fn settle(&mut self, file: usize) -> Clock {
+        if file == 0 {
+            return Clock { correction: 0, uncertainty: Some(0) };
         }
-        if fact.is_own_vote() {
-            let begins = begun.entry((fact.group, fact.term())).or_default();
-            if begins.iter().all(|(file, _)| *file != fact.source) {
-                begins.push((fact.source, fact.at));
-            }
-        }
-    }
-    for fact in facts {
-        if let Some(first) = landmark(fact).and_then(|landmark| said.get(&landmark)).filter(|_| !own(&fact)) {
-            limits.add(*first, (fact.source, fact.at), exact);
-        }
-        // Several candidates can have started a term, and other servers can have learned of it from any of them.
-        let term = if own(&fact) { fact.term() } else { Term(0) };
-        let before = term.0.saturating_sub(fact.is_own_vote().into());
-        if let Some([first]) = begun.get(&(fact.group, Term(before))).map(Vec::as_slice) {
-            limits.add(*first, (fact.source, fact.at), exact);
-        }
-    }
-    limits.combine();
-    (0..files).map(|file| settle(&mut limits, file)).collect()
-}
 
-/// Chooses the correction of a file, and limits the others accordingly.
-fn settle(limits: &mut SkewLimits, file: usize) -> Clock {
-    if file == 0 {
-        return Clock { correction: 0, uncertainty: Some(0) };
+        let (min, max) = (-self.limits[0][file], self.limits[file][0]);
+        let has_both_limits = -UNLIMITED < min && max < UNLIMITED;
+        let correction = if (min..=max).contains(&0) {
+            0
+        } else if has_both_limits {
+            min + (max - min) / 2
+        } else if min > 0 {
+            min
+        } else {
+            max
+        };
+        let uncertainty = has_both_limits.then(|| (max - correction).max(correction - min).max(0));
+
+        self.limits[file][0] = correction;
+        self.limits[0][file] = -correction;
+        self.combine();
+        Clock { correction, uncertainty }
     }
-    let (most, least) = (limits.0[file][0], -limits.0[0][file]);
-    let (above, below) = (most < UNLIMITED, least > -UNLIMITED);
-    let both = above && below;
-    // A clock changes only if a limit requires it.
-    let correction = match () {
-        () if (least..=most).contains(&0) => 0,
-        () if both => least + (most - least) / 2,
-        () if below && least > 0 => least,
-        () => most,
-    };
-    let uncertainty = both.then(|| (most - correction).max(correction - least).max(0));
-    (limits.0[file][0], limits.0[0][file]) = (correction, -correction);
-    limits.combine();
-    Clock { correction, uncertainty }
 }

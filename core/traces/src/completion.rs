@@ -4,77 +4,104 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::ToString;
 use core::cmp::Reverse;
 
-use super::{Event, Fact, Format, LogReader, TraceError, clusters, report, sightings};
+use super::{Event, Fact, LogReader, TraceError, clusters, notes, sightings};
 
 impl LogReader {
     /// Completes the log after the last line.
     pub(crate) fn end(&mut self) -> Result<(), TraceError> {
         if !self.facts.iter().any(Fact::is_substantial) {
             self.server_log.sightings = sightings::all(self);
-            return Err(TraceError::new(0, report::nothing(self)));
+            return Err(TraceError::new(0, notes::why_nothing_was_checked(self)));
         }
+
         self.drop_cut_lines();
-        let mut servers = BTreeSet::new();
-        for fact in self.facts.iter().filter(|fact| !matches!(fact.event, Event::Mentions(_))) {
-            servers.insert(fact.server);
-            servers.extend(if let Event::Vote(_, to) = fact.event { Some(to) } else { None });
-        }
-        self.name_by_origin();
-        // A program under test has refused connections on purpose.
-        if self.server_log.is_server || self.format() == Some(Format::EtcdServer) {
+        self.name_servers_after_writers();
+        // Only real servers have problems, because a test refuses connections on purpose. Sightings need the names of
+        // all servers, and the line numbers from before the merge.
+        if self.is_of_real_servers() {
             self.server_log.sightings = sightings::all(self);
         }
-        self.names.keep(&servers);
-        if self.sources.len() > 1 || self.sources.iter().any(|source| source.has_parts) {
+        self.drop_unused_names();
+
+        if self.files.len() > 1 || self.files.iter().any(|file| file.is_concatenated) {
             self.merge();
         }
         self.server_log.signals.sort_by_key(|signal| signal.at);
         if !self.groups.is_empty() {
             self.sort_by_group();
         }
-        let begins = |pair: &[Fact]| (pair[0].group, pair[0].run) != (pair[1].group, pair[1].run);
-        self.borders = (1..).zip(self.facts.windows(2)).filter(|(_, pair)| begins(pair)).map(|(at, _)| at).collect();
-        let possible = clusters::find_unmarked(&self.facts, &mut self.borders);
-        self.possible = possible.into_iter().map(|at| (self.facts[at].group, self.facts[at].line)).collect();
+
+        self.find_borders();
         Ok(())
     }
 
-    /// Removes the facts of the first and the last line of a file if the rest of the line can change them: `T1` can be the
-    /// start of `T12`.
+    /// Removes the facts of the first and the last line of a file if a part of the line may be missing.
     fn drop_cut_lines(&mut self) {
-        let terms: BTreeSet<u64> = self.facts.iter().map(|fact| fact.term().0).collect();
-        let next = terms.last().map_or(0, |term| term + 1);
-        let starts = |short: &str, long: &str| {
+        // A line can have any term of the log, or the next one.
+        let mut terms: BTreeSet<u64> = self.facts.iter().map(|fact| fact.term().0).collect();
+        terms.insert(terms.last().map_or(0, |term| term + 1));
+
+        let last_lines = self.files.iter().skip(1).map(|next| next.lines_before).chain([self.line_number]);
+        let mut cut_lines = BTreeSet::new();
+        for (file, last_line) in self.files.iter().zip(last_lines) {
+            if !file.first_line_has_stamp && file.later_stamps > 1 {
+                cut_lines.insert(file.lines_before + 1);
+            }
+
+            let mut last_facts = self.facts.iter().rev().take_while(|fact| fact.line == last_line);
+            if file.lacks_line_end && last_facts.any(|fact| self.may_lack_digits(fact, &terms)) {
+                cut_lines.insert(last_line);
+            }
+        }
+
+        let old_len = self.facts.len();
+        self.facts.retain(|fact| !cut_lines.contains(&fact.line));
+        if self.facts.len() < old_len {
+            self.first_cut_line = self.first_cut_line.or(cut_lines.first().copied());
+        }
+    }
+
+    /// Returns true if the term or a server of a fact can be the start of another one, as `T1` is of `T12`.
+    fn may_lack_digits(&self, fact: &Fact, terms: &BTreeSet<u64>) -> bool {
+        let is_start_of = |short: &str, long: &str| {
             long.strip_prefix(short).is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
         };
-        let is_short = |fact: &Fact| {
-            let term = fact.term().0.to_string();
-            let to = if let Event::Vote(_, to) = fact.event { to } else { fact.server };
-            let mut names = [fact.server, to].into_iter().map(|server| self.names.name(server));
-            terms.iter().chain([&next]).any(|other| starts(&term, &other.to_string()))
-                || names.any(|name| self.names.ids().any(|other| starts(name, self.names.name(other))))
-        };
-        let ends = self.sources.iter().skip(1).map(|source| source.before).chain([self.number]);
-        let mut cut = BTreeSet::new();
-        for (source, end) in self.sources.iter().zip(ends) {
-            if source.stamps[0] == 0 && source.stamps[1] > 1 {
-                cut.insert(source.before + 1);
-            }
-            if source.is_open && self.facts.iter().rev().take_while(|fact| fact.line == end).any(is_short) {
-                cut.insert(end);
+        let starts_name = |id| self.names.ids().any(|other| is_start_of(self.names.name(id), self.names.name(other)));
+
+        let term = fact.term().0.to_string();
+        terms.iter().any(|other| is_start_of(&term, &other.to_string()))
+            || starts_name(fact.server)
+            || matches!(fact.event, Event::Vote(_, candidate) if starts_name(candidate))
+    }
+
+    /// Keeps the servers that act or get a vote.
+    fn drop_unused_names(&mut self) {
+        let mut servers = BTreeSet::new();
+        for fact in self.facts.iter().filter(|fact| !matches!(fact.event, Event::Mentions(_))) {
+            servers.insert(fact.server);
+            if let Event::Vote(_, candidate) = fact.event {
+                servers.insert(candidate);
             }
         }
-        let facts = self.facts.len();
-        self.facts.retain(|fact| !cut.contains(&fact.line));
-        if self.facts.len() < facts {
-            self.cut = self.cut.or(cut.first().copied());
-        }
+        self.names.keep(&servers);
     }
 
     /// Sorts the facts by Raft group. The group with the most lines comes first.
     fn sort_by_group(&mut self) {
         let mut sizes: BTreeMap<u32, usize> = BTreeMap::new();
-        self.facts.iter().for_each(|fact| *sizes.entry(fact.group).or_default() += 1);
+        for fact in &self.facts {
+            *sizes.entry(fact.group).or_default() += 1;
+        }
         self.facts.sort_by_key(|fact| (Reverse(sizes[&fact.group]), fact.group));
+    }
+
+    /// Finds the first fact of each further cluster. The facts must be in their final order.
+    fn find_borders(&mut self) {
+        let facts = &self.facts;
+        let cluster_at = |index: usize| (facts[index].group, facts[index].run);
+        self.borders = (1..facts.len()).filter(|index| cluster_at(index - 1) != cluster_at(*index)).collect();
+
+        let possible = clusters::find_unmarked(facts, &mut self.borders);
+        self.possible_borders = possible.into_iter().map(|index| (facts[index].group, facts[index].line)).collect();
     }
 }

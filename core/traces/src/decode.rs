@@ -41,21 +41,25 @@ fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Cow<'_, str> {
     Cow::Owned(char::decode_utf16(units).map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER)).collect())
 }
 
-/// Returns true if most letters at the start are ASCII in two bytes, and the byte at this position, 0 or 1, is zero.
-fn has_zeros(bytes: &[u8], place: usize) -> bool {
-    let pairs = bytes[..bytes.len().min(4_096)].chunks_exact(2);
-    let (all, ascii) = (pairs.len(), pairs.filter(|pair| pair[place] == 0 && pair[1 - place] != 0).count());
-    all > 1 && ascii > all / 2
+/// Returns true if most pairs of bytes at the start have a zero only at `offset`, 0 or 1, as ASCII has in UTF-16.
+fn has_zeros(bytes: &[u8], offset: usize) -> bool {
+    const SAMPLE_BYTES: usize = 4_096;
+
+    let pairs = bytes[..bytes.len().min(SAMPLE_BYTES)].chunks_exact(2);
+    let total = pairs.len();
+    let ascii = pairs.filter(|pair| pair[offset] == 0 && pair[1 - offset] != 0).count();
+    total > 1 && ascii > total / 2
 }
 
 /// Returns true if bytes are UTF-8, possibly cut or with a few damaged characters.
 fn is_utf_8(bytes: &[u8]) -> bool {
-    let (mut right, mut wrong) = (0_usize, 0_usize);
+    let (mut valid, mut damaged) = (0_usize, 0_usize);
     for chunk in bytes.utf8_chunks() {
-        right += chunk.valid().bytes().filter(|byte| *byte >= 0xC0).count();
-        wrong += usize::from(!chunk.invalid().is_empty());
+        // ASCII proves nothing, so only the first bytes of longer characters count.
+        valid += chunk.valid().bytes().filter(|byte| *byte >= 0xC0).count();
+        damaged += usize::from(!chunk.invalid().is_empty());
     }
-    wrong <= right
+    damaged <= valid
 }
 
 fn windows_1252(byte: u8) -> char {

@@ -29,7 +29,7 @@ pub(crate) enum Event {
     /// The server restarted. Its next lines describe the content of its disk.
     Restart,
     /// From here on the log does not contain every entry.
-    LookAway,
+    EntriesHidden,
     /// A line of the server contains this term.
     Mentions(Term),
     /// The server asks for votes or pre-votes in a term.
@@ -44,11 +44,11 @@ pub(crate) enum Event {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Basis {
     /// A change of state, in the order of the changes.
-    Said,
+    Stated,
     /// A line of debug output, which may be late.
     Printed,
     /// A change that may not be on disk yet.
-    Early,
+    Unsynced,
     /// A message to another server, which may be late.
     Sent,
     /// A line with a number without a name, which may be the term.
@@ -64,7 +64,15 @@ impl Basis {
     pub(crate) fn is_in_order(self) -> bool {
         !matches!(self, Basis::Sent | Basis::Implied)
     }
+
+    /// Returns true if the writer of such a line is the server itself. Any program can state changes or log messages.
+    pub(crate) fn is_own_output(self) -> bool {
+        self.is_in_order() && self != Basis::Stated
+    }
 }
+
+/// The Raft group of the lines that name none.
+pub(crate) const NO_GROUP: u32 = 0;
 
 /// A statement of a line about a server.
 #[derive(Clone, Debug)]
@@ -73,17 +81,18 @@ pub(crate) struct Fact {
     pub server: ServerId,
     pub event: Event,
     pub basis: Basis,
-    /// The Raft group, if a process has several.
+    /// The Raft group, or [`NO_GROUP`] if the line names none.
     pub group: u32,
     /// The number of earlier lines that mark the start of another run.
     pub run: u32,
-    /// The time stamp of the line, if it has one, and its file.
+    /// The time of the line, or [`Moment::UNKNOWN`].
     pub at: Moment,
-    pub source: usize,
     /// The true time is up to so many microseconds later, because a time stamp has few digits.
     pub slack: i64,
-    /// The program that wrote the line: see [`crate::LogReader::origins`].
-    pub origin: usize,
+    /// An index into [`crate::LogReader::files`].
+    pub file: usize,
+    /// The program that wrote the line, as an index into [`crate::LogReader::writers`].
+    pub writer: usize,
 }
 
 impl Fact {
@@ -100,9 +109,23 @@ impl Fact {
         matches!(self.event, Event::Vote(_, to) if to == self.server)
     }
 
-    /// Returns true if it contains more than the stop or start of a server.
+    /// Returns true if the server starts an election or a pre-vote.
+    pub(crate) fn is_candidacy(&self) -> bool {
+        self.is_own_vote() || matches!(self.event, Event::Campaigns(_))
+    }
+
+    /// Returns true if the server has stopped, which a restart also shows.
+    pub(crate) fn is_stop(&self) -> bool {
+        matches!(self.event, Event::Crash | Event::Restart)
+    }
+
+    /// Returns true if there is something to check: a term, a vote, a leader or an entry.
     pub(crate) fn is_substantial(&self) -> bool {
-        let silent = matches!(self.event, Event::Crash | Event::Restart | Event::LookAway | Event::Mentions(_));
-        !silent && !matches!(self.event, Event::Campaigns(_) | Event::Follows | Event::NoLeader)
+        match self.event {
+            Event::Term(_) | Event::Vote(..) | Event::Leads(_) => true,
+            Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_) => true,
+            Event::Crash | Event::Restart | Event::EntriesHidden => false,
+            Event::Mentions(_) | Event::Campaigns(_) | Event::Follows | Event::NoLeader => false,
+        }
     }
 }

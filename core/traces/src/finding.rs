@@ -71,7 +71,7 @@ impl Rule {
     /// Returns its name.
     pub fn name(self) -> &'static str {
         match self {
-            Rule::SafetyProperty(promise) => promise.name(),
+            Rule::SafetyProperty(property) => property.name(),
             Rule::OneVote => "one-vote",
             Rule::TermGrows => "term-grows",
             Rule::CommitGrows => "commit-grows",
@@ -122,7 +122,12 @@ impl Clash {
         }
     }
 
-    /// Returns the servers that the finding mentions.
+    /// Returns the rule and the server at fault. Unclear findings with the same topic are reported once.
+    pub(crate) fn topic(&self) -> (Rule, ServerId) {
+        (self.rule(), self.servers()[0])
+    }
+
+    /// Returns the servers that the finding mentions, the one at fault first. The last one repeats to fill the array.
     pub(crate) fn servers(&self) -> [ServerId; 3] {
         match *self {
             Clash::Votes { voter, first, second, .. } => [voter, first, second],

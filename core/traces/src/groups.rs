@@ -1,5 +1,8 @@
 //! The Raft group of a line. A process can have many groups with the same servers: the queues of RabbitMQ, the
 //! partitions of Redpanda, the regions of TiKV, the ranges of CockroachDB, the tablets of YugabyteDB.
+//!
+//! A line names its group in *fields*, each a *label* with a value (`topic=orders partition=3`), or in the notation of
+//! one system. The group is removed from the line, so that its digits are not read as a server or a term.
 
 use alloc::borrow::ToOwned;
 use alloc::format;
@@ -10,9 +13,9 @@ use core::ops::Range;
 use super::tidy::is_number;
 
 /// Words before the name of a group. A group with an id of its own needs no other words.
-const IDS: [&str; 6] = ["group", "gid", "region", "range", "tablet", "vgid"];
+const ID_LABELS: [&str; 6] = ["group", "gid", "region", "range", "tablet", "vgid"];
 /// Words that make up the name of a group together, such as a topic and a partition.
-const PARTS: [&str; 16] = [
+const PART_LABELS: [&str; 16] = [
     "vhost",
     "queue",
     "topic",
@@ -31,11 +34,13 @@ const PARTS: [&str; 16] = [
     "cluster",
 ];
 /// Words whose value is a group only without a number: `service=orders`, and not `service=kv-1`, which is a server.
-const SERVICES: [&str; 5] = ["service", "app", "namespace", "tenant", "ensemble"];
+const SERVICE_LABELS: [&str; 5] = ["service", "app", "namespace", "tenant", "ensemble"];
 /// Words whose groups have numbers. `region us-east-1` is no group.
-const NUMBERED: [&str; 6] = ["region", "range", "space", "part", "partition", "table"];
-/// The longest name of a group.
-const LONGEST: usize = 80;
+const NUMBER_LABELS: [&str; 6] = ["region", "range", "space", "part", "partition", "table"];
+
+const MAX_NAME_BYTES: usize = 80;
+/// The maximum number of signs between a label and its value.
+const MAX_SEPARATOR_BYTES: usize = 4;
 
 /// A line that names its Raft group.
 #[derive(PartialEq, Eq, Debug)]
@@ -46,58 +51,123 @@ pub(crate) struct GroupedLine {
     pub line: String,
 }
 
-/// A word about a group in a line.
-struct GroupLabel {
-    place: Range<usize>,
+struct Field {
+    /// The bytes of the label and the value in the line.
+    range: Range<usize>,
+    /// The label and the value with a space between them.
     name: String,
     is_id: bool,
 }
 
 /// Returns the group of a line, if the line names it.
 pub(crate) fn find(line: &str) -> Option<GroupedLine> {
-    let dialect = tuple(line).or_else(|| tablet(line)).or_else(|| replica(line)).or_else(|| shard(line));
-    let dialect = dialect.or_else(|| range(line)).or_else(|| letter(line));
-    let mut rest = dialect.as_ref().map_or(line, |found| &found.line).to_owned();
-    let marks = marks(&rest);
-    if marks.is_empty() {
-        return dialect.or_else(|| path(line));
+    let in_notation = erlang_queue(line)
+        .or_else(|| kudu_tablet(line))
+        .or_else(|| jraft_node(line))
+        .or_else(|| dragonboat_shard(line))
+        .or_else(|| cockroach_range(line))
+        .or_else(|| group_before_server(line));
+    let mut rest = in_notation.as_ref().map_or(line, |grouped| &grouped.line).to_owned();
+
+    let fields = fields(&rest);
+    if fields.is_empty() {
+        return in_notation.or_else(|| partition_path(line));
     }
-    let has_id = marks.iter().any(|mark| mark.is_id);
-    let mut names: Vec<&str> = marks.iter().filter(|mark| mark.is_id == has_id).map(|mark| &*mark.name).collect();
+
+    for field in &fields {
+        rest.replace_range(field.range.clone(), &" ".repeat(field.range.len()));
+    }
+    Some(GroupedLine { name: group_name(&fields), line: rest })
+}
+
+/// Joins the ids among the fields, or all fields if there is no id. Their order in the line does not matter.
+fn group_name(fields: &[Field]) -> String {
+    let has_id = fields.iter().any(|field| field.is_id);
+    let mut names: Vec<&str> = fields.iter().filter(|field| field.is_id || !has_id).map(|field| &*field.name).collect();
     names.sort_unstable();
     names.dedup();
-    for mark in &marks {
-        // The digits of a group are no server and no term.
-        rest.replace_range(mark.place.clone(), &" ".repeat(mark.place.len()));
-    }
-    Some(GroupedLine { name: names.join(", "), line: rest })
+    names.join(", ")
 }
 
 /// Finds `group_id:4`, `region_id=90`, `queue 'orders' in vhost '/'` and `[gid 100]`.
-fn marks(line: &str) -> Vec<GroupLabel> {
-    let lower = line.to_ascii_lowercase();
-    let mut found: Vec<GroupLabel> = Vec::new();
-    let others = PARTS.iter().chain(&SERVICES).map(|part| (*part, false));
-    for (label, is_id) in IDS.iter().map(|id| (*id, true)).chain(others) {
-        for (from, _) in lower.match_indices(label) {
-            let behind = from + label.len();
-            let starts = !lower[..from].ends_with(|c: char| c.is_ascii_alphanumeric())
-                || line[from..].starts_with(|c: char| c.is_ascii_uppercase());
-            let is_known = found.iter().any(|mark| mark.place.contains(&from));
-            let fits = |(name, _): &(&str, usize)| {
-                starts && !is_known && (!SERVICES.contains(&label) || !name.contains(|c: char| c.is_ascii_digit()))
-            };
-            // `partition orders-3` of Kafka
-            let of_topic = label == "partition" && is_partition(&line[behind..]);
-            // `leader for topic orders`
-            let is_said = ["for ", "of ", "in "].iter().any(|word| lower[..from].ends_with(word));
-            let named = || value(&line[behind..], NUMBERED.contains(&label) && !of_topic);
-            if let Some((name, end)) = named().or_else(|| said(&line[behind..]).filter(|_| is_said)).filter(fits) {
-                found.push(GroupLabel { place: from..behind + end, name: format!("{label} {name}"), is_id });
+fn fields(line: &str) -> Vec<Field> {
+    let lowercase = line.to_ascii_lowercase();
+    let mut fields: Vec<Field> = Vec::new();
+    for &label in ID_LABELS.iter().chain(&PART_LABELS).chain(&SERVICE_LABELS) {
+        for (start, _) in lowercase.match_indices(label) {
+            // A capital letter also starts a word: `raftGroup`.
+            let starts_word = !lowercase[..start].ends_with(|c: char| c.is_ascii_alphanumeric())
+                || line[start..].starts_with(|c: char| c.is_ascii_uppercase());
+            if !starts_word || fields.iter().any(|field| field.range.contains(&start)) {
+                continue;
+            }
+
+            let label_end = start + label.len();
+            if let Some((name, length)) = value_of(label, &lowercase[..start], &line[label_end..]) {
+                let is_id = ID_LABELS.contains(&label);
+                fields.push(Field { range: start..label_end + length, name: format!("{label} {name}"), is_id });
             }
         }
     }
-    found
+    fields
+}
+
+/// Returns the value of a label between the texts `before` and `after`, and the offset of its end in `after`.
+fn value_of<'a>(label: &str, before: &str, after: &'a str) -> Option<(&'a str, usize)> {
+    let follows_preposition = ["for ", "of ", "in "].iter().any(|word| before.ends_with(word));
+    let (value, end) = match value_after_separator(label, after) {
+        Some(found) => found,
+        None if follows_preposition => value_in_sentence(after)?,
+        None => return None,
+    };
+
+    let is_server = SERVICE_LABELS.contains(&label) && has_digit(value);
+    (!is_server).then_some((value, end))
+}
+
+/// Reads `_id=90`, ` 'orders'` or ` orders:` after a label.
+fn value_after_separator<'a>(label: &str, text: &'a str) -> Option<(&'a str, usize)> {
+    let RawValue { value, end, is_explicit } = RawValue::parse(text)?;
+    let is_kafka_partition = label == "partition" && is_partition(text);
+
+    let is_group = if NUMBER_LABELS.contains(&label) && !is_kafka_partition {
+        is_number(value)
+    } else if is_explicit {
+        true
+    } else {
+        // `queue orders: became leader`
+        let is_heading = text[end..].starts_with([':', ')', ']']);
+        let is_address = value.matches('.').count() > 2;
+        (has_digit(value) || is_heading) && !is_server_or_term(value) && !is_address
+    };
+    is_group.then_some((value, end))
+}
+
+/// The text after a label, which may also be just the next word of a sentence.
+struct RawValue<'a> {
+    value: &'a str,
+    end: usize,
+    /// True if `=`, a quote or `id:` marks it as a value.
+    is_explicit: bool,
+}
+
+impl RawValue<'_> {
+    fn parse(text: &str) -> Option<RawValue<'_>> {
+        let after_id = ["_id", "-id", " id", "Id", "ID", "id"].iter().find_map(|id| text.strip_prefix(id));
+        let rest = after_id.unwrap_or(text);
+        let signs = rest.bytes().take(MAX_SEPARATOR_BYTES).take_while(|byte| b" =:#-_\"'[({<".contains(byte));
+        let (separator, rest) = rest.split_at(signs.count());
+
+        let last_sign = separator.chars().last()?;
+        let is_quoted = ['"', '\''].contains(&last_sign);
+        let ends_value =
+            |c: char| if is_quoted { c == last_sign } else { c.is_whitespace() || ",;:)]}>\"'|".contains(c) };
+        let value = &rest[..rest.find(ends_value).unwrap_or(rest.len())];
+
+        let end = text.len() - rest.len() + value.len();
+        let is_explicit = separator.contains('=') || is_quoted || (after_id.is_some() && separator.contains(':'));
+        (1..=MAX_NAME_BYTES).contains(&value.len()).then_some(RawValue { value, end, is_explicit })
+    }
 }
 
 /// Recognises a topic and its partition: ` orders-3`.
@@ -106,38 +176,26 @@ fn is_partition(text: &str) -> bool {
     name.rsplit_once('-').is_some_and(|(topic, number)| topic.len() > 1 && is_number(number))
 }
 
-/// Returns the name in `for topic orders term 2`, and the position after it. `leader of group with 3 votes` has none.
-fn said(text: &str) -> Option<(&str, usize)> {
-    let name = text.strip_prefix(' ')?.split(' ').next()?.trim_end_matches([',', ':', '.', ';']);
-    let next = text[1 + name.len()..].trim_start_matches([',', ':', '.', ';']).trim_start();
-    let is_name = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
-    // Only a term follows the name, so the name is no other word of the sentence.
-    let ends = ["term", "in term", "at term", "for term", "(term", "epoch", "in epoch", "with term", "T"];
-    let fits = is_name && !is_server_or_term(name) && ends.iter().any(|end| next.starts_with(end));
-    let others = ["in", "at", "for", "with", "on", "the", "new", "current", "its", "term", "epoch", "leader"];
-    (fits && !others.contains(&name)).then_some((name, 1 + name.len()))
+/// Reads ` orders` in `leader for topic orders term 2`. A term must follow, or `leader of group having 3 votes` would
+/// name a group.
+fn value_in_sentence(text: &str) -> Option<(&str, usize)> {
+    const PUNCTUATION: [char; 4] = [',', ':', '.', ';'];
+    const TERM_STARTS: [&str; 9] =
+        ["term", "in term", "at term", "for term", "(term", "epoch", "in epoch", "with term", "T"];
+    const NOT_NAMES: [&str; 12] =
+        ["in", "at", "for", "with", "on", "the", "new", "current", "its", "term", "epoch", "leader"];
+
+    let name = text.strip_prefix(' ')?.split(' ').next()?.trim_end_matches(PUNCTUATION);
+    let end = 1 + name.len();
+    let rest = text[end..].trim_start_matches(PUNCTUATION).trim_start();
+
+    let is_word = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    let is_name = is_word && !is_server_or_term(name) && !NOT_NAMES.contains(&name);
+    (is_name && TERM_STARTS.iter().any(|start| rest.starts_with(start))).then_some((name, end))
 }
 
-/// Returns the value after a label, and the position after it.
-fn value(text: &str, needs_number: bool) -> Option<(&str, usize)> {
-    let suffix = ["_id", "-id", " id", "Id", "ID", "id"].iter().find(|id| text.starts_with(**id));
-    let from = suffix.map_or(0, |id| id.len());
-    let signs = text[from..].bytes().take(4).take_while(|byte| b" =:#-_\"'[({<".contains(byte)).count();
-    let (between, rest) = text[from..].split_at(signs);
-    let quote = between.chars().last().filter(|c| ['"', '\''].contains(c));
-    let ends = |c: char| match quote {
-        Some(quote) => c == quote,
-        None => c.is_whitespace() || ",;:)]}>\"'|".contains(c),
-    };
-    let value = &rest[..rest.find(ends).unwrap_or(rest.len())];
-    let named = between.contains('=') || quote.is_some() || suffix.is_some() && between.contains(':');
-    let has_digit = value.contains(|c: char| c.is_ascii_digit());
-    // `queue orders: became leader`, and not `partition healed: …`.
-    let titled = !needs_number && rest[value.len()..].starts_with([':', ')', ']']);
-    let fits = if needs_number { is_number(value) } else { named || has_digit || titled };
-    let is_other = !named && (is_server_or_term(value) || value.matches('.').count() > 2);
-    let fits = fits && !between.is_empty() && (1..=LONGEST).contains(&value.len()) && !is_other;
-    fits.then_some((value, from + signs + value.len()))
+fn has_digit(text: &str) -> bool {
+    text.contains(|c: char| c.is_ascii_digit())
 }
 
 /// Recognises `S1` and `T5`.
@@ -147,97 +205,106 @@ fn is_server_or_term(value: &str) -> bool {
 }
 
 /// Reads the server of a queue as Erlang prints it: `{'%2F_orders','rabbit@east'}`.
-fn tuple(line: &str) -> Option<GroupedLine> {
+fn erlang_queue(line: &str) -> Option<GroupedLine> {
     let at = line.find("@")?;
-    let from = line[..at].rfind('{')?;
+    let start = line[..at].rfind('{')?;
     let end = at + line[at..].find('}')?;
-    let (name, node) = line[from + 1..end].split_once(',')?;
+
+    let (name, node) = line[start + 1..end].split_once(',')?;
     let host = node.split_once('@')?.1.trim_end_matches('\'');
     let name = name.trim_matches('\'').to_owned();
     (!host.is_empty() && !host.contains([' ', ',']))
-        .then(|| GroupedLine { name, line: replaced(line, from..end + 1, host) })
+        .then(|| GroupedLine { name, line: replace_with_server(line, start..end + 1, host) })
 }
 
 /// Reads `T 6082f57e P b80b0623 [term 41550 LEADER]` of Kudu and YugabyteDB.
-fn tablet(line: &str) -> Option<GroupedLine> {
-    let from = line.find(" T ")? + 1;
-    let mut words = line[from + 2..].split(' ');
+fn kudu_tablet(line: &str) -> Option<GroupedLine> {
+    let start = line.find(" T ")? + 1;
+    let mut words = line[start + "T ".len()..].split(' ');
     let (tablet, sign, server) = (words.next()?, words.next()?, words.next()?);
+
     let is_id = |word: &str| word.len() == 32 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
-    let end = from + 2 + tablet.len() + 3 + server.len();
+    let end = start + "T ".len() + tablet.len() + " P ".len() + server.len();
     (sign == "P" && is_id(tablet) && is_id(server))
-        .then(|| GroupedLine { name: tablet.to_owned(), line: replaced(line, from..end, server) })
+        .then(|| GroupedLine { name: tablet.to_owned(), line: replace_with_server(line, start..end, server) })
 }
 
 /// Reads `Node <orders/10.0.0.1:8081>` of JRaft.
-fn replica(line: &str) -> Option<GroupedLine> {
-    let from = line.find("ode <")? + "ode ".len();
-    let end = from + line[from..].find('>')?;
-    let (group, server) = line[from + 1..end].split_once('/')?;
-    Some(GroupedLine { name: group.to_owned(), line: replaced(line, from - "node ".len()..end + 1, server) })
+fn jraft_node(line: &str) -> Option<GroupedLine> {
+    let start = line.find("ode <")? + "ode ".len();
+    let end = start + line[start..].find('>')?;
+    let (group, server) = line[start + 1..end].split_once('/')?;
+    Some(GroupedLine {
+        name: group.to_owned(),
+        line: replace_with_server(line, start - "node ".len()..end + 1, server),
+    })
 }
 
 /// Reads `[00001:00002]` of Dragonboat: the shard and its replica.
-fn shard(line: &str) -> Option<GroupedLine> {
+fn dragonboat_shard(line: &str) -> Option<GroupedLine> {
     let is_id = |text: &str| text.len() == 5 && is_number(text);
-    line.match_indices('[').find_map(|(from, _)| {
-        let (shard, replica) = line.get(from + 1..from + 12)?.split_once(':')?;
-        let fits = is_id(shard) && is_id(replica) && line[from + 12..].starts_with(']');
-        let replica = replica.trim_start_matches('0');
-        fits.then(|| GroupedLine { name: shard.to_owned(), line: replaced(line, from..from + 13, replica) })
+    line.match_indices('[').find_map(|(start, _)| {
+        let end = start + "[00001:00002]".len();
+        let (shard, replica) = line.get(start + 1..end)?.strip_suffix(']')?.split_once(':')?;
+        let server = replica.trim_start_matches('0');
+        (is_id(shard) && is_id(replica))
+            .then(|| GroupedLine { name: shard.to_owned(), line: replace_with_server(line, start..end, server) })
     })
 }
 
 /// Reads `[n1,s1,r34/2:/Table/53]` of CockroachDB.
-fn range(line: &str) -> Option<GroupedLine> {
+fn cockroach_range(line: &str) -> Option<GroupedLine> {
     let (before, rest) = line.split_once(",r")?;
     let (range, _) = rest.split_once('/')?;
-    let end = before.len() + 2 + range.len();
+    let end = before.len() + ",r".len() + range.len();
     is_number(range).then(|| GroupedLine { name: format!("range {range}"), line: format!("{before}{}", &line[end..]) })
 }
 
 /// Reads the group before a server: `[G100 S1]`, `G100-S1`, `orders/S1`.
-fn letter(line: &str) -> Option<GroupedLine> {
-    line.match_indices('S').find_map(|(server, _)| {
-        let digits = line[server + 1..].bytes().take_while(u8::is_ascii_digit).count();
-        let before = line[..server].strip_suffix([' ', '-', '/', ':', '.'])?;
-        let word = before.bytes().rev().take_while(|byte| byte.is_ascii_alphanumeric() || *byte == b'_').count();
-        let from = before.len() - word;
-        let group = &before[from..];
-        let is_path = line[..server].ends_with('/') && group.starts_with(|c: char| c.is_ascii_lowercase());
-        let fits = digits > 0 && (is_path || group.strip_prefix('G').is_some_and(is_number));
-        fits.then(|| GroupedLine { name: group.to_owned(), line: format!("{}{}", &line[..from], &line[server..]) })
+fn group_before_server(line: &str) -> Option<GroupedLine> {
+    line.match_indices('S').find_map(|(server_start, _)| {
+        let (before, server) = line.split_at(server_start);
+        let up_to_group = before.strip_suffix([' ', '-', '/', ':', '.'])?;
+        let prefix = up_to_group.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
+        let group = &up_to_group[prefix.len()..];
+
+        let is_server = server[1..].starts_with(|c: char| c.is_ascii_digit());
+        let is_path = before.ends_with('/') && group.starts_with(|c: char| c.is_ascii_lowercase());
+        let is_group = is_path || group.strip_prefix('G').is_some_and(is_number);
+        (is_server && is_group).then(|| GroupedLine { name: group.to_owned(), line: format!("{prefix}{server}") })
     })
 }
 
 /// The words in brackets that name no group.
 const LEVELS: [&str; 9] = ["info", "warn", "warning", "error", "err", "debug", "trace", "notice", "raft"];
 
-/// Returns the word in brackets before the server on a line about a leader: `[orders] [S1]`, `raft[orders] S1`. It can be
-/// the name of a group.
-pub(crate) fn label(line: &str) -> Option<&str> {
+/// Returns the word in brackets before the server on a line about a leader: `[orders] [S1]`, `raft[orders] S1`. It can
+/// be the name of a group.
+pub(crate) fn possible_name(line: &str) -> Option<&str> {
     let (before, rest) = line.split_once(']')?;
     let word = &before[before.rfind('[')? + 1..];
     let server = rest.trim_start_matches([' ', '[', ':']).split([' ', ']', ':']).next().unwrap_or_default();
+
     let is_word = word.len() > 1 && word.starts_with(|c: char| c.is_ascii_alphabetic()) && !word.contains(' ');
     let is_group = is_word && !LEVELS.contains(&&*word.to_ascii_lowercase()) && !is_server_or_term(word);
     (is_group && is_server_or_term(server) && line.to_ascii_lowercase().contains("lead")).then_some(word)
 }
 
 /// Finds `{kafka/orders/0}`.
-fn path(line: &str) -> Option<GroupedLine> {
-    line.match_indices(['{', '[']).find_map(|(from, _)| {
-        let end = from + 1 + line[from + 1..].find(|c: char| "}], ".contains(c))?;
-        let path = &line[from + 1..end];
+fn partition_path(line: &str) -> Option<GroupedLine> {
+    line.match_indices(['{', '[']).find_map(|(start, _)| {
+        let end = start + 1 + line[start + 1..].find(|c: char| "}], ".contains(c))?;
+        let path = &line[start + 1..end];
         let (names, number) = path.rsplit_once('/')?;
-        let fits = names.starts_with(|c: char| c.is_ascii_alphabetic()) && is_number(number);
-        let line = || format!("{}{}", &line[..from + 1], &line[end..]);
-        fits.then(|| GroupedLine { name: path.to_owned(), line: line() })
+
+        let is_group = names.starts_with(|c: char| c.is_ascii_alphabetic()) && is_number(number);
+        let line = || format!("{}{}", &line[..start + 1], &line[end..]);
+        is_group.then(|| GroupedLine { name: path.to_owned(), line: line() })
     })
 }
 
-fn replaced(line: &str, place: Range<usize>, server: &str) -> String {
-    format!("{}node={server}{}", &line[..place.start], &line[place.end..])
+fn replace_with_server(line: &str, range: Range<usize>, server: &str) -> String {
+    format!("{}node={server}{}", &line[..range.start], &line[range.end..])
 }
 
 #[cfg(test)]

@@ -6,6 +6,8 @@ use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
 
+use raft_core::Term;
+
 use super::tidy::term_after;
 use super::{Event, LogReader};
 
@@ -30,62 +32,73 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     if let Some(program) = program(line) {
         reader.set_program(program);
     }
+
     if let Some((_, configuration)) = line.split_once("[{Suffrage:") {
         name_servers(configuration, reader);
         if line.contains("nitial configuration") {
-            reader.hashicorp.addresses.entry((reader.origin, reader.group)).or_default().stored_members =
-                configuration.into();
+            let address = reader.hashicorp.addresses.entry((reader.writer, reader.group)).or_default();
+            address.stored_members = configuration.into();
         }
         return false;
     }
+
     // An id must not connect two addresses, because another server can have had one of them.
     if let Some((id, address)) = peer(line).filter(|(id, _)| reader.names.known(id).is_none()) {
         reader.names.join(address, id);
     }
-    let term = || term_after(line, "term=").or_else(|| term_after(line, "in term "));
-    if let Some((_, id)) = line.split_once("voting for self: term=").and_then(|(_, rest)| rest.split_once(" id="))
-        && reader.names.known(id.trim()).is_some()
-        && let (Some(term), Some(own)) = (term(), reader.server(id.trim()))
+
+    if let Some((_, rest)) = line.split_once("voting for self: term=")
+        && let Some((_, id)) = rest.split_once(" id=")
+        && let Some(server) = reader.names.known(id.trim())
+        && let Some(term) = term(line)
     {
-        return !line.contains("pre-voting") && reader.try_record_early(id.trim(), Event::Vote(term, own));
+        return !line.contains("pre-voting") && reader.try_record_unsynced(id.trim(), Event::Vote(term, server));
     }
+    read_role(line, reader)
+}
+
+/// Reads `entering leader state`, and the same for the other roles. Returns true if the line contains a fact.
+fn read_role(line: &str, reader: &mut LogReader) -> bool {
     let role = line.split_once("entering ").and_then(|(_, rest)| rest.split_once(" state")).map(|(role, _)| role);
-    let node = word(line, "Node at ").or(reader.home()).map(ToString::to_string);
+    let node = word_after(line, "Node at ").or(reader.own_server()).map(ToString::to_string);
     let (Some(role), Some(node)) = (role, node.as_deref()) else { return false };
     read_restart(node, reader);
+
     match role {
         "follower" | "Follower" => {
-            if let Some(leader) = word(line, "leader-address=").or_else(|| word(line, "leader=")) {
+            if let Some(leader) = word_after(line, "leader-address=").or_else(|| word_after(line, "leader=")) {
                 reader.join_peers(node, leader);
             }
-            reader.try_record_early(node, Event::Follows)
+            reader.try_record_unsynced(node, Event::Follows)
         }
         "candidate" | "Candidate" => {
             // The server may only ask for pre-votes. It is then still in the previous term.
-            let term = term().unwrap_or_default();
+            let term = term(line).unwrap_or_default();
             reader.record_candidacy(node, term);
-            reader.try_record_early(node, Event::Campaigns(term))
+            reader.try_record_unsynced(node, Event::Campaigns(term))
         }
         "leader" | "Leader" => {
             let term = reader.candidacy_term(node);
-            reader.try_record_early(node, Event::Leads(term))
+            reader.try_record_unsynced(node, Event::Leads(term))
         }
         _ => false,
     }
 }
 
-/// Records a restart if a server has loaded its members since its last role. Its address is another name of it if
-/// these members have only its last address.
+/// Records a restart if the writer has loaded its members since its last role. `node` is its present address.
 fn read_restart(node: &str, reader: &mut LogReader) {
     let now = OwnAddress { last: node.into(), stored_members: String::new() };
-    let before = reader.hashicorp.addresses.insert((reader.origin, reader.group), now).unwrap_or_default();
+    let before = reader.hashicorp.addresses.insert((reader.writer, reader.group), now).unwrap_or_default();
+
+    // The server has moved if its stored members have only its previous address. Both addresses then name it.
     let is_stored = |address: &str| before.stored_members.contains(&format!("Address:{address}}}"));
     if is_stored(&before.last) && !is_stored(node) {
         reader.names.join(&before.last, node);
     }
+
     let is_same = reader.names.known(node).is_some_and(|id| reader.names.known(&before.last) == Some(id));
     if is_same && !before.stored_members.is_empty() {
-        reader.try_record_early(node, Event::Restart);
+        reader.try_record_unsynced(node, Event::Restart);
     }
 }
 
@@ -119,8 +132,11 @@ fn program(line: &str) -> Option<&str> {
     })
 }
 
-/// Returns the word after a label.
-fn word<'a>(line: &'a str, label: &str) -> Option<&'a str> {
+fn term(line: &str) -> Option<Term> {
+    term_after(line, "term=").or_else(|| term_after(line, "in term "))
+}
+
+fn word_after<'a>(line: &'a str, label: &str) -> Option<&'a str> {
     let (_, rest) = line.split_once(label)?;
     rest.split([' ', '"']).next().filter(|name| !name.is_empty())
 }

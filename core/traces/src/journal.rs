@@ -13,8 +13,8 @@ use raft_sim_scenario::value::Value;
 
 use super::{LogReader, MOST_NUMBER};
 
-/// The maximum length of a text in the journal.
-const LONGEST: usize = 2_000;
+const MAX_TEXT_CHARS: usize = 2_000;
+const MAX_MESSAGE_TYPE_CHARS: usize = 24;
 
 /// A message between two servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,7 +49,7 @@ pub struct Journal {
     times: Vec<(u64, Time)>,
     /// The messages in the order of sending.
     pub messages: Vec<Message>,
-    /// The messages without an arrival, by their numbers.
+    /// The indexes of the messages that have not arrived, by their numbers in the trace.
     open: BTreeMap<u64, usize>,
     /// The problem of the test, if the trace is a recording of `raftlab test`.
     pub failure: Option<Failure>,
@@ -59,7 +59,7 @@ impl Journal {
     /// Returns the time of a line: the last one that a line up to there has.
     pub fn time(&self, line: u64) -> Time {
         let later = self.times.partition_point(|(other, _)| *other <= line);
-        later.checked_sub(1).map_or(Time::ZERO, |place| self.times[place].1)
+        later.checked_sub(1).map_or(Time::ZERO, |index| self.times[index].1)
     }
 
     /// Returns the time of the last line.
@@ -67,8 +67,8 @@ impl Journal {
         self.times.last().map_or(Time::ZERO, |(_, time)| *time)
     }
 
-    /// Takes the time of a line, in whole milliseconds. Time never goes back.
-    pub(crate) fn take_time(&mut self, line: u64, value: &Value<'_>) {
+    /// Records the time of a line, in whole milliseconds. Time never goes back.
+    pub(crate) fn record_time(&mut self, line: u64, value: &Value<'_>) {
         let time = value.field("t").and_then(Value::count).filter(|ms| *ms <= MOST_NUMBER).map(Time::millis);
         if let Some(time) = time.filter(|time| self.times.is_empty() || *time > self.end()) {
             self.times.push((line, time));
@@ -80,11 +80,13 @@ impl Journal {
 pub(crate) fn read(server: &str, event: &str, value: &Value<'_>, reader: &mut LogReader) -> bool {
     let text = |name: &str| value.field(name).and_then(Value::text);
     let number = || value.field("message").and_then(Value::count);
+
     match event {
         "send" => {
             let (Some(number), Some(to)) = (number(), text("to")) else { return false };
             let (Some(from), Some(to)) = (reader.server(server), reader.server(&to)) else { return false };
-            let kind = shown(&text("type").unwrap_or_default(), 24);
+            let kind = sanitize(&text("type").unwrap_or_default(), MAX_MESSAGE_TYPE_CHARS);
+
             let journal = &mut reader.lines.journal;
             journal.open.insert(number, journal.messages.len());
             let sent = journal.end();
@@ -92,13 +94,14 @@ pub(crate) fn read(server: &str, event: &str, value: &Value<'_>, reader: &mut Lo
         }
         "receive" => {
             let journal = &mut reader.lines.journal;
-            let Some(place) = number().and_then(|number| journal.open.remove(&number)) else { return false };
-            journal.messages[place].arrived = Some(journal.end());
+            let Some(index) = number().and_then(|number| journal.open.remove(&number)) else { return false };
+            journal.messages[index].arrived = Some(journal.end());
         }
         "problem" => {
             let Some(problem) = text("text") else { return false };
-            let raft = shown(&text("raft").unwrap_or_default(), LONGEST);
-            reader.lines.journal.failure = Some(Failure { line: reader.number, text: shown(&problem, LONGEST), raft });
+            let raft = sanitize(&text("raft").unwrap_or_default(), MAX_TEXT_CHARS);
+            reader.lines.journal.failure =
+                Some(Failure { line: reader.line_number, text: sanitize(&problem, MAX_TEXT_CHARS), raft });
         }
         // The inputs and answers of the programs repeat these events.
         event => return OF_RUN.contains(&event),
@@ -107,6 +110,6 @@ pub(crate) fn read(server: &str, event: &str, value: &Value<'_>, reader: &mut Lo
 }
 
 /// Returns the start of a text, without characters that could change the direction of writing.
-fn shown(text: &str, most: usize) -> String {
-    text.chars().filter(|c| *c == '\n' || !is_forbidden(*c)).take(most).collect()
+fn sanitize(text: &str, max_chars: usize) -> String {
+    text.chars().filter(|c| *c == '\n' || !is_forbidden(*c)).take(max_chars).collect()
 }

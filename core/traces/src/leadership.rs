@@ -8,9 +8,9 @@ use raft_core::{ServerId, Term};
 use raft_sim_scenario::text::Text;
 
 use super::endings::Ending;
-use super::reign::{Reign, misses};
+use super::reign::{Reign, misses_leader};
 use super::signals::Signal;
-use super::time_stamps::Moment;
+use super::time_stamps::{Moment, SECOND};
 use super::{Event, Fact, LogReader};
 
 /// The leaders of one Raft group.
@@ -99,77 +99,96 @@ pub(crate) struct Leaders {
     pub endings: BTreeMap<(u64, Option<u64>), Ending>,
 }
 
-/// Returns the leaders of a log whose facts are in order.
+/// Returns the leaders of a log. Its facts must be sorted by group and then by time, and its signals by time.
 pub(crate) fn all(reader: &LogReader) -> Leaders {
-    let mut all = Leaders::default();
+    let mut leaders = Leaders::default();
     for facts in reader.facts.chunk_by(|a, b| a.group == b.group) {
-        let group = Leadership::of(facts, reader, &mut all);
-        all.groups.extend(Some(group).filter(|group| !group.leaders.is_empty()));
+        leaders.add_group(facts, reader);
     }
-    all
+    leaders
 }
 
 /// Returns the first of the elections after the last leader of the largest Raft group, if they repeat.
 pub(crate) fn leaderless(reader: &LogReader) -> Option<Odd> {
-    let facts = reader.facts.chunk_by(|a, b| a.group == b.group).next()?;
-    let last = facts.rsplit(|fact| matches!(fact.event, Event::Leads(_) | Event::Follows)).next()?;
-    let is_candidacy = |fact: &&Fact| fact.is_own_vote() || matches!(fact.event, Event::Campaigns(_));
-    let first = last.iter().find(is_candidacy)?;
+    let largest_group = reader.facts.chunk_by(|a, b| a.group == b.group).next()?;
+    let after_leader = largest_group.rsplit(|fact| matches!(fact.event, Event::Leads(_) | Event::Follows)).next()?;
+    let mut candidacies = after_leader.iter().filter(|fact| fact.is_candidacy());
+    let first = candidacies.next()?;
+
     // Several lines belong to one election, and the next election comes a timeout later.
-    let again = last.iter().filter(is_candidacy).any(|fact| {
-        let is_later = fact.at.0 - first.at.0 > 1_000_000 || first.is_own_vote() && fact.term() > first.term();
+    let repeats = candidacies.any(|fact| {
+        let is_later = fact.at.0 - first.at.0 > SECOND || (first.is_own_vote() && fact.term() > first.term());
         fact.server == first.server && is_later
     });
+
     let server = Text::verbatim(reader.names.name(first.server));
     let meaning = text!("{server} starts one election after another, and no line shows a winner", server);
-    again.then_some(Odd { at: first.at, line: first.line, meaning })
+    repeats.then_some(Odd { at: first.at, line: first.line, meaning })
 }
 
-impl Leadership {
-    fn of(facts: &[Fact], reader: &LogReader, all: &mut Leaders) -> Leadership {
-        let names = &reader.names;
-        let group = facts.first().map_or(0, |fact| fact.group);
-        let name = reader.groups.iter().find(|(_, id)| **id == group).map(|(name, _)| name.clone());
-        let begun = by_term(facts);
-        let begun = if begun.is_empty() { without_terms(facts) } else { begun };
-        let ends = facts.iter().map(|fact| fact.at).max().unwrap_or_default();
-        let mut homes: BTreeMap<ServerId, usize> = BTreeMap::new();
-        for fact in facts.iter().filter(|fact| fact.basis.is_in_order()) {
-            homes.entry(fact.server).or_insert(fact.origin);
+impl Leaders {
+    /// Adds the Raft group of these facts, if it has a leader.
+    fn add_group(&mut self, facts: &[Fact], reader: &LogReader) {
+        let mut starts = starts_by_term(facts);
+        if starts.is_empty() {
+            starts = starts_without_terms(facts);
         }
-        // The signals are in the order of their times.
-        let undated = reader.server_log.signals.partition_point(|signal| signal.at == Moment::default());
+        let Some(first) = starts.first() else { return };
+
+        let undated = reader.server_log.signals.partition_point(|signal| signal.at == Moment::UNKNOWN);
         let signals = &reader.server_log.signals[undated..];
+        let mut writers: BTreeMap<ServerId, usize> = BTreeMap::new();
+        for fact in facts.iter().filter(|fact| fact.basis.is_in_order()) {
+            writers.entry(fact.server).or_insert(fact.writer);
+        }
+
         let mut leaders = Vec::new();
-        for (place, reign) in begun.iter().enumerate() {
-            let next = begun.get(place + 1).copied();
-            let (id, from) = (reign.server, reign.at);
-            let term = Some(reign.term().0).filter(|term| *term > 0);
-            let leader = names.name(id).to_string();
-            let home = homes.get(&id).copied();
-            let lost = Reign { reader, facts, signals, start: reign, next, home }.end().map(|(at, ending, line)| {
-                all.causes.extend(line.map(|line| Cause { leader: leader.clone(), term, line }));
-                all.endings.insert((reign.line, term), ending);
-                (at, ending.reason.loss())
-            });
-            let without = next.zip(lost).map(|(next, (at, _))| (next.at.0 - at.0).max(0).unsigned_abs());
-            leaders.push(LeaderInterval { term, leader, from, line: reign.line, lost, without });
+        for (index, start) in starts.iter().enumerate() {
+            let next = starts.get(index + 1).copied();
+            let leader_writer = writers.get(&start.server).copied();
+            leaders.push(self.add_reign(&Reign { reader, facts, signals, start, next, leader_writer }));
         }
-        let mut servers: Vec<ServerId> =
-            facts.iter().filter(|fact| fact.is_substantial()).map(|fact| fact.server).collect();
-        servers.sort_unstable();
-        servers.dedup();
-        let first = leaders.first().map_or(Moment::default(), |reign| reign.from);
-        let trouble = || signals.iter().filter(|signal| signal.problem.is_trouble());
-        let odd = trouble().find(|signal| signal.at > first).or(trouble().next());
-        Leadership {
-            group: name,
-            servers: servers.into_iter().map(|id| names.name(id).to_string()).collect(),
+
+        self.groups.push(Leadership {
+            group: reader.groups.iter().find(|(_, id)| **id == first.group).map(|(name, _)| name.clone()),
+            servers: server_names(facts, reader),
             leaders,
-            odd: odd.map(Odd::of),
-            ends,
-        }
+            odd: first_trouble(signals, first.at),
+            ends: facts.iter().map(|fact| fact.at).max().unwrap_or_default(),
+        });
     }
+
+    /// Records how a leadership ended, and returns its interval.
+    fn add_reign(&mut self, reign: &Reign) -> LeaderInterval {
+        let Fact { server, at: from, line, .. } = *reign.start;
+        let term = Some(reign.start.term().0).filter(|term| *term > 0);
+        let leader = reign.reader.names.name(server).to_string();
+        let Some(end) = reign.end() else {
+            return LeaderInterval { term, leader, from, line, lost: None, without: None };
+        };
+
+        if let Some(cause) = end.cause {
+            self.causes.push(Cause { leader: leader.clone(), term, line: cause });
+        }
+        self.endings.insert((line, term), end.ending);
+
+        let without = reign.next.map(|next| (next.at.0 - end.at.0).max(0).unsigned_abs());
+        LeaderInterval { term, leader, from, line, lost: Some((end.at, end.ending.reason.loss())), without }
+    }
+}
+
+fn server_names(facts: &[Fact], reader: &LogReader) -> Vec<String> {
+    let mut servers: Vec<ServerId> =
+        facts.iter().filter(|fact| fact.is_substantial()).map(|fact| fact.server).collect();
+    servers.sort_unstable();
+    servers.dedup();
+    servers.into_iter().map(|id| reader.names.name(id).to_string()).collect()
+}
+
+/// Returns the first trouble after the first election, or else the first of all.
+fn first_trouble(signals: &[Signal], first_election: Moment) -> Option<Odd> {
+    let trouble = || signals.iter().filter(|signal| signal.problem.is_trouble());
+    trouble().find(|signal| signal.at > first_election).or(trouble().next()).map(Odd::of)
 }
 
 impl Odd {
@@ -179,7 +198,7 @@ impl Odd {
 }
 
 /// Returns the first line of each term that names its leader. The leader's own line is preferred.
-fn by_term(facts: &[Fact]) -> Vec<&Fact> {
+fn starts_by_term(facts: &[Fact]) -> Vec<&Fact> {
     let mut terms: BTreeMap<Term, &Fact> = BTreeMap::new();
     for fact in facts {
         let Event::Leads(Some(term)) = fact.event else { continue };
@@ -193,19 +212,19 @@ fn by_term(facts: &[Fact]) -> Vec<&Fact> {
 
 /// Returns the same for a log without terms: each line that names another leader, or the same one after a time without
 /// a leader.
-fn without_terms(facts: &[Fact]) -> Vec<&Fact> {
-    let mut begun: Vec<&Fact> = Vec::new();
-    let mut lost = false;
+fn starts_without_terms(facts: &[Fact]) -> Vec<&Fact> {
+    let mut starts: Vec<&Fact> = Vec::new();
+    let mut is_lost = false;
     for fact in facts {
         match fact.event {
-            Event::NoLeader => lost |= begun.last().is_some_and(|last| misses(facts, fact, last)),
-            Event::Restart => lost |= begun.last().is_some_and(|last| last.server == fact.server),
-            Event::Leads(None) if lost || begun.last().is_none_or(|last| last.server != fact.server) => {
-                begun.push(fact);
-                lost = false;
+            Event::NoLeader => is_lost |= starts.last().is_some_and(|last| misses_leader(facts, fact, last)),
+            Event::Restart => is_lost |= starts.last().is_some_and(|last| last.server == fact.server),
+            Event::Leads(None) if is_lost || starts.last().is_none_or(|last| last.server != fact.server) => {
+                starts.push(fact);
+                is_lost = false;
             }
             _ => {}
         }
     }
-    begun
+    starts
 }

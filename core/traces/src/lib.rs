@@ -9,8 +9,8 @@
 //! 3. [`check`] checks the facts of each cluster. A finding has two lines and a certainty. Missing, late or mixed lines
 //!    of a correct program never give a certain finding.
 //!
-//! The log of a real cluster also tells who led ([`leadership`]), why each leader was lost ([`endings`]), and which known
-//! [`problems`] the servers had.
+//! The log of a real cluster also tells who led ([`leadership`]), why each leader was lost ([`endings`]), and which
+//! known [`problems`] the servers had.
 //!
 //! Programs should depend on `raft-sim`, whose paths stay the same in each version.
 #![no_std]
@@ -43,13 +43,14 @@ mod lines;
 mod maelstrom;
 mod names;
 mod nats;
-mod origin;
+mod prefixes;
 mod peer_names;
 mod peers;
 mod quantities;
 mod records;
 mod replay;
 mod report;
+mod notes;
 mod rerun;
 mod runner;
 mod server;
@@ -103,10 +104,8 @@ pub const MOST_LINE: usize = 64 * 1024;
 pub const MOST_SERVERS: usize = 64;
 /// The highest index and term.
 pub const MOST_NUMBER: u64 = 1_000_000_000_000;
-/// The highest index at which a log can start.
-const MOST_FIRST: u64 = u32::MAX as u64;
-/// The maximum number of indexes, in all, by which servers can be ahead of the stored entries.
-const MOST_AHEAD: u64 = 1_000_000;
+/// The number of lines that are searched for the format of a log.
+const DETECTION_LINES: usize = 500;
 
 /// The format of a log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -157,15 +156,20 @@ impl Format {
         if Format::is_interaction_test(text) {
             return Some(Format::Etcd);
         }
+
         let mut reader = LogReader::default();
-        text.lines().take(500).find_map(|line| {
-            reader.line(line, 0).ok()?;
-            reader.format()
-        })
+        for line in text.lines().take(DETECTION_LINES) {
+            if reader.read_line(line, 0).is_ok()
+                && let Some(format) = reader.format()
+            {
+                return Some(format);
+            }
+        }
+        None
     }
 
     fn is_interaction_test(text: &str) -> bool {
-        text.lines().take(500).any(|line| {
+        text.lines().take(DETECTION_LINES).any(|line| {
             let line = line.trim();
             line.starts_with("INFO newRaft") || line.contains("Ready MustSync") || line.contains(" handling Ready")
         })

@@ -2,82 +2,114 @@
 //!
 //! The lines of one program keep their order, even if its clock was set back. The logs of several servers are merged by
 //! time, also if they follow one another in one file, as `kubectl logs --prefix` prints them.
+//!
+//! So the time of a file never goes back. A line with an earlier time stamp either begins the log of another server, or
+//! is a *setback*, and gets the time of the line before it.
 
 use alloc::vec::Vec;
 
 use super::tidy::tidy;
-use super::time_stamps::{self, Moment};
+use super::time_stamps::{self, Moment, TimeStamp};
 use super::{LogReader, clocks};
 
 /// Lines of several threads or pipes change places by at most so many microseconds.
 const JITTER: i64 = 200_000;
 
 impl LogReader {
-    /// Adds the time stamp of a line to its facts.
-    pub(crate) fn stamp(&mut self, line: &str, facts: usize, signals: usize) {
-        let file = self.sources.len().saturating_sub(1);
-        let Some(source) = self.sources.get_mut(file) else { return };
-        source.is_understood |= self.facts.len() > facts;
-        source.is_open = !line.ends_with(['\n', '\r']);
-        let Some(writer) = self.origins.get_mut(self.origin) else { return };
-        let is_first = self.number == source.before + 1;
-        if let Some(stamp) = time_stamps::better(time_stamps::stamp(&tidy(line)), self.stamped) {
-            let at = source.zones.align(stamp, source.now);
-            let exact = stamp.exact;
-            let own = writer.now.map_or(at, |now| now.max(at));
-            let goes_back = |at: Moment, now: Moment| self.server_log.is_server && at.0 + exact + JITTER < now.0;
-            let is_named = writer.prefix.is_some() || writer.name.is_some();
-            if is_named && self.run == 0 && goes_back(at, source.now) && !goes_back(at, own) {
-                (source.now, source.has_parts) = (own, true);
-            }
-            source.now = source.now.max(own);
-            source.slack = (at.0 + exact - 1 - source.now.0).max(0);
-            // etcd 3.4 writes whole seconds in the lines of Raft, and microseconds in the others.
-            if self.facts.len() > facts {
-                source.exact = source.exact.max(exact);
-                if goes_back(at, source.now) {
-                    source.setbacks.entry(source.now).or_insert(self.number);
-                }
-            }
-            source.stamps[usize::from(!is_first)] += 1;
+    /// Gives the time of the current line to the facts and signals from these indexes on.
+    pub(crate) fn stamp(&mut self, line: &str, first_fact: usize, first_signal: usize) {
+        let has_facts = self.facts.len() > first_fact;
+        if let Some(stamp) = time_stamps::better(time_stamps::stamp(&tidy(line)), self.object_stamp) {
+            self.advance_time(stamp, has_facts);
         }
-        if self.facts.len() > facts {
-            writer.now = Some(source.now);
+
+        let file_index = self.file_index();
+        let file = &mut self.files[file_index];
+        file.lacks_line_end = !line.ends_with(['\n', '\r']);
+        if has_facts {
+            file.is_understood = true;
+            self.writers[self.writer].now = Some(file.now);
         }
-        self.facts[facts..]
-            .iter_mut()
-            .for_each(|fact| (fact.at, fact.slack, fact.source) = (source.now, source.slack, file));
-        self.server_log.signals[signals..]
-            .iter_mut()
-            .for_each(|signal| (signal.at, signal.slack) = (source.now, source.slack));
+
+        for fact in &mut self.facts[first_fact..] {
+            (fact.at, fact.slack) = (file.now, file.slack);
+            fact.file = file_index;
+        }
+        for signal in &mut self.server_log.signals[first_signal..] {
+            (signal.at, signal.slack) = (file.now, file.slack);
+        }
+    }
+
+    /// Moves the time of the current file to the time stamp of the current line.
+    fn advance_time(&mut self, stamp: TimeStamp, has_facts: bool) {
+        let file_index = self.file_index();
+        let file = &mut self.files[file_index];
+        let writer = &self.writers[self.writer];
+        let at = file.zones.align(stamp, file.now);
+        let writer_now = writer.now.map_or(at, |now| now.max(at));
+        let goes_back_from = |now: Moment| self.server_log.is_server && at.0 + stamp.precision + JITTER < now.0;
+
+        // The time goes back for the file but not for the writer, so the log of another server begins.
+        let is_named = writer.prefix.is_some() || writer.name.is_some();
+        if is_named && self.run == 0 && goes_back_from(file.now) && !goes_back_from(writer_now) {
+            file.now = writer_now;
+            file.is_concatenated = true;
+        }
+        file.now = file.now.max(writer_now);
+        let latest_possible = at.0 + stamp.precision - 1;
+        file.slack = (latest_possible - file.now.0).max(0);
+
+        // Only facts count, because etcd 3.4 writes whole seconds in the lines of Raft, and microseconds in the others.
+        if has_facts {
+            file.precision = file.precision.max(stamp.precision);
+            if goes_back_from(file.now) {
+                file.setbacks.entry(file.now).or_insert(self.line_number);
+            }
+        }
+
+        if self.line_number == file.lines_before + 1 {
+            file.first_line_has_stamp = true;
+        } else {
+            file.later_stamps += 1;
+        }
     }
 
     /// Returns true if a time of a file may belong to a line whose own time stamp is earlier.
-    pub(crate) fn is_setback(&self, source: usize, at: Moment) -> bool {
-        let correction = self.clocks.get(source).map_or(0, |clock| clock.correction);
-        self.sources.get(source).is_some_and(|file| file.setbacks.contains_key(&Moment(at.0 - correction)))
+    pub(crate) fn is_setback(&self, file: usize, at: Moment) -> bool {
+        let correction = self.clocks.get(file).map_or(0, |clock| clock.correction);
+        self.files.get(file).is_some_and(|file| file.setbacks.contains_key(&Moment(at.0 - correction)))
     }
 
     /// Merges the lines of several servers in the order of their time stamps and messages.
     pub(crate) fn merge(&mut self) {
-        let exact: Vec<i64> = self.sources.iter().map(|source| source.exact).collect();
-        self.clocks = clocks::compare(&self.facts, &exact);
-        let clocks = &self.clocks;
-        let correct = |at: &mut Moment, source: usize| {
-            if *at != Moment::default() {
-                at.0 += clocks[source].correction;
-            }
-        };
-        self.facts.iter_mut().for_each(|fact| correct(&mut fact.at, fact.source));
-        self.server_log.signals.iter_mut().for_each(|signal| correct(&mut signal.at, signal.source));
+        self.correct_clocks();
         self.facts.sort_by_key(|fact| fact.at);
-        let signals = self.server_log.signals.iter_mut().map(|signal| (signal.source, &mut signal.line));
-        for (source, line) in self.facts.iter_mut().map(|fact| (fact.source, &mut fact.line)).chain(signals) {
-            let place = (source, *line - self.sources[source].before);
-            if self.places.last() != Some(&place) {
-                self.places.push(place);
+        self.renumber_lines();
+    }
+
+    fn correct_clocks(&mut self) {
+        let precisions: Vec<i64> = self.files.iter().map(|file| file.precision).collect();
+        self.clocks = clocks::compare(&self.facts, &precisions);
+
+        let facts = self.facts.iter_mut().map(|fact| (fact.file, &mut fact.at));
+        let signals = self.server_log.signals.iter_mut().map(|signal| (signal.file, &mut signal.at));
+        for (file, at) in facts.chain(signals) {
+            if *at != Moment::UNKNOWN {
+                at.0 += self.clocks[file].correction;
             }
-            *line = self.places.len() as u64;
+        }
+    }
+
+    /// Numbers the lines of the facts in their new order from 1, and then those of the signals.
+    fn renumber_lines(&mut self) {
+        let facts = self.facts.iter_mut().map(|fact| (fact.file, &mut fact.line));
+        let signals = self.server_log.signals.iter_mut().map(|signal| (signal.file, &mut signal.line));
+        for (file, line) in facts.chain(signals) {
+            let original = (file, *line - self.files[file].lines_before);
+            if self.merged_lines.last() != Some(&original) {
+                self.merged_lines.push(original);
+            }
+            *line = self.merged_lines.len() as u64;
         }
     }
 }

@@ -9,94 +9,94 @@ use raft_sim_scenario::value::{Value, alike};
 
 use super::{Basis, Event, LogReader};
 
+// The accepted types of each message.
+const VOTE_REQUEST: &[&str] = &["requestvote", "voterequest"];
+const VOTE_REPLY: &[&str] =
+    &["requestvoteres", "requestvoteresponse", "requestvotereply", "requestvoteok", "voteresponse", "voteres"];
+const APPEND_REQUEST: &[&str] = &["appendentries", "heartbeat"];
+const APPEND_REPLY: &[&str] = &["appendentriesres", "appendentriesresponse", "appendentriesreply", "appendentriesok"];
+
 /// The state of the reader for Maelstrom messages.
 #[derive(Default)]
 pub(crate) struct MaelstromState {
     /// True if the log contains sent messages.
     has_sent: bool,
     /// The term of each vote request, by its sender and message id.
-    asked: BTreeMap<(String, u64), Term>,
+    request_terms: BTreeMap<(String, u64), Term>,
     /// The nodes that have started in this run.
-    begun: BTreeSet<String>,
+    started: BTreeSet<String>,
 }
 
 /// Returns true if an object is a message or contains one.
-pub(crate) fn fits(value: &Value<'_>) -> bool {
+pub(crate) fn is_message(value: &Value<'_>) -> bool {
     let message = value.field("message").unwrap_or(value);
     message.field("src").is_some() && message.field("dest").is_some() && message.field("body").is_some()
 }
 
-/// Reads a message. Returns true if it contains a fact.
+/// Reads a message that follows the text `before` in its line. Returns true if it contains a fact.
 pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> bool {
     // A journal wraps each message in an object about its sending or arrival.
     let message = value.field("message").unwrap_or(value);
     let text = |name: &str| message.field(name).and_then(Value::text);
     let (Some(from), Some(to), Some(body)) = (text("src"), text("dest"), message.field("body")) else { return false };
-    let happened = value.field("type").and_then(Value::text);
-    let received =
-        happened.is_some_and(|kind| kind == "recv") || before.contains(":recv") || before.contains("eceived");
-    if received && reader.maelstrom.has_sent {
-        // The same message is logged when it is sent and when it arrives.
+
+    // The same message is logged when it is sent and when it arrives.
+    let is_arrival = value.field("type").and_then(Value::text).is_some_and(|kind| kind == "recv")
+        || before.contains(":recv")
+        || before.contains("eceived");
+    if is_arrival && reader.maelstrom.has_sent {
         return false;
     }
-    reader.maelstrom.has_sent |= !received;
+    reader.maelstrom.has_sent |= !is_arrival;
+
+    read_body(&from, &to, body, reader)
+}
+
+fn read_body(from: &str, to: &str, body: &Value<'_>, reader: &mut LogReader) -> bool {
     let kind = body.field("type").and_then(Value::text).unwrap_or_default();
-    let is = |names: &[&str]| names.iter().any(|name| alike(&kind, name));
+    let is = |kinds: &[&str]| kinds.iter().any(|known| alike(&kind, known));
     let number = |names: &[&str]| body.any(names).and_then(Value::count);
+    let is_true = |names: &[&str]| body.any(names) == Some(&Value::Truth(true));
+
     if is(&["init"]) {
-        // Every run starts with this message to each node.
-        return reader.starts(&to);
+        record_start(to, reader);
+        return false;
     }
     let Some(term) = number(&["term", "currentterm"]).map(Term) else { return false };
-    let yes = |names: &[&str]| body.any(names) == Some(&Value::Truth(true));
-    if yes(&["prevote", "ispre", "isprevote", "pre"]) {
+    if is_true(&["prevote", "ispre", "isprevote", "pre"]) {
         return false;
     }
-    match () {
-        () if is(&["requestvote", "voterequest"]) => {
-            if let Some(id) = body.field("msg_id").and_then(Value::count) {
-                reader.maelstrom.asked.insert((from.to_string(), id), term);
-            }
-            reader.try_record_vote(&from, term, &from, Basis::Implied)
+
+    if is(VOTE_REQUEST) {
+        if let Some(id) = body.field("msg_id").and_then(Value::count) {
+            reader.maelstrom.request_terms.insert((from.to_string(), id), term);
         }
-        () if is(&[
-            "requestvoteres",
-            "requestvoteresponse",
-            "requestvotereply",
-            "requestvoteok",
-            "voteresponse",
-            "voteres",
-        ]) =>
-        {
-            // Some servers reply with their previous term. The vote belongs to the term of the request.
-            let asked =
-                number(&["inreplyto"]).and_then(|id| reader.maelstrom.asked.get(&(to.to_string(), id)).copied());
-            let term = asked.unwrap_or(term);
-            if yes(&["votegranted", "granted", "vote"]) {
-                reader.try_record_vote(&from, term, &to, Basis::Sent)
-            } else {
-                reader.try_record(&from, Event::Term(term), Basis::Sent)
-            }
+        // A candidate votes for itself.
+        reader.try_record_vote(from, term, from, Basis::Implied)
+    } else if is(VOTE_REPLY) {
+        // Some servers reply with their previous term. The vote belongs to the term of the request.
+        let request_term = number(&["inreplyto"]).and_then(|id| reader.maelstrom.request_terms.get(&(to.into(), id)));
+        let term = request_term.copied().unwrap_or(term);
+        if is_true(&["votegranted", "granted", "vote"]) {
+            reader.try_record_vote(from, term, to, Basis::Sent)
+        } else {
+            reader.try_record(from, Event::Term(term), Basis::Sent)
         }
-        () if is(&["appendentries", "heartbeat"]) => {
-            // Another node can have forwarded the message.
-            let leader = body.any(&["leaderid", "leader"]).and_then(Value::text).unwrap_or_else(|| from.clone());
-            reader.try_record(&leader, Event::Leads(Some(term)), Basis::Sent)
-        }
-        () if is(&["appendentriesres", "appendentriesresponse", "appendentriesreply", "appendentriesok"]) => {
-            reader.try_record(&from, Event::Term(term), Basis::Sent)
-        }
-        () => false,
+    } else if is(APPEND_REQUEST) {
+        // Another node can have forwarded the message.
+        let leader = body.any(&["leaderid", "leader"]).and_then(Value::text);
+        reader.try_record(leader.as_deref().unwrap_or(from), Event::Leads(Some(term)), Basis::Sent)
+    } else if is(APPEND_REPLY) {
+        reader.try_record(from, Event::Term(term), Basis::Sent)
+    } else {
+        false
     }
 }
 
-impl LogReader {
-    /// Records the start of a node. A second start means another run.
-    fn starts(&mut self, node: &str) -> bool {
-        if !self.maelstrom.begun.insert(node.to_string()) {
-            self.maelstrom.begun = BTreeSet::from([node.to_string()]);
-            self.begin_cluster();
-        }
-        false
+/// Every run starts with one `init` message to each node, so a second one means another run.
+fn record_start(node: &str, reader: &mut LogReader) {
+    if !reader.maelstrom.started.insert(node.to_string()) {
+        reader.maelstrom.started = BTreeSet::from([node.to_string()]);
+        reader.begin_cluster();
     }
 }

@@ -1,4 +1,6 @@
 //! The names of the servers in a log.
+//!
+//! A server can have many *spellings*, such as its id, its address and its container, and has one displayed name.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
@@ -7,9 +9,14 @@ use raft_core::ServerId;
 use raft_sim_scenario::characters::is_forbidden;
 
 use super::MOST_SERVERS;
+use super::tidy::is_number;
 
-/// The maximum number of stored spellings.
-const MOST_SPELLINGS: usize = 8 * MOST_SERVERS;
+const MAX_SPELLINGS: usize = 8 * MOST_SERVERS;
+const MAX_DISPLAYED_CHARS: usize = 40;
+/// A lower id is the number in the server's name. The other servers get ids from here on.
+const FIRST_SPARE_ID: u32 = 1_000;
+/// A hexadecimal name of this length is a generated id.
+pub(crate) const MIN_ID_LENGTH: usize = 9;
 
 /// The servers of a log with their names.
 #[derive(Clone, Debug, Default)]
@@ -21,37 +28,42 @@ pub(crate) struct ServerNames {
 impl ServerNames {
     /// Returns the server with a name. `S2`, `s2` and `2` are the server S2, unless another server has that number.
     /// Other names get free numbers. Returns `None` if there are too many servers.
-    pub(crate) fn find(&mut self, name: &str) -> Option<ServerId> {
+    pub(crate) fn find_or_add(&mut self, name: &str) -> Option<ServerId> {
         if let Some(known) = self.by_name.get(name) {
             return Some(*known);
         }
-        let id = match self.spelled_otherwise(name) {
-            Some(id) => id,
-            None if self.by_id.len() == MOST_SERVERS => return None,
-            None => {
-                let own = number(name).filter(|n| *n < 1_000).and_then(|n| n.try_into().ok()).map(ServerId);
-                let free = |id: &ServerId| !self.by_id.contains_key(id);
-                let id = own.filter(free).or_else(|| (1_000..).map(ServerId).find(free))?;
-                self.by_id.insert(id, short(name));
-                id
-            }
-        };
-        if self.by_name.len() < MOST_SPELLINGS {
+
+        let id = self.spelled_otherwise(name).or_else(|| self.add(name))?;
+        if self.by_name.len() < MAX_SPELLINGS {
             self.by_name.insert(name.to_string(), id);
         }
         Some(id)
     }
 
+    fn add(&mut self, name: &str) -> Option<ServerId> {
+        if self.by_id.len() == MOST_SERVERS {
+            return None;
+        }
+
+        let own_number = number(name).and_then(|n| u32::try_from(n).ok()).filter(|n| *n < FIRST_SPARE_ID);
+        let mut ids = own_number.into_iter().chain(FIRST_SPARE_ID..).map(ServerId);
+        let id = ids.find(|id| !self.by_id.contains_key(id))?;
+        self.by_id.insert(id, displayed(name));
+        Some(id)
+    }
+
     /// Returns the server that has this name in another case, or whose number is written without the rest of the name.
     fn spelled_otherwise(&self, name: &str) -> Option<ServerId> {
-        let same = self.by_id.iter().find(|(_, known)| known.eq_ignore_ascii_case(name)).map(|(id, _)| *id);
-        same.or_else(|| {
-            let wanted = number(name)?;
-            let bare = |name: &str| name.bytes().all(|byte| byte.is_ascii_digit());
-            let mut alike =
-                self.by_id.iter().filter(|(_, known)| number(known) == Some(wanted) && (bare(known) || bare(name)));
-            alike.next().filter(|_| alike.next().is_none()).map(|(id, _)| *id)
-        })
+        if let Some((id, _)) = self.by_id.iter().find(|(_, known)| known.eq_ignore_ascii_case(name)) {
+            return Some(*id);
+        }
+
+        // `2` is `node-2`, unless there is also a `kv-2`.
+        let wanted = number(name)?;
+        let is_match = |known: &str| number(known) == Some(wanted) && (is_number(known) || is_number(name));
+        let mut matches = self.by_id.iter().filter(|(_, known)| is_match(known));
+        let (id, _) = matches.next()?;
+        matches.next().is_none().then_some(*id)
     }
 
     /// Returns the server with this name.
@@ -62,28 +74,29 @@ impl ServerNames {
     /// Returns the server that has the host of an address, unless several servers have it.
     pub(crate) fn only_one_at_host(&self, address: &str) -> Option<ServerId> {
         let host = &address[..=address.rfind(':')?];
-        let mut there = self.by_name.iter().filter(|(name, _)| name.starts_with(host)).map(|(_, id)| *id);
-        there.next().filter(|first| there.all(|other| other == *first))
+        let mut at_host = self.by_name.iter().filter(|(name, _)| name.starts_with(host)).map(|(_, id)| *id);
+        let first = at_host.next()?;
+        at_host.all(|other| other == first).then_some(first)
     }
 
     /// Adds another name of a server. A known name keeps its server.
     pub(crate) fn join(&mut self, name: &str, other: &str) {
         let known = self.by_name.get(name).or(self.by_name.get(other)).copied();
-        if let Some(id) = known.or_else(|| self.find(name)) {
+        if let Some(id) = known.or_else(|| self.find_or_add(name)) {
             for name in [name, other] {
-                if self.by_name.len() < MOST_SPELLINGS {
+                if self.by_name.len() < MAX_SPELLINGS {
                     self.by_name.entry(name.to_string()).or_insert(id);
                 }
             }
         }
     }
 
-    /// Replaces the displayed name of a server.
+    /// Adds another name of a server and displays it, unless a server already displays that name.
     pub(crate) fn rename(&mut self, name: &str, new: &str) {
         self.join(name, new);
-        let taken = self.by_id.values().any(|known| known == new);
-        if let Some(known) = self.by_name.get(name).and_then(|id| self.by_id.get_mut(id)).filter(|_| !taken) {
-            *known = short(new);
+        let is_taken = self.by_id.values().any(|known| known == new);
+        if !is_taken && let Some(known) = self.by_name.get(name).and_then(|id| self.by_id.get_mut(id)) {
+            *known = displayed(new);
         }
     }
 
@@ -97,8 +110,8 @@ impl ServerNames {
         stem(self.name(first)).is_some_and(|first| stem(self.name(second)) == Some(first))
     }
 
-    /// Returns true if two servers have numbers in different families, such as `orders-0` and `users-1`. They can belong
-    /// to different clusters.
+    /// Returns true if two servers have numbers in different families, such as `orders-0` and `users-1`. They can
+    /// belong to different clusters.
     pub(crate) fn are_apart(&self, first: ServerId, second: ServerId) -> bool {
         family(self.name(first)).is_some_and(|first| family(self.name(second)).is_some_and(|second| first != second))
     }
@@ -114,9 +127,8 @@ impl ServerNames {
     }
 }
 
-/// Returns a name in its displayed form.
-fn short(name: &str) -> String {
-    name.chars().filter(|c| !is_forbidden(*c)).take(40).collect()
+fn displayed(name: &str) -> String {
+    name.chars().filter(|c| !is_forbidden(*c)).take(MAX_DISPLAYED_CHARS).collect()
 }
 
 /// Returns the number at the end of a name without another number: 2 for `S2`, `node-2` and `2`.
@@ -124,12 +136,12 @@ fn number(name: &str) -> Option<u64> {
     name.trim_start_matches(|c: char| c.is_ascii_alphabetic() || "-_# ".contains(c)).parse().ok()
 }
 
-/// Returns a name without its number. `node1`, `S1` and `1` are alike. An address or a long number such as
-/// `8e9e05c52164694d` can belong to any cluster.
+/// Returns a name without its numbers: `kv` for `kv-100-1`, and the empty string for `node1`, `S1` and `1`. An address
+/// or an id such as `8e9e05c52164694d` has no stem, because it can belong to any cluster.
 pub(crate) fn stem(name: &str) -> Option<&str> {
-    let is_id = name.len() > 8 && name.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
-    let is_other = is_id || name.contains(':') || name.matches('.').count() > 2;
-    (!is_other).then(|| unnumbered(name)).map(without_common)
+    let is_id = name.len() >= MIN_ID_LENGTH && name.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+    let is_address = name.contains(':') || name.matches('.').count() > 2;
+    if is_id || is_address { None } else { Some(without_common(unnumbered(name))) }
 }
 
 /// Returns a name without its last number: `kv-100` for `kv-100-1`. `None` if it has no number.
@@ -138,7 +150,7 @@ fn family(name: &str) -> Option<&str> {
     (rest.len() < name.len() && !rest.contains(':')).then(|| without_common(rest.trim_end_matches(['-', '_'])))
 }
 
-/// Returns nothing for a word that servers of any cluster have.
+/// Returns the empty string for a word or a letter that servers of any cluster have.
 fn without_common(stem: &str) -> &str {
     match stem {
         "node" | "server" | "raft" | "peer" | "member" | "replica" => "",

@@ -20,95 +20,107 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         if reader.names.known(id).is_none() {
             match reader.prefix() {
                 Some(prefix) => reader.names.join(&prefix, id),
-                None => reader.set_home(id),
+                None => reader.set_own_server(id),
             }
         }
         match group {
             META => reader.set_program(META),
             group => reader.set_group(group),
         }
-        return of_raft(id, message, reader);
+        return read_raft_message(id, message, reader);
     }
+
     // A server logs its name when it starts.
     if let Some((_, rest)) = line.split_once("[INF]   ") {
         if let Some(name) = rest.strip_prefix("Name:") {
-            starts(name.trim(), reader);
+            read_name(name.trim(), reader);
         } else if let Some(id) = rest.strip_prefix("Node:") {
-            let home = reader.home().unwrap_or(id.trim()).to_string();
-            reader.names.join(&home, id.trim());
+            let name = reader.own_server().unwrap_or(id.trim()).to_string();
+            reader.names.join(&name, id.trim());
         }
         return false;
     }
+
     // A second process that fails to start logs its name, too, but not this.
     if line.ends_with("[INF] Server is ready") {
-        return restarts(reader);
+        return record_restarts(reader);
     }
+
+    read_metadata_leader(line, reader)
+}
+
+/// Reads the lines about leaders that a server also writes without debug output.
+fn read_metadata_leader(line: &str, reader: &mut LogReader) -> bool {
     let Some((_, message)) = line.split_once("JetStream cluster ") else { return false };
     if let Some(leader) = message.strip_prefix("new metadata leader: ") {
         reader.set_program(META);
         return reader.try_record(leader.split('/').next().unwrap_or(leader), Event::Leads(None), Basis::Sent);
     }
+
     let event = match message {
         "metadata leader" if line.contains("Self is new ") => Event::Leads(None),
         "no metadata leader" => Event::NoLeader,
         _ => return false,
     };
     reader.set_program(META);
-    let home = reader.home().map(ToString::to_string);
-    home.is_some_and(|home| try_record_own(&home, event, reader))
+    let Some(name) = reader.own_server().map(ToString::to_string) else { return false };
+    try_record_own(&name, event, reader)
 }
 
 /// Reads the name of a server that starts. Another name without a prefix begins the log of another server.
-fn starts(name: &str, reader: &mut LogReader) {
-    let other = reader.origins.get(reader.origin).filter(|_| reader.prefix().is_none() && reader.home() != Some(name));
-    if let Some(source) = other.filter(|writer| writer.now.is_some()).map(|writer| writer.source) {
-        reader.origin = reader.origins.len();
-        reader.origins.push(LogWriter { source, ..LogWriter::default() });
-        reader.by_prefix.insert((source, String::new()), reader.origin);
+fn read_name(name: &str, reader: &mut LogReader) {
+    // A writer has a time as soon as it has a fact.
+    if let Some(&LogWriter { file, prefix: None, now: Some(_), .. }) = reader.writers.get(reader.writer)
+        && reader.own_server() != Some(name)
+    {
+        reader.writer = reader.writers.len();
+        reader.writers.push(LogWriter { file, ..LogWriter::default() });
+        reader.writers_by_prefix.insert((file, String::new()), reader.writer);
     }
-    reader.set_home(name);
+    reader.set_own_server(name);
 }
 
 /// Records a restart in each group that the writer has led. Returns true if there is one.
-fn restarts(reader: &mut LogReader) -> bool {
-    let led = reader.origins.get_mut(reader.origin).map(|writer| core::mem::take(&mut writer.led)).unwrap_or_default();
+fn record_restarts(reader: &mut LogReader) -> bool {
+    let led = reader.writers.get_mut(reader.writer).map(|writer| core::mem::take(&mut writer.led)).unwrap_or_default();
     for (group, name) in &led {
         reader.group = *group;
-        reader.try_record_early(name, Event::Restart);
+        reader.try_record_unsynced(name, Event::Restart);
     }
     !led.is_empty()
 }
 
-/// Records an event of the writer.
+/// Records an event of the writer, and remembers a leadership for [`record_restarts`].
 fn try_record_own(name: &str, event: Event, reader: &mut LogReader) -> bool {
-    if let (Event::Leads(_), Some(writer)) = (&event, reader.origins.get_mut(reader.origin)) {
+    if let (Event::Leads(_), Some(writer)) = (&event, reader.writers.get_mut(reader.writer)) {
         writer.led.insert((reader.group, name.into()));
     }
-    reader.try_record_early(name, event)
+    reader.try_record_unsynced(name, event)
 }
 
-fn of_raft(id: &str, message: &str, reader: &mut LogReader) -> bool {
-    let number = |label| term_after(message, label);
+fn read_raft_message(id: &str, message: &str, reader: &mut LogReader) -> bool {
+    let term_at = |label| term_after(message, label);
     match message {
-        "Switching to candidate" => reader.try_record_early(id, Event::Campaigns(Term(0))),
-        "Switching to follower" => reader.try_record_early(id, Event::Follows),
+        // The line has no term. The vote request that follows has it.
+        "Switching to candidate" => reader.try_record_unsynced(id, Event::Campaigns(Term(0))),
+        "Switching to follower" => reader.try_record_unsynced(id, Event::Follows),
         "Switching to leader" => {
             let term = reader.candidacy_term(id);
             try_record_own(id, Event::Leads(term), reader)
         }
         _ if message.starts_with("Sending out voteRequest") => {
-            let (Some(term), Some(own)) = (number("{term:"), reader.server(id)) else { return false };
+            let (Some(term), Some(own)) = (term_at("{term:"), reader.server(id)) else { return false };
             reader.record_candidacy(id, term);
-            reader.try_record_early(id, Event::Vote(term, own))
+            reader.try_record_unsynced(id, Event::Vote(term, own))
         }
         _ if message.starts_with("Received a voteRequest") => {
             let candidate = message.split_once("candidate:").and_then(|(_, rest)| rest.split([' ', '}']).next());
-            let (Some(term), Some(candidate)) = (number("{term:"), candidate) else { return false };
+            let (Some(term), Some(candidate)) = (term_at("{term:"), candidate) else { return false };
             reader.join_peers(id, candidate);
             reader.try_record(candidate, Event::Campaigns(term), Basis::Sent)
         }
         _ if message.contains("detected higher term: ") => {
-            number("detected higher term: ").is_some_and(|term| reader.try_record_early(id, Event::Term(term)))
+            term_at("detected higher term: ").is_some_and(|term| reader.try_record_unsynced(id, Event::Term(term)))
         }
         _ => false,
     }

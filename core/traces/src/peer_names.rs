@@ -1,7 +1,7 @@
 //! The other server that a line about a problem names.
 
-/// Words before the other server of a line. A server's name is better than its address.
-const PEERS: [&str; 14] = [
+/// Words before the other server of a line, the best first: a server's name is better than its address.
+const LABELS: [&str; 14] = [
     "peer-id-from\":\"",
     "peer-id\":\"",
     "remote-member-id\":\"",
@@ -29,20 +29,30 @@ pub(crate) fn all(line: &str) -> impl Iterator<Item = &str> {
     let line = if line.contains("the member has been permanently removed") { "" } else { line };
     // A list of all members singles out none of them.
     let line = line.split_once("[{").map_or(line, |(before, _)| before);
-    PEERS.iter().filter_map(move |label| {
-        let name = line.split_once(label)?.1.split([' ', '"', ',', '}', ')', '\\']).next()?.trim_end_matches(':');
-        // In `peer became inactive`, a word follows the label.
-        let is_word = label.ends_with([' ', '>']) && !label.starts_with('{') && !name.contains(char::is_numeric);
-        // The text before `->` is the writer's own address.
-        let is_other = !name.contains("->") && writer(line) != Some(name);
-        (!name.is_empty() && !is_word && is_other).then_some(name)
-    })
+    LABELS.iter().filter_map(move |label| name_after(line, label))
 }
 
-/// Returns true if a line names a peer. A route of NATS from another machine comes from any port.
+fn name_after<'a>(line: &'a str, label: &str) -> Option<&'a str> {
+    let (_, rest) = line.split_once(label)?;
+    let name = rest.split([' ', '"', ',', '}', ')', '\\']).next()?.trim_end_matches(':');
+
+    // In a sentence a name needs a digit, or `peer became inactive` would name the peer `became`.
+    let is_in_sentence = label.ends_with([' ', '>']) && !label.starts_with('{');
+    let is_plain_word = is_in_sentence && !name.contains(char::is_numeric);
+    // The text before `->` is the writer's own address.
+    let is_writer = name.contains("->") || writer(line) == Some(name);
+    (!name.is_empty() && !is_plain_word && !is_writer).then_some(name)
+}
+
+/// Returns true if a line has the name of a peer as a whole word.
 pub(crate) fn is_in(line: &str, peer: &str) -> bool {
+    // A route of NATS (`rid`) from another machine comes from any port, so only its host counts.
     let is_local = ["127.", "localhost", "[::1]"].iter().any(|start| peer.starts_with(start));
-    let name = peer.rsplit_once(':').filter(|_| !is_local && line.contains(" - rid:")).map_or(peer, |(host, _)| host);
+    let name = match peer.rsplit_once(':') {
+        Some((host, _)) if !is_local && line.contains(" - rid:") => host,
+        _ => peer,
+    };
+
     let is_part = |letter: char| letter.is_alphanumeric() || ".-".contains(letter);
     line.match_indices(name)
         .any(|(at, _)| !line[..at].ends_with(is_part) && !line[at + name.len()..].starts_with(is_part))

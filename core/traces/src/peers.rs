@@ -5,7 +5,7 @@ use alloc::collections::BTreeMap;
 
 use raft_core::ServerId;
 
-/// The known connections between servers, for each Raft group.
+/// A union-find structure for each Raft group. It maps a group and a server to the parent of this server.
 #[derive(Debug, Default)]
 pub(crate) struct Peers(BTreeMap<(u32, ServerId), ServerId>);
 
@@ -20,7 +20,7 @@ impl Peers {
 
     /// Records that two servers belong to one cluster.
     pub(crate) fn join(&mut self, group: u32, first: ServerId, second: ServerId) {
-        let (first, second) = (self.first_of(group, first), self.first_of(group, second));
+        let (first, second) = (self.root(group, first), self.root(group, second));
         if first != second {
             self.0.insert((group, first), second);
         }
@@ -28,11 +28,11 @@ impl Peers {
 
     /// Returns true if lines connect two servers.
     pub(crate) fn are_joined(&self, group: u32, first: ServerId, second: ServerId) -> bool {
-        self.first_of(group, first) == self.first_of(group, second)
+        self.root(group, first) == self.root(group, second)
     }
 
     /// Returns the server that stands for all servers of its cluster.
-    fn first_of(&self, group: u32, mut server: ServerId) -> ServerId {
+    fn root(&self, group: u32, mut server: ServerId) -> ServerId {
         while let Some(next) = self.0.get(&(group, server)) {
             server = *next;
         }

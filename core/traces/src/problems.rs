@@ -1,10 +1,12 @@
 //! The known problems of real servers, and the exact phrases by which a line of a log names one. The check of a log and
 //! the search of the library use this table.
 //!
-//! The rows are TOML files in the folder `problems` of this crate, whose README describes their fields.
+//! The rows are TOML files in the folder `problems` of this crate, whose README describes their fields. A row is a
+//! problem or a *clue*, which only serves the conditions of other rows. A line shows a problem if it has one of its
+//! phrases, or if it is an *anchor*: a line of another row whose surrounding lines meet the problem's conditions.
 //!
-//! The order of the table gives way to the order of the lines: a problem that has ended, only follows another one, or
-//! concerns no server of the cluster comes last.
+//! The table lists causes before their effects, and results keep this order. But a problem comes last if the log shows
+//! that it has ended, only follows another one, or concerns no server of the cluster.
 
 mod advice;
 mod clues;
@@ -16,7 +18,7 @@ mod repeats;
 mod stack_traces;
 
 pub use advice::{Advice, RecoveryGuide};
-pub(crate) use evidence::LogEvidence;
+pub(crate) use evidence::{FileLine, LogEvidence};
 pub use phrases::{LogDiagnosis, Phrases};
 pub(crate) use repeats::Explained;
 

@@ -1,4 +1,8 @@
 //! The reader that hands each line to its format, and collects the facts.
+//!
+//! A line loses the prefix of its log collector, and is then tried as a line of a test runner, a row of a table,
+//! objects, and a sentence. Its *writer* is the program that printed it, and its *run* the test that it belongs to.
+//! Lines count from 1 through all files, until [`LogReader::merge`] numbers them in the order of time.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -7,68 +11,71 @@ use alloc::vec::Vec;
 
 use raft_core::{ServerId, Term};
 
+use super::facts::NO_GROUP;
 use super::names::ServerNames;
+use super::objects::OpenObject;
 use super::peers::Peers;
 use super::problems::Sign;
 use super::tidy::tidy;
 use super::writers::LogFile;
 use super::{
     Basis, Clock, Event, Fact, Format, LogWriter, MOST_LINES, MOST_NUMBER, MOST_SERVERS, Moment, TraceError, etcd,
-    groups, hashicorp, lines, maelstrom, nats, origin, records, runner, signals, text, time_stamps,
+    groups, hashicorp, lines, maelstrom, nats, prefixes, records, runner, signals, text, time_stamps,
 };
 
-/// The number of stored examples of unknown lines.
-const EXAMPLES: usize = 3;
+const MAX_UNKNOWN_EXAMPLES: usize = 3;
 
 /// The common state of the readers for all formats.
 #[derive(Default)]
 pub(crate) struct LogReader {
-    pub names: ServerNames,
+    pub chosen_format: Option<Format>,
+    /// The server of the lines that name none, according to the caller or the name of the file.
+    pub default_server: Option<String>,
+
+    // The current line.
+    pub line_number: u64,
+    pub group: u32,
+    pub run: u32,
+    /// An index into `writers`.
+    pub writer: usize,
+    /// The time stamp of the object in which the line is wrapped.
+    pub object_stamp: Option<time_stamps::TimeStamp>,
+    pub open_object: Option<OpenObject>,
+
+    // The content of the lines so far.
     pub facts: Vec<Fact>,
-    /// The facts with which another cluster starts, in order and each once. They are complete after the last line.
-    pub borders: Vec<usize>,
-    /// The Raft groups and lines at which another cluster may start.
-    pub possible: Vec<(u32, u64)>,
-    /// The Raft groups by name. Group 0 has no name.
+    pub names: ServerNames,
+    /// The servers that belong to one cluster.
+    pub peers: Peers,
+    pub servers_with_entries: BTreeSet<ServerId>,
+    /// The numbers of the Raft groups, from 1.
     pub groups: BTreeMap<String, u32>,
     /// The groups that are all servers of a program, such as Consul.
     pub programs: BTreeSet<u32>,
-    /// The Raft group and the run of the current line.
-    pub group: u32,
-    pub run: u32,
-    /// The number of the current line.
-    pub number: u64,
-    /// The number of lines without facts.
-    pub passed: u64,
-    /// The number of facts for each format.
+    pub files: Vec<LogFile>,
+    pub writers: Vec<LogWriter>,
+    /// The writer of each file and prefix, which can be empty.
+    pub writers_by_prefix: BTreeMap<(usize, String), usize>,
+
+    // The counts and examples for the report.
+    /// The number of lines and objects with facts in each format.
     pub events: BTreeMap<Format, u64>,
-    /// The format, if the caller chose one.
-    pub only: Option<Format>,
-    /// The server whose lines contain no name.
-    pub home: Option<String>,
-    /// The programs that wrote the log, and the one of the current line.
-    pub origins: Vec<LogWriter>,
-    pub by_prefix: BTreeMap<(usize, String), usize>,
-    pub origin: usize,
-    /// The time stamp in a field of the current object.
-    pub stamped: Option<time_stamps::TimeStamp>,
-    /// The servers that belong to one cluster.
-    pub peers: Peers,
-    /// The files with their clocks.
-    pub sources: Vec<LogFile>,
+    pub skipped_lines: u64,
+    pub first_cut_line: Option<u64>,
+    /// The first lines that could not be read, with their numbers.
+    pub unknown_examples: Vec<(u64, String)>,
+    pub has_too_many_servers: bool,
+
+    // `end` fills these after the last line.
+    /// The indexes of the facts with which another cluster starts, in order and each once.
+    pub borders: Vec<usize>,
+    /// The Raft groups and lines at which another cluster may start.
+    pub possible_borders: Vec<(u32, u64)>,
+    /// The clock of each file, if the log was merged.
     pub clocks: Vec<Clock>,
-    /// For several servers, the file and line for each line of the merged log.
-    pub places: Vec<(usize, u64)>,
-    /// An object that continues on the next lines, and the line of its start.
-    pub open: Option<(u64, String)>,
-    /// The first line that is cut.
-    pub cut: Option<u64>,
-    /// The first lines that could not be read.
-    pub unknown: Vec<(u64, String)>,
-    /// True if the log has too many servers.
-    pub crowded: bool,
-    /// The servers with facts about their logs.
-    pub logged: BTreeSet<ServerId>,
+    /// The file and the original number of each line, if the log was merged.
+    pub merged_lines: Vec<(usize, u64)>,
+
     // Each format keeps its own state between lines.
     pub lines: lines::LinesState,
     pub maelstrom: maelstrom::MaelstromState,
@@ -79,31 +86,31 @@ pub(crate) struct LogReader {
 }
 
 impl LogReader {
+    /// Reads the next line, with its line end, of the file that [`Self::begin_file`] has begun.
     pub(crate) fn next_line(&mut self, line: &str, etcd: &mut Option<etcd::InteractionTest>) -> Result<(), TraceError> {
-        self.number += 1;
-        if self.number > MOST_LINES {
+        self.line_number += 1;
+        if self.line_number > MOST_LINES {
             return Err(self.error(format!("a log has at most {MOST_LINES} lines")));
         }
-        let (facts, signals) =
-            (self.facts.len(), self.server_log.signals.len() - usize::from(self.server_log.has_undated_stop));
-        self.stamped = None;
+
+        let first_fact = self.facts.len();
+        // A stop without a time stamp on the previous line gets the time of this line.
+        let first_signal = self.server_log.signals.len() - usize::from(self.server_log.has_undated_stop);
+        self.object_stamp = None;
         match etcd {
             Some(etcd) => etcd.read(line, self)?,
-            None => self.line(line, 0)?,
+            None => self.read_line(line, 0)?,
         }
-        if (facts, signals) != (self.facts.len(), self.server_log.signals.len()) {
-            self.stamp(line, facts, signals);
+        if self.facts.len() > first_fact || self.server_log.signals.len() > first_signal {
+            self.stamp(line, first_fact, first_signal);
         }
-        let stops = self
-            .server_log
-            .signals
-            .last()
-            .is_some_and(|last| last.line == self.number && last.problem.sign == Sign::Stops);
-        self.server_log.has_undated_stop = stops && self.stamped.or(time_stamps::stamp(line)).is_none();
+
+        let last_signal = self.server_log.signals.last();
+        let is_stop = last_signal.is_some_and(|last| last.line == self.line_number && last.problem.sign == Sign::Stops);
+        self.server_log.has_undated_stop = is_stop && self.object_stamp.or(time_stamps::stamp(line)).is_none();
         Ok(())
     }
 
-    /// Records a candidacy in a term.
     pub(crate) fn record_candidacy(&mut self, name: &str, term: Term) {
         self.server_log.candidates.insert((self.group, name.to_string()), term);
     }
@@ -114,11 +121,12 @@ impl LogReader {
     }
 
     pub(crate) fn error(&self, what: impl Into<String>) -> TraceError {
-        TraceError::new(self.number, what)
+        TraceError::new(self.line_number, what)
     }
 
-    pub(crate) fn wants(&self, format: Format) -> bool {
-        self.only.is_none_or(|only| only == format || only == Format::Dslogs && format == Format::Text)
+    /// Returns true unless the caller chose another format. One reader serves both `Text` and `Dslogs`.
+    pub(crate) fn accepts(&self, format: Format) -> bool {
+        self.chosen_format.is_none_or(|chosen| chosen == format || (chosen == Format::Dslogs && format == Format::Text))
     }
 
     /// Returns the format with the most facts.
@@ -126,113 +134,130 @@ impl LogReader {
         self.events.iter().max_by_key(|(_, count)| **count).map(|(format, _)| *format)
     }
 
-    /// Reads a line, or the line that is wrapped in it.
-    pub(crate) fn line(&mut self, raw: &str, depth: usize) -> Result<(), TraceError> {
-        let line = &*tidy(raw);
-        let origin = origin::split(line);
-        let line = origin.line;
-        if depth == 0 || origin.name.is_some() {
-            self.set_writer(origin.name);
-        }
-        if let Some(job) = origin.job.filter(|job| self.runner.job.as_deref() != Some(job)) {
-            self.runner.job = Some(job.to_string());
-            self.begin_cluster();
-        }
+    /// Returns true if real servers wrote the log. An excerpt can consist of lines of etcd's raft library alone.
+    pub(crate) fn is_of_real_servers(&self) -> bool {
+        self.server_log.is_server || self.format() == Some(Format::EtcdServer)
+    }
+
+    /// Reads a line that is wrapped in `depth` objects. A line of the file itself has depth 0.
+    pub(crate) fn read_line(&mut self, raw: &str, depth: usize) -> Result<(), TraceError> {
+        let tidied = tidy(raw);
+        let line = self.read_prefixes(&tidied, depth);
         if depth == 0 {
-            self.group = 0;
-            // The logs of real servers have other keys first.
+            self.group = NO_GROUP;
+            // A line in the format of this project needs no search for the problems of real servers.
             if !line.starts_with("{\"server\":") {
                 signals::read(line, self);
             }
         }
-        if let Some((number, open)) = self.open.take()
-            && self.continues(number, open, line)?
+
+        if let Some(open) = self.open_object.take()
+            && self.continue_object(open, line)?
         {
             return Ok(());
         }
-        if line.is_empty() {
+        if line.is_empty() || runner::read(line, self) {
             return Ok(());
         }
-        let is_object = line.starts_with('{');
-        if !is_object && runner::is_parallel(line) {
-            self.runner.parallel.get_or_insert(self.number);
+
+        if !line.starts_with('{')
+            && let Some(label) = groups::possible_name(line)
+        {
+            self.text.labels.insert(self.line_number, label.into());
         }
-        if !is_object && runner::is_border(line) {
-            self.begin_cluster();
-            (self.passed, self.runner.tests) = (self.passed + 1, self.runner.tests + 1);
-            return Ok(());
-        }
-        if !is_object && let Some(label) = groups::label(line) {
-            self.text.labels.insert(self.number, label.into());
-        }
-        if self.is_understood(line, depth)? {
-            return Ok(());
-        }
-        if self.open.is_none() && depth == 0 {
-            if !is_object && runner::may_begin(line) {
-                self.runner.headings.push(self.number);
-            }
-            self.passed += 1;
-            if self.unknown.len() < EXAMPLES {
-                self.unknown.push((self.number, raft_sim_scenario::characters::shown(line)));
-            }
+        let is_understood = self.read_facts(line, depth)?;
+        if !is_understood && self.open_object.is_none() && depth == 0 {
+            self.skip_unknown(line);
         }
         Ok(())
     }
 
-    pub(crate) fn is_understood(&mut self, line: &str, depth: usize) -> Result<bool, TraceError> {
-        if self.wants(Format::Lines) {
-            if let Some(table) = self.lines.table.take() {
-                let said = lines::row(line, &table, self)?;
-                self.lines.table = Some(table);
-                return Ok(said && self.count_fact(Format::Lines));
-            }
-            if self.facts.is_empty() && !line.contains('{') {
-                self.lines.table = lines::columns(line);
-                if self.lines.table.is_some() {
-                    return Ok(true);
-                }
-            }
+    /// Takes the writer and the CI job from the prefixes of a line, and returns the rest.
+    fn read_prefixes<'a>(&mut self, line: &'a str, depth: usize) -> &'a str {
+        let prefixed = prefixes::split(line);
+        // A wrapped line without a prefix keeps the writer of its wrapper.
+        if depth == 0 || prefixed.name.is_some() {
+            self.set_writer(prefixed.name);
         }
-        if self.objects(line, depth)? {
+        if let Some(job) = prefixed.job.filter(|job| self.runner.job.as_deref() != Some(job)) {
+            self.runner.job = Some(job.to_string());
+            self.begin_cluster();
+        }
+        prefixed.line
+    }
+
+    fn skip_unknown(&mut self, line: &str) {
+        if !line.starts_with('{') && runner::may_begin(line) {
+            self.runner.headings.push(self.line_number);
+        }
+        self.skipped_lines += 1;
+        if self.unknown_examples.len() < MAX_UNKNOWN_EXAMPLES {
+            self.unknown_examples.push((self.line_number, raft_sim_scenario::characters::shown(line)));
+        }
+    }
+
+    /// Returns true if the line contains a fact, or is the header of a table.
+    fn read_facts(&mut self, line: &str, depth: usize) -> Result<bool, TraceError> {
+        if let Some(table) = self.lines.table.take() {
+            let has_fact = table.read_row(line, self)?;
+            self.lines.table = Some(table);
+            return Ok(self.count_event(has_fact.then_some(Format::Lines)));
+        }
+        let can_be_header = self.accepts(Format::Lines) && self.facts.is_empty() && !line.contains('{');
+        if can_be_header && let Some(table) = lines::Table::of_header(line) {
+            self.lines.table = Some(table);
             return Ok(true);
         }
-        if self.open.is_some() {
+
+        if self.read_objects(line, depth)? {
+            return Ok(true);
+        }
+        if self.open_object.is_some() {
             return Ok(false);
         }
-        Ok(self.sentence(line).is_some_and(|format| self.count_fact(format)))
+
+        let format = self.read_sentence(line);
+        Ok(self.count_event(format))
     }
 
     /// Reads a sentence of a program: a line, or the message of an object with its fields. Returns the format if it
     /// contains a fact.
-    pub(crate) fn sentence(&mut self, line: &str) -> Option<Format> {
+    pub(crate) fn read_sentence(&mut self, line: &str) -> Option<Format> {
         if !text::may_have_fact(line) {
             return None;
         }
-        if self.server_log.is_server && self.wants(Format::Hashicorp) && hashicorp::read(line, self) {
+
+        if self.server_log.is_server && self.accepts(Format::Hashicorp) && hashicorp::read(line, self) {
             return Some(Format::Hashicorp);
         }
-        if self.server_log.is_server && self.wants(Format::Nats) && nats::read(line, self) {
+        if self.server_log.is_server && self.accepts(Format::Nats) && nats::read(line, self) {
             return Some(Format::Nats);
         }
         // etcd has one Raft group, and its lines about members and clusters are no sentences about votes.
-        if self.wants(Format::EtcdServer) && records::is_of_server(line) {
+        if self.accepts(Format::EtcdServer) && records::is_of_server(line) {
             return records::read(line, self).then_some(Format::EtcdServer);
         }
-        let grouped = groups::find(line);
-        if let Some(grouped) = &grouped {
-            self.set_group(&grouped.name);
-        }
-        let line = grouped.as_ref().map_or(line, |grouped| &grouped.line);
-        if self.wants(Format::EtcdServer) && records::read(line, self) {
+
+        let Some(grouped) = groups::find(line) else { return self.read_sentence_without_group(line) };
+        self.set_group(&grouped.name);
+        self.read_sentence_without_group(&grouped.line)
+    }
+
+    /// Tries the formats that systems with many Raft groups use. The name of the group is already removed.
+    fn read_sentence_without_group(&mut self, line: &str) -> Option<Format> {
+        if self.accepts(Format::EtcdServer) && records::read(line, self) {
             return Some(Format::EtcdServer);
         }
         // TiKV names the replica, and not the server.
-        let reads = self.wants(Format::Text) && !line.contains("[raft_id=") && text::read(line, self);
-        reads.then(|| if text::is_dslog(line) { Format::Dslogs } else { Format::Text })
+        if self.accepts(Format::Text) && !line.contains("[raft_id=") && text::read(line, self) {
+            return Some(if text::is_dslog(line) { Format::Dslogs } else { Format::Text });
+        }
+        None
     }
 
-    pub(crate) fn count_fact(&mut self, format: Format) -> bool {
+    /// Counts an event for the format that has found a fact. Returns false if none has.
+    pub(crate) fn count_event(&mut self, format: Option<Format>) -> bool {
+        let Some(format) = format else { return false };
         *self.events.entry(format).or_default() += 1;
         true
     }
@@ -244,11 +269,12 @@ impl LogReader {
 
     /// Sets the Raft group of the line.
     pub(crate) fn set_group(&mut self, name: &str) {
-        let next = self.groups.len() as u32 + 1;
-        self.group = self.groups.get(name).copied().unwrap_or_else(|| {
-            self.groups.insert(name.to_string(), next);
-            next
-        });
+        if let Some(known) = self.groups.get(name) {
+            self.group = *known;
+        } else {
+            self.group = self.groups.len() as u32 + 1;
+            self.groups.insert(name.to_string(), self.group);
+        }
     }
 
     /// Sets the program that writes the line as its Raft group.
@@ -264,10 +290,10 @@ impl LogReader {
         }
     }
 
-    /// Returns the server with a name; `None` if there are too many servers.
+    /// Returns the server with a name, and adds it if it is new. `None` if there are too many servers.
     pub(crate) fn server(&mut self, name: &str) -> Option<ServerId> {
-        let known = self.names.find(name);
-        self.crowded |= known.is_none();
+        let known = self.names.find_or_add(name);
+        self.has_too_many_servers |= known.is_none();
         known
     }
 
@@ -277,51 +303,56 @@ impl LogReader {
 
     pub(crate) fn record(&mut self, server: ServerId, event: Event, basis: Basis) {
         if matches!(event, Event::Append(..) | Event::Snapshot(_)) {
-            self.logged.insert(server);
+            self.servers_with_entries.insert(server);
         }
         match event {
             Event::Vote(_, to) => self.peers.join(self.group, server, to),
             // The format of this project is for one cluster.
-            _ if basis == Basis::Said => self.peers.join_all(self.group, server),
+            _ if basis == Basis::Stated => self.peers.join_all(self.group, server),
             _ => {}
         }
-        let (line, group, run, origin) = (self.number, self.group, self.run, self.origin);
+
         self.facts.push(Fact {
-            line,
+            line: self.line_number,
             server,
             event,
             basis,
-            group,
-            run,
-            at: Moment::default(),
+            group: self.group,
+            run: self.run,
+            writer: self.writer,
+            // `stamp` sets these after the whole line is read.
+            at: Moment::UNKNOWN,
             slack: 0,
-            source: 0,
-            origin,
+            file: 0,
         });
     }
 
-    /// Records an event of a server. Returns false if this is not possible.
+    /// Records an event of a server. Returns false if there are too many servers, or the term is too high.
     pub(crate) fn try_record(&mut self, name: &str, event: Event, basis: Basis) -> bool {
-        let is_too_high = matches!(&event, Event::Term(term) | Event::Vote(term, _) | Event::Leads(Some(term)) | Event::Mentions(term) if term.0 > MOST_NUMBER);
-        let server = self.server(name).filter(|_| !is_too_high);
-        if let Some(server) = server {
-            self.record(server, event, basis);
+        let Some(server) = self.server(name) else { return false };
+        if let Event::Term(term) | Event::Vote(term, _) | Event::Leads(Some(term)) | Event::Mentions(term) = event
+            && term.0 > MOST_NUMBER
+        {
+            return false;
         }
-        server.is_some()
+
+        self.record(server, event, basis);
+        true
     }
 
     /// Records the vote of a server for a candidate. Returns false if this is not possible.
     pub(crate) fn try_record_vote(&mut self, voter: &str, term: Term, candidate: &str, basis: Basis) -> bool {
-        self.server(candidate).is_some_and(|to| self.try_record(voter, Event::Vote(term, to), basis))
+        let Some(candidate) = self.server(candidate) else { return false };
+        self.try_record(voter, Event::Vote(term, candidate), basis)
     }
 
     /// Records an event of a server that may not be on its disk yet.
-    pub(crate) fn try_record_early(&mut self, name: &str, event: Event) -> bool {
-        self.try_record(name, event, Basis::Early)
+    pub(crate) fn try_record_unsynced(&mut self, name: &str, event: Event) -> bool {
+        self.try_record(name, event, Basis::Unsynced)
     }
 
-    /// Returns a valid term or index.
-    pub(crate) fn number(&self, what: &str, number: u64) -> Result<u64, TraceError> {
+    /// Refuses a term or an index that is too high.
+    pub(crate) fn check_number(&self, what: &str, number: u64) -> Result<u64, TraceError> {
         if number <= MOST_NUMBER {
             return Ok(number);
         }

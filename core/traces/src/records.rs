@@ -10,15 +10,20 @@ use raft_sim_scenario::value::Value;
 use super::tidy::leading_digits;
 use super::{Basis, Event, LogReader};
 
+/// The fields of a structured line that are not appended to its message.
+const SKIPPED_FIELDS: [&str; 9] =
+    ["msg", "message", "@message", "ts", "time", "level", "caller", "timestamp", "@timestamp"];
+const MAX_FIELD_BYTES: usize = 39;
+
 /// Returns the message of a structured log line with its plain fields: `became leader node=1 term=3`.
 pub(crate) fn sentence(value: &Value<'_>) -> Option<String> {
     let Value::Map(fields) = value else { return None };
     let message = value.any(&["msg", "message"])?.text()?;
+
     let mut out = String::from(&*message);
     for (name, value) in fields {
-        let passed = ["msg", "message", "@message", "ts", "time", "level", "caller", "timestamp", "@timestamp"];
-        if !passed.iter().any(|other| name.eq_ignore_ascii_case(other))
-            && let Some(value) = value.text().filter(|value| value.len() < 40)
+        if !SKIPPED_FIELDS.iter().any(|other| name.eq_ignore_ascii_case(other))
+            && let Some(value) = value.text().filter(|value| value.len() <= MAX_FIELD_BYTES)
         {
             out.push_str(&format!(" {name}={value}"));
         }
@@ -42,69 +47,117 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         reader.names.rename(id, name);
         return false;
     }
-    let restarted = field(line, "local-member-id=").filter(|_| line.starts_with("restarting local member"));
+
+    let restarted = if line.starts_with("restarting local member") { field(line, "local-member-id=") } else { None };
     if let Some(id) = restarted.or_else(|| field(line, "etcdserver: restarting member ")) {
-        return reader.try_record_early(id, Event::Restart);
+        return reader.try_record_unsynced(id, Event::Restart);
     }
-    // `raft: 8e9e… became leader at term 2` has words before it.
-    let Some(term) = line.rfind(" at term ").or_else(|| line.find("newRaft ")) else { return false };
-    let number = line[term..].strip_prefix(" at term ").map_or("", leading_digits);
-    let end = term + if number.is_empty() { line.len() - term } else { " at term ".len() + number.len() };
-    let words = || line[..end].split_whitespace().map(|word| word.trim_start_matches(['[', '"']));
-    let term = || number.parse().ok().map(Term);
-    let mut before = "";
-    let mut all = words();
-    while let Some(word) = all.next() {
-        match word {
-            "became" if is_id(before) || peer(line).is_some() => {
-                let before = if is_id(before) { before } else { peer(line).unwrap_or_default() };
-                let (Some(role), Some(term)) = (all.next(), term()) else { return false };
-                let event = match role {
-                    "leader" => Event::Leads(Some(term)),
-                    "follower" => Event::Term(term),
-                    "candidate" => return reader.try_record_vote(before, term, before, Basis::Early),
-                    // The server is still in the previous term.
-                    "pre-candidate" => Event::Campaigns(term.next()),
-                    _ => return false,
-                };
-                return reader.try_record_early(before, event)
-                    && (role != "follower" || reader.try_record_early(before, Event::Follows));
-            }
-            // `8e9e… [logterm: 1, index: 3, vote: 0] cast MsgVote for 91bc… [logterm: 1, index: 3] at term 2`
-            "cast" | "voted" => {
-                let plain = word == "voted" || all.next().is_some_and(|kind| kind == "MsgVote" || kind == "vote");
-                let to = all.find(|word| *word != "for").filter(|to| plain && is_id(to));
-                let voter = words().take_while(|word| !word.starts_with("logterm")).last().filter(|voter| is_id(voter));
-                let (Some(to), Some(voter), Some(term)) = (to, voter, term()) else { return false };
-                return reader.try_record_vote(voter, term, to, Basis::Early);
-            }
-            // `raft.node: 8e9e… elected leader 91bc… at term 2`: the server received a message from that leader.
-            "elected" | "changed" if is_id(before) => {
-                let leader = words().rev().nth(3).filter(|leader| is_id(leader));
-                let (Some(leader), Some(term)) = (leader, term()) else { return false };
-                reader.join_peers(before, leader);
-                return reader.try_record(leader, Event::Leads(Some(term)), Basis::Sent);
-            }
-            "is" if is_id(before) && all.next() == Some("starting") => {
-                return term().is_some_and(|term| reader.try_record_early(before, Event::Campaigns(term.next())));
-            }
-            // `91bc… received MsgVoteResp from 8e9e… at term 2`
-            "received" if is_id(before) && matches!(all.next(), Some("MsgVoteResp" | "vote")) => {
-                let voter = all.nth(1).filter(|voter| is_id(voter) && *voter != before);
-                let (Some(voter), Some(term), Some(to)) = (voter, term(), reader.server(before)) else { return false };
-                return reader.try_record(voter, Event::Vote(term, to), Basis::Sent);
-            }
-            // `newRaft 8e9e… [peers: [], term: 2, commit: 4, …]`
-            "newRaft" => return all.next().is_some_and(|id| is_id(id) && reader.try_record_early(id, Event::Restart)),
-            _ => before = word,
-        }
-    }
-    false
+
+    let Some(message) = LibraryMessage::of(line) else { return false };
+    message.read(reader)
 }
 
-/// Returns the server of a line that names its replica in a region of TiKV.
-fn peer(line: &str) -> Option<&str> {
-    field(line, "[raft_id=")
+/// A message of the raft library: `SERVER VERB … at term 2`. A logger can put any words before it.
+///
+/// Its `read` methods return true if they have recorded a fact.
+struct LibraryMessage<'a> {
+    /// The line up to the end of the term.
+    text: &'a str,
+    term: Option<Term>,
+    /// The server in a line of TiKV, which names it in a field and not before the verb.
+    replica: Option<&'a str>,
+}
+
+impl<'a> LibraryMessage<'a> {
+    fn of(line: &'a str) -> Option<LibraryMessage<'a>> {
+        let after_label = match line.rsplit_once(" at term ") {
+            Some((_, rest)) => rest,
+            None if line.contains("newRaft ") => "",
+            None => return None,
+        };
+        let digits = leading_digits(after_label);
+        let text = if digits.is_empty() { line } else { &line[..line.len() - after_label.len() + digits.len()] };
+        Some(LibraryMessage { text, term: digits.parse().ok().map(Term), replica: field(line, "[raft_id=") })
+    }
+
+    fn words(&self) -> impl DoubleEndedIterator<Item = &'a str> {
+        self.text.split_whitespace().map(|word| word.trim_start_matches(['[', '"']))
+    }
+
+    /// Looks for the first known verb.
+    fn read(&self, reader: &mut LogReader) -> bool {
+        let mut words = self.words();
+        // The previous word, if it is the id of a server.
+        let mut subject = None;
+        while let Some(word) = words.next() {
+            if word == "became" {
+                subject = subject.or(self.replica);
+            }
+
+            return match (subject, word) {
+                (Some(server), "became") => self.read_role(server, words.next(), reader),
+                (_, "cast") => matches!(words.next(), Some("MsgVote" | "vote")) && self.read_vote(words, reader),
+                (_, "voted") => self.read_vote(words, reader),
+                (Some(server), "elected" | "changed") => self.read_leader(server, reader),
+                // `8e9e… is starting a new election at term 1` names the term before the election.
+                (Some(server), "is") if words.next() == Some("starting") => {
+                    self.term.is_some_and(|term| reader.try_record_unsynced(server, Event::Campaigns(term.next())))
+                }
+                (Some(server), "received") if matches!(words.next(), Some("MsgVoteResp" | "vote")) => {
+                    self.read_vote_reply(server, words.nth(1), reader)
+                }
+                // `newRaft 8e9e… [peers: [], term: 2, commit: 4, …]`
+                (_, "newRaft") => {
+                    words.next().is_some_and(|id| is_id(id) && reader.try_record_unsynced(id, Event::Restart))
+                }
+                _ => {
+                    subject = is_id(word).then_some(word);
+                    continue;
+                }
+            };
+        }
+        false
+    }
+
+    /// Reads `8e9e… became leader at term 2`.
+    fn read_role(&self, server: &str, role: Option<&str>, reader: &mut LogReader) -> bool {
+        let (Some(role), Some(term)) = (role, self.term) else { return false };
+        match role {
+            "leader" => reader.try_record_unsynced(server, Event::Leads(Some(term))),
+            "follower" => {
+                reader.try_record_unsynced(server, Event::Term(term))
+                    && reader.try_record_unsynced(server, Event::Follows)
+            }
+            "candidate" => reader.try_record_vote(server, term, server, Basis::Unsynced),
+            // The server is still in the previous term.
+            "pre-candidate" => reader.try_record_unsynced(server, Event::Campaigns(term.next())),
+            _ => false,
+        }
+    }
+
+    /// Reads `8e9e… [logterm: 1, index: 3, vote: 0] cast MsgVote for 91bc… at term 2`. `rest` starts at `for`.
+    fn read_vote(&self, mut rest: impl Iterator<Item = &'a str>, reader: &mut LogReader) -> bool {
+        let candidate = rest.find(|word| *word != "for");
+        let voter = self.words().take_while(|word| !word.starts_with("logterm")).last();
+        let (Some(voter), Some(candidate), Some(term)) = (voter, candidate, self.term) else { return false };
+        is_id(voter) && is_id(candidate) && reader.try_record_vote(voter, term, candidate, Basis::Unsynced)
+    }
+
+    /// Reads `raft.node: 8e9e… elected leader 91bc… at term 2`: the server has received a message from that leader.
+    fn read_leader(&self, server: &str, reader: &mut LogReader) -> bool {
+        // The last three words are `at term 2`.
+        let leader = self.words().rev().nth(3).filter(|leader| is_id(leader));
+        let (Some(leader), Some(term)) = (leader, self.term) else { return false };
+        reader.join_peers(server, leader);
+        reader.try_record(leader, Event::Leads(Some(term)), Basis::Sent)
+    }
+
+    /// Reads `91bc… received MsgVoteResp from 8e9e… at term 2`.
+    fn read_vote_reply(&self, candidate: &str, voter: Option<&str>, reader: &mut LogReader) -> bool {
+        let Some(candidate_id) = reader.server(candidate) else { return false };
+        let (Some(voter), Some(term)) = (voter, self.term) else { return false };
+        is_id(voter) && voter != candidate && reader.try_record(voter, Event::Vote(term, candidate_id), Basis::Sent)
+    }
 }
 
 /// Returns the word after a label.

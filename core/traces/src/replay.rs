@@ -11,7 +11,7 @@ use raft_sim_scenario::text::Text;
 use super::{Change, Journal, Server, ServerNames};
 
 /// The number of changes between two stored states.
-const APART: usize = 1_000;
+const KEYFRAME_INTERVAL: usize = 1_000;
 
 /// The change on a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -28,8 +28,8 @@ pub struct Step {
 #[derive(Clone, Debug, Default)]
 pub struct Replay {
     steps: Vec<Step>,
-    /// The servers before every [`APART`]th change.
-    kept: Vec<BTreeMap<ServerId, Server>>,
+    /// The servers before every [`KEYFRAME_INTERVAL`]th change.
+    keyframes: Vec<BTreeMap<ServerId, Server>>,
     pub(crate) names: ServerNames,
     pub(crate) journal: Journal,
 }
@@ -37,8 +37,8 @@ pub struct Replay {
 impl Replay {
     /// Adds a change. `before` are the servers before it.
     pub(crate) fn write(&mut self, step: Step, before: &BTreeMap<ServerId, Server>) {
-        if self.steps.len().is_multiple_of(APART) {
-            self.kept.push(before.clone());
+        if self.steps.len().is_multiple_of(KEYFRAME_INTERVAL) {
+            self.keyframes.push(before.clone());
         }
         self.steps.push(step);
     }
@@ -71,12 +71,13 @@ impl Replay {
     /// Returns the servers after this number of changes. Servers without a change have their initial state.
     pub fn after(&self, steps: usize) -> BTreeMap<ServerId, Server> {
         let steps = steps.min(self.steps.len());
-        // The state before the first change has no servers.
-        let kept = (steps / APART).min(self.kept.len().saturating_sub(1));
-        let mut servers = self.kept.get(kept).cloned().unwrap_or_default();
-        for step in &self.steps[kept * APART..steps] {
-            servers.entry(step.server).or_default().take(step.line, &step.change);
+        // If the last change completes an interval, no keyframe follows it.
+        let keyframe = (steps / KEYFRAME_INTERVAL).min(self.keyframes.len().saturating_sub(1));
+        let mut servers = self.keyframes.get(keyframe).cloned().unwrap_or_default();
+        for step in &self.steps[keyframe * KEYFRAME_INTERVAL..steps] {
+            servers.entry(step.server).or_default().apply(step.line, &step.change);
         }
+
         for id in self.servers() {
             servers.entry(id).or_default();
         }
@@ -118,11 +119,12 @@ impl Replay {
 
 /// Returns the logged value of an entry, or its beginning.
 pub fn value(payload: &Payload) -> String {
-    const MOST: usize = 40;
+    const MAX_CHARS: usize = 40;
+
     let Payload::Command(command) = payload else { return String::new() };
     // The value was read from a text.
     let text = String::from_utf8_lossy(command.bytes());
-    match text.char_indices().nth(MOST) {
+    match text.char_indices().nth(MAX_CHARS) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_string(),
     }

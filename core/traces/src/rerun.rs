@@ -4,7 +4,6 @@
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
-use alloc::vec;
 use alloc::vec::Vec;
 
 use raft_sim_engine::world::run::Run;
@@ -13,13 +12,16 @@ use raft_sim_scenario::{Scenario, parse};
 use super::{Format, LeaderInterval, Leadership, Loss, Reason, Report};
 
 /// The maximum number of leader changes in the scenario.
-const CHANGES: usize = 8;
+const MAX_CHANGES: usize = 8;
 /// The number of seeds that are tried for a run with the same winners.
-const TRIES: u64 = 200;
-/// The maximum number of events in a run.
-const EVENTS: usize = 100_000;
-/// The longest leadership in the scenario, in milliseconds.
-const LONGEST: u64 = 3_000;
+const MAX_SEEDS: u64 = 200;
+const MAX_EVENTS: usize = 100_000;
+// The limits of a leadership's duration in the scenario.
+const MIN_REIGN_MS: u64 = 500;
+const MAX_REIGN_MS: u64 = 3_000;
+/// A log can lack some servers of its cluster.
+const MIN_SERVERS: usize = 3;
+const MAX_SERVERS: usize = 15;
 
 /// Returns the settings for the timers of a system.
 fn settings(format: Format) -> &'static str {
@@ -52,80 +54,102 @@ impl Report {
 }
 
 fn scenario(leadership: &Leadership, format: Format, reason: &dyn Fn(&LeaderInterval) -> Reason) -> Option<Scenario> {
-    let servers = leadership.servers.len().max(3);
-    if servers > 15 || leadership.leaders.is_empty() {
+    let servers = leadership.servers.len().max(MIN_SERVERS);
+    if servers > MAX_SERVERS || leadership.leaders.is_empty() {
         return None;
     }
-    let steps = steps(leadership, reason);
-    let text = |seed: u64, steps: &str| {
-        let names: Vec<String> =
-            leadership.servers.iter().zip(1..).map(|(name, n)| format!("S{n} is {name}")).collect();
-        format!(
+
+    let names: Vec<String> = leadership.servers.iter().zip(1..).map(|(name, n)| format!("S{n} is {name}")).collect();
+    let build = |seed: u64, steps: &str| {
+        let text = format!(
             "raft 1\ntitle The leaders of a real cluster\nabout From its logs: {}. Long reigns are shortened.\n\
              servers {servers}\nseed {seed}\n{}{steps}",
             names.join(", "),
             settings(format)
-        )
+        );
+        Some(parse(&text).ok()?.scenario)
     };
-    let fits = |seed: u64| parse(&text(seed, &steps)).ok().map(|parsed| parsed.scenario).filter(plays);
-    // If no run has the same leaders, any leader is accepted.
-    let any = || {
-        let lines: Vec<&str> =
-            steps.lines().map(|line| if line.starts_with("when S") { "when leader" } else { line }).collect();
-        parse(&text(1, &lines.join("\n"))).ok().map(|parsed| parsed.scenario)
-    };
-    (1..=TRIES).find_map(fits).or_else(any)
+
+    let steps = steps(leadership, servers, reason);
+    if let Some(scenario) = (1..=MAX_SEEDS).filter_map(|seed| build(seed, &steps)).find(elects_all_leaders) {
+        return Some(scenario);
+    }
+
+    // No seed elects the same servers, so any leader is accepted.
+    let relaxed: Vec<&str> =
+        steps.lines().map(|line| if line.starts_with("when S") { "when leader" } else { line }).collect();
+    build(1, &relaxed.join("\n"))
 }
 
-/// Returns true if each leader of a scenario is elected.
-fn plays(scenario: &Scenario) -> bool {
-    let (run, has_ended) = Run::played(scenario.clone(), EVENTS);
+fn elects_all_leaders(scenario: &Scenario) -> bool {
+    let (run, has_ended) = Run::played(scenario.clone(), MAX_EVENTS);
     has_ended && run.failures().is_empty()
 }
 
-fn steps(leadership: &Leadership, reason: &dyn Fn(&LeaderInterval) -> Reason) -> String {
+/// Writes the script. For each leadership, it waits for the election, repairs the previous fault, and causes the next.
+fn steps(leadership: &Leadership, servers: usize, reason: &dyn Fn(&LeaderInterval) -> Reason) -> String {
     let ids: BTreeMap<&str, usize> = leadership.servers.iter().map(String::as_str).zip(1..).collect();
-    let server = |leader: &str| format!("S{}", ids.get(leader).copied().unwrap_or(1));
-    let mut lines = vec![];
-    let mut back = None;
-    for (place, reign) in leadership.leaders.iter().enumerate().take(CHANGES + 1) {
-        let now = server(&reign.leader);
-        if place == 0 {
-            lines.push(format!("at 0ms timeout {now}"));
+    let server_of = |reign: &LeaderInterval| format!("S{}", ids.get(&*reign.leader).copied().unwrap_or(1));
+
+    let mut lines = Vec::new();
+    let mut pending_repair = None;
+    for (index, reign) in leadership.leaders.iter().enumerate().take(MAX_CHANGES + 1) {
+        let leader = server_of(reign);
+        if index == 0 {
+            lines.push(format!("at 0ms timeout {leader}"));
         }
-        lines.push(format!("when {now} is leader within 60s"));
+        lines.push(format!("when {leader} is leader within 60s"));
         let term = reign.term.map(|term| format!(" term {term}")).unwrap_or_default();
         lines.push(format!("note {} {} leads{term}.", reign.from, reign.leader));
-        lines.extend(back.take());
+        lines.extend(pending_repair.take());
+
         let Some((lost, _)) = reign.lost else { break };
-        let lasted = u64::try_from((lost.0 - reign.from.0) / 1_000).unwrap_or(0).clamp(500, LONGEST);
+        let lasted = u64::try_from((lost.0 - reign.from.0) / 1_000).unwrap_or(0).clamp(MIN_REIGN_MS, MAX_REIGN_MS);
         lines.push(format!("after {lasted}ms"));
-        let next = leadership.leaders.get(place + 1).map(|next| server(&next.leader));
-        let other = next.as_ref().filter(|next| **next != now);
-        let (fault, mends) = match (reason(reign), other) {
-            (Reason::Transfer | Reason::Shutdown, Some(next)) => (format!("transfer to {next}"), None),
-            (Reason::Stopped | Reason::Shutdown | Reason::Failed, _) => {
-                (format!("crash {now}"), Some(format!("restart {now}")))
-            }
-            (Reason::Slow, Some(_)) => (format!("pause {now}"), Some(format!("resume {now}"))),
-            (Reason::NoMajority | Reason::Unreachable, Some(_)) => (format!("isolate {now}"), Some("heal".into())),
-            (Reason::NoMajority, None) => {
-                // No other leader followed, so no majority was connected.
-                let all: Vec<String> = (1..=leadership.servers.len().max(3)).map(|n| format!("S{n}")).collect();
-                (format!("partition {}\nwhen no leader within 60s", all.join(" | ")), Some("heal".into()))
-            }
-            _ => {
-                lines.push(format!("note {lost} {} is no longer the leader. No reason was found.", reign.leader));
-                break;
-            }
+
+        let next = leadership.leaders.get(index + 1).map(server_of);
+        let is_reelected = next.as_ref() == Some(&leader);
+        let successor = if is_reelected { None } else { next.as_deref() };
+        let Some((fault, repair)) = fault_and_repair(reason(reign), &leader, successor, servers) else {
+            lines.push(format!("note {lost} {} is no longer the leader. No reason was found.", reign.leader));
+            break;
         };
         lines.push(fault);
-        back = mends;
-        if next.is_some() && other.is_none() {
-            lines.extend(back.take().into_iter().chain([format!("timeout {now}")]));
+
+        // A server can win again only after its fault is repaired.
+        if is_reelected {
+            lines.extend(repair);
+            lines.push(format!("timeout {leader}"));
+        } else {
+            pending_repair = repair;
         }
     }
+
     lines.push("after 1s".into());
     lines.push("expect safe\n".into());
     lines.join("\n")
+}
+
+/// Returns the steps that end a leadership, and the step that undoes them. `successor` is the next leader if that is
+/// another server.
+fn fault_and_repair(
+    reason: Reason,
+    leader: &str,
+    successor: Option<&str>,
+    servers: usize,
+) -> Option<(String, Option<String>)> {
+    Some(match (reason, successor) {
+        (Reason::Transfer | Reason::Shutdown, Some(next)) => (format!("transfer to {next}"), None),
+        (Reason::Stopped | Reason::Shutdown | Reason::Failed, _) => {
+            (format!("crash {leader}"), Some(format!("restart {leader}")))
+        }
+        (Reason::Slow, Some(_)) => (format!("pause {leader}"), Some(format!("resume {leader}"))),
+        (Reason::NoMajority | Reason::Unreachable, Some(_)) => (format!("isolate {leader}"), Some("heal".into())),
+        (Reason::NoMajority, None) => {
+            // No other leader followed, so no majority was connected.
+            let all: Vec<String> = (1..=servers).map(|n| format!("S{n}")).collect();
+            (format!("partition {}\nwhen no leader within 60s", all.join(" | ")), Some("heal".into()))
+        }
+        _ => return None,
+    })
 }

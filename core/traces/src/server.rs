@@ -19,7 +19,7 @@ pub struct Server {
     pub commit: Index,
     /// Its last applied index.
     pub applied: Index,
-    /// The line of its last term and commit index.
+    /// The lines that set its term and its commit index; 0 if none has since its start.
     pub(crate) since: u64,
     pub(crate) commit_since: u64,
     /// True if it restarted, and its next lines describe the content of its disk.
@@ -59,15 +59,14 @@ pub enum Change {
 
 impl Default for Server {
     fn default() -> Server {
-        let none = Index(0);
         Server {
             up: true,
             term: Term(0),
             vote: None,
             leads: None,
             log: Log::default(),
-            commit: none,
-            applied: none,
+            commit: Index(0),
+            applied: Index(0),
             since: 0,
             commit_since: 0,
             anew: true,
@@ -77,8 +76,8 @@ impl Default for Server {
 }
 
 impl Server {
-    /// Returns the lowest possible term of the server.
-    pub(crate) fn floor(&self) -> Term {
+    /// Returns the lowest term that its next line can have. After a restart, that is whatever its disk has kept.
+    pub(crate) fn min_term(&self) -> Term {
         if self.anew { Term(0) } else { self.term }
     }
 
@@ -92,8 +91,8 @@ impl Server {
         self.leads == Some(self.term) && self.newest <= self.term
     }
 
-    /// Returns the highest known term of the server.
-    pub(crate) fn reached(&self) -> Term {
+    /// Returns its logged term, or that of its newest entry if this is higher.
+    pub(crate) fn highest_term(&self) -> Term {
         self.term.max(self.newest)
     }
 
@@ -102,15 +101,17 @@ impl Server {
         self.log.last() != Position::default()
     }
 
-    /// Applies a change.
-    pub(crate) fn take(&mut self, line: u64, change: &Change) {
+    pub(crate) fn apply(&mut self, line: u64, change: &Change) {
         self.up = !matches!(change, Change::Crashes);
         match change {
             Change::Term(term) => {
                 if *term != self.term {
                     self.vote = None;
                 }
-                (self.term, self.since, self.leads, self.anew) = (*term, line, None, false);
+                self.term = *term;
+                self.since = line;
+                self.leads = None;
+                self.anew = false;
             }
             Change::Votes(term, to) => {
                 if *term == self.term {
@@ -118,42 +119,60 @@ impl Server {
                 }
             }
             Change::Leads(term) => self.leads = Some(*term),
-            Change::Stores(at, payload) => {
-                if self.log.last() == Position::default() && at.index.0 > 1 {
-                    // A trace can start in the middle of a run.
-                    let before = at.index.previous();
-                    self.log = Log::after(Position { term: Term(0), index: before });
-                    (self.commit, self.applied) = (before, before);
-                } else if at.index <= self.log.last_index() {
-                    self.log.truncate(at.index);
-                }
-                self.newest = self.newest.max(at.term);
-                self.log.append(raft_core::Entry { term: at.term, payload: payload.clone() });
-            }
+            Change::Stores(at, payload) => self.store(*at, payload),
             Change::Truncates(from) => self.log.truncate(*from),
             Change::Commits(index) => (self.commit, self.commit_since) = (*index, line),
             Change::Applies(index) => self.applied = self.applied.max(*index),
-            Change::Snapshot(last) => {
-                if self.log.holds(*last) {
-                    self.log.compact(*last);
-                } else {
-                    self.log = Log::after(*last);
-                }
-                if self.commit < last.index {
-                    (self.commit, self.commit_since) = (last.index, line);
-                }
-                self.applied = self.applied.max(last.index);
-            }
-            Change::Crashes | Change::Restarts => {
-                self.commit = self.log.base().index;
-                (self.applied, self.commit_since) = (self.commit, 0);
-                (self.leads, self.anew, self.since) = (None, true, 0);
-            }
-            Change::Misses(before) => {
-                self.log = Log::after(Position { term: Term(0), index: *before });
-                (self.commit, self.applied) = (self.commit.max(*before), self.applied.max(*before));
+            Change::Snapshot(last) => self.install_snapshot(line, *last),
+            Change::Crashes | Change::Restarts => self.forget_volatile_state(),
+            Change::Misses(last) => {
+                self.log = unknown_entries_up_to(*last);
+                self.commit = self.commit.max(*last);
+                self.applied = self.applied.max(*last);
             }
             Change::Begins => *self = Server::default(),
         }
     }
+
+    fn store(&mut self, at: Position, payload: &Payload) {
+        if !self.has_log() && at.index.0 > 1 {
+            // A trace can start in the middle of a run.
+            let previous = at.index.previous();
+            self.log = unknown_entries_up_to(previous);
+            self.commit = previous;
+            self.applied = previous;
+        } else if at.index <= self.log.last_index() {
+            self.log.truncate(at.index);
+        }
+
+        self.newest = self.newest.max(at.term);
+        self.log.append(raft_core::Entry { term: at.term, payload: payload.clone() });
+    }
+
+    fn install_snapshot(&mut self, line: u64, last: Position) {
+        if self.log.holds(last) {
+            self.log.compact(last);
+        } else {
+            self.log = Log::after(last);
+        }
+
+        if self.commit < last.index {
+            (self.commit, self.commit_since) = (last.index, line);
+        }
+        self.applied = self.applied.max(last.index);
+    }
+
+    fn forget_volatile_state(&mut self) {
+        self.commit = self.log.base().index;
+        self.applied = self.commit;
+        self.leads = None;
+        self.anew = true;
+        self.since = 0;
+        self.commit_since = 0;
+    }
+}
+
+/// Returns a log that continues after `index`. Term 0 stands for the unknown term at this index.
+fn unknown_entries_up_to(index: Index) -> Log {
+    Log::after(Position { term: Term(0), index })
 }

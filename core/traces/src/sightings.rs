@@ -1,4 +1,7 @@
 //! The known problems of a log, each with the number of its lines, its first line and its peers.
+//!
+//! The lines of a problem are its *signals*, which have one of its phrases, and its *anchors*, which show it together
+//! with the lines around them. A line can be both.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -10,7 +13,7 @@ use super::problems::{Advice, Explained, Problem};
 use super::signals::Signal;
 
 /// The maximum number of named peers.
-const PEERS: usize = 4;
+const MAX_PEERS: usize = 4;
 
 /// A known problem in a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -38,49 +41,69 @@ impl Sighting {
     pub fn sentence(&self) -> Text {
         let what = self.meaning.clone();
         let lines = if self.count == 1 { text!("1 line") } else { text!("{n} lines", n = self.count) };
-        match self.peers.is_empty() {
-            true => text!("{what} ({lines})", what, lines),
-            false => {
-                let peers = Text::list(self.peers.iter().map(Text::verbatim));
-                text!("{what} ({lines}, about {peers})", what, lines, peers)
-            }
+        if self.peers.is_empty() {
+            return text!("{what} ({lines})", what, lines);
         }
+
+        let peers = Text::list(self.peers.iter().map(Text::verbatim));
+        text!("{what} ({lines}, about {peers})", what, lines, peers)
     }
 }
 
 /// Returns the problems of a log whose files are not merged yet, the one that explains most first.
 pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
     let evidence = &reader.server_log.evidence;
-    let name = |id: &str| reader.names.known(id).map_or(id, |server| reader.names.name(server)).to_string();
-    let sighting = |problem: &'static Problem| {
-        let lines = || reader.server_log.signals.iter().filter(|signal| signal.problem.name == problem.name);
-        let anchors = evidence.anchors(problem);
-        let is_anchor = |signal: &&Signal| anchors.binary_search(&(signal.source, signal.line)).is_ok();
-        let count = anchors.len() + lines().filter(|signal| !is_anchor(signal)).count();
-        let is_over = |signal: &Signal| evidence.has_ended((signal.source, signal.line));
-        let first = lines()
-            .min_by_key(|signal| (evidence.staleness((signal.source, signal.line)), signal.at))
-            .map(|signal| (signal.source, signal.line));
-        let (file, line) = first.or(anchors.iter().copied().min_by_key(|line| evidence.staleness(*line)))?;
-        let (has_ended, meaning) = (evidence.has_ended((file, line)), evidence.meaning(problem, (file, line)));
-        let mut peers: Vec<String> = Vec::new();
-        let telling = lines()
-            .filter(|signal| is_over(signal) == has_ended)
-            .chain(reader.server_log.signals.iter().filter(is_anchor));
-        for peer in telling.filter_map(|signal| signal.peer.as_deref()) {
-            let peer = name(peer);
-            if peers.len() < PEERS && !peers.contains(&peer) {
-                peers.push(peer);
-            }
-        }
-        let advice = evidence.advice(problem, (file, line), |id| Text::verbatim(name(id)));
-        let line = line - reader.sources.get(file).map_or(0, |file| file.before);
-        Some(Sighting { problem, count, file, line, peers, has_ended, advice, meaning })
-    };
-    let mut all: Vec<Sighting> =
-        evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect();
-    all.sort_by_key(|sighting| sighting.has_ended);
+    let trouble = evidence.ranking().filter(|problem| problem.is_trouble());
+    let mut sightings: Vec<Sighting> = trouble.filter_map(|problem| sighting(problem, reader)).collect();
+    sightings.sort_by_key(|sighting| sighting.has_ended);
+
     let mut explained = Explained::default();
-    all.retain(|sighting| explained.insert(sighting.problem, evidence));
-    all
+    sightings.retain(|sighting| explained.insert(sighting.problem, evidence));
+    sightings
+}
+
+fn sighting(problem: &'static Problem, reader: &LogReader) -> Option<Sighting> {
+    let evidence = &reader.server_log.evidence;
+    let all_signals = &reader.server_log.signals;
+    let signals = all_signals.iter().filter(|signal| signal.problem.name == problem.name);
+    let anchors = evidence.anchors(problem);
+    let is_anchor = |signal: &&Signal| anchors.binary_search(&signal.file_line()).is_ok();
+
+    // The line to show is the first whose trouble is still open. A signal is better than an anchor.
+    let first = match signals.clone().min_by_key(|signal| (evidence.staleness(signal.file_line()), signal.at)) {
+        Some(signal) => signal.file_line(),
+        None => *anchors.iter().min_by_key(|anchor| evidence.staleness(**anchor))?,
+    };
+    let has_ended = evidence.has_ended(first);
+
+    // While some trouble is open, the peers whose trouble has ended are left out.
+    let relevant = signals.clone().filter(|signal| evidence.has_ended(signal.file_line()) == has_ended);
+    let peers = first_peers(relevant.chain(all_signals.iter().filter(is_anchor)), reader);
+
+    let (file, line) = first;
+    Some(Sighting {
+        problem,
+        count: anchors.len() + signals.filter(|signal| !is_anchor(signal)).count(),
+        file,
+        line: line - reader.files.get(file).map_or(0, |file| file.lines_before),
+        peers,
+        has_ended,
+        advice: evidence.advice(problem, first, |id| Text::verbatim(displayed_name(id, reader))),
+        meaning: evidence.meaning(problem, first),
+    })
+}
+
+fn first_peers<'a>(signals: impl Iterator<Item = &'a Signal>, reader: &LogReader) -> Vec<String> {
+    let mut peers = Vec::new();
+    for peer in signals.filter_map(|signal| signal.peer.as_deref()) {
+        let peer = displayed_name(peer, reader);
+        if peers.len() < MAX_PEERS && !peers.contains(&peer) {
+            peers.push(peer);
+        }
+    }
+    peers
+}
+
+fn displayed_name(id: &str, reader: &LogReader) -> String {
+    reader.names.known(id).map_or(id, |server| reader.names.name(server)).to_string()
 }

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_core::Term;
 use raft_sim_scenario::characters::shown;
 
-use super::problems::{LogEvidence, Phrases, Problem};
+use super::problems::{FileLine, LogEvidence, Phrases, Problem};
 use super::time_stamps::Moment;
 use super::timers::LoggedTimers;
 use super::{LogReader, Sighting, peer_names, quantities};
@@ -15,16 +15,16 @@ use super::{LogReader, Sighting, peer_names, quantities};
 /// The state of the reader for the logs of real servers.
 #[derive(Default)]
 pub(crate) struct ServerLogState {
-    /// True if a line looks like a log line of a real server, and the lines about problems of such a server.
+    /// True from the first line on that looks like a line of a real server.
     pub is_server: bool,
     pub signals: Vec<Signal>,
     pub phrases: Phrases,
     pub evidence: LogEvidence,
     pub sightings: Vec<Sighting>,
     pub timers: LoggedTimers,
-    /// True if the last line announces a stop without a time stamp, so that it takes that of this line.
+    /// True if the previous line announces a stop without a time stamp. Its signal gets the time of the current line.
     pub has_undated_stop: bool,
-    /// The term of the last candidacy of each server.
+    /// The term of the last candidacy of each server, by its Raft group and its name.
     pub candidates: BTreeMap<(u32, String), Term>,
 }
 
@@ -35,15 +35,26 @@ pub(crate) struct Signal {
     pub at: Moment,
     /// The true time is up to so many microseconds later, because a time stamp has few digits.
     pub slack: i64,
-    pub source: usize,
+    pub file: usize,
     /// The program that wrote the line.
-    pub origin: usize,
+    pub writer: usize,
     pub problem: &'static Problem,
     /// The name or the address of the other server in the line.
     pub peer: Option<String>,
     /// The duration in the line, in microseconds.
     pub took: Option<i64>,
     pub probe: Option<ProbeReport>,
+}
+
+impl Signal {
+    pub(crate) fn file_line(&self) -> FileLine {
+        (self.file, self.line)
+    }
+
+    /// Returns the time at which the duration in the line began.
+    pub(crate) fn began(&self) -> i64 {
+        self.at.0 - self.took.unwrap_or(0)
+    }
 }
 
 /// A line that etcd writes on a timer, about its last probe of a peer.
@@ -56,7 +67,7 @@ pub(crate) enum ProbeReport {
 }
 
 /// Words that identify the log of a real server.
-const SERVERS: [&str; 12] = [
+const SERVER_MARKERS: [&str; 12] = [
     "\"@module\":\"",
     "etcd",
     "\"caller\":\"raft",
@@ -72,31 +83,46 @@ const SERVERS: [&str; 12] = [
 ];
 
 /// Words before the duration of something slow.
-const DURATIONS: [&str; 6] =
+const DURATION_LABELS: [&str; 6] =
     ["\"took\":\"", "\"exceeded-duration\":\"", "took too long (", "sync duration of ", "timeout for ", "time: "];
 
 /// Records a line about a problem, or about the settings of a real server.
 pub(crate) fn read(text: &str, reader: &mut LogReader) {
-    reader.server_log.is_server |= SERVERS.iter().any(|sign| text.contains(sign));
+    reader.server_log.is_server |= SERVER_MARKERS.iter().any(|marker| text.contains(marker));
     if reader.server_log.is_server
         && reader.server_log.timers.read(text)
-        && let Some(writer) = reader.origins.get_mut(reader.origin)
+        && let Some(writer) = reader.writers.get_mut(reader.writer)
     {
+        // The timers count only before the writer's first fact, which sets its time.
         writer.has_timers |= writer.now.is_none();
     }
-    let (line, source, origin) = (reader.number, reader.sources.len().saturating_sub(1), reader.origin);
-    let writer = reader.origins.get(origin).and_then(|program| program.prefix.as_deref());
-    if let Some(problem) = reader.server_log.evidence.read(&reader.server_log.phrases, writer, text, (source, line)) {
-        let (peer, took) = (peer_names::of(text).map(shown), quantities::micros_after(text, &DURATIONS));
-        let (at, probe) = (Moment::default(), probe_report(text));
-        reader.server_log.signals.push(Signal { line, at, slack: 0, source, origin, problem, peer, took, probe });
-    }
+
+    let file = reader.file_index();
+    let line = reader.line_number;
+    let prefix = reader.writers.get(reader.writer).and_then(|writer| writer.prefix.as_deref());
+    let log = &mut reader.server_log;
+    let Some(problem) = log.evidence.read(&log.phrases, prefix, text, (file, line)) else { return };
+
+    log.signals.push(Signal {
+        line,
+        file,
+        writer: reader.writer,
+        problem,
+        peer: peer_names::of(text).map(shown),
+        took: quantities::micros_after(text, &DURATION_LABELS),
+        probe: probe_report(text),
+        // `LogReader::stamp` sets these after the whole line is read.
+        at: Moment::UNKNOWN,
+        slack: 0,
+    });
 }
 
 fn probe_report(line: &str) -> Option<ProbeReport> {
-    let has_error = match line.contains("health check for peer") {
-        true => !line.contains("<nil>"),
-        false => line.split_once("prober detected unhealthy status")?.1.contains("error"),
+    let has_error = if line.contains("health check for peer") {
+        !line.contains("<nil>")
+    } else {
+        let (_, fields) = line.split_once("prober detected unhealthy status")?;
+        fields.contains("error")
     };
     Some(if has_error { ProbeReport::Failed } else { ProbeReport::Pending })
 }

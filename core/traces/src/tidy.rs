@@ -7,11 +7,15 @@ use alloc::vec::Vec;
 
 use raft_core::Term;
 
+/// The byte that starts a colour code of a terminal.
+const ESCAPE: u8 = 0x1b;
+
 /// Returns the original line.
 pub(crate) fn tidy(line: &str) -> Cow<'_, str> {
     let line = line.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}' || c == '\0');
-    let odd = |byte: u8| byte == 0x1b || byte >= 0x80;
-    let mut line = if line.bytes().any(odd) { Cow::Owned(plain(line)) } else { Cow::Borrowed(line) };
+    let is_plain = line.bytes().all(|byte| byte.is_ascii() && byte != ESCAPE);
+    let mut line = if is_plain { Cow::Borrowed(line) } else { Cow::Owned(plain(line)) };
+
     if line.contains("&quot;") {
         line = Cow::Owned(line.replace("&quot;", "\"").replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"));
     }
@@ -40,7 +44,7 @@ fn plain(line: &str) -> String {
             '‐' | '‑' | '–' | '—' | '−' => out.push('-'),
             '…' => out.push_str("..."),
             '\u{a0}' | '\u{202f}' | '\u{2007}' | '\u{3000}' => out.push(' '),
-            // Full-width letters, digits and signs.
+            // Full-width letters, digits and signs have the order of ASCII, at a fixed distance from it.
             '\u{ff01}'..='\u{ff5e}' => out.extend(char::from_u32(u32::from(c) - 0xfee0)),
             '\u{200b}' | '\u{feff}' | '\u{2060}' => {}
             c => out.push(c),
@@ -52,16 +56,22 @@ fn plain(line: &str) -> String {
 /// Returns the delimiter of a row: the first of these characters outside quotes.
 pub(crate) fn separator(row: &str) -> char {
     let mut quoted = false;
-    let outside = |c: &char| {
-        quoted ^= *c == '"';
-        !quoted && matches!(c, ',' | ';' | '\t')
-    };
-    row.chars().find(outside).unwrap_or(',')
+    for c in row.chars() {
+        match c {
+            '"' => quoted = !quoted,
+            ',' | ';' | '\t' if !quoted => return c,
+            _ => {}
+        }
+    }
+    ','
 }
 
 /// Splits a row of a spreadsheet into cells. Quotes in a quoted cell are doubled.
 pub(crate) fn split_row(row: &str, separator: char) -> Vec<String> {
-    let (mut cells, mut cell, mut quoted) = (Vec::new(), String::new(), false);
+    let mut cells = Vec::new();
+    let mut cell = String::new();
+    let mut quoted = false;
+
     let mut chars = row.chars().peekable();
     while let Some(c) = chars.next() {
         match c {

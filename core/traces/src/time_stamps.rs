@@ -1,4 +1,7 @@
 //! The time stamps of servers, log collectors and containers.
+//!
+//! A time stamp without a date is placed on 1970-01-02, and one without a year in 1972. No real log is that old, so the
+//! value of a [`Moment`] shows which part of its date is known.
 
 use core::fmt;
 
@@ -6,7 +9,7 @@ use time::{Date, Month, OffsetDateTime, PrimitiveDateTime, Time, UtcOffset};
 
 /// A moment of real time in microseconds since 1970.
 ///
-/// Some logs have no year, or no date at all. Their times count from a day before all such logs, and are shown without it.
+/// Some logs have no year, or no date at all. Their times count from a day before all such logs, which is not shown.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Moment(pub i64);
 
@@ -14,11 +17,12 @@ pub struct Moment(pub i64);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum KnownPart {
     Time,
-    Day,
+    DayOfYear,
     Date,
 }
 
-const DAY: i64 = 86_400_000_000;
+pub(crate) const SECOND: i64 = 1_000_000;
+const DAY: i64 = 86_400 * SECOND;
 /// The days that stand for no date and for no year, and the first real date: 1970-01-02, 1972-01-01 and 1980-01-01.
 const NO_DATE: i64 = DAY;
 const NO_YEAR: i64 = 730 * DAY;
@@ -26,11 +30,16 @@ const DATED: i64 = 3_652 * DAY;
 
 impl fmt::Display for Moment {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Some(at) = self.utc().filter(|_| *self != Moment::default()) else { return f.write_str("?") };
-        let (date, time, millis) = (at.date(), at.time(), self.0.rem_euclid(1_000_000) / 1_000);
+        let at = match self.utc() {
+            Some(at) if *self != Moment::UNKNOWN => at,
+            _ => return f.write_str("?"),
+        };
+        let (date, time) = (at.date(), at.time());
+        let millis = self.0.rem_euclid(SECOND) / 1_000;
+
         match self.known() {
             KnownPart::Date => write!(f, "{:04}-{:02}-{:02} ", date.year(), u8::from(date.month()), date.day())?,
-            KnownPart::Day => write!(f, "{:02}-{:02} ", u8::from(date.month()), date.day())?,
+            KnownPart::DayOfYear => write!(f, "{:02}-{:02} ", u8::from(date.month()), date.day())?,
             KnownPart::Time => match (self.0 - NO_DATE).div_euclid(DAY) {
                 0 => {}
                 days => write!(f, "day {} ", days + 1)?,
@@ -41,42 +50,50 @@ impl fmt::Display for Moment {
 }
 
 impl Moment {
+    /// The time of the lines before the first time stamp of a file. It is the default value.
+    pub(crate) const UNKNOWN: Moment = Moment(0);
+
     /// Returns its date and time in whole seconds.
     fn utc(self) -> Option<OffsetDateTime> {
-        OffsetDateTime::from_unix_timestamp(self.0.div_euclid(1_000_000)).ok()
+        OffsetDateTime::from_unix_timestamp(self.0.div_euclid(SECOND)).ok()
     }
 
     /// Returns the known part of the date.
     fn known(self) -> KnownPart {
         match self.0 {
             ..NO_YEAR => KnownPart::Time,
-            NO_YEAR..DATED => KnownPart::Day,
+            NO_YEAR..DATED => KnownPart::DayOfYear,
             _ => KnownPart::Date,
         }
     }
 
     /// Takes the missing part of a time stamp from the previous one in the same file.
     pub(crate) fn after(self, before: Moment) -> Moment {
-        if before == Moment::default() || self.known() == KnownPart::Date {
+        if before == Moment::UNKNOWN {
             return self;
         }
-        // The nearest day or year with this time counts, because the lines of several threads can change places.
+
+        // The nearest day or year counts, and not the next one, because the lines of several threads can change places.
         match self.known() {
-            KnownPart::Time => {
-                let same_day = before.0.div_euclid(DAY) * DAY + self.0.rem_euclid(DAY);
-                Moment(same_day + (before.0 - same_day + DAY / 2).div_euclid(DAY) * DAY)
-            }
-            _ if before.known() == KnownPart::Time => self,
-            _ => {
-                let year = before.utc().map_or(1_970, OffsetDateTime::year);
-                let in_year = |year: i32| {
-                    let at = self.utc()?.replace_year(year).ok()?;
-                    Some(Moment(at.unix_timestamp() * 1_000_000 + self.0.rem_euclid(1_000_000)))
-                };
-                let years = (year - 1..=year + 1).filter_map(in_year);
-                years.min_by_key(|moment| (moment.0 - before.0).abs()).unwrap_or(self)
-            }
+            KnownPart::Time => self.on_day_nearest_to(before),
+            KnownPart::DayOfYear if before.known() != KnownPart::Time => self.in_year_nearest_to(before),
+            KnownPart::DayOfYear | KnownPart::Date => self,
         }
+    }
+
+    fn on_day_nearest_to(self, other: Moment) -> Moment {
+        let on_same_day = other.0.div_euclid(DAY) * DAY + self.0.rem_euclid(DAY);
+        let rounded_days_apart = (other.0 - on_same_day + DAY / 2).div_euclid(DAY);
+        Moment(on_same_day + rounded_days_apart * DAY)
+    }
+
+    fn in_year_nearest_to(self, other: Moment) -> Moment {
+        let in_year = |year: i32| {
+            let at = self.utc()?.replace_year(year).ok()?;
+            Some(Moment(at.unix_timestamp() * SECOND + self.0.rem_euclid(SECOND)))
+        };
+        let year = other.utc().map_or(1_970, OffsetDateTime::year);
+        (year - 1..=year + 1).filter_map(in_year).min_by_key(|moment| (moment.0 - other.0).abs()).unwrap_or(self)
     }
 }
 
@@ -85,31 +102,29 @@ impl Moment {
 pub(crate) struct TimeStamp {
     /// The time. Without a zone, it is read as UTC.
     pub at: Moment,
-    /// The precision in microseconds.
-    pub exact: i64,
+    /// The unit of its last digit in microseconds.
+    pub precision: i64,
     /// The offset of its zone from UTC in microseconds, if it has a zone.
     pub offset: Option<i64>,
 }
 
-/// The number of bytes of a line that are read.
-const LONGEST: usize = 400;
+const MAX_SCANNED_BYTES: usize = 400;
 /// The year for time stamps without a year. It is a leap year.
 const ANY_YEAR: i32 = 1_972;
 
-/// Returns the time stamp of a line. If a log collector added another one, the one with a date counts, and then the more
-/// precise one.
+/// Returns the time stamp of a line, or the [`better`] one if a log collector added another.
 pub(crate) fn stamp(line: &str) -> Option<TimeStamp> {
     let all = line.as_bytes();
     // An object can have its time at the end, after a long message.
-    let end = &all[all.len().saturating_sub(LONGEST)..];
-    let found = best(&all[..all.len().min(LONGEST)]);
+    let end = &all[all.len().saturating_sub(MAX_SCANNED_BYTES)..];
+    let found = best(&all[..all.len().min(MAX_SCANNED_BYTES)]);
     found.or_else(|| if line.starts_with('{') { best(end) } else { None })
 }
 
-/// Returns the better one of two time stamps of a line.
+/// Returns the time stamp with the fuller date, or else the more precise one.
 pub(crate) fn better(first: Option<TimeStamp>, second: Option<TimeStamp>) -> Option<TimeStamp> {
-    let rank = |stamp: &TimeStamp| (stamp.at.known(), -stamp.exact);
-    // Of equal time stamps the first one counts.
+    let rank = |stamp: &TimeStamp| (stamp.at.known(), -stamp.precision);
+    // `max_by_key` returns the last of equal items, so `first` wins a tie.
     second.into_iter().chain(first).max_by_key(rank)
 }
 
@@ -124,6 +139,7 @@ fn best(bytes: &[u8]) -> Option<TimeStamp> {
             Some(before) if before.is_ascii_alphanumeric() => None,
             _ => scan.any(),
         };
+
         if let Some((stamp, end)) = found {
             best = better(best, Some(stamp));
             at = end;
@@ -135,22 +151,22 @@ fn best(bytes: &[u8]) -> Option<TimeStamp> {
 }
 
 /// Returns the rest of a line after the time stamp at its start.
-pub(crate) fn behind_stamp(line: &str) -> Option<&str> {
-    let bytes = &line.as_bytes()[..line.len().min(LONGEST)];
-
+pub(crate) fn after_stamp(line: &str) -> Option<&str> {
+    let bytes = &line.as_bytes()[..line.len().min(MAX_SCANNED_BYTES)];
     let (_, end) = StampScanner { bytes, at: 0 }.any()?;
     Some(line.get(end..)?.trim_start())
 }
 
 /// Returns the time that journald writes as microseconds since 1970.
 pub(crate) fn of_journal(micros: &str) -> Option<TimeStamp> {
-    micros.parse().ok().filter(|micros| (0..100_000 * DAY).contains(micros)).map(|micros| TimeStamp {
-        at: Moment(micros),
-        exact: 1,
-        offset: Some(0),
-    })
+    const MAX_MICROS: i64 = 100_000 * DAY;
+
+    let micros = micros.parse().ok().filter(|micros| (0..MAX_MICROS).contains(micros))?;
+    Some(TimeStamp { at: Moment(micros), precision: 1, offset: Some(0) })
 }
 
+/// A cursor in a line. The parser of each format takes a copy, so a failure consumes nothing. It returns the time stamp
+/// and the offset of its end.
 #[derive(Clone, Copy)]
 struct StampScanner<'a> {
     bytes: &'a [u8],
@@ -160,7 +176,7 @@ struct StampScanner<'a> {
 impl StampScanner<'_> {
     fn any(self) -> Option<(TimeStamp, usize)> {
         match self.peek()? {
-            b'0'..=b'9' => self.dated().or_else(|| self.epoch()).or_else(|| self.clock(1_970, 1, 2)),
+            b'0'..=b'9' => self.dated().or_else(|| self.epoch()).or_else(|| self.time_of_day(1_970, 1, 2)),
             b'A'..=b'Z' => self.syslog().or_else(|| self.klog()),
             _ => None,
         }
@@ -192,7 +208,7 @@ impl StampScanner<'_> {
         let day = self.number(2)?;
         self.next_if(b"T ,")?;
         while self.next_if(b" ").is_some() {}
-        self.clock(i32::try_from(year).ok()?, month, day)
+        self.time_of_day(i32::try_from(year).ok()?, month, day)
     }
 
     /// Parses `Apr 29 14:15:09`.
@@ -201,47 +217,51 @@ impl StampScanner<'_> {
         let name = self.bytes.get(self.at..self.at + 3)?;
         let month = MONTHS.chunks(3).position(|month| month == name)? as i64 + 1;
         self.at += 3;
+
         self.next_if(b" ")?;
         let day =
             if self.next_if(b" ").is_some() { self.number(1)? } else { self.number(2).or_else(|| self.number(1))? };
         self.next_if(b" ")?;
-        self.clock(ANY_YEAR, month, day)
+        self.time_of_day(ANY_YEAR, month, day)
     }
 
     /// Parses `I0829 12:12:12.123456` and `I210101 12:00:00.000000`.
     fn klog(mut self) -> Option<(TimeStamp, usize)> {
         self.next_if(b"IWEFD")?;
-        let long = self.bytes.get(self.at + 4)?.is_ascii_digit();
-        let year = if long { 2_000 + self.number(2)? } else { i64::from(ANY_YEAR) };
+        let has_year = self.bytes.get(self.at + 4)?.is_ascii_digit();
+        let year = if has_year { 2_000 + self.number(2)? } else { i64::from(ANY_YEAR) };
         let (month, day) = (self.number(2)?, self.number(2)?);
         self.next_if(b" ")?;
-        self.clock(i32::try_from(year).ok()?, month, day)
+        self.time_of_day(i32::try_from(year).ok()?, month, day)
     }
 
     /// Parses the time of day with its fraction and its time zone.
-    fn clock(mut self, year: i32, month: i64, day: i64) -> Option<(TimeStamp, usize)> {
+    fn time_of_day(mut self, year: i32, month: i64, day: i64) -> Option<(TimeStamp, usize)> {
         let hour = self.number(2)?;
         self.next_if(b":")?;
         let minute = self.number(2)?;
         self.next_if(b":")?;
         let second = self.number(2)?;
-        let (micros, exact) = self.fraction();
-        let small = |number: i64| u8::try_from(number).ok();
-        let date = Date::from_calendar_date(year, Month::try_from(small(month)?).ok()?, small(day)?).ok()?;
-        let time = Time::from_hms(small(hour)?, small(minute)?, small(second)?).ok()?;
+        let (micros, precision) = self.fraction();
+
+        let to_u8 = |number: i64| u8::try_from(number).ok();
+        let date = Date::from_calendar_date(year, Month::try_from(to_u8(month)?).ok()?, to_u8(day)?).ok()?;
+        let time = Time::from_hms(to_u8(hour)?, to_u8(minute)?, to_u8(second)?).ok()?;
+
         let zone = self.zone();
         let local = PrimitiveDateTime::new(date, time).assume_offset(zone.unwrap_or(UtcOffset::UTC));
-        let at = Moment(local.unix_timestamp() * 1_000_000 + micros);
-        let offset = zone.map(|zone| i64::from(zone.whole_seconds()) * 1_000_000);
-        Some((TimeStamp { at, exact, offset }, self.at))
+        let at = Moment(local.unix_timestamp() * SECOND + micros);
+        let offset = zone.map(|zone| i64::from(zone.whole_seconds()) * SECOND);
+        Some((TimeStamp { at, precision, offset }, self.at))
     }
 
     /// Parses `.212345`. Returns its microseconds, and the value of its last digit.
     fn fraction(&mut self) -> (i64, i64) {
-        let (mut micros, mut unit) = (0, 1_000_000);
+        let (mut micros, mut unit) = (0, SECOND);
         if !matches!(self.peek(), Some(b'.' | b',')) || !self.bytes.get(self.at + 1).is_some_and(u8::is_ascii_digit) {
             return (micros, unit);
         }
+
         self.at += 1;
         while let Some(digit) = self.number(1) {
             if unit > 1 {
@@ -257,12 +277,15 @@ impl StampScanner<'_> {
         if self.next_if(b"Z").is_some() {
             return Some(UtcOffset::UTC);
         }
+
+        // The cursor moves only if a whole zone follows.
         let mut zone = *self;
         zone.next_if(b" ");
         let sign = if zone.next_if(b"+-")? == b'-' { -1 } else { 1 };
         let hours = zone.number(2)?;
         zone.next_if(b":");
         let seconds = sign * (hours * 3_600 + zone.number(2)? * 60);
+
         let offset = UtcOffset::from_whole_seconds(i32::try_from(seconds).ok()?).ok()?;
         self.at = zone.at;
         Some(offset)
@@ -274,8 +297,8 @@ impl StampScanner<'_> {
         if self.peek() != Some(b'.') {
             return None;
         }
-        let (micros, exact) = self.fraction();
-        Some((TimeStamp { at: Moment(seconds * 1_000_000 + micros), exact, offset: Some(0) }, self.at))
+        let (micros, precision) = self.fraction();
+        Some((TimeStamp { at: Moment(seconds * SECOND + micros), precision, offset: Some(0) }, self.at))
     }
 }
 

@@ -25,13 +25,18 @@ impl Zones {
     pub(crate) fn align(&mut self, stamp: TimeStamp, before: Moment) -> Moment {
         let has_zone = stamp.offset.is_some();
         self.offset = stamp.offset.unwrap_or(self.offset);
+
+        // The logger of the first line defines the clock.
         if *self.first_has_zone.get_or_insert(has_zone) == has_zone {
             self.anchor = stamp.at.after(before);
             return self.anchor;
         }
+
+        // If the times without a zone are local, the clocks of the two loggers differ by the offset.
         let if_utc = stamp.at.after(before);
         let shift = if has_zone { self.offset } else { -self.offset };
         let if_local = Moment(stamp.at.after(Moment(before.0 - shift)).0 + shift);
+
         let [utc_gap, local_gap] = [if_utc, if_local].map(|at| at.0.abs_diff(self.anchor.0));
         let gap = utc_gap.min(local_gap);
         if self.closest.is_none_or(|closest| gap < closest) {

@@ -5,7 +5,7 @@ use super::quantities::micros_after;
 /// The election timeout of a log that names none: that of etcd and hashicorp/raft.
 const USUAL_TIMEOUT: i64 = 1_000_000;
 /// etcd does not start with a longer timer.
-const LONGEST: i64 = 50_000_000;
+const MAX_TIMER: i64 = 50_000_000;
 
 /// The shortest election timeout and the longest heartbeat interval of a log.
 #[derive(Clone, Copy, Default, Debug)]
@@ -17,7 +17,7 @@ pub(crate) struct LoggedTimers {
 impl LoggedTimers {
     /// Reads a line. Returns true if it names an election timeout.
     pub(crate) fn read(&mut self, line: &str) -> bool {
-        let timer = |labels: &[&str]| micros_after(line, labels).filter(|time| (1..=LONGEST).contains(time));
+        let timer = |labels: &[&str]| micros_after(line, labels).filter(|time| (1..=MAX_TIMER).contains(time));
         let election = timer(&["\"election-timeout\":\"", ": election = "]);
         self.election = election.into_iter().chain(self.election).min();
         self.heartbeat = timer(&["\"heartbeat-interval\":\"", ": heartbeat = "]).max(self.heartbeat);
@@ -29,10 +29,11 @@ impl LoggedTimers {
         self.election.unwrap_or(USUAL_TIMEOUT)
     }
 
-    /// Returns the least time from the loss of a leader until its follower stands or votes. `None` without both timers.
+    /// Returns the least time from the loss of a leader until a follower campaigns or votes, if both timers are known.
     ///
-    /// A follower does neither within an election timeout after the last heartbeat. It counts this time in ticks of one
-    /// heartbeat interval, of which the first can come at once. The leader can be lost just before its next heartbeat.
+    /// A follower does neither within an election timeout after the last heartbeat, which it counts in ticks of one
+    /// heartbeat interval. Two ticks are subtracted: the first one can come at once, and the leader can be lost just
+    /// before its next heartbeat.
     pub(crate) fn least_wait(self) -> Option<i64> {
         let tick = self.heartbeat?;
         Some((self.election? / tick - 2).max(0) * tick)

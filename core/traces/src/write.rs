@@ -29,10 +29,11 @@ pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> Str
     let mut trace = Trace::silent();
     let mut run = Run::new(scenario, &mut trace);
     let mut out = String::new();
-    let mut known: Vec<WrittenState> = run.world().servers().iter().map(|_| WrittenState::default()).collect();
+    let mut written: Vec<WrittenState> = run.world().servers().iter().map(|_| WrittenState::default()).collect();
+
     for _ in 0..budget {
-        for (server, known) in run.world().servers().iter().zip(&mut known) {
-            known.write_changes(run.world().now(), run.world().protocol(), server, &mut out);
+        for (server, written) in run.world().servers().iter().zip(&mut written) {
+            written.write_changes(run.world().now(), run.world().protocol(), server, &mut out);
         }
         if run.has_reached(until) || !run.step(&mut trace) {
             break;
@@ -42,42 +43,22 @@ pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> Str
 }
 
 impl WrittenState {
-    /// Writes the changes of a server.
     fn write_changes(&mut self, at: Time, protocol: Protocol, server: &Server, out: &mut String) {
         let mut write_line = |event: &str, fields: &str| {
             let t = format!("{}.{:03}", at.0 / 1_000, at.0 % 1_000);
             out.push_str(&format!("{{\"t\":{t},\"server\":\"{}\",\"event\":\"{event}\"{fields}}}\n", server.id));
         };
-        let up = server.is_up();
-        // The server crashed and restarted at the same time.
-        if up && !self.is_down && server.commit() < self.commit {
-            write_line("restart", "");
-            (self.leads, self.commit) = (false, Index(0));
-        }
-        if up == self.is_down {
-            write_line(if up { "restart" } else { "crash" }, "");
-            (self.is_down, self.leads, self.commit) = (!up, false, Index(0));
-        }
-        if !up {
+
+        self.write_restarts(server, &mut write_line);
+        if !server.is_up() {
             return;
         }
-        let (term, vote) = (server.term(), server.voted_for());
-        if term != self.term {
-            write_line("term", &format!(",\"term\":{term}"));
-            (self.term, self.vote, self.leads) = (term, None, false);
-        }
-        if let Some(to) = vote.filter(|_| vote != self.vote) {
-            write_line("vote", &format!(",\"term\":{term},\"for\":\"{to}\""));
-        }
-        self.vote = vote;
-        let leads = server.leads();
-        if leads && !self.leads {
-            // This line comes before the first entry of the term.
-            write_line("leader", &format!(",\"term\":{term}"));
-        }
-        self.leads = leads;
-        let commit = server.commit();
+
+        // The line about a new leader must come before the first entry of its term.
+        self.write_election_changes(server, &mut write_line);
+
         // The reader of a trace judges logs by the rules of Raft.
+        let commit = server.commit();
         if protocol == Protocol::Raft {
             self.write_log_changes(server, &mut write_line);
             if commit != self.commit {
@@ -87,24 +68,67 @@ impl WrittenState {
         self.commit = commit;
     }
 
+    fn write_restarts(&mut self, server: &Server, write_line: &mut impl FnMut(&str, &str)) {
+        let was_up = !self.is_down;
+        let event = match (was_up, server.is_up()) {
+            (true, false) => "crash",
+            (false, true) => "restart",
+            // The server crashed and restarted in one event.
+            (true, true) if server.commit() < self.commit => "restart",
+            _ => return,
+        };
+
+        write_line(event, "");
+        self.is_down = !server.is_up();
+        self.leads = false;
+        self.commit = Index(0);
+    }
+
+    fn write_election_changes(&mut self, server: &Server, write_line: &mut impl FnMut(&str, &str)) {
+        let term = server.term();
+        if term != self.term {
+            write_line("term", &format!(",\"term\":{term}"));
+            self.term = term;
+            self.vote = None;
+            self.leads = false;
+        }
+
+        let vote = server.voted_for();
+        if vote != self.vote
+            && let Some(to) = vote
+        {
+            write_line("vote", &format!(",\"term\":{term},\"for\":\"{to}\""));
+        }
+        self.vote = vote;
+
+        let leads = server.leads();
+        if leads && !self.leads {
+            write_line("leader", &format!(",\"term\":{term}"));
+        }
+        self.leads = leads;
+    }
+
     fn write_log_changes(&mut self, server: &Server, write_line: &mut impl FnMut(&str, &str)) {
         let (old, log) = (&self.log, server.log());
         if old.last() == log.last() && old.base() == log.base() {
             return;
         }
+
         if log.base() != old.base() {
             let base = log.base();
             write_line("snapshot", &format!(",\"index\":{},\"term\":{}", base.index, base.term));
         }
+
         // The last common entry: the logs are identical up to there (§5.3).
-        let mut same = old.last_index().min(log.last_index());
-        while same > log.base().index && same > old.base().index && old.term(same) != log.term(same) {
-            same = same.previous();
+        let mut common = old.last_index().min(log.last_index());
+        while common > log.base().index && common > old.base().index && old.term(common) != log.term(common) {
+            common = common.previous();
         }
-        if old.last_index() > same {
-            write_line("truncate", &format!(",\"index\":{}", same.next()));
+        if old.last_index() > common {
+            write_line("truncate", &format!(",\"index\":{}", common.next()));
         }
-        for n in same.max(log.base().index).0 + 1..=log.last_index().0 {
+
+        for n in common.max(log.base().index).0 + 1..=log.last_index().0 {
             let Some(entry) = log.entry(Index(n)) else { continue };
             let value = caption(&entry.payload).replace(['"', '\\'], "?");
             write_line("append", &format!(",\"index\":{n},\"term\":{},\"value\":\"{value}\"", entry.term));

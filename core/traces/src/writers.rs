@@ -1,4 +1,5 @@
-//! The files of a log, and the programs that wrote their lines.
+//! The files of a log, and its *writers*: the programs that printed its lines. A file has several writers if a log
+//! collector has put the name of a container, a pod or a host before each line.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
@@ -7,12 +8,14 @@ use alloc::vec::Vec;
 use raft_core::ServerId;
 use raft_sim_scenario::text::Text;
 
-use super::{Event, Fact, LogReader, Moment, TraceError, names};
+use super::facts::NO_GROUP;
+use super::names::MIN_ID_LENGTH;
+use super::{Event, LogReader, Moment, TraceError, names};
 
 /// A program that wrote lines of the log.
 #[derive(Debug, Default)]
 pub(crate) struct LogWriter {
-    pub source: usize,
+    pub file: usize,
     /// The prefix of its lines: the name of a container, a pod or a host.
     pub prefix: Option<String>,
     /// The name that the program gives itself.
@@ -25,6 +28,13 @@ pub(crate) struct LogWriter {
     pub led: BTreeSet<(u32, String)>,
 }
 
+/// A server, and the writer of a line about it.
+#[derive(Clone, Copy)]
+pub(crate) struct LoggedServer {
+    pub id: ServerId,
+    pub writer: usize,
+}
+
 /// A file of a log.
 #[derive(Debug, Default)]
 pub(crate) struct LogFile {
@@ -32,133 +42,164 @@ pub(crate) struct LogFile {
     /// The server that the file is named after.
     pub server: String,
     /// The number of lines in the previous files.
-    pub before: u64,
+    pub lines_before: u64,
     /// The time of the last line with a time stamp.
     pub now: Moment,
     pub zones: super::time_zones::Zones,
     /// The true time of that line is up to so many microseconds later.
     pub slack: i64,
     /// The precision in microseconds of the coarsest time stamp of a fact.
-    pub exact: i64,
+    pub precision: i64,
     /// True if a line has a fact.
     pub is_understood: bool,
-    /// The number of time stamps on the first line, and on all others with facts.
-    pub stamps: [u64; 2],
+    pub first_line_has_stamp: bool,
+    /// The number of time stamps after the first line. Only lines with a fact or a signal are searched for one.
+    pub later_stamps: u64,
     /// True if it has the logs of several servers one after another.
-    pub has_parts: bool,
-    /// The times that facts got because their own time stamps go back, each with the first such line.
+    pub is_concatenated: bool,
+    /// A fact whose time stamp goes back gets the file's later time. These are such times, each with its first line.
     pub setbacks: BTreeMap<Moment, u64>,
-    /// True if the last line has no end.
-    pub is_open: bool,
+    /// True if the last line with a fact or a signal has no line end.
+    pub lacks_line_end: bool,
 }
 
 impl LogReader {
     pub(crate) fn begin_file(&mut self, name: &str, server: &str) {
         let (name, server) = (name.to_string(), server.to_string());
-        self.home = (!name.is_empty()).then(|| server.clone()).or(self.home.take());
-        self.sources.push(LogFile { name, server, before: self.number, exact: 1, ..LogFile::default() });
+        if !name.is_empty() {
+            self.default_server = Some(server.clone());
+        }
+        self.files.push(LogFile { name, server, lines_before: self.line_number, precision: 1, ..LogFile::default() });
         self.set_writer(None);
+    }
+
+    /// Returns the index of the current file.
+    pub(crate) fn file_index(&self) -> usize {
+        self.files.len().saturating_sub(1)
     }
 
     /// Sets the program that wrote the current line, by the prefix of the line.
     pub(crate) fn set_writer(&mut self, prefix: Option<String>) {
-        let source = self.sources.len().saturating_sub(1);
-        if self.origins.get(self.origin).is_some_and(|now| now.source == source && now.prefix == prefix) {
+        let file = self.file_index();
+        if self.writers.get(self.writer).is_some_and(|current| current.file == file && current.prefix == prefix) {
             return;
         }
-        let next = self.origins.len();
-        let key = (source, prefix.clone().unwrap_or_default());
-        self.origin = *self.by_prefix.entry(key).or_insert(next);
-        if self.origin == next {
-            self.origins.push(LogWriter { source, prefix, ..LogWriter::default() });
+
+        let next = self.writers.len();
+        let key = (file, prefix.clone().unwrap_or_default());
+        self.writer = *self.writers_by_prefix.entry(key).or_insert(next);
+        if self.writer == next {
+            self.writers.push(LogWriter { file, prefix, ..LogWriter::default() });
         }
     }
 
     pub(crate) fn end_file(&mut self) {
-        if let Some((number, _)) = self.open.take() {
-            self.cut.get_or_insert(number);
-            self.passed += 1;
+        if let Some(open) = self.open_object.take() {
+            self.first_cut_line.get_or_insert(open.first_line);
+            self.skipped_lines += 1;
         }
-        (self.lines.table, self.server_log.has_undated_stop) = (None, false);
+        self.lines.table = None;
+        self.server_log.has_undated_stop = false;
     }
 
     /// Returns an error with the number of the line in its file.
     pub(crate) fn in_file(&self, error: TraceError) -> TraceError {
-        let before = self.sources.last().map_or(0, |source| source.before);
-        TraceError { line: error.line.saturating_sub(before), file: self.sources.len().saturating_sub(1), ..error }
+        let lines_before = self.files.last().map_or(0, |file| file.lines_before);
+        TraceError { line: error.line.saturating_sub(lines_before), file: self.file_index(), ..error }
     }
 
-    /// Returns the name of a line: its number, with its file if there are several.
-    pub(crate) fn shown(&self, number: u64) -> Text {
-        let [first, _, ..] = &*self.sources else { return number.into() };
-        let source = self.sources.iter().rfind(|source| source.before < number).unwrap_or(first);
-        text!("{line} of {file}", line = number - source.before, file = Text::verbatim(&source.name))
+    /// Names a line for the reader, with its file if there are several. `number` is from before a merge.
+    pub(crate) fn line_name(&self, number: u64) -> Text {
+        let [first, _, ..] = &*self.files else { return number.into() };
+        let file = self.files.iter().rfind(|file| file.lines_before < number).unwrap_or(first);
+        text!("{line} of {file}", line = number - file.lines_before, file = Text::verbatim(&file.name))
     }
 
-    /// Uses the name of the container or file for a server that has a number such as `8e9e05c52164694d`.
-    pub(crate) fn name_by_origin(&mut self) {
-        let several = self.sources.len() > 1;
-        let file = |program: &LogWriter| self.sources[program.source].server.clone();
-        let name = |program: &LogWriter| program.prefix.clone().or_else(|| several.then(|| file(program)));
-        let names: Vec<Option<String>> = self.origins.iter().map(name).collect();
-        let mut own: BTreeMap<usize, BTreeSet<ServerId>> = BTreeMap::new();
-        let is_ordered_event = |fact: &&Fact| fact.basis.is_in_order() && !matches!(fact.event, Event::Mentions(_));
-        for fact in self.facts.iter().filter(is_ordered_event) {
-            own.entry(fact.origin).or_default().insert(fact.server);
+    /// Does the same for the line of a fact, which a merge may have renumbered.
+    pub(crate) fn merged_line_name(&self, number: u64) -> Text {
+        let index = number.checked_sub(1).and_then(|index| usize::try_from(index).ok());
+        match index.and_then(|index| self.merged_lines.get(index)) {
+            Some(&(file, line)) => self.line_name(self.files[file].lines_before + line),
+            None => number.into(),
         }
-        for (origin, servers) in own {
-            let Some(name) = &names[origin] else { continue };
-            let is_only = names.iter().filter(|other| *other == &names[origin]).count() == 1;
-            if let (true, [server]) = (is_only, &*servers.into_iter().collect::<Vec<_>>()) {
-                let id = self.names.name(*server).to_string();
-                if id.len() > 8 && id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-                    self.names.rename(&id, name);
-                }
+    }
+
+    /// Replaces an id such as `8e9e05c52164694d` by the name of the container or file, if that has only this server.
+    pub(crate) fn name_servers_after_writers(&mut self) {
+        let mut servers_by_writer: BTreeMap<usize, BTreeSet<ServerId>> = BTreeMap::new();
+        for fact in &self.facts {
+            if fact.basis.is_in_order() && !matches!(fact.event, Event::Mentions(_)) {
+                servers_by_writer.entry(fact.writer).or_default().insert(fact.server);
             }
+        }
+
+        let names: Vec<Option<String>> = self.writers.iter().map(|writer| self.outside_name(writer)).collect();
+        for (writer, servers) in servers_by_writer {
+            let (Some(name), Some(server)) = (&names[writer], servers.first()) else { continue };
+            let is_unique = servers.len() == 1 && names.iter().flatten().filter(|other| *other == name).count() == 1;
+            let id = self.names.name(*server).to_string();
+            if is_unique && id.len() >= MIN_ID_LENGTH && id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+                self.names.rename(&id, name);
+            }
+        }
+    }
+
+    /// Returns the prefix of a writer, or else the name of its file if there are several.
+    fn outside_name(&self, writer: &LogWriter) -> Option<String> {
+        match &writer.prefix {
+            None if self.files.len() > 1 => Some(self.files[writer.file].server.clone()),
+            prefix => prefix.clone(),
         }
     }
 
     /// Returns the prefix of the current line.
     pub(crate) fn prefix(&self) -> Option<String> {
-        self.origins.get(self.origin)?.prefix.clone()
+        self.writers.get(self.writer)?.prefix.clone()
     }
 
-    /// Records the server whose lines contain no name.
-    pub(crate) fn set_home(&mut self, name: &str) {
-        if let Some(program) = self.origins.get_mut(self.origin) {
-            program.name = Some(name.to_string());
-            if let Some(prefix) = program.prefix.clone() {
+    /// Records the name that the current writer gives itself.
+    pub(crate) fn set_own_server(&mut self, name: &str) {
+        if let Some(writer) = self.writers.get_mut(self.writer) {
+            writer.name = Some(name.to_string());
+            if let Some(prefix) = writer.prefix.clone() {
                 self.names.join(name, &prefix);
             }
         }
     }
 
-    /// Returns the server whose lines contain no name: by its own words, by the prefix of the line, or by the file.
-    pub(crate) fn home(&self) -> Option<&str> {
-        let program = self.origins.get(self.origin);
-        let named = program.and_then(|program| program.name.as_deref().or(program.prefix.as_deref()));
-        named.or(self.home.as_deref())
+    /// Returns the server of the current writer: by its own words, by the prefix of the line, or by the file.
+    pub(crate) fn own_server(&self) -> Option<&str> {
+        let writer = self.writers.get(self.writer);
+        let named = writer.and_then(|writer| writer.name.as_deref().or(writer.prefix.as_deref()));
+        named.or(self.default_server.as_deref())
     }
 
-    /// Returns true if two servers belong to one cluster: a line connects them, or their names are alike. The second value
-    /// of each is the program that wrote its line.
-    pub(crate) fn are_in_one_cluster(&self, group: u32, first: (ServerId, usize), second: (ServerId, usize)) -> bool {
-        let prefix = |program: usize| self.origins.get(program).and_then(|program| program.prefix.as_deref());
-        let alike = || match (prefix(first.1), prefix(second.1)) {
-            (Some(first), Some(second)) => names::unnumbered(first) == names::unnumbered(second),
-            _ => true,
-        };
-        // The servers of a test run in one program.
-        let are_ids = || [first.0, second.0].iter().any(|server| names::stem(self.names.name(*server)).is_none());
-        let one_program = || first.1 == second.1 && !self.server_log.is_server && !are_ids();
-        // Two clusters can run the same program. They seldom have the same regions or queues.
-        let one_group = || group != 0 && !self.programs.contains(&group);
-        let one_family = || !self.names.are_apart(first.0, second.0);
-        let look_alike = || {
-            one_program() && one_family()
-                || alike() && (one_group() || self.names.are_alike(first.0, second.0) && one_family())
-        };
-        self.peers.are_joined(group, first.0, second.0)
-            || !self.server_log.evidence.has_several_clusters() && look_alike()
+    /// Returns true if two servers belong to one cluster: a line connects them, or their names suggest it.
+    pub(crate) fn are_in_one_cluster(&self, group: u32, first: LoggedServer, second: LoggedServer) -> bool {
+        if self.peers.are_joined(group, first.id, second.id) {
+            return true;
+        }
+        if self.server_log.evidence.has_several_clusters() {
+            return false;
+        }
+
+        // The servers of a test run in one program, and have plain names, not ids or addresses.
+        let has_plain_name = |server: LoggedServer| names::stem(self.names.name(server.id)).is_some();
+        let is_one_test = first.writer == second.writer
+            && !self.server_log.is_server
+            && has_plain_name(first)
+            && has_plain_name(second);
+        let have_related_names =
+            (is_one_test || self.names.are_alike(first.id, second.id)) && !self.names.are_apart(first.id, second.id);
+
+        // Two clusters can run the same program, but seldom have the same regions or queues.
+        let is_specific_group = group != NO_GROUP && !self.programs.contains(&group);
+        (have_related_names || is_specific_group) && !self.have_unrelated_prefixes(first.writer, second.writer)
+    }
+
+    /// Returns true for writers such as `orders-0` and `users-1`.
+    fn have_unrelated_prefixes(&self, first: usize, second: usize) -> bool {
+        let stem = |writer: usize| self.writers.get(writer)?.prefix.as_deref().map(names::unnumbered);
+        matches!((stem(first), stem(second)), (Some(first), Some(second)) if first != second)
     }
 }

@@ -5,10 +5,9 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
-use super::Kind;
 use super::evidence::LineDetails;
 use super::recovery::LaterNews;
-use super::{Problem, Subject};
+use super::{Kind, Problem, Subject};
 
 /// The explanation of a problem in one log.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -102,8 +101,10 @@ impl Advice {
             ),
             Some(LaterNews::Ended | LaterNews::PeerRemoved) => (Vec::new(), Vec::new()),
         };
+
         let outside = (problem.kind == Kind::Outside).then(|| text!("This is no fault of Raft."));
-        let system = problem.recovery_guide.filter(|_| news.is_none());
+        // Trouble that is over needs no repair.
+        let system = if news.is_none() { problem.recovery_guide } else { None };
         Advice {
             about: Text::sentences([about].into_iter().chain(outside)),
             causes,
@@ -132,6 +133,7 @@ impl Subject {
         let writer = line.writer.as_deref().map(&name);
         let peer = line.peers.first().map(|peer| name(peer));
         let subject = if self == Subject::Writer && line.is_relayed { Subject::Either } else { self };
+
         match (subject, writer, peer) {
             (Subject::Writer, Some(writer), _) => text!("This is about {writer}, which wrote the line.", writer),
             (Subject::Writer, None, _) => text!("This is about the server that wrote the line."),

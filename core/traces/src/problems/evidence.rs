@@ -1,8 +1,13 @@
 //! The problems that several lines of a log show together.
+//!
+//! While the log is read, this module records the lines that match each *row* of the table: a problem or a clue.
+//! Afterwards it answers questions about them. An *anchor* of a problem is a line of another row that shows the problem
+//! because the lines around it meet its conditions.
 
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::ops::RangeInclusive;
 
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::text::Text;
@@ -21,7 +26,7 @@ pub(super) const CRASHES: &str =
     "crashed|panic|request-crashes|crash-in-files|crash-in-teardown|data-race|crash-on-entry|crash-in-scheduler";
 
 /// The file of a line, from 0, and its number.
-pub(crate) type LinePlace = (usize, u64);
+pub(crate) type FileLine = (usize, u64);
 
 /// The servers in a line that has a problem or a clue.
 pub(super) struct LineDetails {
@@ -34,23 +39,44 @@ pub(super) struct LineDetails {
     pub is_relayed: bool,
 }
 
+impl LineDetails {
+    fn new(row: &Problem, writer: Option<&str>, line: &str) -> LineDetails {
+        LineDetails {
+            row: row.name,
+            writer: writer.or_else(|| peer_names::writer(line)).map(shown),
+            peers: peer_names::all(line).map(shown).collect(),
+            is_relayed: ["rpc error", "remote error", "{Voter ", "peer="].iter().any(|words| line.contains(words)),
+        }
+    }
+}
+
+struct Crash {
+    at: FileLine,
+    /// The function that its stack trace starts with.
+    function: Option<String>,
+}
+
 /// The problems and clues in the lines of a log.
 #[derive(Default)]
 pub(crate) struct LogEvidence {
     /// The lines of each problem and clue, in their order.
-    lines: Vec<(&'static str, Vec<LinePlace>)>,
-    details: BTreeMap<LinePlace, LineDetails>,
+    lines: Vec<(&'static str, Vec<FileLine>)>,
+    details: BTreeMap<FileLine, LineDetails>,
     news: NewsByLine,
     /// The guides of the systems that the lines name.
     systems: Vec<&'static RecoveryGuide>,
-    /// The first crash, and the function that its stack trace starts with.
-    crash: Option<(LinePlace, Option<String>)>,
+    first_crash: Option<Crash>,
+    file: FileState,
+}
+
+/// The state that starts anew with each file.
+#[derive(Default)]
+struct FileState {
+    index: usize,
     /// True within the stack trace of a goroutine that has not crashed.
-    is_idle: bool,
+    in_idle_trace: bool,
     clues: ClueReader,
-    /// The trouble of each writer of this file.
-    open: BTreeMap<Option<String>, OpenTrouble>,
-    file: usize,
+    trouble_by_writer: BTreeMap<Option<String>, OpenTrouble>,
 }
 
 impl LogEvidence {
@@ -61,77 +87,80 @@ impl LogEvidence {
         phrases: &Phrases,
         writer: Option<&str>,
         line: &str,
-        place: LinePlace,
+        at: FileLine,
     ) -> Option<&'static Problem> {
         // `tail` writes the name of each file.
         let is_heading = line.starts_with("==> ") && line.ends_with(" <==");
-        if core::mem::replace(&mut self.file, place.0) != place.0 || is_heading {
-            (self.clues, self.open, self.is_idle) = Default::default();
+        let (file_index, _) = at;
+        if file_index != self.file.index || is_heading {
+            self.file = FileState { index: file_index, ..FileState::default() };
         }
-        self.is_idle = stack_traces::is_idle(line).unwrap_or(self.is_idle);
-        if self.is_idle && stack_traces::function(line).is_some() {
+
+        self.file.in_idle_trace = stack_traces::is_idle(line).unwrap_or(self.file.in_idle_trace);
+        if self.file.in_idle_trace && stack_traces::function(line).is_some() {
             return None;
         }
-        let mut found = phrases.of_line(line);
-        self.read_crash(&found, line, place);
-        let first = *found.first()?;
-        self.open.entry(writer.map(String::from)).or_default().read(&found, line, place, &mut self.news);
-        let details = LineDetails {
-            row: first.name,
-            writer: writer.or_else(|| peer_names::writer(line)).map(shown),
-            peers: peer_names::all(line).map(shown).collect(),
-            is_relayed: ["rpc error", "remote error", "{Voter ", "peer="].iter().any(|words| line.contains(words)),
-        };
-        self.details.insert(place, details);
+
+        let rows = phrases.of_line(line);
+        self.read_crash(&rows, line, at);
+        let first = *rows.first()?;
+
+        let trouble = self.file.trouble_by_writer.entry(writer.map(String::from)).or_default();
+        trouble.read(&rows, line, at, &mut self.news);
+        self.details.insert(at, LineDetails::new(first, writer, line));
         self.systems.extend(RecoveryGuide::of_line(line).filter(|guide| !self.systems.contains(guide)));
-        found.retain(|row| {
-            let is_explained = first.kind != Kind::Clue && clues::UNKNOWN_ERRORS.contains(&row.name);
-            first.kind != Kind::Harmless && first.overrides != Some(row.name) && !is_explained
-        });
-        for row in found {
-            for name in [Some(row.name), self.clues.read(row.name, writer, line)].into_iter().flatten() {
-                match self.lines.iter_mut().find(|(other, _)| *other == name) {
-                    Some((_, lines)) => lines.push(place),
-                    None => self.lines.push((name, Vec::from([place]))),
-                }
+
+        for row in rows.iter().filter(|row| !hides(first, row)) {
+            self.add_line(row.name, at);
+            if let Some(clue) = self.file.clues.derive(row.name, writer, line) {
+                self.add_line(clue, at);
             }
         }
         (first.kind != Kind::Clue).then_some(first)
     }
 
-    fn read_crash(&mut self, found: &[&Problem], line: &str, place: LinePlace) {
-        if found.iter().any(|row| has_name("crashed|request-crashes|panics", row.name)) {
-            self.crash.get_or_insert((place, None));
+    fn add_line(&mut self, row: &'static str, at: FileLine) {
+        match self.lines.iter_mut().find(|(name, _)| *name == row) {
+            Some((_, lines)) => lines.push(at),
+            None => self.lines.push((row, Vec::from([at]))),
         }
-        if let Some(((file, start), function @ None)) = &mut self.crash
-            && place <= (*file, *start + NEAR)
+    }
+
+    fn read_crash(&mut self, rows: &[&Problem], line: &str, at: FileLine) {
+        if rows.iter().any(|row| has_name("crashed|request-crashes|panics", row.name)) {
+            self.first_crash.get_or_insert(Crash { at, function: None });
+        }
+
+        if let Some(Crash { at: (file, start), function }) = &mut self.first_crash
+            && function.is_none()
+            && at <= (*file, *start + NEAR)
         {
             *function = stack_traces::function(line).map(shown);
         }
     }
 
     /// Returns true if a later line shows that the trouble of a line is over. Such a line is no evidence for anything.
-    pub(crate) fn has_ended(&self, line: LinePlace) -> bool {
+    pub(crate) fn has_ended(&self, line: FileLine) -> bool {
         matches!(self.news.get(&line), Some(LaterNews::Ended | LaterNews::PeerRemoved))
     }
 
     /// Returns a key that sorts lines with open trouble first, and lines whose trouble has ended last.
-    pub(crate) fn staleness(&self, line: LinePlace) -> (bool, bool) {
+    pub(crate) fn staleness(&self, line: FileLine) -> (bool, bool) {
         (self.has_ended(line), self.news.contains_key(&line))
     }
 
-    pub(super) fn details(&self, line: LinePlace) -> &LineDetails {
+    pub(super) fn details(&self, line: FileLine) -> &LineDetails {
         &self.details[&line]
     }
 
-    /// Returns the lines that name a problem before any other, and then its anchors.
-    pub(super) fn lines_showing(&self, problem: &Problem) -> Vec<LinePlace> {
+    /// Returns the lines whose first row is this problem, and then its anchors.
+    pub(super) fn lines_showing(&self, problem: &Problem) -> Vec<FileLine> {
         let named = self.details.iter().filter(|(_, details)| details.row == problem.name);
         named.map(|(line, _)| *line).chain(self.anchors(problem)).collect()
     }
 
-    /// Returns the explanation of a problem at one of its lines. `name` turns the ID of a server into the name to show.
-    pub(crate) fn advice(&self, problem: &Problem, line: LinePlace, name: impl Fn(&str) -> Text) -> Advice {
+    /// Returns the explanation of a problem at one of its lines. `name` turns a server's ID into the name to show.
+    pub(crate) fn advice(&self, problem: &Problem, line: FileLine, name: impl Fn(&str) -> Text) -> Advice {
         let about = problem.about.sentence(self.details(line), name);
         Advice::new(problem, about, self.news.get(&line).copied(), &self.systems)
     }
@@ -142,13 +171,13 @@ impl LogEvidence {
     }
 
     /// Returns the meaning of a problem, with what the lines after its line add to it.
-    pub(crate) fn meaning(&self, problem: &Problem, line: LinePlace) -> Text {
+    pub(crate) fn meaning(&self, problem: &Problem, line: FileLine) -> Text {
         let what = Text::from(problem.proves);
-        match (self.news.get(&line), &self.crash) {
+        match (self.news.get(&line), &self.first_crash) {
             (Some(LaterNews::Ended), _) => text!("{what}, but later lines suggest that this has ended", what),
             (Some(LaterNews::PeerRemoved), _) => text!("{what}, but the log shows that this peer was removed", what),
             (Some(LaterNews::PeerIsBack), _) => text!("{what}, but later lines show that this peer is back", what),
-            (None, Some((start, Some(function)))) if *start == line && has_name(CRASHES, problem.name) => {
+            (None, Some(Crash { at, function: Some(function) })) if *at == line && has_name(CRASHES, problem.name) => {
                 text!("{what}, in {function}", what, function = Text::verbatim(function))
             }
             _ => what,
@@ -156,10 +185,10 @@ impl LogEvidence {
     }
 
     /// Returns the anchors of a problem that have its context, in their order.
-    pub(crate) fn anchors(&self, problem: &Problem) -> Vec<LinePlace> {
+    pub(crate) fn anchors(&self, problem: &Problem) -> Vec<FileLine> {
         let mut anchors = self.lines_of(problem.anchor);
         for context in problem.context {
-            anchors.retain(self.meets(*context));
+            anchors.retain(self.predicate(*context));
         }
         anchors
     }
@@ -171,42 +200,56 @@ impl LogEvidence {
     }
 
     fn is_minor(&self, problem: &Problem) -> bool {
-        let conditions: Vec<_> = problem.minor_if.iter().map(|context| self.meets(*context)).collect();
-        let meets_one = |line: &LinePlace| conditions.iter().any(|meets| meets(line));
+        let conditions: Vec<_> = problem.minor_if.iter().map(|context| self.predicate(*context)).collect();
+        let meets_one = |line: &FileLine| conditions.iter().any(|meets| meets(line));
         !conditions.is_empty() && self.lines_of(problem.name).iter().chain(&self.anchors(problem)).all(meets_one)
     }
 
-    /// Returns the test of a line for a condition.
-    fn meets(&self, context: LineContext) -> impl Fn(&LinePlace) -> bool + use<> {
+    /// Returns a function that tests a line for a condition.
+    fn predicate(&self, context: LineContext) -> impl Fn(&FileLine) -> bool + use<> {
+        // For `Leaderless`, these are the lines that name a leader.
         let others = self.lines_of(context.names());
         let losses = if context == Leaderless { self.lines_of("campaigns|no-majority") } else { Vec::new() };
+
         move |&(file, line)| {
             let (start, end) = (line.saturating_sub(NEAR), line + NEAR);
-            let last = |lines: &[LinePlace], from: u64, to: u64| {
-                let before = &lines[..lines.partition_point(|other| *other <= (file, to))];
-                before.last().filter(|other| **other >= (file, from)).map(|other| other.1)
-            };
+            let has_other = |range| last_in(&others, file, range).is_some();
             match context {
                 Anywhere(_) => !others.is_empty(),
-                Near(_) => last(&others, start, end).is_some(),
-                Without(_) => last(&others, start, end).is_none(),
-                SameLine(_) => last(&others, line, line).is_some(),
-                NotInLine(_) => last(&others, line, line).is_none(),
-                Then(_) => last(&others, line + 1, end).is_some(),
-                After(_) => last(&others, start, line.saturating_sub(1)).is_some(),
-                Leaderless => {
-                    last(&others, start, end).is_none_or(|won| won < line && last(&losses, won, end).is_some())
-                }
+                Near(_) => has_other(start..=end),
+                Without(_) => !has_other(start..=end),
+                SameLine(_) => has_other(line..=line),
+                NotInLine(_) => !has_other(line..=line),
+                Then(_) => has_other(line + 1..=end),
+                After(_) => has_other(start..=line.saturating_sub(1)),
+                Leaderless => match last_in(&others, file, start..=end) {
+                    Some(last_leader) => last_leader < line && last_in(&losses, file, last_leader..=end).is_some(),
+                    None => true,
+                },
             }
         }
     }
 
-    fn lines_of(&self, names: &str) -> Vec<LinePlace> {
+    /// Returns the sorted lines of some rows, without those whose trouble has ended.
+    fn lines_of(&self, names: &str) -> Vec<FileLine> {
         let named = self.lines.iter().filter(|(name, _)| has_name(names, name));
-        let mut lines: Vec<LinePlace> =
+        let mut lines: Vec<FileLine> =
             named.flat_map(|(_, lines)| lines).copied().filter(|line| !self.has_ended(*line)).collect();
         lines.sort_unstable();
         lines.dedup();
         lines
     }
+}
+
+/// Returns true if the first row that a line matches keeps the line from counting for `row`.
+fn hides(first: &Problem, row: &Problem) -> bool {
+    let explains_error = first.kind != Kind::Clue && clues::UNKNOWN_ERRORS.contains(&row.name);
+    first.kind == Kind::Harmless || first.overrides == Some(row.name) || explains_error
+}
+
+/// Returns the number of the last of some sorted lines that is in this range of a file.
+fn last_in(lines: &[FileLine], file: usize, range: RangeInclusive<u64>) -> Option<u64> {
+    let end = lines.partition_point(|line| *line <= (file, *range.end()));
+    let &(last_file, number) = lines[..end].last()?;
+    (last_file == file && range.contains(&number)).then_some(number)
 }

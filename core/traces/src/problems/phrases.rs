@@ -1,13 +1,18 @@
 //! The search for the phrases of the table in the lines of a log.
+//!
+//! A phrase matches only at the start of a word. The phrases are sorted by their *key*, the first three bytes, so each
+//! word of a line needs one binary search.
 
 use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
-use super::{Advice, Explained, Kind, LogEvidence, Problem, all, all_with_clues};
+use super::{Advice, Explained, FileLine, Kind, LogEvidence, Problem, all, all_with_clues};
 
 /// The number of bytes of a line that are read.
-const LONGEST: usize = 4_000;
+const MAX_LINE_BYTES: usize = 4_000;
+/// A log is called harmless only if it has at most this many unknown lines for each known one.
+const MAX_UNKNOWN_PER_KNOWN: usize = 2;
 
 /// A problem that some lines show.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -27,7 +32,7 @@ pub struct LogDiagnosis {
 pub struct Phrases(Vec<Phrase>);
 
 struct Phrase {
-    start: [u8; 3],
+    key: [u8; 3],
     /// Of the phrases in a line, the one with the lowest rank counts.
     rank: usize,
     text: &'static str,
@@ -36,14 +41,17 @@ struct Phrase {
 
 impl Default for Phrases {
     fn default() -> Phrases {
-        let of = |(place, problem): (usize, &'static Problem)| {
+        let mut phrases = Vec::new();
+        for (index, problem) in all_with_clues().enumerate() {
+            // Rows have odd ranks, which leaves room for an overriding row just before the row that it overrides.
             let overridden = problem.overrides.and_then(|name| all().position(|other| other.name == name));
-            let rank = overridden.map_or(2 * place + 1, |place| 2 * place);
-            let phrase = move |text: &'static str| Some(Phrase { start: start(text.as_bytes())?, rank, text, problem });
-            problem.phrases.split('|').filter_map(phrase)
-        };
-        let mut phrases: Vec<Phrase> = all_with_clues().enumerate().flat_map(of).collect();
-        phrases.sort_unstable_by_key(|phrase| (phrase.start, phrase.rank, phrase.text));
+            let rank = overridden.map_or(2 * index + 1, |overridden| 2 * overridden);
+            for text in problem.phrases.split('|') {
+                phrases.extend(key_of(text.as_bytes()).map(|key| Phrase { key, rank, text, problem }));
+            }
+        }
+
+        phrases.sort_unstable_by_key(|phrase| (phrase.key, phrase.rank, phrase.text));
         Phrases(phrases)
     }
 }
@@ -51,78 +59,124 @@ impl Default for Phrases {
 impl Phrases {
     /// Returns the problems and clues whose phrases a line has, in the order of their ranks.
     pub(super) fn of_line(&self, line: &str) -> Vec<&'static Problem> {
-        let line = &line.as_bytes()[..line.len().min(LONGEST)];
+        let line = &line.as_bytes()[..line.len().min(MAX_LINE_BYTES)];
         let mut found: Vec<&Phrase> = Vec::new();
-        let mut in_word = false;
-        for (at, byte) in line.iter().enumerate() {
-            let was_in_word = core::mem::replace(&mut in_word, byte.is_ascii_alphanumeric());
-            let Some(first) = (in_word && !was_in_word).then(|| start(&line[at..])).flatten() else { continue };
-            let alike = self.0[self.0.partition_point(|phrase| phrase.start < first)..].iter();
-            for phrase in alike.take_while(|phrase| phrase.start == first) {
-                if let Err(place) = found.binary_search_by_key(&phrase.rank, |other| other.rank)
-                    && begins_with(&line[at..], phrase.text)
-                {
-                    found.insert(place, phrase);
-                }
+        let mut was_in_word = false;
+        for (offset, byte) in line.iter().enumerate() {
+            let is_in_word = byte.is_ascii_alphanumeric();
+            if is_in_word && !was_in_word {
+                self.add_matches(&line[offset..], &mut found);
             }
+            was_in_word = is_in_word;
         }
         found.iter().map(|phrase| phrase.problem).collect()
+    }
+
+    /// Adds the phrases with which `text` begins. `found` stays sorted, with one phrase for each rank.
+    fn add_matches<'a>(&'a self, text: &[u8], found: &mut Vec<&'a Phrase>) {
+        let Some(key) = key_of(text) else { return };
+        let first = self.0.partition_point(|phrase| phrase.key < key);
+        for phrase in self.0[first..].iter().take_while(|phrase| phrase.key == key) {
+            if let Err(index) = found.binary_search_by_key(&phrase.rank, |other| other.rank)
+                && begins_with(text, phrase.text)
+            {
+                found.insert(index, phrase);
+            }
+        }
     }
 
     /// Returns the problems that some lines show, the one that explains most first.
     /// Lines that a healthy cluster writes count only if there are no others.
     pub fn of_lines<'a>(&self, lines: impl Iterator<Item = &'a str>) -> Vec<LogDiagnosis> {
-        let (mut named, mut unknown, mut has_unknown_error) = (Vec::new(), 0, false);
+        let scan = Scan::new(self, lines);
+        let mut diagnoses = scan.diagnoses();
+        diagnoses.sort_by_key(|diagnosis| scan.evidence.has_ended((Scan::FILE, diagnosis.line)));
+
+        let mut explained = Explained::default();
+        diagnoses.retain(|diagnosis| explained.insert(diagnosis.problem, &scan.evidence));
+        diagnoses
+    }
+}
+
+/// The problems in the lines of a single file.
+struct Scan {
+    evidence: LogEvidence,
+    /// Each line that names a problem, and then the best anchor of each problem.
+    hits: Vec<(&'static Problem, FileLine)>,
+    /// False if the answer "this is normal" could hide what unknown lines say.
+    may_be_harmless: bool,
+}
+
+impl Scan {
+    const FILE: usize = 0;
+
+    fn new<'a>(phrases: &Phrases, lines: impl Iterator<Item = &'a str>) -> Scan {
         let mut evidence = LogEvidence::default();
+        let mut hits = Vec::new();
+        let mut unknown_lines = 0;
+        let mut has_unknown_error = false;
+
         for (line, number) in lines.zip(1..).filter(|(line, _)| !line.trim().is_empty()) {
             let line = &*crate::tidy(line);
-            match evidence.read(self, crate::origin::split(line).name.as_deref(), line, (0, number)) {
-                Some(problem) => named.push((problem, number)),
-                None => (unknown, has_unknown_error) = (unknown + 1, has_unknown_error || is_error(line)),
+            let writer = crate::prefixes::split(line).name;
+            let at = (Scan::FILE, number);
+            if let Some(problem) = evidence.read(phrases, writer.as_deref(), line, at) {
+                hits.push((problem, at));
+            } else {
+                unknown_lines += 1;
+                has_unknown_error = has_unknown_error || is_error(line);
             }
         }
-        // "This is normal" must not hide what the other lines say.
-        let is_calm = !has_unknown_error && unknown <= 2 * named.len();
-        let anchor = |problem| evidence.anchors(problem).into_iter().min_by_key(|line| evidence.staleness(*line));
-        named.extend(all().filter_map(|problem| Some((problem, anchor(problem)?.1))));
-        let has = |is: fn(&Problem) -> bool| named.iter().any(|(problem, _)| is(problem));
-        let (has_trouble, has_routine) = (has(Problem::is_trouble), has(|problem| problem.kind == Kind::Routine));
-        let counts = |problem: &&Problem| match problem.kind {
+        let may_be_harmless = !has_unknown_error && unknown_lines <= MAX_UNKNOWN_PER_KNOWN * hits.len();
+
+        for problem in all() {
+            if let Some(anchor) = evidence.anchors(problem).into_iter().min_by_key(|at| evidence.staleness(*at)) {
+                hits.push((problem, anchor));
+            }
+        }
+        Scan { evidence, hits, may_be_harmless }
+    }
+
+    /// Returns the problems of the most serious kind that the lines show.
+    fn diagnoses(&self) -> Vec<LogDiagnosis> {
+        let has_trouble = self.hits.iter().any(|(problem, _)| problem.is_trouble());
+        let has_routine = self.hits.iter().any(|(problem, _)| problem.kind == Kind::Routine);
+        let is_harmless = !has_trouble && !has_routine && self.may_be_harmless;
+
+        let is_shown = |problem: &&Problem| match problem.kind {
             Kind::Outside | Kind::Trouble => true,
             Kind::Routine => !has_trouble,
-            Kind::Harmless | Kind::Clue => !has_trouble && !has_routine && is_calm && !problem.proves.is_empty(),
+            Kind::Harmless | Kind::Clue => is_harmless && !problem.proves.is_empty(),
         };
-        let diagnosis = |problem: &'static Problem| {
-            let lines = named.iter().filter(|(other, _)| other.name == problem.name);
-            let line = lines.map(|(_, line)| *line).min_by_key(|line| evidence.staleness((0, *line)))?;
-            let advice = evidence.advice(problem, (0, line), |id| Text::verbatim(id));
-            Some(LogDiagnosis { problem, line, meaning: evidence.meaning(problem, (0, line)), advice })
-        };
-        let mut all: Vec<LogDiagnosis> = evidence.ranking().filter(counts).filter_map(diagnosis).collect();
-        all.sort_by_key(|diagnosis| evidence.has_ended((0, diagnosis.line)));
-        let mut explained = Explained::default();
-        all.retain(|diagnosis| explained.insert(diagnosis.problem, &evidence));
-        all
+        self.evidence.ranking().filter(is_shown).filter_map(|problem| self.diagnosis(problem)).collect()
+    }
+
+    fn diagnosis(&self, problem: &'static Problem) -> Option<LogDiagnosis> {
+        let lines = self.hits.iter().filter(|(other, _)| other.name == problem.name).map(|(_, at)| *at);
+        let at @ (_, line) = lines.min_by_key(|at| self.evidence.staleness(*at))?;
+        let advice = self.evidence.advice(problem, at, |id| Text::verbatim(id));
+        Some(LogDiagnosis { problem, line, meaning: self.evidence.meaning(problem, at), advice })
     }
 }
 
 /// Returns true if a line reports an error or a warning.
 fn is_error(line: &str) -> bool {
-    let small = line.to_ascii_lowercase();
-    ["err", "warn", "wrn", "fail", "fatal", "ftl", "panic"].iter().any(|mark| small.contains(mark))
+    let lowercase = line.to_ascii_lowercase();
+    ["err", "warn", "wrn", "fail", "fatal", "ftl", "panic"].iter().any(|mark| lowercase.contains(mark))
 }
 
-fn start(text: &[u8]) -> Option<[u8; 3]> {
+fn key_of(text: &[u8]) -> Option<[u8; 3]> {
     text.first_chunk().map(|first: &[u8; 3]| first.map(|byte| byte.to_ascii_lowercase()))
 }
 
-/// Returns true if a text starts with a phrase, in any case.
+/// Returns true if a text starts with a phrase, in any case. `*` skips to the first occurrence of the phrase's next
+/// part, and `$` requires the end of the text.
 fn begins_with(mut text: &[u8], phrase: &str) -> bool {
-    let start = phrase.strip_suffix('$');
-    let is_there = start.unwrap_or(phrase).split('*').enumerate().all(|(nth, part)| {
-        let places = text.windows(part.len()).take(if nth == 0 { 1 } else { usize::MAX });
-        let end = places.into_iter().position(|words| words.eq_ignore_ascii_case(part.as_bytes()));
-        end.map(|at| text = &text[at + part.len()..]).is_some()
-    });
-    is_there && (start.is_none() || text.is_empty())
+    for (index, part) in phrase.strip_suffix('$').unwrap_or(phrase).split('*').enumerate() {
+        let max_tries = if index == 0 { 1 } else { usize::MAX };
+        let mut windows = text.windows(part.len()).take(max_tries);
+        let Some(start) = windows.position(|window| window.eq_ignore_ascii_case(part.as_bytes())) else { return false };
+        text = &text[start + part.len()..];
+    }
+    !phrase.ends_with('$') || text.is_empty()
 }

@@ -1,16 +1,19 @@
 //! The trouble that later lines show to be over.
 //!
-//! Servers start one after another, so each log of a healthy cluster has refused connections and failed joins. They must
-//! neither hide a later fault nor become a part of its explanation.
+//! Servers start one after another, so each log of a healthy cluster has refused connections and failed joins. They
+//! must neither hide a later fault nor become a part of its explanation.
+//!
+//! Two kinds of trouble can end: a *wait* of the writer, such as for a leader, and the *absence* of a peer. The
+//! constants name rows of the table of problems, with `|` between them.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::evidence::LinePlace;
+use super::evidence::FileLine;
 use super::{Problem, has_name};
 use crate::peer_names;
-use crate::time_stamps::{Moment, stamp};
+use crate::time_stamps::{Moment, SECOND, stamp};
 
 /// The lines of a server that waits, each with the lines that end this wait.
 pub(super) const WAITS: [(&str, &str); 7] = [
@@ -37,11 +40,11 @@ pub(super) const SLOW: &str = "no-reply|no-connection";
 /// Further problems that end with a wait or an absence. Any other problem in such a line stays.
 pub(super) const PASSING: &str = "hangs-up|cluster-port|not-a-voter|loopback";
 
-/// Lines of one server are out of order by at most so many microseconds.
-const DISORDER: i64 = 1_000_000;
+/// Lines of one server are out of order by at most this time.
+const MAX_DISORDER: i64 = SECOND;
 
-/// The most peers that are away at once.
-const MOST_PEERS: usize = 64;
+/// The maximum number of absent peers, and of removed ones, that are tracked.
+const MAX_PEERS: usize = 64;
 
 /// The news in later lines about the trouble of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,12 +55,12 @@ pub(super) enum LaterNews {
     PeerIsBack,
 }
 
-pub(super) type NewsByLine = BTreeMap<LinePlace, LaterNews>;
+pub(super) type NewsByLine = BTreeMap<FileLine, LaterNews>;
 
 /// The trouble of one server that has not ended yet.
 #[derive(Default)]
 pub(super) struct OpenTrouble {
-    waits: [Vec<LinePlace>; WAITS.len()],
+    waits: [Vec<FileLine>; WAITS.len()],
     absences: BTreeMap<String, PeerAbsence>,
     /// The peers that were removed. A request that was in flight can still fail afterwards.
     removed: BTreeSet<String>,
@@ -67,9 +70,10 @@ pub(super) struct OpenTrouble {
 
 #[derive(Default)]
 struct PeerAbsence {
-    lines: Vec<LinePlace>,
+    /// The lines whose trouble ends if the peer has only restarted.
+    transient: Vec<FileLine>,
     /// The lines that say no more than that the peer does not answer, timeouts included.
-    unanswered: Vec<LinePlace>,
+    unanswered: Vec<FileLine>,
     /// True if its name has the form that the member lists of hashicorp/raft use.
     has_listed_name: bool,
     was_stopped: bool,
@@ -78,61 +82,82 @@ struct PeerAbsence {
 
 impl OpenTrouble {
     /// Reads a line with its problems and clues, and records its news about earlier lines.
-    pub(super) fn read(&mut self, rows: &[&Problem], line: &str, place: LinePlace, news: &mut NewsByLine) {
-        // People paste the logs of several servers one after another.
-        let time = stamp(line).map(|stamp| (stamp.at, stamp.exact));
-        if let Some((now, _)) = time {
-            if now.0 + DISORDER < self.now.0 {
-                *self = OpenTrouble::default();
-            }
-            self.now = now;
+    pub(super) fn read(&mut self, rows: &[&Problem], line: &str, at: FileLine, news: &mut NewsByLine) {
+        let time_stamp = stamp(line);
+        if let Some(time_stamp) = time_stamp {
+            self.advance_to(time_stamp.at);
         }
-        let has = |names: &str| rows.iter().any(|row| has_name(names, row.name));
-        // A report has sentences such as "I expect that Vault is unsealed".
-        let is_logged = time.is_some() || line.contains("[INF");
-        let can_end = || rows.iter().all(|row| !row.is_trouble() || is_passing(row.name));
+
+        // Only a real log line ends trouble. A bug report has sentences such as "I expect that Vault is unsealed".
+        let is_log_line = time_stamp.is_some() || line.contains("[INF");
+        let logs = |names: &str| is_log_line && has_row(rows, names);
+
         for ((waits, ends), lines) in WAITS.iter().zip(&mut self.waits) {
-            if has(ends) && is_logged {
+            if logs(ends) {
                 news.extend(lines.drain(..).map(|line| (line, LaterNews::Ended)));
-            } else if has(waits) && can_end() {
-                lines.push(place);
+            } else if has_row(rows, waits) && rows.iter().copied().all(is_transient) {
+                lines.push(at);
             }
         }
-        if has(BACK) && is_logged {
+
+        if logs(BACK) {
             self.read_return(line, news);
-        } else if has(REMOVES) && is_logged {
-            peer_names::all(line).for_each(|peer| self.remove(peer.into(), news));
-        } else if has("stored-addresses") && is_logged {
-            self.read_member_list(line, news);
-        } else if has(AWAY)
-            && self.absences.len() < MOST_PEERS
-            && let Some(peer) = peer_names::of(line)
-        {
-            let is_silence = |row: &&Problem| !row.is_trouble() || is_passing(row.name) || has_name(SLOW, row.name);
-            let is_unanswered = !has("follower-behind") && rows.iter().all(is_silence);
-            if is_unanswered && self.removed.contains(peer) {
-                news.insert(place, LaterNews::PeerRemoved);
-                return;
+        } else if logs(REMOVES) {
+            for peer in peer_names::all(line) {
+                self.remove(peer.into(), news);
             }
-            let absence = self.absences.entry(peer.into()).or_default();
-            absence.lines.extend(can_end().then_some(place));
-            absence.unanswered.extend(is_unanswered.then_some(place));
-            absence.has_listed_name |= ["peer=", "server-id=", "{Voter "].iter().any(|label| line.contains(label));
-            absence.was_stopped |= has(STOPPED);
-            absence.was_slow |= has(SLOW);
+        } else if logs("stored-addresses") {
+            self.read_member_list(line, news);
+        } else if has_row(rows, AWAY) {
+            self.read_absence(rows, line, at, news);
         }
+    }
+
+    /// Starts anew if the time goes back, because people paste the logs of several servers one after another.
+    fn advance_to(&mut self, now: Moment) {
+        if now.0 + MAX_DISORDER < self.now.0 {
+            *self = OpenTrouble::default();
+        }
+        self.now = now;
+    }
+
+    fn read_absence(&mut self, rows: &[&Problem], line: &str, at: FileLine, news: &mut NewsByLine) {
+        if self.absences.len() >= MAX_PEERS {
+            return;
+        }
+        let Some(peer) = peer_names::of(line) else { return };
+
+        let is_unanswered =
+            !has_row(rows, "follower-behind") && rows.iter().all(|row| is_transient(row) || has_name(SLOW, row.name));
+        if is_unanswered && self.removed.contains(peer) {
+            news.insert(at, LaterNews::PeerRemoved);
+            return;
+        }
+
+        let absence = self.absences.entry(peer.into()).or_default();
+        if rows.iter().copied().all(is_transient) {
+            absence.transient.push(at);
+        }
+        if is_unanswered {
+            absence.unanswered.push(at);
+        }
+        absence.has_listed_name |= ["peer=", "server-id=", "{Voter "].iter().any(|label| line.contains(label));
+        absence.was_stopped |= has_row(rows, STOPPED);
+        absence.was_slow |= has_row(rows, SLOW);
     }
 
     fn read_return(&mut self, line: &str, news: &mut NewsByLine) {
         self.removed.retain(|peer| !peer_names::is_in(line, peer));
-        // Some lines have the id of a peer, and others its address.
-        let over: Vec<_> = self.absences.extract_if(.., |peer, _| peer_names::is_in(line, peer)).collect();
+
+        // A peer can have two absences, because some lines have its id and others its address.
+        let ended: Vec<_> = self.absences.extract_if(.., |peer, _| peer_names::is_in(line, peer)).collect();
         let was_restart =
-            over.iter().any(|(_, absence)| absence.was_stopped) && !over.iter().any(|(_, absence)| absence.was_slow);
-        for (_, absence) in over {
-            match was_restart {
-                true => news.extend(absence.lines.into_iter().map(|line| (line, LaterNews::Ended))),
-                false => news.extend(absence.unanswered.into_iter().map(|line| (line, LaterNews::PeerIsBack))),
+            ended.iter().any(|(_, absence)| absence.was_stopped) && !ended.iter().any(|(_, absence)| absence.was_slow);
+        for (_, absence) in ended {
+            if was_restart {
+                news.extend(absence.transient.into_iter().map(|line| (line, LaterNews::Ended)));
+            } else {
+                news.extend(absence.unanswered.into_iter().map(|line| (line, LaterNews::PeerIsBack)));
             }
         }
     }
@@ -142,22 +167,31 @@ impl OpenTrouble {
         // A list that is cut off has only some members.
         let Some((members, _)) = line.split_once("[{").and_then(|(_, list)| list.split_once("}]")) else { return };
         self.removed.retain(|peer| !peer_names::is_in(members, peer));
+
         if line.contains("RemoveServer") {
             let listed = self.absences.iter().filter(|(_, absence)| absence.has_listed_name).map(|(peer, _)| peer);
             let gone: Vec<String> = listed.filter(|peer| !peer_names::is_in(members, peer)).cloned().collect();
-            gone.into_iter().for_each(|peer| self.remove(peer, news));
+            for peer in gone {
+                self.remove(peer, news);
+            }
         }
     }
 
     fn remove(&mut self, peer: String, news: &mut NewsByLine) {
         let absence = self.absences.remove(&peer).unwrap_or_default();
         news.extend(absence.unanswered.into_iter().map(|line| (line, LaterNews::PeerRemoved)));
-        if self.removed.len() < MOST_PEERS {
+        if self.removed.len() < MAX_PEERS {
             self.removed.insert(peer);
         }
     }
 }
 
-fn is_passing(name: &str) -> bool {
-    WAITS.iter().map(|(waits, _)| *waits).chain([AWAY, STOPPED, PASSING]).any(|names| has_name(names, name))
+fn has_row(rows: &[&Problem], names: &str) -> bool {
+    rows.iter().any(|row| has_name(names, row.name))
+}
+
+/// Returns true if a row is no trouble, or trouble that ends with a wait or an absence.
+fn is_transient(row: &Problem) -> bool {
+    let mut can_end = WAITS.iter().map(|(waits, _)| *waits).chain([AWAY, STOPPED, PASSING]);
+    !row.is_trouble() || can_end.any(|names| has_name(names, row.name))
 }

@@ -2,12 +2,13 @@
 
 use alloc::string::String;
 
-use crate::time_stamps::stamp;
+use crate::prefixes;
+use crate::time_stamps::{Moment, stamp};
 
 /// The reader of the starts and stops in one file.
 #[derive(Default)]
 pub(super) struct NameReader {
-    /// The name in the current start.
+    /// The name of a server that starts, until it names its store.
     name: Option<String>,
     last: Option<ServerStart>,
     /// True if two servers ran at the same time.
@@ -16,27 +17,42 @@ pub(super) struct NameReader {
 
 struct ServerStart {
     name: String,
-    /// The writer of its lines, and the directory of its store.
-    place: (Option<String>, String),
-    stopped_at: Option<i64>,
+    writer: Option<String>,
+    store_directory: String,
+    stopped_at: Option<Moment>,
 }
 
 impl NameReader {
-    /// Reads a line with a clue, and returns whether a server opens the store of a stopped one with another name.
-    pub(super) fn read(&mut self, clue: &str, line: &str) -> Option<bool> {
-        let now = stamp(line)?.at.0;
-        let value = || line.rsplit_once(": ").map(|(_, value)| String::from(value.trim()));
-        match clue {
-            "own-name" => self.name = value(),
-            "server-stops" => self.last.as_mut()?.stopped_at = Some(now),
-            _ => {
-                let place = (crate::origin::split(line).name.as_deref().map(String::from), value()?);
-                let old = self.last.replace(ServerStart { name: self.name.take()?, place, stopped_at: None })?;
-                let new = self.last.as_ref().filter(|new| new.name != old.name)?;
-                self.has_several_servers |= old.stopped_at.is_none_or(|stop| now < stop);
-                return Some(!self.has_several_servers && new.place == old.place);
-            }
+    /// Reads a line with a clue. Returns true if a server opens the store of a stopped one with another name.
+    pub(super) fn read(&mut self, clue: &str, line: &str) -> bool {
+        let Some(stamp) = stamp(line) else { return false };
+        match (clue, &mut self.last) {
+            ("own-name", _) => self.name = last_value(line),
+            ("server-stops", Some(last)) => last.stopped_at = Some(stamp.at),
+            ("own-store", _) => return self.read_store(line, stamp.at),
+            _ => {}
         }
-        None
+        false
     }
+
+    fn read_store(&mut self, line: &str, now: Moment) -> bool {
+        let Some(store_directory) = last_value(line) else { return false };
+        let Some(name) = self.name.take() else { return false };
+        let new = ServerStart { name, writer: prefixes::split(line).name, store_directory, stopped_at: None };
+
+        let mut is_renamed = false;
+        if let Some(old) = &self.last
+            && old.name != new.name
+        {
+            self.has_several_servers |= old.stopped_at.is_none_or(|stop| now < stop);
+            is_renamed =
+                !self.has_several_servers && new.writer == old.writer && new.store_directory == old.store_directory;
+        }
+        self.last = Some(new);
+        is_renamed
+    }
+}
+
+fn last_value(line: &str) -> Option<String> {
+    line.rsplit_once(": ").map(|(_, value)| value.trim().into())
 }

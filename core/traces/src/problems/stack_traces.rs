@@ -8,14 +8,16 @@ const REPORTERS: [&str; 7] = ["zap", "capnslog", "logrus", "klog", "Panic", "run
 
 /// Returns the function of a frame, such as `store.(*Table).Get`, unless it only reports the crash.
 pub(super) fn function(line: &str) -> Option<&str> {
+    // `github.com/org/repo/store.(*Table).Get(0xc000123, …)`
     let is_frame = |word: &&str| word.starts_with("main.") || HOSTS.iter().any(|host| word.contains(host));
     let frame = line.split(' ').find(is_frame)?;
-    let name = frame.rsplit('/').next()?.rsplit_once('(')?.0;
+    let (name, _arguments) = frame.rsplit('/').next()?.rsplit_once('(')?;
+
     let is_name = name.contains('.') && !name.ends_with('.') && !line.contains("created by");
     (is_name && !REPORTERS.iter().any(|part| name.contains(part))).then_some(name)
 }
 
-/// Returns whether a goroutine was not running, if a line is the heading of its stack trace.
+/// Reads the heading of a stack trace, `goroutine 7 [select]:`, and returns true if the goroutine was not running.
 pub(super) fn is_idle(line: &str) -> Option<bool> {
     let state = line.strip_suffix("]:")?.split_once("goroutine ")?.1;
     Some(!state.contains("[running"))

@@ -5,10 +5,10 @@ use alloc::string::{String, ToString};
 
 use raft_sim_scenario::value::Value;
 
-use super::time_stamps::behind_stamp;
+use super::time_stamps::after_stamp;
 
-/// The longest name of a container.
-const LONGEST: usize = 80;
+const MAX_CONTAINER_NAME_BYTES: usize = 80;
+const MAX_PREFIXES: usize = 4;
 /// Words before a `|` that name no container.
 const NOT_NAMES: [&str; 14] = [
     "trace",
@@ -39,25 +39,28 @@ pub(crate) struct PrefixedLine<'a> {
 
 /// Separates a line from its prefixes. Collectors can add one after the other.
 pub(crate) fn split(line: &str) -> PrefixedLine<'_> {
-    let mut origin = PrefixedLine { name: None, job: None, line };
+    let mut prefixed = PrefixedLine { name: None, job: None, line };
     if line.starts_with('{') {
-        return origin;
+        return prefixed;
     }
-    for _ in 0..4 {
-        let line = origin.line;
+
+    for _ in 0..MAX_PREFIXES {
+        let line = prefixed.line;
         if let Some((job, rest)) = job(line) {
-            (origin.job, origin.line) = (Some(job), rest);
-        } else if let Some((name, rest)) =
-            pod(line).or_else(|| tailed(line)).or_else(|| container(line)).or_else(|| unit(line))
+            (prefixed.job, prefixed.line) = (Some(job), rest);
+        } else if let Some((name, rest)) = kubectl_pod(line)
+            .or_else(|| stern_pod(line))
+            .or_else(|| compose_container(line))
+            .or_else(|| syslog_host(line))
         {
-            (origin.name, origin.line) = (Some(name), rest);
-        } else if let Some(rest) = collected(line) {
-            origin.line = rest;
+            (prefixed.name, prefixed.line) = (Some(name), rest);
+        } else if let Some(rest) = strip_collector_stamp(line) {
+            prefixed.line = rest;
         } else {
             break;
         }
     }
-    origin
+    prefixed
 }
 
 /// Returns the source of an object of journald, Docker or Kubernetes.
@@ -66,6 +69,7 @@ pub(crate) fn of_object(value: &Value<'_>) -> Option<String> {
     let pod = value.field("kubernetes").and_then(|more| more.field("pod_name")).and_then(Value::text);
     let unit = text("_SYSTEMD_UNIT").or_else(|| text("SYSLOG_IDENTIFIER")).unwrap_or_default();
     let host = || text("_HOSTNAME").map(|host| of_host(&host, unit.trim_end_matches(".service")));
+
     pod.map(|pod| pod.to_string()).or_else(|| text("CONTAINER_NAME")).or_else(|| text("container_name")).or_else(host)
 }
 
@@ -75,8 +79,8 @@ fn of_host(host: &str, unit: &str) -> String {
 }
 
 fn is_name(name: &str) -> bool {
-    let fits = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
-    !name.is_empty() && name.chars().all(fits) && name.contains(|c: char| c.is_ascii_lowercase())
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
+    !name.is_empty() && name.chars().all(is_allowed) && name.contains(|c: char| c.is_ascii_lowercase())
 }
 
 /// Splits `test (1)<TAB>Run tests<TAB>2026-03-24T17:42:28.1234567Z …`.
@@ -85,57 +89,62 @@ fn job(line: &str) -> Option<(&str, &str)> {
     let (_, rest) = rest.split_once('\t')?;
     let rest = rest.trim_start_matches('\u{feff}');
     let job = &line[..line.len() - rest.len()];
-    collected(rest).map(|rest| (job.trim(), rest))
+    strip_collector_stamp(rest).map(|rest| (job.trim(), rest))
 }
 
 /// Splits `[pod/nats-0/nats] …`.
-fn pod(line: &str) -> Option<(String, &str)> {
+fn kubectl_pod(line: &str) -> Option<(String, &str)> {
     let (pod, rest) = line.strip_prefix("[pod/")?.split_once("] ")?;
     Some((pod.split('/').next()?.to_string(), rest))
 }
 
 /// Splits `nats-0 nats [1] …`: a pod and its container, as stern writes them.
-fn tailed(line: &str) -> Option<(String, &str)> {
+fn stern_pod(line: &str) -> Option<(String, &str)> {
     let (pod, rest) = line.split_once(' ')?;
     let (container, rest) = rest.split_once(' ')?;
+
     let is_pod =
         pod.contains('-') && is_name(pod) && is_name(container) && pod.split('-').any(|part| part == container);
-    (is_pod && (rest.starts_with(['[', '{']) || behind_stamp(rest).is_some())).then(|| (pod.to_string(), rest))
+    (is_pod && (rest.starts_with(['[', '{']) || after_stamp(rest).is_some())).then(|| (pod.to_string(), rest))
 }
 
 /// Splits `nats-0  | …`.
-fn container(line: &str) -> Option<(String, &str)> {
-    let end = line.bytes().take(LONGEST).position(|byte| byte == b'|')?;
+fn compose_container(line: &str) -> Option<(String, &str)> {
+    let end = line.bytes().take(MAX_CONTAINER_NAME_BYTES).position(|byte| byte == b'|')?;
     let name = line[..end].strip_suffix(' ')?.trim_end();
     let rest = &line[end + 1..];
+
     let is_other = NOT_NAMES.iter().any(|other| name.eq_ignore_ascii_case(other));
     (is_name(name) && !is_other && (rest.is_empty() || rest.starts_with(' '))).then(|| (name.to_string(), rest.trim()))
 }
 
 /// Splits `May 07 17:58:36 host etcd[12]: …`, also without the process and with the priority `<6>` before it.
-fn unit(line: &str) -> Option<(String, &str)> {
-    let behind = line.strip_prefix('<').and_then(|rest| rest.split_once('>'));
-    let line = behind.filter(|(level, _)| level.parse::<u8>().is_ok()).map_or(line, |(_, line)| line);
-    if !line.starts_with(|c: char| c.is_ascii_uppercase() || c.is_ascii_digit()) {
-        return None;
-    }
-    let (host, rest) = behind_stamp(line)?.split_once(' ')?;
-    let (program, rest) = rest.split_once(": ")?;
-    let numbered = program.strip_suffix(']').and_then(|program| program.split_once('['));
-    // `May 07 17:58:36 info raft: …` has no host.
-    let is_syslog = || line.starts_with(|c: char| c.is_ascii_uppercase()) && !NOT_NAMES.contains(&host);
-    let program = match numbered {
-        Some((program, process)) => process.bytes().all(|byte| byte.is_ascii_digit()).then_some(program)?,
-        None => Some(program).filter(|_| is_syslog())?,
+fn syslog_host(line: &str) -> Option<(String, &str)> {
+    let line = strip_priority(line).unwrap_or(line);
+    let (host, rest) = after_stamp(line)?.split_once(' ')?;
+    let (tag, rest) = rest.split_once(": ")?;
+
+    // Without a process id, the date must start with a letter as in syslog. `May 07 17:58:36 info raft: …` has no host.
+    let program = match tag.strip_suffix(']').and_then(|tag| tag.split_once('[')) {
+        Some((program, process)) if process.bytes().all(|byte| byte.is_ascii_digit()) => program,
+        None if line.starts_with(|c: char| c.is_ascii_uppercase()) && !NOT_NAMES.contains(&host) => tag,
+        _ => return None,
     };
     (is_name(host) && is_name(program)).then(|| (of_host(host, program), rest.trim_start()))
 }
 
+fn strip_priority(line: &str) -> Option<&str> {
+    let (priority, rest) = line.strip_prefix('<')?.split_once('>')?;
+    priority.parse::<u8>().is_ok().then_some(rest)
+}
+
 /// Removes a time stamp such as `2026-03-24T17:42:28.1234567Z`, which collectors add and few programs write.
-fn collected(line: &str) -> Option<&str> {
+fn strip_collector_stamp(line: &str) -> Option<&str> {
     let (stamp, _) = line.split_once(' ').unwrap_or((line, ""));
-    let is_stamp = stamp.len() >= 20 && stamp.as_bytes()[10] == b'T' && stamp.ends_with('Z');
-    if is_stamp { behind_stamp(line) } else { None }
+    let is_stamp = stamp.len() >= "2026-03-24T17:42:28Z".len()
+        && stamp.as_bytes()["2026-03-24".len()] == b'T'
+        && stamp.ends_with('Z');
+    if is_stamp { after_stamp(line) } else { None }
 }
 
 #[cfg(test)]

@@ -1,0 +1,286 @@
+//! Finds the reason why a leadership ended.
+//!
+//! The *evidence* is the first fact that shows the end, such as the next election. Each possible reason has a method
+//! that looks for its *signals* (lines that name a known problem) around the time of the evidence, and [`explain`]
+//! takes the first reason that it finds. Times are microseconds.
+
+use alloc::collections::BTreeMap;
+
+use super::{LossTime, Reign, TOLERANCE, between};
+use crate::problems::Sign;
+use crate::signals::{ProbeReport, Signal};
+use crate::time_stamps::{Moment, SECOND};
+use crate::{Event, Fact, Odd, Reason};
+
+/// The longest time from a fault to the election that it causes.
+const FAULT_WINDOW: i64 = 20 * SECOND;
+/// The longest time from an election until the former leader runs again and writes a line about it.
+const MAX_HANG: i64 = 600 * SECOND;
+/// The greatest age of the failure in a report about a probe.
+const MAX_PROBE_AGE: i64 = 5 * SECOND;
+/// A server that stops closes its own connections within this time.
+const SHUTDOWN_TIME: i64 = 2 * SECOND;
+/// The number of election timeouts before the end in which a failure counts.
+const FAILURE_TIMEOUTS: i64 = 3;
+/// The number of election timeouts around the end in which a slow operation counts.
+const SLOW_TIMEOUTS: i64 = 2;
+
+pub(super) struct Explanation {
+    pub reason: Reason,
+    /// The line that shows the reason.
+    pub cause: Option<Odd>,
+    pub lost: LossTime,
+}
+
+pub(super) fn explain(reign: &Reign, evidence: &Fact) -> Explanation {
+    let mut search = Search {
+        reign,
+        evidence,
+        end: evidence.at.0,
+        latest_end: evidence.at.0 + evidence.slack + TOLERANCE,
+        timeout: reign.reader.server_log.timers.election_timeout(),
+        lost: LossTime { at: evidence.at, slack: evidence.slack, file: evidence.file, is_exact: false },
+    };
+
+    // These reasons have their own time of the loss.
+    let stop = reign.leader_signals(Sign::Stops, search.end - FAULT_WINDOW, search.latest_end).next_back();
+    if let Some(explanation) = search.transfer(stop) {
+        return explanation;
+    }
+    if stop.is_none()
+        && let Some(explanation) = search.hang().or_else(|| search.no_majority())
+    {
+        return explanation;
+    }
+
+    // For the other reasons, the leader was lost when its connections closed.
+    let closed = search.last_closed_connection();
+    if let Some(closed @ &Signal { at, slack, file, .. }) = closed {
+        search.lost = LossTime { at, slack, file, is_exact: !search.has_timed_out(closed) };
+    }
+    if let Some(stop) = stop {
+        return search.conclude(Reason::Stopped, Odd::of(stop));
+    }
+
+    search
+        .machine_failure()
+        .or_else(|| Some(search.disconnection(closed?)))
+        .or_else(|| search.slow_operation())
+        .or_else(|| search.restart())
+        .or_else(|| search.unreachable())
+        .unwrap_or(Explanation { reason: Reason::Unknown, cause: None, lost: search.lost })
+}
+
+struct Search<'a> {
+    reign: &'a Reign<'a>,
+    evidence: &'a Fact,
+    /// The time of the evidence, and the latest time that another line about the same event can have.
+    end: i64,
+    latest_end: i64,
+    /// The election timeout.
+    timeout: i64,
+    /// The best known time of the loss so far.
+    lost: LossTime,
+}
+
+impl<'a> Search<'a> {
+    fn conclude(&self, reason: Reason, cause: Odd) -> Explanation {
+        Explanation { reason, cause: Some(cause), lost: self.lost }
+    }
+
+    /// Returns true if a delay is near enough to the election timeout to count.
+    fn is_long(&self, delay: i64) -> bool {
+        delay >= self.timeout / 2
+    }
+
+    fn transfer(&self, stop: Option<&Signal>) -> Option<Explanation> {
+        // With whole seconds, the transfer that began this leadership can seem to follow its start.
+        let is_new = |signal: &&Signal| self.reign.is_by_leader(signal) || signal.at.0 > self.reign.latest_start();
+        let transfer =
+            self.reign.signals(Sign::Transfer, self.end - self.timeout - SECOND, self.latest_end).find(is_new)?;
+
+        let (reason, cause) = match stop {
+            Some(stop) => {
+                let meaning = text!("it was told to stop, and transfers its leadership");
+                (Reason::Shutdown, Odd { meaning, ..Odd::of(stop) })
+            }
+            None => (Reason::Transfer, Odd::of(transfer)),
+        };
+        Some(Explanation { reason, cause: Some(cause), lost: LossTime { is_exact: true, ..self.lost } })
+    }
+
+    /// A leader that hangs writes its line when it runs again, which can be long after the election.
+    fn hang(&self) -> Option<Explanation> {
+        let spans_end = |stall: &&Signal| {
+            stall.began() < self.end + self.evidence.slack && stall.took.is_some_and(|took| self.is_long(took))
+        };
+        let stall = self.reign.leader_signals(Sign::Stall, self.end, self.end + MAX_HANG).find(spans_end)?;
+
+        let lost = LossTime {
+            at: Moment(stall.began().min(self.end)).max(self.reign.start.at),
+            slack: stall.slack + (stall.began() - self.end).max(0),
+            file: stall.file,
+            is_exact: false,
+        };
+        Some(Explanation { reason: Reason::Slow, cause: Some(Odd::of(stall)), lost })
+    }
+
+    fn no_majority(&self) -> Option<Explanation> {
+        let gives_up = self.reign.leader_signals(Sign::NoMajority, self.end - SECOND, self.latest_end).next()?;
+        let is_own_step_down =
+            self.evidence.server == self.reign.start.server && self.evidence.event != Event::NoLeader;
+        let lost = LossTime { is_exact: is_own_step_down, ..self.lost };
+        Some(Explanation { reason: Reason::NoMajority, cause: Some(Odd::of(gives_up)), lost })
+    }
+
+    /// Returns the line at which the last of the other servers lost its connection to the leader for good.
+    fn last_closed_connection(&self) -> Option<&'a Signal> {
+        // Both maps have writers as their keys.
+        let mut closed: BTreeMap<usize, &Signal> = BTreeMap::new();
+        let mut stopped: BTreeMap<usize, Moment> = BTreeMap::new();
+
+        let from = (self.end - FAULT_WINDOW).max(self.reign.start.at.0);
+        for signal in between(self.reign.signals, |signal| signal.at, from, self.end) {
+            let is_stopping = stopped.get(&signal.writer).is_some_and(|stop| signal.at.0 - stop.0 < SHUTDOWN_TIME);
+            match signal.problem.sign {
+                Sign::Stops if !self.reign.is_by_leader(signal) => {
+                    stopped.insert(signal.writer, signal.at);
+                }
+                Sign::Closed if self.is_about_leader(signal) && !is_stopping => {
+                    closed.entry(signal.writer).or_insert(signal);
+                }
+                Sign::Reconnected if self.is_about_leader(signal) => {
+                    closed.remove(&signal.writer);
+                }
+                _ => {}
+            }
+        }
+        closed.into_values().max_by_key(|signal| signal.at)
+    }
+
+    /// Returns true if a connection closed after a silence, so that the leader was lost earlier. The default logger of
+    /// etcd names the timeout in the next line, and only with an address.
+    fn has_timed_out(&self, closed: &Signal) -> bool {
+        let mut silences = self.reign.signals(Sign::Silent, closed.at.0 - FAULT_WINDOW, closed.at.0 + TOLERANCE);
+        silences
+            .any(|silent| silent.writer == closed.writer && (silent.at >= closed.at || self.is_about_leader(silent)))
+    }
+
+    fn machine_failure(&self) -> Option<Explanation> {
+        let from = self.lost.at.0 - FAILURE_TIMEOUTS * self.timeout;
+        let failure = self.reign.leader_signals(Sign::Fails, from, self.latest_end).next_back()?;
+        Some(self.conclude(Reason::Failed, Odd::of(failure)))
+    }
+
+    /// The leader has stopped if it restarts or refuses connections. Otherwise the others only cannot reach it.
+    fn disconnection(&self, closed: &Signal) -> Explanation {
+        let mut refusals = self.failed_contacts(Sign::Refused, self.end + FAULT_WINDOW);
+        if self.restart().is_some() || refusals.next().is_some() {
+            let meaning = text!("it stopped, and its connections closed");
+            self.conclude(Reason::Stopped, Odd { meaning, ..Odd::of(closed) })
+        } else {
+            self.conclude(Reason::Unreachable, Odd::of(closed))
+        }
+    }
+
+    fn slow_operation(&self) -> Option<Explanation> {
+        let window = SLOW_TIMEOUTS * self.timeout;
+        let first_long = |sign: Sign| {
+            let mut near = self.reign.leader_signals(sign, self.end - window, self.end + window);
+            // A stall also counts if its line has no duration.
+            near.find(|signal| signal.took.map_or(sign == Sign::Stall, |took| self.is_long(took)))
+        };
+
+        let slow = first_long(Sign::Stall).or_else(|| first_long(Sign::Slow))?;
+        (slow.began() <= self.latest_end).then(|| self.conclude(Reason::Slow, Odd::of(slow)))
+    }
+
+    fn restart(&self) -> Option<Explanation> {
+        let &Fact { at, line, .. } = self.reign.step_down(self.end + FAULT_WINDOW).filter(|fact| fact.is_stop())?;
+        Some(self.conclude(Reason::Stopped, Odd { at, line, meaning: text!("the server or its Raft restarted") }))
+    }
+
+    fn unreachable(&self) -> Option<Explanation> {
+        let failure = |sign: Sign| {
+            self.failed_contacts(sign, self.latest_end + SECOND).find(|signal| self.is_current(signal)).map(Odd::of)
+        };
+        let cause = failure(Sign::Refused)
+            .or_else(|| failure(Sign::Silent))
+            .or_else(|| self.late_step_down())
+            .or_else(|| failure(Sign::Unreachable))?;
+        Some(self.conclude(Reason::Unreachable, cause))
+    }
+
+    /// Returns the signals of a kind about the leader, from shortly before the end.
+    fn failed_contacts(&self, sign: Sign, until: i64) -> impl Iterator<Item = &'a Signal> {
+        let from = self.end - FAILURE_TIMEOUTS * self.timeout;
+        self.reign.signals(sign, from, until).filter(|signal| self.is_about_leader(signal))
+    }
+
+    /// Returns true if a failure happened during this leadership, and its writer has not reconnected before the end.
+    fn is_current(&self, failure: &Signal) -> bool {
+        let age = match failure.probe {
+            Some(ProbeReport::Pending) => return false,
+            Some(ProbeReport::Failed) => MAX_PROBE_AGE,
+            None => 0,
+        };
+        let mut reconnections = self.reign.signals(Sign::Reconnected, failure.at.0, self.end - TOLERANCE);
+        failure.at.0 - age > self.reign.latest_start()
+            && !reconnections.any(|signal| signal.writer == failure.writer && self.is_about_leader(signal))
+    }
+
+    /// Returns the line at which the leader steps down, if its successor has sent heartbeats for a long time by then.
+    fn late_step_down(&self) -> Option<Odd> {
+        let reign = self.reign;
+        let next = reign.next.filter(|next| next.server != reign.start.server && next.at != Moment::UNKNOWN)?;
+        let step_down = reign.step_down(next.at.0 + MAX_HANG).filter(|fact| !fact.is_stop())?;
+
+        let mut meanwhile =
+            reign.facts_until(step_down.at.0).filter(|fact| (next.line..step_down.line).contains(&fact.line));
+        let knew_leader =
+            meanwhile.any(|fact| fact.writer == step_down.writer && matches!(fact.event, Event::Leads(_)));
+        let delay = step_down.at.0 - next.at.0 - next.slack - reign.clock_error(step_down.file, next.file);
+        if knew_leader || !self.is_long(delay) {
+            return None;
+        }
+
+        // A clock that is ahead looks like a delay, too.
+        let is_real_delay = self.have_comparable_clocks(step_down, next) || self.is_missed_between(next, step_down);
+        let meaning = text!("it steps down long after its successor has won, so it probably hung or was cut off");
+        is_real_delay.then_some(Odd { at: step_down.at, line: step_down.line, meaning })
+    }
+
+    /// Returns true if messages limit both clocks, or both writers logged the start of the leadership at the same time.
+    fn have_comparable_clocks(&self, one: &Fact, other: &Fact) -> bool {
+        let clocks = &self.reign.reader.clocks;
+        let has_limits = |fact: &Fact| clocks.get(fact.file).is_some_and(|clock| clock.uncertainty.is_some());
+        (one.file != other.file && has_limits(one) && has_limits(other))
+            || (one.writer != other.writer
+                && self.logs_start_on_time(one.writer)
+                && self.logs_start_on_time(other.writer))
+    }
+
+    fn logs_start_on_time(&self, writer: usize) -> bool {
+        let start = self.reign.start;
+        let names_leader = |fact: &Fact| fact.server == start.server && fact.event == start.event;
+        let near = self.reign.facts_between(start.at.0, start.at.0 + TOLERANCE);
+        near.iter().any(|fact| fact.writer == writer && fact.slack <= TOLERANCE && names_leader(fact))
+    }
+
+    /// Returns true if another server fails to reach the old leader's host before the old leader steps down.
+    fn is_missed_between(&self, next: &Fact, step_down: &Fact) -> bool {
+        let misses_it = |signal: &Signal| signal.writer != step_down.writer && self.is_about_leader_host(signal);
+        let has_sign = |sign: Sign| self.reign.signals(sign, next.at.0, step_down.at.0).any(misses_it);
+        has_sign(Sign::Silent) || has_sign(Sign::Unreachable)
+    }
+
+    /// Returns true if the peer of a line is the leader, even at another port, such as that of its gossip.
+    fn is_about_leader_host(&self, signal: &Signal) -> bool {
+        let at_host = signal.peer.as_ref().and_then(|peer| self.reign.reader.names.only_one_at_host(peer));
+        self.is_about_leader(signal) || at_host == Some(self.reign.start.server)
+    }
+
+    fn is_about_leader(&self, signal: &Signal) -> bool {
+        signal.peer.as_ref().and_then(|peer| self.reign.reader.names.known(peer)) == Some(self.reign.start.server)
+    }
+}
