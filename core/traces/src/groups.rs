@@ -231,13 +231,11 @@ fn kudu_tablet(line: &str) -> Option<GroupedLine> {
 
 /// Reads `Node <orders/10.0.0.1:8081>` of JRaft.
 fn jraft_node(line: &str) -> Option<GroupedLine> {
-    let start = line.find("ode <")? + "ode ".len();
-    let end = start + line[start..].find('>')?;
-    let (group, server) = line[start + 1..end].split_once('/')?;
-    Some(GroupedLine {
-        name: group.to_owned(),
-        line: replace_with_server(line, start - "node ".len()..end + 1, server),
-    })
+    // The first letter can have either case, and a cut line can lack it.
+    let start = line.find("ode <")?.checked_sub(1)?;
+    let end = start + line.get(start..)?.find('>')?;
+    let (group, server) = line.get(start + "Node <".len()..end)?.split_once('/')?;
+    Some(GroupedLine { name: group.to_owned(), line: replace_with_server(line, start..end + 1, server) })
 }
 
 /// Reads `[00001:00002]` of Dragonboat: the shard and its replica.
@@ -352,6 +350,8 @@ mod tests {
             "S1 becomes leader of group in term 2",
             "S1 becomes leader of group with 3 votes in term 2",
             "groups=3",
+            "ode <orders/10.0.0.1:8081> become leader",
+            "géode <a/b> becomes leader",
             "raft.go:123] S1 [1/3] becomes leader",
             "partition S1 | S2 S3",
             "msg=\"became leader\" service=kv-1",
