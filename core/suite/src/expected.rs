@@ -1,4 +1,7 @@
-//! The behaviour of Raft where a program went wrong: the core of this project gets the same input in the same state.
+//! The behaviour of Raft where a program went wrong.
+//!
+//! If the problem shows a message or a restart, a server of this project gets the same input in the same state, and
+//! the text reports its decision. The other problems have fixed sentences.
 
 use alloc::vec::Vec;
 
@@ -11,18 +14,18 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::line;
 use raft_sim_scenario::text::Text;
 
-/// The longest log that is built for the answer.
-const LONGEST: u64 = 10_000;
+/// The longest log that is rebuilt for such a server.
+const MAX_LOG_LENGTH: u64 = 10_000;
 
 /// Returns what Raft does in the situation of a problem, if the problem shows the situation.
 pub fn expected(problem: &Problem) -> Option<Text> {
     match *problem {
         Problem::VoteChanged { server, term, from, to: Some(to) } => {
             let state = HardState { term, voted_for: Some(from) };
-            answer(server, state, Position::default(), to, term, asks_for_vote(Position::default()))
+            reason_to_reject(server, state, Position::default(), to, term, vote_request(Position::default()))
         }
         Problem::VoteForOldLog { server, term, candidate, ours, theirs } => {
-            answer(server, HardState { term, voted_for: None }, ours, candidate, term, asks_for_vote(theirs))
+            reason_to_reject(server, HardState { term, voted_for: None }, ours, candidate, term, vote_request(theirs))
         }
         Problem::VoteChanged { server, term, from, to: None } => {
             let candidate = after_restart(server, HardState { term, voted_for: Some(from) }).voted_for?;
@@ -38,10 +41,10 @@ pub fn expected(problem: &Problem) -> Option<Text> {
             Some(text!("{server} is still in term {term}.", server, term = state.term))
         }
         Problem::LogsDiffer { server, index, before: (found, wanted), leader: Some((leader, term)), .. } => {
-            let place = |term| Position { term, index: index.previous() };
+            let previous_in = |term| Position { term, index: index.previous() };
             let entries = [Entry { term, payload: Payload::Noop }].into_iter().collect::<Entries>();
-            let message = Message::AppendEntries { previous: place(wanted), entries, commit: Index(0), round: 0 };
-            answer(server, HardState { term, voted_for: None }, place(found), leader, term, message)
+            let message = Message::AppendEntries { previous: previous_in(wanted), entries, commit: Index(0), round: 0 };
+            reason_to_reject(server, HardState { term, voted_for: None }, previous_in(found), leader, term, message)
         }
         Problem::LogsDiffer { server, index, term, before: (before, _), leader: None } if before > term => {
             Some(text!("{server} has removed entry {index}, also from its disk.", server, index))
@@ -70,19 +73,20 @@ pub fn expected(problem: &Problem) -> Option<Text> {
     }
 }
 
-fn asks_for_vote(last: Position) -> Message {
+fn vote_request(last: Position) -> Message {
     Message::RequestVote { last, transfer: false }
 }
 
 /// Starts a server of this project with a term, a vote and the end of a log.
 fn start(server: ServerId, state: HardState, last: Position, other: ServerId, out: &mut Outbox) -> Option<Node> {
+    if last.index.0 > MAX_LOG_LENGTH {
+        return None;
+    }
+
     let mut voters = Vec::from([server, other]);
     voters.sort_unstable();
     let mut disk = Durable::new(Membership::of(voters));
     disk.state = state;
-    if last.index.0 > LONGEST {
-        return None;
-    }
     for _ in 0..last.index.0 {
         disk.log.append(Entry { term: last.term, payload: Payload::Noop });
     }
@@ -95,7 +99,7 @@ fn after_restart(server: ServerId, state: HardState) -> HardState {
 }
 
 /// Returns the reason with which a server of this project rejects a message; `None` if it accepts the message.
-fn answer(
+fn reason_to_reject(
     server: ServerId,
     state: HardState,
     last: Position,
@@ -106,6 +110,7 @@ fn answer(
     let mut out = Outbox::default();
     let mut node = start(server, state, last, from, &mut out)?;
     node.step(Input::Message(Envelope { from, to: server, term, message }), &Rules::PAPER, &mut out);
+
     let note = out.drain().find_map(|effect| match effect {
         Effect::Note(note @ (Note::RefusesVote { .. } | Note::RefusesAppend { .. })) => Some(note),
         _ => None,

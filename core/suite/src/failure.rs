@@ -1,5 +1,5 @@
-//! A failed run of a program: its recording, the shortest scenario that still fails, and answers that differ between two
-//! runs.
+//! A failed run of a program: its recording, the shortest scenario that still fails, and answers that differ between
+//! two runs.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -17,10 +17,13 @@ use super::run::Played;
 use super::shorten::shorten;
 
 /// The most runs to shorten a failure.
-const MOST_RUNS: usize = 400;
+const MAX_RUNS: usize = 400;
 
-/// The kinds of problems whose runs take long. To repeat such a run again and again shows nothing new.
-const SLOW: [&str; 5] = ["no answer", "too much memory", "too much output", "no rest", "too many inputs"];
+/// The most characters that are shown of each of two answers that differ.
+const MAX_SHOWN_ANSWER: usize = 600;
+
+/// The kinds of problems whose runs take long, and show nothing new when they are repeated.
+const SLOW_KINDS: [&str; 5] = ["no answer", "too much memory", "too much output", "no rest", "too many inputs"];
 
 /// A run that is over, with the lines of all answers.
 #[derive(Clone, Debug)]
@@ -59,12 +62,14 @@ impl Answered {
         let mut lines = Vec::from([recording::first_line(&self.played.scenario)]);
         for Record { at, what } in &self.played.records {
             if let What::Step { server, input, answer } = what {
-                let said = answer.as_ref().and_then(|_| answers.next());
-                lines.push(recording::step_line(*at, *server, input, said.map(String::as_str)));
+                let line = answer.as_ref().and_then(|_| answers.next());
+                lines.push(recording::step_line(*at, *server, input, line.map(String::as_str)));
             }
         }
-        let problem = self.played.problem.as_ref();
-        lines.extend(problem.map(|problem| json!({"event": "problem", "text": problem.to_string()}).to_string()));
+
+        if let Some(problem) = &self.played.problem {
+            lines.push(json!({"event": "problem", "text": problem.to_string()}).to_string());
+        }
         lines.join("\n")
     }
 
@@ -77,27 +82,45 @@ impl Answered {
         play: &mut dyn FnMut(&Scenario) -> Answered,
         goes_on: &dyn Fn() -> bool,
     ) -> Failure {
-        let is_expected = matches!(problem, Problem::Expected { .. });
-        let is_slow = SLOW.contains(&problem.kind());
-        let scenario = if is_expected { self.played.scenario.clone() } else { until_failure(&self.played) };
-        let difference = if is_slow { None } else { difference(self, &play(&scenario)) };
+        // A missed expectation keeps its scenario to the end. Any other run is cut right after its failure.
+        let misses_expectation = matches!(problem, Problem::Expected { .. });
+        let scenario = if misses_expectation { self.played.scenario.clone() } else { until_failure(&self.played) };
         let played = Played { scenario: scenario.clone(), ..self.played.clone() };
         let run = Answered { played, answers: self.answers.clone() };
-        let mut best = Failure { run, problem: problem.clone(), difference };
-        // A program with other answers in each run cannot be shortened. And each step of a fixed scenario belongs to the
-        // condition that it expects.
-        if is_slow || best.difference.is_some() || !is_search && is_expected {
+        let mut best = Failure { run, problem: problem.clone(), difference: None };
+        if SLOW_KINDS.contains(&problem.kind()) {
             return best;
         }
-        let mut fails_alike = |scenario: &Scenario| {
-            let run = play(scenario);
-            let problem = run.played.problem.clone().filter(|found| found.kind() == problem.kind())?;
-            Some(Failure { run, problem, difference: None })
-        };
-        let attempt = |scenario: &Scenario| goes_on() && fails_alike(scenario).map(|shorter| best = shorter).is_some();
-        shorten(&scenario, problem, MOST_RUNS, attempt);
-        if is_expected { best } else { fails_alike(&until_failure(&best.run.played)).unwrap_or(best) }
+
+        // A nondeterministic program cannot be shortened, and the expectation of a fixed scenario needs all its steps.
+        best.difference = difference(self, &play(&scenario));
+        let needs_all_steps = misses_expectation && !is_search;
+        if best.difference.is_some() || needs_all_steps {
+            return best;
+        }
+
+        shorten(&scenario, problem, MAX_RUNS, |candidate| {
+            if !goes_on() {
+                return false;
+            }
+            let Some(shorter) = similar_failure(play(candidate), problem) else { return false };
+            best = shorter;
+            true
+        });
+        if misses_expectation {
+            return best;
+        }
+
+        // The shorter run may fail earlier, so it is cut again.
+        let cut = play(&until_failure(&best.run.played));
+        similar_failure(cut, problem).unwrap_or(best)
     }
+}
+
+/// Returns the failure of a run, if its problem is of the same kind as the original one.
+fn similar_failure(run: Answered, original: &Problem) -> Option<Failure> {
+    let problem = run.played.problem.clone().filter(|found| found.kind() == original.kind())?;
+    Some(Failure { run, problem, difference: None })
 }
 
 /// Returns the scenario of a failed run with one last step, right after the failure, in place of the steps that did not
@@ -105,8 +128,10 @@ impl Answered {
 fn until_failure(played: &Played) -> Scenario {
     let mut scenario = played.scenario.clone();
     scenario.steps.truncate(played.steps);
+
+    let next_millisecond = Time::millis(played.end.0 / 1_000 + 1);
     let actions = Vec::from([Action::Expect { predicate: Predicate::Safe, within: None }]);
-    scenario.steps.push(Step { trigger: Trigger::At(Time::millis(played.end.0 / 1_000 + 1)), actions });
+    scenario.steps.push(Step { trigger: Trigger::At(next_millisecond), actions });
     scenario
 }
 
@@ -116,20 +141,19 @@ pub fn difference(first: &Answered, second: &Answered) -> Option<String> {
         run.played.records.iter().filter(|record| matches!(record.what, What::Step { .. })).cloned().collect()
     };
     let (first_steps, second_steps) = (steps(first), steps(second));
-    let place = first_steps.iter().zip(&second_steps).position(|(one, other)| one != other)?;
-    let (What::Step { server, input, .. }, What::Step { input: same, .. }) =
-        (&first_steps[place].what, &second_steps[place].what)
-    else {
+    let index = first_steps.iter().zip(&second_steps).position(|(one, other)| one != other)?;
+
+    let What::Step { server, input, .. } = &first_steps[index].what else { return None };
+    let What::Step { input: second_input, .. } = &second_steps[index].what else { return None };
+    if input != second_input {
         return None;
-    };
-    let (one, other) = (first.answers.get(place)?, second.answers.get(place)?);
-    (input == same).then(|| {
-        format!(
-            "The program is not deterministic: {server} answered the same input in two ways. Possible causes are random \
-             numbers, the clock, threads, and the order of a map.\n    input:  {}\n    first:  {}\n    second: {}",
-            protocol::shown(&protocol::line(input), 300),
-            protocol::shown(one, 600),
-            protocol::shown(other, 600)
-        )
-    })
+    }
+
+    Some(format!(
+        "The program is not deterministic: {server} answered the same input in two ways. Possible causes are random \
+         numbers, the clock, threads, and the order of a map.\n    input:  {}\n    first:  {}\n    second: {}",
+        protocol::shown(&protocol::line(input), protocol::MAX_SHOWN_LINE),
+        protocol::shown(first.answers.get(index)?, MAX_SHOWN_ANSWER),
+        protocol::shown(second.answers.get(index)?, MAX_SHOWN_ANSWER)
+    ))
 }

@@ -1,6 +1,6 @@
 //! The possible cause of a failed expectation: steps of the run that show a typical mistake.
 //!
-//! The messages of a program are its own, so a cause is never a verdict: it only explains a run that has failed.
+//! Each program has its own message format, so a cause is a guess: it only explains a run that has already failed.
 
 mod disks;
 mod elections;
@@ -17,7 +17,7 @@ use raft_sim_scenario::programs::extensions::Extensions;
 use raft_sim_scenario::{MessageKind, Predicate, State, Who};
 
 use super::records::{Record, What};
-use super::timers::first_misfit;
+use super::timers::first_timer_mistake;
 
 /// The start of the sentence about a cause. The released `Problem::Expected` has no field for the cause, so this
 /// sentence ends its text `found`. Only [`append_cause`] and [`cause_sentence`] know this layout.
@@ -35,8 +35,6 @@ pub fn cause_sentence(found: &str) -> Option<&str> {
 /// Describes the possible cause of a condition that does not hold at the end of a run.
 pub(crate) fn possible_cause(condition: &Predicate, world: &World, records: &[Record]) -> Option<String> {
     let steps = program_steps(records);
-    // A program that keeps its own time needs no timers.
-    let has_timers = world.extensions() == Extensions::default();
     match condition {
         // Something happens that must not.
         Predicate::Not(forbidden) => match **forbidden {
@@ -46,10 +44,20 @@ pub(crate) fn possible_cause(condition: &Predicate, world: &World, records: &[Re
             _ => None,
         },
         Predicate::NoLeader => None,
-        _ => first_misfit(records).filter(|_| has_timers).or_else(|| match world.leader() {
-            Some(leader) => world.up().find_map(|follower| replication::stuck_log(&steps, world, leader, follower)),
-            None => elections::same_timeouts(&steps, world).or_else(|| elections::refused_votes(&steps)),
-        }),
+        _ => cause_of_stall(&steps, world, records),
+    }
+}
+
+fn cause_of_stall(steps: &[ProgramStep], world: &World, records: &[Record]) -> Option<String> {
+    // A program that keeps its own time needs no timers.
+    let has_timers = world.extensions() == Extensions::default();
+    if has_timers && let Some(mistake) = first_timer_mistake(records) {
+        return Some(mistake);
+    }
+
+    match world.leader() {
+        Some(leader) => world.up().find_map(|follower| replication::stuck_log(steps, world, leader, follower)),
+        None => elections::same_timeouts(steps, world).or_else(|| elections::refused_votes(steps)),
     }
 }
 
@@ -70,6 +78,7 @@ struct ProgramStep<'r> {
 struct ReportedState {
     role: Option<RoleName>,
     term: Option<Term>,
+    /// `Some(None)` if the server reports that it has not voted.
     vote: Option<Option<ServerId>>,
     log_end: Option<Position>,
 }
@@ -83,9 +92,11 @@ impl ProgramStep<'_> {
 
     /// Returns the leader of the server's term, if the input is its AppendEntries.
     fn appending_leader(&self) -> Option<(ServerId, ReportedState)> {
-        self.sender
-            .filter(|(_, sender)| sender.role == Some(RoleName::Leader) && sender.term == self.after.term)
-            .filter(|_| matches!(self.message_kind(), Some(MessageKind::Append | MessageKind::Heartbeat)))
+        let (sender, state) = self.sender?;
+        if state.role != Some(RoleName::Leader) || state.term != self.after.term {
+            return None;
+        }
+        matches!(self.message_kind(), Some(MessageKind::Append | MessageKind::Heartbeat)).then_some((sender, state))
     }
 }
 
@@ -96,6 +107,7 @@ fn program_steps(records: &[Record]) -> Vec<ProgramStep<'_>> {
         vote: report.vote,
         log_end: report.log.as_ref().and_then(Terms::end),
     };
+
     let mut reports: BTreeMap<ServerId, Report> = BTreeMap::new();
     let mut steps = Vec::new();
     for Record { at, what } in records {
@@ -104,6 +116,7 @@ fn program_steps(records: &[Record]) -> Vec<ProgramStep<'_>> {
             Input::Message { from, .. } => reports.get(from).map(|report| (*from, state(report))),
             _ => None,
         };
+
         let report = reports.entry(*server).or_default();
         if matches!(input, Input::Start(_)) {
             *report = Report::default();

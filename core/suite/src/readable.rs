@@ -18,8 +18,8 @@ use super::records::{Record, What};
 /// The field of a message or of a written value that is carried and not shown.
 const OPAQUE: &str = "opaque";
 
-/// The bytes of a value that is short enough to be shown whole.
-const SHORT: usize = 100;
+/// The length in bytes from which a story may cut off a value.
+const LONG_VALUE: usize = 100;
 
 /// A record for the story of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,34 +33,47 @@ pub struct ReadableRecord {
 
 /// Returns the records of a run, without the wake-ups in which a program did nothing and printed nothing.
 pub fn readable(run: &Answered) -> Vec<ReadableRecord> {
-    let (mut lines, mut reports) = (run.answers.iter(), BTreeMap::<ServerId, Report>::new());
-    let of_record = |mut record: Record| {
+    let mut answer_lines = run.answers.iter();
+    let mut reports: BTreeMap<ServerId, Report> = BTreeMap::new();
+    let mut records = Vec::new();
+    for mut record in run.played.records.iter().cloned() {
         let What::Step { server, input, answer } = &mut record.what else {
-            return Some(ReadableRecord { record, printed: Vec::new() });
+            records.push(ReadableRecord { record, printed: Vec::new() });
+            continue;
         };
-        let printed = lines.next().map(|line| protocol::printed(line)).unwrap_or_default();
-        let mut values = Vec::new();
+        let printed = answer_lines.next().map(|line| protocol::printed(line)).unwrap_or_default();
+
         if let Some(answer) = answer {
             let report = reports.entry(*server).or_default();
             let before = report.clone();
             report.update(&answer.report);
+
+            let is_wake = matches!(input, Input::Timer(timer) if &**timer == WAKE);
             let is_idle = *report == before && answer.effects.is_empty() && answer.note.is_none() && printed.is_empty();
-            if is_idle && matches!(input, Input::Timer(timer) if &**timer == WAKE) {
-                return None;
+            if is_wake && is_idle {
+                continue;
             }
-            for effect in &mut answer.effects {
-                match effect {
-                    Effect::Send { body, .. } => values.push(body),
-                    Effect::Write { data, .. } => values.extend(data.iter_mut().filter_map(|(_, new)| new.as_mut())),
-                    _ => {}
+            make_readable(&mut answer.effects);
+        }
+
+        *input = readable_input(input);
+        records.push(ReadableRecord { record, printed });
+    }
+    records
+}
+
+fn make_readable(effects: &mut [Effect]) {
+    for effect in effects {
+        match effect {
+            Effect::Send { body, .. } => *body = readable_value(body).into(),
+            Effect::Write { data, .. } => {
+                for value in data.iter_mut().filter_map(|(_, value)| value.as_mut()) {
+                    *value = readable_value(value).into();
                 }
             }
+            _ => {}
         }
-        *input = readable_input(input);
-        values.into_iter().for_each(|value| *value = readable_value(value).into());
-        Some(ReadableRecord { record, printed })
-    };
-    run.played.records.iter().cloned().filter_map(of_record).collect()
+    }
 }
 
 /// Returns an input with readable values.
@@ -68,7 +81,11 @@ pub(crate) fn readable_input(input: &Input) -> Input {
     let mut input = input.clone();
     match &mut input {
         Input::Message { body, .. } => *body = readable_value(body).into(),
-        Input::Start(start) => start.disk.iter_mut().for_each(|(_, value)| *value = readable_value(value).into()),
+        Input::Start(start) => {
+            for (_, value) in &mut start.disk {
+                *value = readable_value(value).into();
+            }
+        }
         _ => {}
     }
     input
@@ -81,11 +98,17 @@ pub fn readable_value(json: &str) -> String {
     object.remove(OPAQUE);
     let mut fields: Vec<(String, String)> =
         object.into_iter().map(|(name, value)| (Value::from(name).to_string(), value.to_string())).collect();
-    if fields.iter().map(|(name, value)| name.len() + value.len() + ":,".len()).sum::<usize>() >= SHORT {
-        let is_long = |value: &str| value.starts_with(['[', '{', '"']);
-        fields
-            .sort_by_key(|(name, value)| (name != "\"type\"", !name.eq_ignore_ascii_case("\"term\""), is_long(value)));
+
+    let length: usize = fields.iter().map(|(name, value)| name.len() + value.len() + ":,".len()).sum();
+    if length >= LONG_VALUE {
+        fields.sort_by_key(|(name, value)| {
+            let is_type = name == "\"type\"";
+            let is_term = name.eq_ignore_ascii_case("\"term\"");
+            let can_be_long = value.starts_with(['[', '{', '"']);
+            (!is_type, !is_term, can_be_long)
+        });
     }
+
     let fields: Vec<String> = fields.iter().map(|(name, value)| format!("{name}:{value}")).collect();
     format!("{{{}}}", fields.join(","))
 }

@@ -3,7 +3,7 @@
 use alloc::string::{String, ToString};
 
 use raft_sim_engine::checks::safety::SafetyProperty;
-use raft_sim_scenario::{Action, Field, Predicate, Reconfiguration, Scenario, Set, State, Trigger, settings};
+use raft_sim_scenario::{Action, Field, Predicate, Protocol, Reconfiguration, Scenario, Set, State, Trigger, settings};
 
 /// A statement of a scenario that has no meaning for programs outside the simulator.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -16,51 +16,58 @@ pub struct Refusal {
 
 /// Returns the first statement of a scenario that has no meaning here.
 pub fn refused(scenario: &Scenario) -> Option<Refusal> {
-    let header = |reason: String| Some(Refusal { place: None, reason });
-    if scenario.protocol != raft_sim_scenario::Protocol::Raft {
-        return header("`protocol` changes only the simulated servers: remove this line".to_string());
+    if let Some(reason) = header_refused(scenario) {
+        return Some(Refusal { place: None, reason });
     }
-    if let Some(bug) = scenario.bugs.first() {
-        return header(alloc::format!("`bug {}` changes only the simulated servers: remove this line", bug.name()));
-    }
-    if !scenario.rules.is_empty() {
-        return header("`rule` changes only the simulated servers: remove this line".to_string());
-    }
-    if let Some(start) = scenario.starts.first() {
-        return header(alloc::format!("`start {}` has no meaning: only the program knows its disk", start.server));
-    }
-    if !scenario.learners.is_empty() {
-        return header("`learners` has no meaning: write `spares` for servers that join later".to_string());
-    }
-    if let Some(server) = scenario.newcomers().first() {
-        return header(alloc::format!("a program must run before it joins: write `spares {server}` in the header"));
-    }
-    if let Some(reason) = scenario.settings.iter().find_map(setting) {
-        return header(reason);
-    }
-    for (step, place) in scenario.steps.iter().zip(0..) {
+
+    for (step_index, step) in scenario.steps.iter().enumerate() {
         if let Trigger::When { predicate, .. } = &step.trigger
             && let Some(reason) = predicate_refused(predicate)
         {
-            return Some(Refusal { place: Some((place, None)), reason });
+            return Some(Refusal { place: Some((step_index, None)), reason });
         }
-        let mut actions = step.actions.iter().zip(0..);
-        if let Some((reason, action)) = actions.find_map(|(action, nth)| Some((reason(action)?, nth))) {
-            return Some(Refusal { place: Some((place, Some(action))), reason });
+        for (action_index, action) in step.actions.iter().enumerate() {
+            if let Some(reason) = action_refused(action) {
+                return Some(Refusal { place: Some((step_index, Some(action_index))), reason });
+            }
         }
     }
     None
 }
 
-fn setting(set: &Set) -> Option<String> {
+fn header_refused(scenario: &Scenario) -> Option<String> {
+    if scenario.protocol != Protocol::Raft {
+        return Some("`protocol` changes only the simulated servers: remove this line".to_string());
+    }
+    if let Some(bug) = scenario.bugs.first() {
+        return Some(alloc::format!("`bug {}` changes only the simulated servers: remove this line", bug.name()));
+    }
+    if !scenario.rules.is_empty() {
+        return Some("`rule` changes only the simulated servers: remove this line".to_string());
+    }
+
+    if let Some(start) = scenario.starts.first() {
+        return Some(alloc::format!("`start {}` has no meaning: only the program knows its disk", start.server));
+    }
+    if !scenario.learners.is_empty() {
+        return Some("`learners` has no meaning: write `spares` for servers that join later".to_string());
+    }
+    if let Some(server) = scenario.newcomers().first() {
+        return Some(alloc::format!("a program must run before it joins: write `spares {server}` in the header"));
+    }
+
+    scenario.settings.iter().find_map(setting_refused)
+}
+
+fn setting_refused(set: &Set) -> Option<String> {
     let name = set.change.name();
     let is_own = settings::TABLE.iter().any(|row| row.name == name && row.is_own);
     is_own.then(|| alloc::format!("`set {name}` has no meaning: the program decides this itself"))
 }
 
-fn reason(action: &Action) -> Option<String> {
+fn action_refused(action: &Action) -> Option<String> {
     match action {
-        Action::Set(set) => setting(set),
+        Action::Set(set) => setting_refused(set),
         Action::Expect { predicate, .. } => predicate_refused(predicate),
         Action::Transfer { .. } => Some("`transfer` has no meaning: the protocol has no such input".to_string()),
         Action::Lose { .. } | Action::ForgetVote(_) | Action::ForceNewCluster(_) => {
@@ -76,7 +83,6 @@ fn reason(action: &Action) -> Option<String> {
     }
 }
 
-/// Returns the reason why a predicate has no meaning here.
 fn predicate_refused(predicate: &Predicate) -> Option<String> {
     let reason = match predicate {
         Predicate::And(parts) | Predicate::Or(parts) => return parts.iter().find_map(predicate_refused),

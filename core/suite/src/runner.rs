@@ -76,7 +76,8 @@ impl Test {
         }
     }
 
-    /// Returns the title and the verdict of the test. It takes its runs in their order, and stops at the first failure.
+    /// Returns the title and the verdict of the test. It takes one item of `runs` for each of [`Test::runs`], in that
+    /// order, and stops at the first failure.
     /// `describe` gets this run, its problem, and a name that is unique in the stage.
     pub fn judge<F>(
         &self,

@@ -39,14 +39,14 @@ pub struct Stage {
     pub faults: Faults,
 }
 
-/// The title and the steps of each fixed scenario of a stage.
+/// The title and the steps of each fixed scenario of a stage. `{20 writes}` stands for `write n=1` to `write n=20`.
 type FixedScenarios = &'static [(&'static str, &'static str)];
 
 /// Every fault that needs no optional input.
-const ALL: Faults = Faults { crashes: true, partitions: true, delays: true, disks: true, requests: true, ..NONE };
+const BASIC_FAULTS: Faults =
+    Faults { crashes: true, partitions: true, delays: true, disks: true, requests: true, ..NO_FAULTS };
 
-/// No fault.
-const NONE: Faults = Faults {
+const NO_FAULTS: Faults = Faults {
     crashes: false,
     partitions: false,
     delays: false,
@@ -65,7 +65,7 @@ pub const STAGES: &[Stage] = &[
         section: "§5.2",
         needs: &[],
         tests: election::SCENARIOS,
-        faults: Faults { delays: true, ..NONE },
+        faults: Faults { delays: true, ..NO_FAULTS },
     },
     Stage {
         name: "re-election",
@@ -73,7 +73,7 @@ pub const STAGES: &[Stage] = &[
         section: "§5.2",
         needs: &[],
         tests: re_election::SCENARIOS,
-        faults: Faults { crashes: true, partitions: true, delays: true, ..NONE },
+        faults: Faults { crashes: true, partitions: true, delays: true, ..NO_FAULTS },
     },
     Stage {
         name: "agreement",
@@ -81,7 +81,7 @@ pub const STAGES: &[Stage] = &[
         section: "§5.3",
         needs: &[],
         tests: agreement::SCENARIOS,
-        faults: Faults { requests: true, ..NONE },
+        faults: Faults { requests: true, ..NO_FAULTS },
     },
     Stage {
         name: "failures",
@@ -89,7 +89,7 @@ pub const STAGES: &[Stage] = &[
         section: "§5.3, §5.4",
         needs: &[],
         tests: failures::SCENARIOS,
-        faults: ALL,
+        faults: BASIC_FAULTS,
     },
     Stage {
         name: "persistence",
@@ -97,7 +97,7 @@ pub const STAGES: &[Stage] = &[
         section: "§5.1, Figure 2",
         needs: &[],
         tests: persistence::SCENARIOS,
-        faults: Faults { crashes: true, disks: true, requests: true, ..NONE },
+        faults: Faults { crashes: true, disks: true, requests: true, ..NO_FAULTS },
     },
     Stage {
         name: "catch-up",
@@ -105,7 +105,7 @@ pub const STAGES: &[Stage] = &[
         section: "§5.3, §5.4.2",
         needs: &[],
         tests: catch_up::SCENARIOS,
-        faults: ALL,
+        faults: BASIC_FAULTS,
     },
     Stage {
         name: "snapshots",
@@ -113,7 +113,7 @@ pub const STAGES: &[Stage] = &[
         section: "§7",
         needs: &[Feature::Snapshot],
         tests: snapshots::SCENARIOS,
-        faults: Faults { snapshots: true, ..ALL },
+        faults: Faults { snapshots: true, ..BASIC_FAULTS },
     },
     Stage {
         name: "membership",
@@ -121,7 +121,7 @@ pub const STAGES: &[Stage] = &[
         section: "§6, thesis §4",
         needs: &[Feature::Change],
         tests: membership::SCENARIOS,
-        faults: Faults { changes: true, delays: true, ..ALL },
+        faults: Faults { changes: true, delays: true, ..BASIC_FAULTS },
     },
     Stage {
         name: "reads",
@@ -129,7 +129,7 @@ pub const STAGES: &[Stage] = &[
         section: "§8, thesis §6.4",
         needs: &[Feature::Read],
         tests: reads::SCENARIOS,
-        faults: Faults { reads: true, ..ALL },
+        faults: Faults { reads: true, ..BASIC_FAULTS },
     },
 ];
 
@@ -139,6 +139,7 @@ impl Stage {
         self.tests.iter().map(|(title, steps)| {
             let writes: Vec<String> = (1..=20).map(|n| alloc::format!("write n={n}")).collect();
             let steps = steps.replace("{20 writes}", &writes.join("\n"));
+
             let text = alloc::format!("raft 1\ntitle {title}\n{steps}\n");
             parse(&text).expect("the suite has valid scenarios").scenario
         })

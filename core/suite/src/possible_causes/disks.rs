@@ -1,4 +1,4 @@
-//! A vote or a copy that counts while its write is not finished (Figure 2).
+//! A vote or a stored entry that counts before its write is on disk (Figure 2).
 
 use alloc::format;
 use alloc::string::String;
@@ -15,11 +15,13 @@ pub(super) fn early_reply(steps: &[ProgramStep], world: &World) -> Option<String
         let (step, write) = unfinished_write(steps, world, server)?;
         let (from, _) = step.sender?;
         let (before, after) = step.effects.split_at(write);
+
         let replies = |effect: &Effect| matches!(effect, Effect::Send { to, .. } if *to == from);
-        let goes_on = |effect: &&Effect| !matches!(effect, Effect::Write { id: None, .. });
+        // A write without an ID makes the server wait for the disk, so a reply after it is not early.
+        let is_nonblocking = |effect: &&Effect| !matches!(effect, Effect::Write { id: None, .. });
         let rule = if before.iter().any(replies) {
             "A server writes first, and then sends its reply"
-        } else if after.iter().take_while(goes_on).any(replies) {
+        } else if after.iter().take_while(is_nonblocking).any(replies) {
             "After a write with an \"id\", the reply waits for the input \"written\""
         } else {
             return None;
@@ -31,9 +33,10 @@ pub(super) fn early_reply(steps: &[ProgramStep], world: &World) -> Option<String
 /// Describes a command that its leader applied, although the leader is still writing it.
 pub(super) fn early_commit(steps: &[ProgramStep], world: &World) -> Option<String> {
     world.up().find_map(|server| {
-        let (writing, _) = unfinished_write(steps, world, server)?;
-        let Input::Command { command: written, .. } = writing.input else { return None };
-        let later = steps.iter().filter(|step| step.server == server && step.at > writing.at);
+        let (write_step, _) = unfinished_write(steps, world, server)?;
+        let Input::Command { command: written, .. } = write_step.input else { return None };
+
+        let later = steps.iter().filter(|step| step.server == server && step.at > write_step.at);
         let mut effects = later.flat_map(|step| step.effects.iter().map(|effect| (step.at, effect)));
         effects.find_map(|(at, effect)| match effect {
             Effect::Apply { index, command } if command == written => Some(format!(
@@ -45,15 +48,16 @@ pub(super) fn early_commit(steps: &[ProgramStep], world: &World) -> Option<Strin
     })
 }
 
-/// Returns the oldest write of a server that is not on disk at the end: its step, and its place among the effects.
+/// Returns the oldest write of a server that is not on disk at the end: its step, and its index among the effects.
 fn unfinished_write<'s>(
     steps: &'s [ProgramStep<'s>],
     world: &World,
     server: ServerId,
 ) -> Option<(&'s ProgramStep<'s>, usize)> {
     let start = steps.iter().rposition(|step| step.server == server && matches!(step.input, Input::Start(_)))?;
-    let own = steps[start..].iter().filter(|step| step.server == server);
-    own.flat_map(|step| (0..step.effects.len()).map(move |place| (step, place)))
-        .filter(|(step, place)| matches!(step.effects[*place], Effect::Write { .. }))
+    let since_start = steps[start..].iter().filter(|step| step.server == server);
+    since_start
+        .flat_map(|step| (0..step.effects.len()).map(move |index| (step, index)))
+        .filter(|(step, index)| matches!(step.effects[*index], Effect::Write { .. }))
         .nth(world.first_unfinished_write(server)?)
 }

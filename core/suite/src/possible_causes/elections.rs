@@ -4,13 +4,13 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_core::{RoleName, ServerId};
+use raft_core::{Position, RoleName, ServerId, Term, Time};
 use raft_sim_engine::world::World;
 use raft_sim_scenario::MessageKind;
 
 use super::ProgramStep;
 
-/// The number of elections with the same course that are no longer chance.
+/// The number of similar elections that is no longer taken for chance.
 const ROUNDS: usize = 4;
 
 /// Describes the first message of a leader after which a server is still a candidate of this leader's term.
@@ -20,6 +20,7 @@ pub(super) fn ignored_leader(steps: &[ProgramStep], server: ServerId) -> Option<
         step.server == server && step.after.role == Some(RoleName::Candidate) && step.after.term == Some(term)
     };
     let step = steps.iter().filter(is_candidate).find(|step| step.appending_leader().is_some())?;
+
     Some(format!(
         "at {}, {server} stays a candidate after {}, the leader of term {term}. A candidate becomes a follower when it \
          hears from the leader of its own term (§5.2)",
@@ -31,58 +32,82 @@ pub(super) fn ignored_leader(steps: &[ProgramStep], server: ServerId) -> Option<
 /// Describes two servers whose last elections have the same terms, and the same times between them.
 pub(super) fn same_timeouts(steps: &[ProgramStep], world: &World) -> Option<String> {
     let steps = since_last_vote(steps);
-    // Some servers have not started the newest election yet.
-    let newest = steps.iter().map(|step| step.after.term).max()?;
-    let stands = |step: &&ProgramStep| {
-        let (before, after) = (step.before.term, step.after.term);
-        step.sender.is_none() && before.is_some() && before < after && after < newest
-    };
-    let timeouts = |server: ServerId| {
-        let starts: Vec<_> = steps.iter().filter(|step| step.server == server).filter(stands).collect();
-        let last = starts.windows(2).rev().take(ROUNDS);
-        (server, last.map(|pair| (pair[1].after.term, pair[1].at.since(pair[0].at))).collect::<Vec<_>>())
-    };
-    let all: Vec<_> = world.up().map(timeouts).filter(|(_, timeouts)| timeouts.len() == ROUNDS).collect();
-    all.iter().find_map(|(one, ours)| {
-        let (other, _) = all.iter().find(|(other, theirs)| other != one && theirs == ours)?;
+    let newest_term = steps.iter().map(|step| step.after.term).max()?;
+    let servers: Vec<_> = world
+        .up()
+        .map(|server| (server, last_timeouts(steps, server, newest_term)))
+        .filter(|(_, timeouts)| timeouts.len() == ROUNDS)
+        .collect();
+
+    servers.iter().find_map(|(one, ours)| {
+        let (other, _) = servers.iter().find(|(other, theirs)| other != one && theirs == ours)?;
+        let (_, timeout) = ours[0];
         Some(format!(
-            "{one} and {other} wait the same time before each election, such as {}, so the votes split again and \
-             again. Each server needs a new random timeout from a range (§5.2)",
-            ours[0].1
+            "{one} and {other} wait the same time before each election, such as {timeout}, so the votes split again \
+             and again. Each server needs a new random timeout from a range (§5.2)"
         ))
     })
 }
 
-/// Describes a server that again and again has a free vote, and does not give it to a candidate that deserves it.
+/// Returns a server's last elections, the latest first: each one's term, and the time since the election before.
+/// The newest term is left out, because some servers have not started its election yet.
+fn last_timeouts(steps: &[ProgramStep], server: ServerId, newest_term: Option<Term>) -> Vec<(Option<Term>, Time)> {
+    // A term that grows without a message shows an election.
+    let starts_election =
+        |step: &ProgramStep| step.sender.is_none() && step.before.term.is_some() && step.before.term < step.after.term;
+    let elections: Vec<_> = steps
+        .iter()
+        .filter(|step| step.server == server && starts_election(step) && step.after.term < newest_term)
+        .collect();
+
+    elections.windows(2).rev().take(ROUNDS).map(|pair| (pair[1].after.term, pair[1].at.since(pair[0].at))).collect()
+}
+
+/// Describes a server that repeatedly has a free vote, and does not give it to a candidate that deserves it.
 pub(super) fn refused_votes(steps: &[ProgramStep]) -> Option<String> {
     const RULE: &str = "The later last term wins, and the length decides only between equal terms (§5.4.1)";
-    let refusals: Vec<_> = since_last_vote(steps)
-        .iter()
-        .filter(|step| step.before.term < step.after.term && step.after.vote == Some(None))
-        .filter(|step| step.message_kind() == Some(MessageKind::Vote))
-        .filter_map(|step| Some((step, step.sender.filter(|(_, sender)| sender.term == step.after.term)?)))
-        .collect();
-    let repeats = |voter, candidate| {
-        refusals.iter().filter(|(step, (from, _))| (step.server, *from) == (voter, candidate)).count() >= ROUNDS
+    let refusals: Vec<_> = since_last_vote(steps).iter().filter_map(RefusedVote::of).collect();
+    let keeps_refusing = |voter, candidate| {
+        refusals.iter().filter(|refusal| refusal.voter == voter && refusal.candidate == candidate).count() >= ROUNDS
     };
-    refusals.iter().find_map(|(ProgramStep { at, server, after, .. }, (candidate, state))| {
-        match after.log_end.zip(state.log_end) {
-            _ if !repeats(*server, *candidate) => None,
-            Some((ours, theirs)) if theirs == ours => Some(format!(
-                "at {at}, {server} does not vote for {candidate}, although it has not voted in this term and both logs \
-                 are the same (§5.2)"
-            )),
-            Some((ours, theirs)) if theirs > ours => Some(format!(
-                "at {at}, {server} does not vote for {candidate}, although {candidate}'s log is at least as up to \
-                 date: it ends at {theirs}, and {server}'s log at {ours}. {RULE}"
-            )),
-            None if repeats(*candidate, *server) => Some(format!(
-                "since {at}, {server} and {candidate} refuse each other their votes, although one of two logs is \
-                 always at least as up to date as the other. {RULE}"
-            )),
-            _ => None,
-        }
+
+    let mut repeated = refusals.iter().filter(|refusal| keeps_refusing(refusal.voter, refusal.candidate));
+    repeated.find_map(|&RefusedVote { at, voter, candidate, log_ends }| match log_ends {
+        Some((ours, theirs)) if theirs == ours => Some(format!(
+            "at {at}, {voter} does not vote for {candidate}, although it has not voted in this term and both logs \
+             are the same (§5.2)"
+        )),
+        Some((ours, theirs)) if theirs > ours => Some(format!(
+            "at {at}, {voter} does not vote for {candidate}, although {candidate}'s log is at least as up to \
+             date: it ends at {theirs}, and {voter}'s log at {ours}. {RULE}"
+        )),
+        None if keeps_refusing(candidate, voter) => Some(format!(
+            "since {at}, {voter} and {candidate} refuse each other their votes, although one of two logs is \
+             always at least as up to date as the other. {RULE}"
+        )),
+        _ => None,
     })
+}
+
+/// A vote request whose receiver adopts the candidate's term, but votes for nobody.
+struct RefusedVote {
+    at: Time,
+    voter: ServerId,
+    candidate: ServerId,
+    /// The ends of the voter's and the candidate's log, if both are known.
+    log_ends: Option<(Position, Position)>,
+}
+
+impl RefusedVote {
+    fn of(step: &ProgramStep) -> Option<RefusedVote> {
+        let (candidate, candidate_state) = step.sender?;
+        let adopts_term = step.before.term < step.after.term && step.after.term == candidate_state.term;
+        let has_free_vote = step.after.vote == Some(None);
+        let is_refusal = adopts_term && has_free_vote && step.message_kind() == Some(MessageKind::Vote);
+
+        let log_ends = step.after.log_end.zip(candidate_state.log_end);
+        is_refusal.then_some(RefusedVote { at: step.at, voter: step.server, candidate, log_ends })
+    }
 }
 
 /// Returns the steps after the last vote of a server for another one.

@@ -60,7 +60,7 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         after 1s heal
         after 2s expect one leader",
     ),
-    // S2 learns the term from S5, whose log is too short for a vote. So the vote for S3 is the only change of its request.
+    // S2 learns the term from S5, whose log is too short for a vote. So the request of S3 changes only S2's vote.
     (
         "a vote in a term that the server knows already survives a crash",
         "servers 5
