@@ -1,5 +1,6 @@
-//! The command line before clap reads it.
+//! Parses the command line with clap, reports options that have no effect, and improves clap's errors.
 
+mod arrange;
 #[cfg(test)]
 mod tests;
 
@@ -11,9 +12,13 @@ use clap::{Arg, ArgMatches, Command, CommandFactory, FromArgMatches};
 
 use crate::output::note;
 use crate::{Arguments, export};
+use arrange::arrange;
 
 /// The most valid values that an error message lists.
-const MOST_LISTED: usize = 12;
+const MAX_LISTED_VALUES: usize = 12;
+
+/// The largest edit distance at which a word counts as a typo of another.
+const MAX_TYPO_DISTANCE: usize = 2;
 
 /// Reads the command line. Exits if it is wrong or asks for help.
 pub fn read(line: impl Iterator<Item = OsString>) -> Arguments {
@@ -28,172 +33,119 @@ pub fn read(line: impl Iterator<Item = OsString>) -> Arguments {
 fn parse(line: impl Iterator<Item = OsString>) -> Result<(ArgMatches, Vec<String>), clap::Error> {
     let mut program = Arguments::command();
     let (line, mut unused) = arrange(&program, line);
-    let name = line.iter().find_map(|token| Some(program.find_subcommand(token)?.get_name().to_owned()));
-    let matches = program.try_get_matches_from_mut(line).map_err(|error| explain(error, &mut program, name))?;
+    let command_name = line.iter().find_map(|token| Some(program.find_subcommand(token)?.get_name().to_owned()));
+    let matches =
+        program.try_get_matches_from_mut(line).map_err(|error| improve_error(error, &mut program, command_name))?;
+
     if let Some((name, given)) = matches.subcommand() {
         let command = program.find_subcommand(name).expect("clap found it");
-        let is_unused = |arg: &&Arg| !has_effect(name, arg.get_id().as_str(), given);
-        unused.extend(
-            command.get_arguments().filter(is_unused).filter_map(Arg::get_long).map(|long| format!("--{long}")),
-        );
+        for arg in command.get_arguments() {
+            let id = arg.get_id().as_str();
+            if is_given(given, id) && !has_effect(name, id, given) {
+                unused.extend(long_name(arg));
+            }
+        }
     }
     Ok((matches, unused))
 }
 
-/// Returns true if an argument has an effect together with the others. An argument that is not given needs none.
-fn has_effect(command: &str, argument: &str, given: &ArgMatches) -> bool {
-    let has = |id| given.value_source(id) == Some(ValueSource::CommandLine);
-    let exports = |formats: &[export::Format]| given.get_one("format").is_some_and(|format| formats.contains(format));
-    use export::Format::{Figure, Frames, Json, Mermaid, Plantuml, Slides, Svg, Trace, Transcript};
-    !has(argument)
-        || match (command, argument) {
-            ("run", "state" | "all") if has("seeds") => false,
-            ("run", "json") if has("seeds") => !has("csv"),
-            ("run", "from") if has("seeds") => true,
-            ("run", "jobs" | "url") => has("seeds"),
-            ("run", "csv") => has("seeds") || has("metrics") || has("writes"),
-            ("run", "state") => !has("metrics") && !has("json"),
-            ("run", "json") => !has("metrics"),
-            ("run", "all") => !has("metrics") && !has("json") && !has("state"),
-            ("run", "from") => !has("state") || has("metrics") || has("json"),
-            ("grade", "json") => !has("csv"),
-            ("export", "view") => exports(&[Svg]),
-            ("export", "slower") => exports(&[Svg, Frames]),
-            ("export", "all") => exports(&[Mermaid, Plantuml, Transcript]),
-            ("export", "from") => !exports(&[Trace, Slides, Figure]),
-            ("export", "to") => !exports(&[Figure]),
-            ("export", "stops") => exports(&[Figure]),
-            ("export", "url") => exports(&[Svg, Figure, Frames, Slides]),
-            ("export", "json") => !has("format") || exports(&[Json]),
-            ("explore", "merge" | "files" | "json") => true,
-            ("explore", "bugs" | "from") => !has("merge") && !has("table"),
-            ("explore", _) => !has("merge"),
-            _ => true,
-        }
+/// Returns false for an argument that is absent or only has its default.
+fn is_given(given: &ArgMatches, id: &str) -> bool {
+    given.value_source(id) == Some(ValueSource::CommandLine)
 }
 
-/// Makes long errors of clap shorter, adds the nearest word where clap finds none, and names the mistake where a command
-/// gets one more file.
-fn explain(mut error: clap::Error, program: &mut Command, name: Option<String>) -> clap::Error {
-    if matches!(error.get(ContextKind::ValidValue), Some(ContextValue::Strings(all)) if all.len() > MOST_LISTED) {
+fn long_name(arg: &Arg) -> Option<String> {
+    arg.get_long().map(|long| format!("--{long}"))
+}
+
+/// Returns true if an argument has an effect together with the others. Its id is the name of its field.
+///
+/// This table only causes a note, so it must follow what each command's `run` does.
+fn has_effect(command: &str, id: &str, given: &ArgMatches) -> bool {
+    use export::Format::{Figure, Frames, Json, Mermaid, Plantuml, Slides, Svg, Trace, Transcript};
+
+    let has = |id| is_given(given, id);
+    let exports = |formats: &[export::Format]| given.get_one("format").is_some_and(|format| formats.contains(format));
+    match (command, id) {
+        ("run", "state" | "all") if has("seeds") => false,
+        ("run", "json") if has("seeds") => !has("csv"),
+        ("run", "from") if has("seeds") => true,
+        ("run", "jobs" | "url") => has("seeds"),
+        ("run", "csv") => has("seeds") || has("metrics") || has("writes"),
+        ("run", "state") => !has("metrics") && !has("json"),
+        ("run", "json") => !has("metrics"),
+        ("run", "all") => !has("metrics") && !has("json") && !has("state"),
+        ("run", "from") => !has("state") || has("metrics") || has("json"),
+
+        ("grade", "json") => !has("csv"),
+
+        ("export", "view") => exports(&[Svg]),
+        ("export", "slower") => exports(&[Svg, Frames]),
+        ("export", "all") => exports(&[Mermaid, Plantuml, Transcript]),
+        ("export", "from") => !exports(&[Trace, Slides, Figure]),
+        ("export", "to") => !exports(&[Figure]),
+        ("export", "stops") => exports(&[Figure]),
+        ("export", "url") => exports(&[Svg, Figure, Frames, Slides]),
+        ("export", "json") => !has("format") || exports(&[Json]),
+
+        ("explore", "merge" | "files" | "json") => true,
+        ("explore", "bugs" | "from") => !has("merge") && !has("table"),
+        ("explore", _) => !has("merge"),
+        _ => true,
+    }
+}
+
+/// Drops a long list of valid values, suggests the nearest command or option, and explains a surplus argument.
+fn improve_error(mut error: clap::Error, program: &mut Command, command_name: Option<String>) -> clap::Error {
+    if let Some(ContextValue::Strings(values)) = error.get(ContextKind::ValidValue)
+        && values.len() > MAX_LISTED_VALUES
+    {
         error.remove(ContextKind::ValidValue);
     }
+
+    // For a command, our suggestion replaces that of clap.
     if let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidSubcommand) {
-        let names = program.get_subcommands().map(Command::get_name);
-        let near = nearest(word, names.map(str::to_owned)).map(|name| ContextValue::Strings(vec![name]));
-        // The nearest word is better than the one that clap finds.
-        if near.is_some() {
-            error.remove(ContextKind::SuggestedSubcommand);
+        let names = program.get_subcommands().map(Command::get_name).map(str::to_owned);
+        if let Some(name) = nearest(word, names) {
+            suggest(&mut error, ContextKind::SuggestedSubcommand, ContextValue::Strings(vec![name]));
         }
-        suggest(&mut error, ContextKind::SuggestedSubcommand, near);
         return error;
     }
+
     let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidArg).cloned() else { return error };
-    let Some(command) = name.and_then(|name| program.find_subcommand_mut(name)) else { return error };
+    let Some(command) = command_name.and_then(|name| program.find_subcommand_mut(name)) else { return error };
     if error.kind() == ErrorKind::UnknownArgument && !word.starts_with('-') {
-        let text = match command.get_name() {
-            "test" if std::path::Path::new(&word).is_dir() => {
-                format!("write `--lab` before the folder of a lab: raftlab test --lab {word}")
-            }
-            "test" => format!("write `--` before your program: raftlab test -- {word} …"),
-            name => format!("'{word}' is one too many for `raftlab {name}`: use one command for each"),
-        };
-        return command.error(ErrorKind::TooManyValues, text);
+        return surplus_argument_error(command, &word);
     }
-    let options = command.get_arguments().filter_map(Arg::get_long).map(|long| format!("--{long}"));
-    suggest(&mut error, ContextKind::SuggestedArg, nearest(&word, options).map(ContextValue::String));
+
+    // For an option, a suggestion of clap stays.
+    if error.get(ContextKind::SuggestedArg).is_none()
+        && let Some(option) = nearest(&word, command.get_arguments().filter_map(long_name))
+    {
+        suggest(&mut error, ContextKind::SuggestedArg, ContextValue::String(option));
+    }
     error
 }
 
-/// Adds the nearest word to an error without one, in place of the other advice.
-fn suggest(error: &mut clap::Error, kind: ContextKind, nearest: Option<ContextValue>) {
-    if let Some(nearest) = nearest.filter(|_| error.get(kind).is_none()) {
-        error.remove(ContextKind::Suggested);
-        error.insert(kind, nearest);
-    }
-}
-
-/// Returns the word with the fewest different letters. Clap does not find words with swapped letters, such as `--ulr`.
-fn nearest(word: &str, words: impl Iterator<Item = String>) -> Option<String> {
-    let distances = words.map(|other| (strsim::osa_distance(word, &other), other));
-    distances.filter(|(distance, _)| *distance <= 2).min().map(|(_, other)| other)
-}
-
-/// A part of a command line: a word, or an option with its value.
-struct CommandLinePart {
-    /// `--until`; `None` for a word.
-    option: Option<String>,
-    tokens: Vec<OsString>,
-}
-
-/// Returns the command line in clap's order, and the parts without effect.
-///
-/// Options may stand before the command: `raftlab --until 50ms run FILE`. An option of another command has no effect,
-/// because scripts may contain it. Only `explore` and `test` do not share their options.
-fn arrange(program: &Command, line: impl IntoIterator<Item = OsString>) -> (Vec<OsString>, Vec<String>) {
-    let mut line = line.into_iter();
-    let mut front = Vec::from_iter(line.next());
-    let mut parts = split(program, line);
-    let place = parts.iter().position(|part| part.option.is_none());
-    let name = place.map(|place| parts.remove(place).tokens).unwrap_or_default();
-    let command = name.first().and_then(|name| program.find_subcommand(name));
-    let (mut behind, mut unused) = (Vec::new(), Vec::new());
-    let shares = |command: &&Command| !["explore", "test"].contains(&command.get_name());
-    for (nth, part) in parts.into_iter().enumerate() {
-        let has = |command: &Command| part.option.as_deref().is_some_and(|option| find(command, option).is_some());
-        let leads = place.is_none_or(|place| nth < place);
-        let ignores = leads || command.as_ref().is_some_and(shares);
-        let to = match part.option.as_deref() {
-            None | Some("--") => &mut behind,
-            Some(_) if command.is_some_and(has) => &mut behind,
-            Some(_) if has(program) => &mut front,
-            Some(_) if ignores && program.get_subcommands().filter(shares).any(has) => &mut unused,
-            Some(_) if leads => &mut front,
-            Some(_) => &mut behind,
-        };
-        to.extend(part.tokens);
-    }
-    front.extend(name.into_iter().chain(behind));
-    (front, unused.iter().map(|token| token.to_string_lossy().into_owned()).collect())
-}
-
-/// Splits a command line into words and options with their values.
-fn split(program: &Command, line: impl Iterator<Item = OsString>) -> Vec<CommandLinePart> {
-    let (mut line, mut parts, mut only_words) = (line.peekable(), Vec::new(), false);
-    while let Some(mut token) = line.next() {
-        let text = token.to_string_lossy().into_owned();
-        if only_words || !text.starts_with('-') || text == "-" {
-            parts.push(CommandLinePart { option: None, tokens: vec![token] });
-            continue;
+fn surplus_argument_error(command: &mut Command, word: &str) -> clap::Error {
+    let text = match command.get_name() {
+        "test" if std::path::Path::new(word).is_dir() => {
+            format!("write `--lab` before the folder of a lab: raftlab test --lab {word}")
         }
-        only_words = text == "--";
-        let (option, value) = text.split_once('=').map_or((&*text, None), |(option, value)| (option, Some(value)));
-        let known =
-            find(program, option).or_else(|| program.get_subcommands().find_map(|command| find(command, option)));
-        let mut tokens = Vec::new();
-        if let Some(arg) = known.filter(|arg| value.is_none() && arg.get_action().takes_values()) {
-            if !arg.is_require_equals_set() {
-                tokens.extend(line.next());
-            } else if let Some(address) = line.next_if(|next| is_address(&next.to_string_lossy())) {
-                token.push("=");
-                token.push(address);
-            }
-        }
-        tokens.insert(0, token);
-        parts.push(CommandLinePart { option: Some(option.to_owned()), tokens });
-    }
-    parts
+        "test" => format!("write `--` before your program: raftlab test -- {word} …"),
+        name => format!("'{word}' is one too many for `raftlab {name}`: use one command for each"),
+    };
+    command.error(ErrorKind::TooManyValues, text)
 }
 
-/// Returns true if a word is the value of `--url`, and not the scenario. A link has a `#`.
-fn is_address(word: &str) -> bool {
-    word.contains("://") && !word.contains('#')
+/// Sets the suggestion of an error, and removes clap's other tips.
+fn suggest(error: &mut clap::Error, kind: ContextKind, suggestion: ContextValue) {
+    error.remove(ContextKind::Suggested);
+    error.insert(kind, suggestion);
 }
 
-/// Finds an option of a command by its name: `--until` or `-V`.
-fn find<'a>(command: &'a Command, option: &str) -> Option<&'a Arg> {
-    command.get_arguments().find(|arg| match option.strip_prefix("--") {
-        Some(long) => arg.get_long() == Some(long) || arg.get_all_aliases().is_some_and(|all| all.contains(&long)),
-        None => arg.get_short().is_some_and(|short| option.chars().eq(['-', short])),
-    })
+/// Returns the candidate that a mistyped word most likely means. Clap misses swapped letters, as in `--ulr`.
+fn nearest(word: &str, candidates: impl Iterator<Item = String>) -> Option<String> {
+    let (distance, nearest) = candidates.map(|candidate| (strsim::osa_distance(word, &candidate), candidate)).min()?;
+    (distance <= MAX_TYPO_DISTANCE).then_some(nearest)
 }
