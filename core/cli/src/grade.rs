@@ -2,6 +2,7 @@
 
 mod archive;
 mod files;
+mod formats;
 mod homework;
 
 use std::collections::BTreeMap;
@@ -19,10 +20,10 @@ use serde::Serialize;
 use crate::document::OpenDocument;
 use crate::input::Loaded;
 use crate::outcome::{Outcome, verdict};
-use crate::output::Output;
+use crate::output::{Output, count};
 
 /// The most submissions of all lists together.
-const MOST_SUBMISSIONS: usize = 10_000;
+const MAX_SUBMISSIONS: usize = 10_000;
 
 /// Grade solutions to an exercise or to levels, or answers to exam questions
 #[derive(Args)]
@@ -49,7 +50,7 @@ fn encoding(name: &str) -> Result<&'static Encoding, &'static str> {
     Encoding::for_label(name.as_bytes()).ok_or("write a name such as windows-1250, shift_jis or gbk")
 }
 
-/// A row of the results for programs.
+/// A row of the output of `--json`.
 #[derive(Serialize)]
 struct GradedRow {
     number: usize,
@@ -100,39 +101,45 @@ impl Grade {
             let exam = ExamPlan::read(&link).map_err(|error| format!("link: {error}"))?;
             return self.judge(|results, submission| results.add_answers(&exam, submission), out);
         }
+
         if let Some(homework) = homework::read(&self.exercise)? {
             return self.judge(|results, submission| results.add_levels(&homework, submission), out);
         }
+
         let open = OpenDocument::read(&self.exercise)?;
         if open.document.kind() == DocumentKind::Level {
             let homework = homework::of(&[open])?;
             return self.judge(|results, submission| results.add_levels(&homework, submission), out);
         }
+
         let scenario = Loaded::of_scenario(&open)?.scenario();
         let exercise = Exercise::new(scenario)
             .ok_or_else(|| format!("{}: no exercise: it has no line `goal …`", self.exercise))?;
         self.judge(|results, submission| results.add(&exercise, submission), out)
     }
 
+    /// Reads the submissions and prints the results. `add` grades one submission, and appends its row to the results.
     fn judge(&self, add: impl Fn(&mut Results, &Submission), out: &mut Output) -> Outcome {
         let submissions = files::submissions(&self.links, self.encoding)?;
-        if submissions.len() > MOST_SUBMISSIONS {
-            return Err(format!("{} submissions: at most {MOST_SUBMISSIONS} at once", submissions.len()).into());
+        if submissions.len() > MAX_SUBMISSIONS {
+            return Err(format!("{} submissions: at most {MAX_SUBMISSIONS} at once", submissions.len()).into());
         }
         if submissions.is_empty() {
             return Err(
                 format!("{}: no solutions: a list has a name and a link in each row", self.links.join(", ")).into()
             );
         }
+
         let mut results = Results::default();
         for student in &submissions {
             add(&mut results, &student.submission);
             results.identify(&student.identity);
         }
+
         if self.csv {
             out.write_all(results.csv().as_bytes())?;
         } else if self.json {
-            let rows = results.rows().iter().enumerate().map(|(row, result)| graded(&results, row, result));
+            let rows = results.rows().iter().enumerate().map(|(index, row)| json_row(&results, index, row));
             writeln!(out, "{}", serde_json::to_string(&rows.collect::<Vec<_>>())?)?;
         } else {
             print(&results, out)?;
@@ -141,67 +148,76 @@ impl Grade {
     }
 }
 
-fn graded(results: &Results, row: usize, result: &Row) -> GradedRow {
+fn json_row(results: &Results, index: usize, row: &Row) -> GradedRow {
     GradedRow {
-        number: row + 1,
-        name: result.name.clone(),
-        verdict: result.word(),
-        solved_at_us: match result.verdict {
+        number: index + 1,
+        name: row.name.clone(),
+        verdict: row.word(),
+        solved_at_us: match row.verdict {
             Some(Verdict::Solved(at)) => Some(at.0),
             _ => None,
         },
-        reason: result.reason(),
-        same_run_as: results.same_run(row),
-        answers: answers(results, result).collect(),
-        explanations: result.written.explanations.clone(),
-        marks: result.sheet_marks().map(|marks| ExamMarks {
+        reason: row.reason(),
+        same_run_as: results.same_run(index),
+        answers: answers(results, row).collect(),
+        explanations: row.written.explanations.clone(),
+        marks: row.sheet_marks().map(|marks| ExamMarks {
             sheet: marks.sheet.student,
             points: marks.points,
             misconceptions: marks.misconceptions().map(|(mistake, count)| (mistake.name(), count)).collect(),
         }),
-        levels: levels(results, result).collect(),
-        student_number: result.identity().number.clone(),
-        email: result.identity().email.clone(),
+        levels: levels(results, row).collect(),
+        student_number: row.identity().number.clone(),
+        email: row.identity().email.clone(),
     }
 }
 
+/// Returns a student's result in every level of the homework.
 fn levels(results: &Results, row: &Row) -> impl Iterator<Item = GradedLevel> {
-    let moves = |place: usize| row.levels().get(place).and_then(LevelMark::moves);
-    results
-        .levels()
-        .iter()
-        .enumerate()
-        .map(move |(place, level)| GradedLevel { level: level.clone(), moves: moves(place) })
+    results.levels().iter().enumerate().map(|(index, level)| {
+        let moves = row.levels().get(index).and_then(LevelMark::moves);
+        GradedLevel { level: level.clone(), moves }
+    })
 }
 
 /// Returns the answers of a student, without the questions that the student left open.
 fn answers(results: &Results, row: &Row) -> impl Iterator<Item = StudentAnswer> {
-    let all = results.questions().iter().zip(&row.written.answers).filter(|(_, answer)| !answer.is_empty());
-    all.map(|(question, answer)| StudentAnswer { question: question.clone(), answer: answer.clone() })
+    let answered = results.questions().iter().zip(&row.written.answers).filter(|(_, answer)| !answer.is_empty());
+    answered.map(|(question, answer)| StudentAnswer { question: question.clone(), answer: answer.clone() })
 }
 
 fn print(results: &Results, out: &mut Output) -> std::io::Result<()> {
-    for (row, result) in results.rows().iter().enumerate() {
-        let name = if result.name.is_empty() { String::new() } else { format!(" {}:", result.name) };
-        write!(out, "{:<12}{}:{name} {}", result.word(), row + 1, result.reason())?;
-        match &*results.same_run(row) {
-            [] => writeln!(out)?,
-            same if result.sheet_marks().is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
-            same => writeln!(out, "; same run as {}", same.join(", "))?,
-        }
-        for GradedLevel { level, moves } in levels(results, result).take(result.levels().len()) {
-            let moves =
-                moves.map_or("not won".into(), |moves| format!("{moves} move{}", if moves == 1 { "" } else { "s" }));
-            writeln!(out, "{:<12}{level}: {moves}", "")?;
-        }
-        for StudentAnswer { question, answer } in answers(results, result) {
-            writeln!(out, "{:<12}\"{question}\" {answer}", "")?;
-        }
-        for explanation in &result.written.explanations {
-            writeln!(out, "{:<12}{explanation}", "")?;
-        }
+    for (index, row) in results.rows().iter().enumerate() {
+        print_row(results, index, row, out)?;
     }
     writeln!(out, "{} of {} solved", results.solved(), results.rows().len())?;
+    print_misconceptions(results, out)
+}
+
+fn print_row(results: &Results, index: usize, row: &Row, out: &mut Output) -> std::io::Result<()> {
+    let name = if row.name.is_empty() { String::new() } else { format!(" {}:", row.name) };
+    write!(out, "{:<12}{}:{name} {}", row.word(), index + 1, row.reason())?;
+    match &*results.same_run(index) {
+        [] => writeln!(out)?,
+        same if row.sheet_marks().is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
+        same => writeln!(out, "; same run as {}", same.join(", "))?,
+    }
+
+    // A student without a readable link has no marks, and gets no line for any level.
+    for GradedLevel { level, moves } in levels(results, row).take(row.levels().len()) {
+        let moves = moves.map_or("not won".into(), |moves| count(moves as u64, "move"));
+        writeln!(out, "{:<12}{level}: {moves}", "")?;
+    }
+    for StudentAnswer { question, answer } in answers(results, row) {
+        writeln!(out, "{:<12}\"{question}\" {answer}", "")?;
+    }
+    for explanation in &row.written.explanations {
+        writeln!(out, "{:<12}{explanation}", "")?;
+    }
+    Ok(())
+}
+
+fn print_misconceptions(results: &Results, out: &mut Output) -> std::io::Result<()> {
     let counts = results.misconceptions();
     if !counts.is_empty() {
         writeln!(out, "\nStudents  Chosen  Offered  Misconception")?;

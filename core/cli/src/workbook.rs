@@ -1,4 +1,7 @@
-//! The visible sheets of a workbook, with the addresses behind the words of their cells.
+//! Reads the visible sheets of a workbook as rows of text.
+//!
+//! A cell can show "my solution" and hide a link behind these words, so each link's URL is appended to its cell's text.
+//! URLs come from the hyperlinks of an XLSX sheet, from `HYPERLINK` formulas, and from the XML of an OpenDocument file.
 
 use std::io::{Cursor, Read, Write};
 
@@ -30,100 +33,121 @@ pub fn read(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, &'static st
 }
 
 fn sheets(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::Error> {
-    let with_addresses = open_document(bytes);
-    let bytes = with_addresses.as_deref().unwrap_or(bytes);
+    let rewritten = inline_ods_links(bytes);
+    let bytes = rewritten.as_deref().unwrap_or(bytes);
     let mut book = calamine::open_workbook_auto_from_rs(Cursor::new(bytes))?;
     let hidden = book.sheets_metadata().iter().filter(|sheet| sheet.visible != SheetVisible::Visible);
     let hidden: Vec<String> = hidden.map(|sheet| sheet.name.clone()).collect();
+
     let mut sheets = Vec::new();
     for (name, cells) in book.worksheets() {
         if hidden.contains(&name) {
             note(format!("{file}: the sheet \"{name}\" is hidden and is not read"));
             continue;
         }
-        let mut rows: Rows = cells.rows().map(|row| row.iter().map(ToString::to_string).collect()).collect();
-        let mut sheet = SheetCells { rows: &mut rows, start: cells.start().unwrap_or_default() };
+
+        let mut sheet = Sheet {
+            rows: cells.rows().map(|row| row.iter().map(ToString::to_string).collect()).collect(),
+            start: cells.start().unwrap_or_default(),
+        };
         if let Sheets::Xlsx(book) = &mut book {
             for link in book.hyperlinks_by_sheet_name(&name)? {
-                // A sheet keeps the part after `#` apart.
+                // XLSX stores the part after `#` separately.
                 let fragment = link.location.map(|location| format!("#{location}")).unwrap_or_default();
-                let address = link.target.map(|target| target + &fragment).unwrap_or_default();
-                sheet.add(link.range.start, &address);
+                let url = link.target.map(|target| target + &fragment).unwrap_or_default();
+                sheet.append_url(link.range.start, &url);
             }
         }
         if let Ok(formulas) = book.worksheet_formula(&name) {
-            sheet.add_formulas(&formulas);
+            sheet.append_formula_urls(&formulas);
         }
-        sheets.push((name, rows));
+        sheets.push((name, sheet.rows));
     }
+
     sheets.retain(|(_, rows)| !rows.is_empty());
     Ok(sheets)
 }
 
-struct SheetCells<'a> {
-    rows: &'a mut Rows,
-    /// The position of its first cell.
+/// The used part of a sheet.
+struct Sheet {
+    rows: Rows,
+    /// The row and column of `rows[0][0]` in the whole sheet.
     start: (u32, u32),
 }
 
-impl SheetCells<'_> {
-    /// Adds an address to a cell.
-    fn add(&mut self, (row, column): (u32, u32), address: &str) {
-        let place = row.checked_sub(self.start.0).zip(column.checked_sub(self.start.1));
-        let cell = place.and_then(|(row, column)| self.rows.get_mut(row as usize)?.get_mut(column as usize));
-        if let Some(cell) = cell.filter(|cell| !cell.contains(address)) {
-            cell.push_str(&format!(" {address}"));
+impl Sheet {
+    fn cell_mut(&mut self, (row, column): (u32, u32)) -> Option<&mut String> {
+        let (top, left) = self.start;
+        let cells = self.rows.get_mut(row.checked_sub(top)? as usize)?;
+        cells.get_mut(column.checked_sub(left)? as usize)
+    }
+
+    fn append_url(&mut self, position: (u32, u32), url: &str) {
+        if let Some(cell) = self.cell_mut(position)
+            && !cell.contains(url)
+        {
+            cell.push_str(&format!(" {url}"));
         }
     }
 
-    /// Adds the addresses in formulas such as `HYPERLINK("https://…","my solution")`.
-    fn add_formulas(&mut self, formulas: &Range<String>) {
+    fn append_formula_urls(&mut self, formulas: &Range<String>) {
         let (top, left) = formulas.start().unwrap_or_default();
         for (row, column, formula) in formulas.used_cells() {
-            let Some((_, rest)) = formula.split_once("HYPERLINK(") else { continue };
-            // `"https://…#s2."&"…"` is one address in two texts.
-            let mut address = String::new();
-            let mut parts = rest.split('"');
-            while let (Some(between), Some(part)) = (parts.next(), parts.next()) {
-                if !address.is_empty() && between.trim() != "&" {
-                    break;
-                }
-                address.push_str(part);
+            if let Some(url) = formula_url(formula) {
+                self.append_url((top + row as u32, left + column as u32), &url);
             }
-            self.add((top + row as u32, left + column as u32), &address);
         }
     }
 }
 
-/// Writes the addresses of an OpenDocument sheet into the texts of its cells. Returns `None` for other files.
-fn open_document(bytes: &[u8]) -> Option<Vec<u8>> {
+/// Returns the URL in `HYPERLINK("https://…","my solution")`. It can consist of several strings: `"https://…#s2."&"…"`.
+fn formula_url(formula: &str) -> Option<String> {
+    let (_, arguments) = formula.split_once("HYPERLINK(")?;
+
+    // The parts are alternately outside and inside quotes.
+    let mut parts = arguments.split('"');
+    let mut url = String::new();
+    while let (Some(separator), Some(string)) = (parts.next(), parts.next()) {
+        if !url.is_empty() && separator.trim() != "&" {
+            break;
+        }
+        url.push_str(string);
+    }
+    Some(url)
+}
+
+/// Returns a copy of an OpenDocument file with each URL in the text of its cell, or `None` for other files.
+fn inline_ods_links(bytes: &[u8]) -> Option<Vec<u8>> {
     const CONTENT: &str = "content.xml";
     let mut archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
+    // This entry tells OpenDocument from other ZIP files.
     archive.index_for_name("mimetype")?;
     let mut content = String::new();
     archive.by_name(CONTENT).ok()?.take(MAX_XML_BYTES).read_to_string(&mut content).ok()?;
+
     let mut out = ZipWriter::new(Cursor::new(Vec::new()));
     let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
-    for n in 0..archive.len() {
-        let file = archive.by_index_raw(n).ok()?;
+    for index in 0..archive.len() {
+        let file = archive.by_index_raw(index).ok()?;
         if file.name().ok()? != CONTENT {
             out.raw_copy_file(file).ok()?;
         }
     }
     out.start_file(CONTENT, stored).ok()?;
-    out.write_all(plain_links(&content).as_bytes()).ok()?;
+    out.write_all(inline_xml_links(&content).as_bytes()).ok()?;
     Some(out.finish().ok()?.into_inner())
 }
 
 /// Replaces `<text:a xlink:href="https://…">my solution</text:a>` by `my solution https://…`.
-fn plain_links(content: &str) -> String {
-    let (mut out, mut rest) = (String::with_capacity(content.len()), content);
+fn inline_xml_links(content: &str) -> String {
+    let mut out = String::with_capacity(content.len());
+    let mut rest = content;
     while let Some((before, link)) = rest.split_once("<text:a ") {
-        let Some((tag, behind)) = link.split_once('>') else { break };
-        let Some((words, behind)) = behind.split_once("</text:a>") else { break };
-        let address = tag.split_once("href=\"").and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default();
-        out.extend([before, words, " ", address]);
-        rest = behind;
+        let Some((tag, after)) = link.split_once('>') else { break };
+        let Some((words, after)) = after.split_once("</text:a>") else { break };
+        let url = tag.split_once("href=\"").and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default();
+        out.extend([before, words, " ", url]);
+        rest = after;
     }
     out.push_str(rest);
     out

@@ -11,20 +11,20 @@ use crate::output::note;
 use crate::source::read_maybe_empty;
 
 /// The most bytes of a file, and of all files in a ZIP file.
-pub const MOST_BYTES: usize = 32 * 1024 * 1024;
+pub const MAX_BYTES: usize = 32 * 1024 * 1024;
 /// The most files in a ZIP file.
-const MOST_FILES: usize = 20_000;
+const MAX_FILES: usize = 20_000;
 
-/// A file of a folder.
+/// A file in a folder or a ZIP file.
 pub struct File {
-    /// Its path in the folder, with `/` between the parts.
+    /// Its relative path, with `/` between the parts.
     pub path: String,
     /// Its content, or the reason why it cannot be read.
     pub bytes: Result<Vec<u8>, String>,
 }
 
 /// Returns true for a hidden file or folder, and prints its path unless an operating system has made it.
-fn skips(name: &str, path: &str) -> bool {
+fn skip_hidden(name: &str, path: &str) -> bool {
     let is_of_system = name.starts_with("._") || [".DS_Store", "__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name);
     let is_hidden = name.starts_with('.');
     if is_hidden && !is_of_system {
@@ -33,87 +33,112 @@ fn skips(name: &str, path: &str) -> bool {
     is_hidden || is_of_system
 }
 
-/// Reads the files in a folder, in the order of their names.
-pub fn folder(folder: &Path) -> io::Result<Vec<File>> {
+/// Reads the files in and below a folder, in the order of their names.
+pub fn read_folder(folder: &Path) -> io::Result<Vec<File>> {
     let mut entries = folder.read_dir()?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_key(fs::DirEntry::file_name);
-    let mut all = Vec::new();
+
+    let mut files = Vec::new();
     for entry in entries {
-        let (name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
-        if skips(&name, &path.to_string_lossy()) {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let path = entry.path();
+        if skip_hidden(&name, &path.to_string_lossy()) {
             continue;
         }
+
         if path.is_dir() {
-            all.extend(
-                self::folder(&path)?.into_iter().map(|file| File { path: format!("{name}/{}", file.path), ..file }),
-            );
-            continue;
+            for file in read_folder(&path)? {
+                files.push(File { path: format!("{name}/{}", file.path), ..file });
+            }
+        } else {
+            let bytes = read_maybe_empty(&path, MAX_BYTES).map_err(|error| error.to_string());
+            files.push(File { path: name, bytes });
         }
-        let bytes = read_maybe_empty(&path, MOST_BYTES).map_err(|error| error.to_string());
-        all.push(File { path: name, bytes });
     }
-    Ok(all)
+    Ok(files)
 }
 
-/// Returns the files in a ZIP file. Returns `None` if the bytes are no ZIP file, or a document that consists of one.
-pub fn unpacked(name: &str, bytes: &[u8]) -> Option<Result<Vec<File>, String>> {
+/// Reads the files in a ZIP file, in the same order. Returns `None` for other files, and for office documents, which
+/// use ZIP as their container.
+pub fn read_zip(name: &str, bytes: &[u8]) -> Option<Result<Vec<File>, String>> {
+    const OFFICE_FILES: [&str; 3] = ["[Content_Types].xml", "mimetype", "content.xml"];
+
     let mut archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
-    if ["[Content_Types].xml", "mimetype", "content.xml"].iter().any(|file| archive.index_for_name(file).is_some()) {
+    if OFFICE_FILES.iter().any(|file| archive.index_for_name(file).is_some()) {
         return None;
     }
-    Some(files(name, &mut archive))
+    Some(unpack(name, &mut archive))
 }
 
-fn files(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<File>, String> {
-    if archive.len() > MOST_FILES {
-        return Err(format!("{} files: at most {MOST_FILES}", archive.len()));
+fn unpack(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<File>, String> {
+    if archive.len() > MAX_FILES {
+        return Err(format!("{} files: at most {MAX_FILES}", archive.len()));
     }
-    let (mut all, mut left) = (Vec::new(), MOST_BYTES as u64);
-    for n in 0..archive.len() {
-        let mut file = archive.by_index(n).map_err(|error| error.to_string())?;
+
+    let mut files = Vec::new();
+    let mut bytes_left = MAX_BYTES as u64;
+    for index in 0..archive.len() {
+        let mut file = archive.by_index(index).map_err(|error| error.to_string())?;
         let path = file.name().map_err(|error| error.to_string())?.replace('\\', "/");
-        if file.is_dir() || path.split('/').any(|part| skips(part, &format!("{name}: {path}"))) {
+        if file.is_dir() || path.split('/').any(|part| skip_hidden(part, &format!("{name}: {path}"))) {
             continue;
         }
+
+        // Too much data fails the whole archive, whereas damaged data fails only this file.
         let mut bytes = Vec::new();
-        let read = file.by_ref().take(left + 1).read_to_end(&mut bytes);
-        left = left.checked_sub(bytes.len() as u64).ok_or_else(|| {
-            format!("more than {} MiB when it is unpacked: unpack it, and give the folder", MOST_BYTES / 1024 / 1024)
+        let read = file.by_ref().take(bytes_left + 1).read_to_end(&mut bytes);
+        bytes_left = bytes_left.checked_sub(bytes.len() as u64).ok_or_else(|| {
+            format!("more than {} MiB when it is unpacked: unpack it, and give the folder", MAX_BYTES / 1024 / 1024)
         })?;
-        all.push(File { path, bytes: read.map(|_| bytes).map_err(|error| error.to_string()) });
+        files.push(File { path, bytes: read.map(|_| bytes).map_err(|error| error.to_string()) });
     }
-    // Some programs put everything into a folder with the name of the ZIP file.
-    let stem = Path::new(name).file_stem().map(|stem| format!("{}/", stem.to_string_lossy())).unwrap_or_default();
-    if all.iter().all(|file| file.path.starts_with(&stem)) {
-        all.iter_mut().for_each(|file| file.path = file.path.split_off(stem.len()));
-    }
-    all.sort_by(|a, b| a.path.split('/').cmp(b.path.split('/')));
-    Ok(all)
+
+    strip_outer_folder(name, &mut files);
+    files.sort_by(|a, b| a.path.split('/').cmp(b.path.split('/')));
+    Ok(files)
 }
 
-/// The first words of folders for the tries of one student.
-const TRIES: [&str; 9] =
+/// Removes the folder with the name of the ZIP file, into which some programs put everything.
+fn strip_outer_folder(zip_name: &str, files: &mut [File]) {
+    let Some(stem) = Path::new(zip_name).file_stem() else { return };
+    let prefix = format!("{}/", stem.to_string_lossy());
+    if files.iter().all(|file| file.path.starts_with(&prefix)) {
+        for file in files {
+            file.path = file.path.split_off(prefix.len());
+        }
+    }
+}
+
+/// The first words of folders for the attempts of one student.
+const ATTEMPT_WORDS: [&str; 9] =
     ["attempt", "try", "versuch", "essai", "intento", "submission", "solution", "abgabe", "version"];
 
-/// Returns the folders that have a folder for each student of a group: `Group A/Ada/first.raft`.
-pub fn groups(files: &[File]) -> BTreeSet<String> {
-    let mut inside: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    let mut direct = BTreeSet::new();
+/// Returns the top-level folders that stand for a group, as in `Group A/Ada/first.raft`, and not for a student, as in
+/// `Ada/attempt 1/first.raft`. A group's folder contains nothing but folders of students.
+pub fn group_folders(files: &[File]) -> BTreeSet<String> {
+    let mut subfolders: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    let mut folders_with_files = BTreeSet::new();
     for file in files {
         match file.path.split('/').collect::<Vec<_>>()[..] {
-            [folder, _] => _ = direct.insert(folder),
-            [folder, student, _, ..] => _ = inside.entry(folder).or_default().insert(student),
+            [folder, _file] => _ = folders_with_files.insert(folder),
+            [folder, subfolder, _, ..] => _ = subfolders.entry(folder).or_default().insert(subfolder),
             _ => {}
         }
     }
-    let is_try = |name: &str| {
-        let word = name.split(|c: char| !c.is_alphabetic()).next().unwrap_or_default().to_lowercase();
-        word.chars().count() < 2 || TRIES.contains(&word.as_str())
-    };
-    // Folders with the same names in several folders are no students.
-    let is_once = |name: &str| inside.values().filter(|names| names.contains(name)).count() == 1;
-    let is_group = |(folder, names): &(&&str, &BTreeSet<&str>)| {
-        !direct.contains(**folder) && names.iter().all(|name| !is_try(name) && is_once(name))
-    };
-    inside.iter().filter(is_group).map(|(folder, _)| (*folder).to_owned()).collect()
+
+    // A name that occurs in several folders, such as `src`, is not that of a student.
+    let is_unique = |name: &str| subfolders.values().filter(|names| names.contains(name)).count() == 1;
+    let mut groups = BTreeSet::new();
+    for (&folder, names) in &subfolders {
+        if !folders_with_files.contains(folder) && names.iter().all(|name| !is_attempt(name) && is_unique(name)) {
+            groups.insert(folder.to_owned());
+        }
+    }
+    groups
+}
+
+/// Returns true for names such as `Attempt 2`, `v2` and `2`.
+fn is_attempt(folder: &str) -> bool {
+    let first_word = folder.split(|c: char| !c.is_alphabetic()).next().unwrap_or_default().to_lowercase();
+    first_word.chars().count() < 2 || ATTEMPT_WORDS.contains(&first_word.as_str())
 }

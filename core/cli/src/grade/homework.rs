@@ -15,35 +15,49 @@ use crate::source::read_text;
 /// Returns the levels of a list or a folder; `None` if the argument names a single document.
 pub fn read(argument: &str) -> Result<Option<Homework>, String> {
     let path = Path::new(argument);
-    if let Some(list) = argument.strip_prefix("levels=").filter(|_| !path.exists()) {
+    if let Some(list) = argument.strip_prefix("levels=")
+        && !path.exists()
+    {
         return levels::homework(list).map(Some).map_err(|why| format!("{argument}: {why}"));
     }
     if !path.is_dir() {
         return Ok(None);
     }
+
     let entries = path.read_dir().map_err(|error| format!("{argument}: {error}"))?;
     let mut files: Vec<_> = entries.flatten().map(|entry| entry.path().to_string_lossy().into_owned()).collect();
     files.sort();
-    let mut found = Vec::new();
+
+    let mut documents = Vec::new();
     for file in files {
-        // Opening a named pipe would block.
-        let text =
-            Path::new(&file).is_file().then(|| read_text(&file, 2 * MAX_BYTES).ok()).flatten().unwrap_or_default();
-        match OpenDocument::of_text(&file, &text) {
-            Ok(open) if open.document.kind() == DocumentKind::Level => {
-                if Document::parse(&text).is_err() {
-                    note(format!("{file} counts as a level after repairs: \"raftlab format\" shows how it is read"));
-                }
-                found.push(open);
-            }
-            Err(mistakes) if is_level(&text) => return Err(mistakes),
-            _ => note(format!("{file} is skipped: it has no line \"level NAME\"")),
-        }
+        documents.extend(read_level(&file)?);
     }
-    if found.is_empty() {
+    if documents.is_empty() {
         return Err(format!("{argument}: no file of this folder has a line \"level NAME\""));
     }
-    of(&found).map(Some)
+    of(&documents).map(Some)
+}
+
+/// Reads a file of a folder. A level with mistakes is an error, and any other file is skipped with a note.
+fn read_level(file: &str) -> Result<Option<OpenDocument>, String> {
+    // Opening a named pipe would block.
+    let is_regular_file = Path::new(file).is_file();
+    let text = if is_regular_file { read_text(file, 2 * MAX_BYTES).unwrap_or_default() } else { String::new() };
+
+    match OpenDocument::of_text(file, &text) {
+        Ok(open) if open.document.kind() == DocumentKind::Level => {
+            let needed_repairs = Document::parse(&text).is_err();
+            if needed_repairs {
+                note(format!("{file} counts as a level after repairs: \"raftlab format\" shows how it is read"));
+            }
+            Ok(Some(open))
+        }
+        Err(mistakes) if is_level(&text) => Err(mistakes),
+        _ => {
+            note(format!("{file} is skipped: it has no line \"level NAME\""));
+            Ok(None)
+        }
+    }
 }
 
 /// Returns the homework with these levels.
