@@ -26,14 +26,15 @@ use cache::BuildFolder;
 use copy::{Extent, LabCopy};
 use folder::LabFolder;
 pub use parts::{LabPart, LabParts};
-use toolchain::Toolchain;
+use source::GoFile;
+use toolchain::{Overlay, Toolchain};
 pub use unsent_fields::UnsentField;
 
 use crate::output::note;
 
 /// A lab that is built.
 pub struct Lab {
-    /// The program, with the habits of the lab's tester as its arguments.
+    /// The program, with arguments that make the adapter behave like the lab's tester.
     pub command: Vec<OsString>,
     /// The parts that the student has written.
     pub parts: LabParts,
@@ -53,58 +54,117 @@ impl Lab {
         let go = Toolchain::find()?;
         let cache = BuildFolder::lock(&folder.root.join(&folder.raft))?;
         let overlay = go.overlay(&cache)?;
-        overlay.warning.iter().for_each(note);
-        let build = |extent| -> Result<_, String> {
-            let copy = LabCopy::of(&folder, extent, &go)?;
-            let module = cache.fill("module", &copy.files)?;
-            if let Some(vendor) = &copy.vendor {
-                symlink_dir(vendor, module.join("vendor")).map_err(|error| format!("{}: {error}", module.display()))?;
-            }
-            let program = cache.program(&(&copy.files, &overlay));
-            Ok(go.build(&module, &overlay, &program)?.map(|()| (program, copy.folders)))
-        };
-        let (program, folders) = match build(Extent::WithoutTester)? {
-            Ok(built) => built,
-            // The student's code can use a name from a file of the tester.
-            Err(errors) if errors.contains("undefined") => build(Extent::Whole)?.map_err(|of_whole| {
-                let is_of_compiler = of_whole.starts_with('#');
-                compile_error(&folder, if is_of_compiler { &of_whole } else { &errors })
-            })?,
-            Err(errors) => return Err(compile_error(&folder, &errors)),
-        };
-        let (tester, own): (Vec<_>, Vec<_>) =
-            folder.package(&folder.raft)?.into_iter().partition(|file| file.is_of_tester());
-        let has = |code| tester.iter().any(|file| file.code.contains(code));
-        let asks = has(".CondInstallSnapshot(");
-        let habits =
-            [("ask-before-install", asks || tester.is_empty()), ("ignore-old-entries", asks && !has("ingestSnap"))];
-        let habits = habits.into_iter().filter(|(_, holds)| *holds).map(|(habit, _)| habit.into());
-        let command = std::iter::once(program.into()).chain(habits).collect();
-        let mut methods = BTreeMap::new();
-        for file in &own {
-            let place =
-                |(name, line): (&str, usize)| (name.to_owned(), format!("{}/{}:{line}", folder.raft, file.name));
-            methods.extend(file.methods().map(place));
+        if let Some(warning) = &overlay.warning {
+            note(warning);
         }
-        let unsent_fields = unsent_fields::find(&folder.raft, &own);
-        Ok(Lab { command, parts: LabParts::of(&own), folders, unsent_fields, methods })
+
+        let builder = Builder { folder: &folder, go, cache, overlay };
+        let Built { program, folders } = builder.build()?;
+
+        let (tester_files, student_files): (Vec<_>, Vec<_>) =
+            folder.package(&folder.raft)?.into_iter().partition(GoFile::is_of_tester);
+        let mut command = vec![program.into()];
+        command.extend(tester_arguments(&tester_files));
+
+        Ok(Lab {
+            command,
+            parts: LabParts::of(&student_files),
+            folders,
+            unsent_fields: unsent_fields::find(&folder.raft, &student_files),
+            methods: method_locations(&folder.raft, &student_files),
+        })
     }
 
     /// Returns the first line of a method of the Raft, such as `raft/raft.go:80 in Start`.
-    pub fn place_of(&self, method: &str) -> Option<String> {
+    pub fn location_of(&self, method: &str) -> Option<String> {
         Some(format!("{} in {method}", self.methods.get(method)?))
     }
 }
 
-/// Returns the errors of the compiler, with the paths of the student's files. The copy has other columns.
+struct Builder<'a> {
+    folder: &'a LabFolder,
+    go: Toolchain,
+    cache: BuildFolder,
+    overlay: Overlay,
+}
+
+struct Built {
+    program: PathBuf,
+    /// The student's folders that were copied.
+    folders: Vec<PathBuf>,
+}
+
+impl Builder<'_> {
+    fn build(&self) -> Result<Built, String> {
+        let mut errors = match self.compile(Extent::WithoutTester)? {
+            Ok(built) => return Ok(built),
+            Err(errors) => errors,
+        };
+
+        // The student's code can use a name from a file of the tester.
+        if errors.contains("undefined") {
+            match self.compile(Extent::Whole)? {
+                Ok(built) => return Ok(built),
+                // The compiler's errors begin with `# package`. Others, such as a failed download, say less.
+                Err(new_errors) if new_errors.starts_with('#') => errors = new_errors,
+                Err(_) => {}
+            }
+        }
+        Err(compile_error(self.folder, &errors))
+    }
+
+    /// Copies the lab and compiles the copy. The inner error is the output of `go build`.
+    fn compile(&self, extent: Extent) -> Result<Result<Built, String>, String> {
+        let copy = LabCopy::of(self.folder, extent, &self.go)?;
+        let module = self.cache.fill("module", &copy.files)?;
+        if let Some(vendor) = &copy.vendor {
+            symlink_dir(vendor, module.join("vendor")).map_err(|error| format!("{}: {error}", module.display()))?;
+        }
+
+        let program = self.cache.program(&(&copy.files, &self.overlay));
+        let result = self.go.build(&module, &self.overlay, &program)?;
+        Ok(result.map(|()| Built { program, folders: copy.folders }))
+    }
+}
+
+/// Returns the arguments with which the adapter installs snapshots as this version of the tester does. They are read
+/// in `adapter/host/start.go`.
+fn tester_arguments(tester_files: &[GoFile]) -> Vec<OsString> {
+    let has = |code| tester_files.iter().any(|file| file.code.contains(code));
+    let asks_before_install = has(".CondInstallSnapshot(");
+
+    let mut arguments = Vec::new();
+    if asks_before_install || tester_files.is_empty() {
+        arguments.push("ask-before-install".into());
+    }
+    if asks_before_install && !has("ingestSnap") {
+        arguments.push("ignore-old-entries".into());
+    }
+    arguments
+}
+
+fn method_locations(package: &str, files: &[GoFile]) -> BTreeMap<String, String> {
+    let mut locations = BTreeMap::new();
+    for file in files {
+        for (name, line) in file.methods() {
+            locations.insert(name.to_owned(), format!("{package}/{}:{line}", file.name));
+        }
+    }
+    locations
+}
+
+/// Returns the errors of the compiler with the paths of the student's files, and without columns, which differ in the
+/// copy.
 fn compile_error(folder: &LabFolder, errors: &str) -> String {
-    let lines = errors.lines().filter(|line| !line.starts_with('#')).map(|line| {
-        match line.splitn(4, ':').collect::<Vec<_>>()[..] {
+    let mut message = String::from("the lab does not compile:");
+    for line in errors.lines().filter(|line| !line.starts_with('#')) {
+        // For example, `raft/raft.go:80:2: undefined: term`.
+        message += &match line.splitn(4, ':').collect::<Vec<_>>()[..] {
             [file, number, column, text] if folder.root.join(file).is_file() && column.parse::<u32>().is_ok() => {
                 format!("\n{}:{number}:{text}", folder.root.join(file).display())
             }
             _ => format!("\n{line}"),
-        }
-    });
-    format!("the lab does not compile:{}", lines.collect::<String>())
+        };
+    }
+    message
 }

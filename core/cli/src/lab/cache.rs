@@ -8,7 +8,7 @@ use std::time::Duration;
 use std::{env, io};
 
 /// The time for which an earlier program stays, because another `raftlab` may still test it.
-const KEPT: Duration = Duration::from_secs(24 * 60 * 60);
+const MAX_PROGRAM_AGE: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// The folder of a lab. Another `raftlab` waits until this value is dropped.
 pub struct BuildFolder {
@@ -19,29 +19,21 @@ pub struct BuildFolder {
 impl BuildFolder {
     /// Opens the folder for the Raft at a path.
     pub fn lock(raft: &Path) -> Result<BuildFolder, String> {
-        let chosen = env::var_os("XDG_CACHE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
-        let cache = chosen.or_else(|| Some(env::home_dir()?.join(".cache")));
-        let path =
-            cache.ok_or("--lab needs a folder for its build: set XDG_CACHE_HOME")?.join("raftlab").join(digest(&raft));
-        let lock = fs::create_dir_all(&path).and_then(|()| File::create(path.join("lock")));
-        match lock.and_then(|file| file.lock().map(|()| file)) {
-            Ok(_lock) => Ok(BuildFolder { path, _lock }),
-            Err(error) => Err(format!("{}: {error}: set XDG_CACHE_HOME to a folder for the build", path.display())),
-        }
+        let configured = env::var_os("XDG_CACHE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
+        let cache = configured
+            .or_else(|| Some(env::home_dir()?.join(".cache")))
+            .ok_or("--lab needs a folder for its build: set XDG_CACHE_HOME")?;
+        let path = cache.join("raftlab").join(digest(&raft));
+
+        let lock = lock_folder(&path)
+            .map_err(|error| format!("{}: {error}: set XDG_CACHE_HOME to a folder for the build", path.display()))?;
+        Ok(BuildFolder { path, _lock: lock })
     }
 
     /// Replaces the content of a folder in it, and returns its path.
     pub fn fill(&self, name: &str, files: &BTreeMap<String, String>) -> Result<PathBuf, String> {
         let folder = self.path.join(name);
-        let write = || -> io::Result<()> {
-            if folder.exists() {
-                fs::remove_dir_all(&folder)?;
-            }
-            files.iter().map(|(path, text)| (folder.join(path), text)).try_for_each(|(path, text)| {
-                path.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(&path, text))
-            })
-        };
-        write().map_err(|error| format!("{}: {error}", folder.display()))?;
+        replace_folder(&folder, files).map_err(|error| format!("{}: {error}", folder.display()))?;
         Ok(folder)
     }
 
@@ -50,13 +42,35 @@ impl BuildFolder {
         let folder = self.path.join("programs");
         for program in fs::read_dir(&folder).into_iter().flatten().flatten() {
             let built = program.metadata().and_then(|data| data.modified());
-            if built.is_ok_and(|built| built.elapsed().is_ok_and(|age| age > KEPT)) {
+            if built.is_ok_and(|built| built.elapsed().is_ok_and(|age| age > MAX_PROGRAM_AGE)) {
                 // This only saves space.
                 let _ = fs::remove_file(program.path());
             }
         }
         folder.join(digest(sources))
     }
+}
+
+fn lock_folder(folder: &Path) -> io::Result<File> {
+    fs::create_dir_all(folder)?;
+    let file = File::create(folder.join("lock"))?;
+    file.lock()?;
+    Ok(file)
+}
+
+fn replace_folder(folder: &Path, files: &BTreeMap<String, String>) -> io::Result<()> {
+    if folder.exists() {
+        fs::remove_dir_all(folder)?;
+    }
+
+    for (name, text) in files {
+        let path = folder.join(name);
+        if let Some(parent) = path.parent() {
+            fs::create_dir_all(parent)?;
+        }
+        fs::write(&path, text)?;
+    }
+    Ok(())
 }
 
 fn digest(value: &impl Hash) -> String {

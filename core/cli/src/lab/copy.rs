@@ -1,4 +1,7 @@
 //! The module that Go builds: the lab's packages with small edits, and the adapter. Each line keeps its number.
+//!
+//! The module is named `lab`, so the imports among its packages are rewritten. The student's files are also
+//! *instrumented*: they use the adapter's `sync`, and call the adapter in loops and before some statements.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -7,7 +10,13 @@ use std::path::PathBuf;
 use super::folder::LabFolder;
 use super::hooks::hooks;
 use super::source::GoFile;
-use super::toolchain::{OLDEST, Toolchain};
+use super::toolchain::{OLDEST, Toolchain, minor_version};
+
+/// The minor version of the language for older labs. Up to 1.21, the versions only add features.
+const MIN_LANGUAGE: u32 = 21;
+
+/// A byte range of a file, and the text that replaces it. An empty range inserts.
+type Edit = (Range<usize>, String);
 
 /// Returns the path and the text of a file of the adapter.
 macro_rules! adapter {
@@ -54,27 +63,34 @@ pub struct LabCopy {
     pub folders: Vec<PathBuf>,
     /// The student's folder `vendor`, if the copy imports from it.
     pub vendor: Option<PathBuf>,
-    /// The packages that are imported so far.
-    wanted: Vec<String>,
+    /// The stack of packages that are still to be copied.
+    pending: Vec<String>,
+    /// The number of instrumented loops, which is the ID of the next one.
     loops: usize,
+    /// True if an import is neither in the lab nor in the standard library.
     needs_modules: bool,
 }
 
 impl LabCopy {
     /// Copies the Raft and all packages of the lab that it imports.
     pub fn of(lab: &LabFolder, extent: Extent, go: &Toolchain) -> Result<LabCopy, String> {
-        let mut copy = LabCopy { wanted: vec![lab.raft.clone()], ..LabCopy::default() };
-        match lab.root.join("labgob").is_dir() {
-            true => copy.wanted.insert(0, "labgob".into()),
-            false => copy.add("labgob/labgob.go".into(), adapter!("added/labgob.go").1),
+        let mut copy = LabCopy { pending: vec![lab.raft.clone()], ..LabCopy::default() };
+        if lab.root.join("labgob").is_dir() {
+            copy.pending.insert(0, "labgob".into());
+        } else {
+            copy.add("labgob/labgob.go".into(), adapter!("added/labgob.go").1);
         }
-        while let Some(package) = copy.wanted.pop() {
+
+        while let Some(package) = copy.pending.pop() {
             if !copy.folders.contains(&lab.root.join(&package)) {
                 copy.folders.push(lab.root.join(&package));
                 copy.add_package(lab, &package, extent, go)?;
             }
         }
-        ADAPTER.into_iter().for_each(|file| copy.add_adapter(file));
+
+        for file in ADAPTER {
+            copy.add_adapter(file);
+        }
         let (path, main) = adapter!("main.go");
         copy.add_adapter((path, &main.replace("\"lab/raft\"", &format!("\"lab/{}\"", lab.raft))));
         copy.add_manifest(lab, go);
@@ -89,35 +105,22 @@ impl LabCopy {
         if extent == Extent::WithoutTester {
             files.retain(|file| if is_tester { file.has_persister() } else { !file.is_of_tester() });
         }
+
         for file in &files {
+            let mut edits = self.follow_imports(file, package, lab, go);
             // The adapter itself calls the Persister, and must not be delayed there.
-            let is_scheduled = is_of_student && !file.has_persister();
-            let mut edits = Vec::new();
-            for place in file.imports() {
-                match &file.text[place.clone()] {
-                    "sync" if is_scheduled => edits.push((place, "lab/raftlab/sync".into())),
-                    "crypto/rand" => self.add_adapter(adapter!("host/crypto.go")),
-                    import if go.has_package(import) => {}
-                    import => match lab.resolve(package, import) {
-                        Some(other) => {
-                            edits.push((place, format!("lab/{other}")));
-                            self.wanted.push(other);
-                        }
-                        None => self.needs_modules = true,
-                    },
-                }
+            if is_of_student && !file.has_persister() {
+                edits.extend(self.instrument(file));
             }
-            for body in file.open_loops().filter(|_| is_scheduled) {
-                edits.push((body..body, format!("raftlabLoop({});", self.loops)));
-                self.loops += 1;
+            // `Call` becomes `replacedCall`, which frees the name for `added/call.go`.
+            if package == "labrpc"
+                && let Some(offset) = file.function(Some("ClientEnd"), "Call")
+            {
+                edits.push((offset..offset, "replaced".into()));
             }
-            if is_scheduled {
-                edits.extend(hooks(file).into_iter().map(|(place, call)| (place..place, call)));
-            }
-            let call = file.function(Some("ClientEnd"), "Call").filter(|_| package == "labrpc");
-            edits.extend(call.map(|name| (name..name, "replaced".into())));
             self.files.insert(format!("{package}/{}", file.name), edited(&file.text, edits));
         }
+
         let (_, added) = match package {
             "labrpc" => adapter!("added/call.go"),
             _ if is_of_student => adapter!("added/hooks.go"),
@@ -126,6 +129,37 @@ impl LabCopy {
         };
         self.add(format!("{package}/raftlab_added.go"), &added.replace("package lab", &format!("package {name}")));
         Ok(())
+    }
+
+    /// Notes what the imports of a file need, and returns the edits that point them at the copied packages.
+    fn follow_imports(&mut self, file: &GoFile, package: &str, lab: &LabFolder, go: &Toolchain) -> Vec<Edit> {
+        let mut edits = Vec::new();
+        for range in file.imports() {
+            match &file.text[range.clone()] {
+                "crypto/rand" => self.add_adapter(adapter!("host/crypto.go")),
+                import if go.has_package(import) => {}
+                import => match lab.resolve(package, import) {
+                    Some(other) => {
+                        edits.push((range, format!("lab/{other}")));
+                        self.pending.push(other);
+                    }
+                    None => self.needs_modules = true,
+                },
+            }
+        }
+        edits
+    }
+
+    fn instrument(&mut self, file: &GoFile) -> Vec<Edit> {
+        let sync_imports = file.imports().into_iter().filter(|range| &file.text[range.clone()] == "sync");
+        let mut edits: Vec<Edit> = sync_imports.map(|range| (range, "lab/raftlab/sync".into())).collect();
+
+        for body in file.open_loops() {
+            edits.push((body..body, format!("raftlabLoop({});", self.loops)));
+            self.loops += 1;
+        }
+        edits.extend(hooks(file).into_iter().map(|(offset, call)| (offset..offset, call)));
+        edits
     }
 
     fn add_adapter(&mut self, (path, text): (&str, &str)) {
@@ -137,12 +171,12 @@ impl LabCopy {
         self.files.insert(path, format!("//go:build go1.{OLDEST}\n\n{text}"));
     }
 
-    /// Adds `go.mod`. It keeps the lab's version of the language, which decides what a variable of a loop means. Up to
-    /// 1.21, the versions only add features.
+    /// Adds `go.mod`. It keeps the lab's version of the language, which decides the scope of a loop variable.
     fn add_manifest(&mut self, lab: &LabFolder, go: &Toolchain) {
-        let language =
-            lab.manifest.directive("go").and_then(super::toolchain::minor_version).unwrap_or(0).clamp(21, go.minor);
+        let declared = lab.manifest.directive("go").and_then(minor_version);
+        let language = declared.unwrap_or(MIN_LANGUAGE).clamp(MIN_LANGUAGE, go.minor);
         let mut manifest = format!("module lab\ngo 1.{language}\n");
+
         if self.needs_modules {
             manifest += &lab.manifest.dependencies();
             self.files.insert("go.sum".into(), lab.manifest.checksums.clone());
@@ -152,9 +186,12 @@ impl LabCopy {
     }
 }
 
-fn edited(text: &str, mut edits: Vec<(Range<usize>, String)>) -> String {
-    edits.sort_by_key(|(place, _)| place.start);
+/// Applies edits from the last to the first, so that the ranges stay valid.
+fn edited(text: &str, mut edits: Vec<Edit>) -> String {
+    edits.sort_by_key(|(range, _)| range.start);
     let mut text = text.to_owned();
-    edits.into_iter().rev().for_each(|(place, new)| text.replace_range(place, &new));
+    for (range, new) in edits.into_iter().rev() {
+        text.replace_range(range, &new);
+    }
     text
 }

@@ -1,26 +1,37 @@
 //! The statements of the student's code whose lines a report can name: assignments to fields, sends on channels, and
-//! saves. Each one gets a call of `adapter/added/hooks.go` in front of it.
+//! saves. Each one gets a *hook* in front of it, which is a call of `adapter/added/hooks.go`:
+//!
+//! ```text
+//! raftlabAssign("term");rf.term++
+//! ```
+//!
+//! There is no parser, and a misplaced hook breaks the build, so a line of an unknown form gets none.
 
 use super::source::GoFile;
 
 /// The methods of the Persister that save.
-pub const SAVES: [&str; 3] = [".Save(", ".SaveRaftState(", ".SaveStateAndSnapshot("];
+pub const SAVE_CALLS: [&str; 3] = [".Save(", ".SaveRaftState(", ".SaveStateAndSnapshot("];
 
 /// Parts of the names of variables that hold a message. Its fields can have the same names as those of the Raft.
-const MESSAGES: [&str; 5] = ["reply", "resp", "arg", "req", "msg"];
+const MESSAGE_NAMES: [&str; 5] = ["reply", "resp", "arg", "req", "msg"];
 
 /// The keywords that can precede a receive, or a line break inside a statement.
 const KEYWORDS: [&str; 7] = ["return", "case", "if", "for", "switch", "chan", "range"];
 
-/// Returns each call, with the place at which it is inserted.
+/// Returns each hook, with the byte offset at which it is inserted.
 pub fn hooks(file: &GoFile) -> Vec<(usize, String)> {
-    let (mut previous, mut receiver) = ("", None);
+    let mut previous = "";
+    // The receiver of the current method, such as `rf` after `func (rf *Raft)`.
+    let mut receiver = None;
     let mut found = Vec::new();
     for (start, line) in file.lines().filter(|(_, line)| !line.trim().is_empty()) {
         if let Some(declaration) = line.strip_prefix("func") {
             receiver = declaration.trim_start().strip_prefix('(').and_then(|rest| rest.split_whitespace().next());
-        } else if ends_statement(previous) {
-            found.extend(hook(line.trim(), receiver).map(|call| (start + line.len() - line.trim_start().len(), call)));
+        } else if ends_statement(previous)
+            && let Some(call) = hook(line.trim(), receiver)
+        {
+            let indent = line.len() - line.trim_start().len();
+            found.push((start + indent, call));
         }
         previous = line.trim();
     }
@@ -38,43 +49,66 @@ fn hook(statement: &str, receiver: Option<&str>) -> Option<String> {
     if let Some((channel, value)) = statement.split_once("<-")
         && is_path(channel.trim())
     {
+        // `return <-done` receives, and `done <-chan bool` declares a field.
         let is_send = !KEYWORDS.contains(&channel.trim()) && !value.trim_start().starts_with("chan ");
         return is_send.then(|| format!("raftlabSend({});", channel.trim()));
     }
+
+    // A line that ends with a comma may be an element of a list.
     let saves = |method: &&str| statement.split_once(method).is_some_and(|(persister, _)| is_path(persister));
-    if SAVES.iter().any(saves) && !statement.ends_with(',') {
+    if SAVE_CALLS.iter().any(saves) && !statement.ends_with(',') {
         return Some("raftlabSave();".into());
     }
+
     let calls: String =
         assigned_fields(statement, receiver)?.iter().map(|name| format!("raftlabAssign(\"{name}\");")).collect();
     (!calls.is_empty()).then_some(calls)
 }
 
-/// Returns `term`, `peers` and `peers.next` for `rf.state.term, rf.peers[i].next = …`, and `None` without an assignment.
-/// In a method, only the fields of its receiver count.
+/// Returns `term`, `peers` and `peers.next` for `rf.state.term, rf.peers[i].next = …`, and `None` without an
+/// assignment.
 fn assigned_fields(statement: &str, receiver: Option<&str>) -> Option<Vec<String>> {
-    let counted = statement.strip_suffix("++").or_else(|| statement.strip_suffix("--"));
-    let targets = match statement.split_once('=') {
-        Some((_, value)) if value.starts_with('=') => return None,
-        Some((targets, _)) => targets.strip_suffix(['+', '-']).unwrap_or(targets),
-        None => counted?,
-    };
     let mut fields = Vec::new();
-    for target in targets.split(',').map(str::trim) {
-        let path = target.split('[').next().filter(|path| is_path(path))?;
-        if !target.ends_with(|last: char| last.is_alphanumeric() || last == '_' || last == ']') {
+    for target in left_side(statement)?.split(',').map(str::trim) {
+        // This rejects the left sides of `term := 1` and `rf.log[0] >= 1`.
+        let path = target.split('[').next()?;
+        let ends_like_target = target.ends_with(|last: char| last.is_alphanumeric() || matches!(last, '_' | ']'));
+        if !is_path(path) || !ends_like_target {
             return None;
         }
+
         let variable = path.split('.').next()?;
-        let is_message = MESSAGES.iter().any(|part| variable.to_lowercase().contains(part));
-        if receiver.map_or(!is_message, |receiver| receiver == variable) {
-            let field = path.rsplit_once('.').map(|(_, field)| field);
-            let of_element = target.rsplit_once("].").map(|(_, inner)| inner).filter(|inner| is_path(inner));
-            fields.extend(field.map(String::from));
-            fields.extend(field.zip(of_element).map(|(list, inner)| format!("{list}.{inner}")));
+        let Some((_, field)) = path.rsplit_once('.') else { continue };
+        if !may_be_raft(variable, receiver) {
+            continue;
+        }
+
+        fields.push(field.to_owned());
+        if let Some((_, element_field)) = target.rsplit_once("].")
+            && is_path(element_field)
+        {
+            fields.push(format!("{field}.{element_field}"));
         }
     }
     Some(fields)
+}
+
+/// Returns the text before `=`, `+=`, `-=`, `++` or `--`, but not before `==`.
+fn left_side(statement: &str) -> Option<&str> {
+    match statement.split_once('=') {
+        Some((_, right)) if right.starts_with('=') => None,
+        Some((left, _)) => Some(left.strip_suffix(['+', '-']).unwrap_or(left)),
+        None => statement.strip_suffix("++").or_else(|| statement.strip_suffix("--")),
+    }
+}
+
+/// Returns true for the receiver of a method. In a plain function, any variable counts that is not named like a
+/// message.
+fn may_be_raft(variable: &str, receiver: Option<&str>) -> bool {
+    match receiver {
+        Some(receiver) => variable == receiver,
+        None => !MESSAGE_NAMES.iter().any(|part| variable.to_lowercase().contains(part)),
+    }
 }
 
 /// Returns true for names with dots between them.

@@ -32,8 +32,10 @@ impl Manifest {
     /// folder replaces.
     pub fn folder_of(&self, import: &str) -> Option<PathBuf> {
         let own = replacements(&self.text).chain(self.directive("module").map(|module| (module, ".")));
-        let own = own.map(|(module, path)| (module.to_owned(), self.folder.join(path)));
-        self.workspace.iter().cloned().chain(own).find_map(|(module, folder)| {
+        let mut modules = self.workspace.clone();
+        modules.extend(own.map(|(module, path)| (module.to_owned(), self.folder.join(path))));
+
+        modules.into_iter().find_map(|(module, folder)| {
             let inside = if import == module { "" } else { import.strip_prefix(&module)?.strip_prefix('/')? };
             folder.join(inside).canonicalize().ok()
         })
@@ -44,19 +46,32 @@ impl Manifest {
         Some(self.folder.join("vendor")).filter(|vendor| vendor.join("modules.txt").is_file())
     }
 
-    /// Returns the lines about other modules, for a `go.mod` in another folder.
+    /// Returns the lines about other modules, for a `go.mod` in another folder. Relative paths become absolute.
     pub fn dependencies(&self) -> String {
         let is_kept = |line: &&str| !matches!(line.split_whitespace().next(), Some("module" | "go" | "toolchain"));
+        let lines = self.text.lines().filter(is_kept);
+
         // With `vendor`, Go reads no replacement, but compares its path with `modules.txt`.
-        let is_vendored = self.vendor().is_some();
-        let moved = |line| match relative_replacement(line).filter(|_| !is_vendored) {
-            Some((left, path)) => format!("{left}=> {}\n", quoted(&self.folder.join(path))),
-            None => format!("{line}\n"),
-        };
-        let is_replaced = |module: &str| replacements(&self.text).any(|(replaced, _)| replaced == module);
-        let joined = self.workspace.iter().filter(|(module, _)| !is_vendored && !is_replaced(module));
-        let joined = joined.map(|(module, folder)| format!("replace {module} => {}\n", quoted(folder)));
-        self.text.lines().filter(is_kept).map(moved).chain(joined).collect()
+        if self.vendor().is_some() {
+            return lines.map(|line| format!("{line}\n")).collect();
+        }
+
+        let mut text = String::new();
+        for line in lines {
+            text += &match relative_replacement(line) {
+                Some((left, path)) => format!("{left}=> {}\n", quoted(&self.folder.join(path))),
+                None => format!("{line}\n"),
+            };
+        }
+
+        // The copy is built without `go.work`, so the modules of the workspace become replacements.
+        for (module, folder) in &self.workspace {
+            let is_replaced = replacements(&self.text).any(|(replaced, _)| replaced == module);
+            if !is_replaced {
+                text += &format!("replace {module} => {}\n", quoted(folder));
+            }
+        }
+        text
     }
 }
 
@@ -64,19 +79,32 @@ impl Manifest {
 fn workspace(own: &Path) -> Vec<(String, PathBuf)> {
     let found = own.ancestors().find_map(|root| Some((root, fs::read_to_string(root.join("go.work")).ok()?)));
     let Some((root, text)) = found else { return Vec::new() };
-    // Only a line of `use`, alone or in a block, is the path of a module.
-    let used = text.lines().filter_map(|line| {
-        let line = line.split("//").next()?.trim();
-        let path = line.strip_prefix("use ").unwrap_or(line).trim().trim_matches('"');
-        let folder = root.join(path).canonicalize().ok().filter(|folder| !path.is_empty() && folder != own)?;
-        Some((directive(&fs::read_to_string(folder.join("go.mod")).ok()?, "module")?.to_owned(), folder))
-    });
-    used.chain(replacements(&text).map(|(module, path)| (module.to_owned(), root.join(path)))).collect()
+
+    let used = text.lines().filter_map(|line| used_module(root, line)).filter(|(_, folder)| folder != own);
+    let replaced = replacements(&text).map(|(module, path)| (module.to_owned(), root.join(path)));
+    used.chain(replaced).collect()
+}
+
+/// Returns the name and the folder of the module in a line of `go.work`: `use ./labrpc`, or `./labrpc` in a block.
+/// Other lines are not the path of a folder with a `go.mod`.
+fn used_module(root: &Path, line: &str) -> Option<(String, PathBuf)> {
+    let line = line.split("//").next()?.trim();
+    let path = line.strip_prefix("use ").unwrap_or(line).trim().trim_matches('"');
+    if path.is_empty() {
+        return None;
+    }
+
+    let folder = root.join(path).canonicalize().ok()?;
+    let manifest = fs::read_to_string(folder.join("go.mod")).ok()?;
+    Some((directive(&manifest, "module")?.to_owned(), folder))
 }
 
 fn directive<'a>(text: &'a str, name: &str) -> Option<&'a str> {
-    let mut lines = text.lines().map(str::split_whitespace);
-    lines.find_map(|mut words| (words.next()? == name).then(|| words.next())?).map(|value| value.trim_matches('"'))
+    text.lines().find_map(|line| {
+        let mut words = line.split_whitespace();
+        let (key, value) = (words.next()?, words.next()?);
+        (key == name).then_some(value.trim_matches('"'))
+    })
 }
 
 fn quoted(path: &Path) -> String {
@@ -86,12 +114,14 @@ fn quoted(path: &Path) -> String {
 /// Returns each module that a text replaces by a relative path, with this path.
 fn replacements(text: &str) -> impl Iterator<Item = (&str, &str)> {
     text.lines().filter_map(relative_replacement).filter_map(|(left, path)| {
-        Some((left.split_whitespace().find(|word| *word != "replace")?.trim_matches('"'), path))
+        let module = left.split_whitespace().find(|word| *word != "replace")?;
+        Some((module.trim_matches('"'), path))
     })
 }
 
 /// Splits a line such as `replace labrpc => ../labrpc` into the text before the arrow and the path.
 fn relative_replacement(line: &str) -> Option<(&str, &str)> {
     let (left, right) = line.split("//").next()?.split_once("=>")?;
-    Some((left, right.trim().trim_matches('"'))).filter(|(_, path)| path.starts_with('.'))
+    let path = right.trim().trim_matches('"');
+    path.starts_with('.').then_some((left, path))
 }

@@ -1,4 +1,6 @@
 //! The parts of a half-finished lab, and the tests that it can pass.
+//!
+//! The *skeleton* is the code that the course hands out. Some courses leave out persistence or snapshots.
 
 use raft_sim_engine::world::World;
 use raft_sim_scenario::{Action, Scenario, Step};
@@ -6,7 +8,7 @@ use raft_sim_suite::Feature;
 use raft_sim_suite::run::Director;
 use raft_sim_suite::stages::Stage;
 
-use super::hooks::SAVES;
+use super::hooks::SAVE_CALLS;
 use super::source::GoFile;
 
 /// A part of the lab. Each one needs those before it.
@@ -24,7 +26,7 @@ pub enum LabPart {
 
 impl LabPart {
     /// Returns its name, and the sign that it is missing.
-    fn words(self) -> (&'static str, &'static str) {
+    fn name_and_sign(self) -> (&'static str, &'static str) {
         match self {
             LabPart::Election => ("part A, leader election", "your code sends no request"),
             LabPart::Log => ("part B, the log", "your code creates no ApplyMsg"),
@@ -39,7 +41,7 @@ pub struct LabParts {
     /// The parts that the code shows no sign of, in the order of the course.
     missing: Vec<LabPart>,
     /// The parts that the skeleton has no interface for.
-    absent: Vec<LabPart>,
+    not_in_skeleton: Vec<LabPart>,
 }
 
 impl LabParts {
@@ -47,36 +49,49 @@ impl LabParts {
     pub(super) fn of(files: &[GoFile]) -> LabParts {
         let count = |code: &str| files.iter().map(|file| file.code.matches(code).count()).sum::<usize>();
         let has = |signs: &[&str]| signs.iter().any(|sign| count(sign) > 0);
-        let snapshot =
-            files.iter().find_map(|file| file.code[file.function(Some("Raft"), "Snapshot")?..].split_once('{'));
+
+        // The skeleton has one call, in `sendRequestVote`. It does not count while that function is only declared.
+        let unused_calls = usize::from(count("sendRequestVote(") == 1);
+        let snapshot_body = files.iter().find_map(|file| {
+            let declaration = &file.code[file.function(Some("Raft"), "Snapshot")?..];
+            declaration.split_once('{').map(|(_, body)| body.trim_start())
+        });
+        let has_empty_snapshot = snapshot_body.is_some_and(|body| body.starts_with('}'));
+
         let parts = [
-            // The skeleton has one call, in a function that nothing uses.
-            (LabPart::Election, count(".Call(") > usize::from(count("sendRequestVote(") == 1)),
+            (LabPart::Election, count(".Call(") > unused_calls),
             (LabPart::Log, has(&["ApplyMsg{", "ApplyMsg {", "CommandValid:", ".CommandValid", ".Command ="])),
-            (LabPart::Persistence, has(&SAVES)),
-            (LabPart::Snapshots, snapshot.is_none_or(|(_, body)| !body.trim_start().starts_with('}'))),
+            (LabPart::Persistence, has(&SAVE_CALLS)),
+            (LabPart::Snapshots, !has_empty_snapshot),
         ];
         let missing = parts.into_iter().filter(|(_, is_written)| !is_written).map(|(part, _)| part).collect();
-        let interfaces = [(LabPart::Persistence, has(&["Persister"])), (LabPart::Snapshots, snapshot.is_some())];
-        let absent = interfaces.into_iter().filter(|(_, exists)| !exists).map(|(part, _)| part).collect();
-        LabParts { missing, absent }
+
+        let mut not_in_skeleton = Vec::new();
+        if !has(&["Persister"]) {
+            not_in_skeleton.push(LabPart::Persistence);
+        }
+        if snapshot_body.is_none() {
+            not_in_skeleton.push(LabPart::Snapshots);
+        }
+        LabParts { missing, not_in_skeleton }
     }
 
     /// Returns true if the skeleton has a part, written or not.
     pub fn asks_for(&self, part: LabPart) -> bool {
-        !self.absent.contains(&part)
+        !self.not_in_skeleton.contains(&part)
     }
 
     /// Returns the sentence about the part to write next.
     pub fn next(&self) -> Option<String> {
-        let (name, sign) = self.missing.iter().find(|part| self.asks_for(**part))?.words();
+        let (name, sign) = self.missing.iter().find(|part| self.asks_for(**part))?.name_and_sign();
         Some(format!("Next comes {name}: {sign}."))
     }
 
     /// Returns true if a stage tests something that the lab asks for.
     pub fn covers(&self, stage: &Stage) -> bool {
-        stage.needs.iter().all(|feature| *feature == Feature::Snapshot && self.asks_for(LabPart::Snapshots))
-            && (stage.name != "persistence" || self.asks_for(LabPart::Persistence))
+        let supports = |feature: &Feature| *feature == Feature::Snapshot && self.asks_for(LabPart::Snapshots);
+        let lacks_persister = stage.name == "persistence" && !self.asks_for(LabPart::Persistence);
+        stage.needs.iter().all(supports) && !lacks_persister
     }
 
     /// Returns the reason why the lab skips a whole stage. The first stage always runs.
@@ -84,6 +99,7 @@ impl LabParts {
         if !self.covers(stage) {
             return Some("the lab has no such part".into());
         }
+
         self.lacks(|part| match part {
             LabPart::Election => stage.name != "election",
             LabPart::Log => stage.faults.requests,
@@ -105,24 +121,28 @@ impl LabParts {
     /// Returns the reason why the lab skips a test that needs these parts.
     pub fn lacks(&self, is_needed: impl Fn(LabPart) -> bool) -> Option<String> {
         let part = *self.missing.iter().find(|part| is_needed(**part))?;
-        Some(if self.asks_for(part) { format!("needs {}", part.words().0) } else { "the lab has no Persister".into() })
+        let (name, _) = part.name_and_sign();
+        // Only persistence can be both missing and not in the skeleton.
+        Some(if self.asks_for(part) { format!("needs {name}") } else { "the lab has no Persister".into() })
     }
 
-    /// Returns a director with only those faults of another one that the lab can survive.
+    /// Wraps a director, and drops its crashes and restarts if the lab saves nothing yet.
     pub fn survivable<'a>(&self, director: &'a mut dyn Director) -> impl Director + use<'a> {
-        SurvivableFaults { director, has_crashes: !self.missing.contains(&LabPart::Persistence) }
+        SurvivableFaults { director, allows_crashes: !self.missing.contains(&LabPart::Persistence) }
     }
 }
 
 struct SurvivableFaults<'a> {
     director: &'a mut dyn Director,
-    has_crashes: bool,
+    allows_crashes: bool,
 }
 
 impl Director for SurvivableFaults<'_> {
     fn next(&mut self, world: &World) -> Option<Step> {
         let mut step = self.director.next(world)?;
-        step.actions.retain(|action| self.has_crashes || !matches!(action, Action::Crash(_) | Action::Restart(_)));
+        if !self.allows_crashes {
+            step.actions.retain(|action| !matches!(action, Action::Crash(_) | Action::Restart(_)));
+        }
         Some(step)
     }
 }

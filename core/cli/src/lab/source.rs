@@ -8,20 +8,25 @@ pub struct GoFile {
     pub name: String,
     /// The content.
     pub text: String,
-    /// The content with spaces in place of comments and of the inside of literals. Each byte keeps its place.
+    /// The content with spaces in place of comments and of the inside of literals, whose quotes all become `"`. A byte
+    /// offset means the same here as in `text`.
     pub code: String,
 }
 
 impl GoFile {
     /// Reads the text of a file.
     pub fn new(name: String, text: String) -> GoFile {
-        let (mut code, mut rest) = (String::new(), &*text);
         let blank = |text: &str| text.bytes().map(|byte| if byte == b'\n' { '\n' } else { ' ' }).collect::<String>();
+
+        let mut code = String::new();
+        let mut rest = text.as_str();
         while let Some(first) = rest.chars().next() {
             if rest.starts_with("//") {
-                code += &blank(&rest[..rest.find('\n').unwrap_or(rest.len())]);
+                let length = rest.find('\n').unwrap_or(rest.len());
+                code += &blank(&rest[..length]);
             } else if let Some(comment) = rest.strip_prefix("/*") {
-                code += &blank(&rest[..comment.find("*/").map_or(rest.len(), |end| end + 4)]);
+                let length = comment.find("*/").map_or(rest.len(), |inside| inside + "/**/".len());
+                code += &blank(&rest[..length]);
             } else if let Some(inside) = literal(rest) {
                 code += &format!("\"{}\"", blank(inside));
             } else {
@@ -37,44 +42,59 @@ impl GoFile {
         self.code.split_whitespace().nth(1).unwrap_or_default()
     }
 
-    /// Returns the places of the imported paths, without their quotes.
+    /// Returns the byte ranges of the imported paths, without their quotes.
     pub fn imports(&self) -> Vec<Range<usize>> {
         let is_declaration = |line: &str| {
             matches!(line.trim_start().split([' ', '\t', '(']).next(), Some("func" | "type" | "var" | "const"))
         };
         let end = self.lines().find(|(_, line)| is_declaration(line)).map_or(self.code.len(), |(start, _)| start);
-        let quotes: Vec<usize> = self.code[..end].match_indices('"').map(|(place, _)| place).collect();
-        quotes.iter().zip(quotes.iter().skip(1)).step_by(2).map(|(open, close)| open + 1..*close).collect()
+
+        // Each string before the first declaration is an import.
+        let mut quotes = self.code[..end].match_indices('"').map(|(offset, _)| offset);
+        let mut paths = Vec::new();
+        while let (Some(open), Some(close)) = (quotes.next(), quotes.next()) {
+            paths.push(open + 1..close);
+        }
+        paths
     }
 
-    /// Returns the start of the body of each loop that neither counts nor has a range.
+    /// Returns the offset of the body of each loop that neither counts nor has a range, such as `for !done {`.
     pub fn open_loops(&self) -> impl Iterator<Item = usize> {
         self.lines().filter_map(|(start, line)| {
             let (head, body) = line.split_once('{')?;
             let mut words = head.split_whitespace();
-            let is_open = words.next() == Some("for") && !head.contains(';') && words.all(|word| word != "range");
+            let can_wait = words.next() == Some("for") && !head.contains(';') && words.all(|word| word != "range");
+            // In `for has([]int{`, the first brace opens a literal.
             let is_body = head.matches('(').count() == head.matches(')').count() && !body.contains('{');
-            (is_open && is_body).then_some(start + head.len() + 1)
+            (can_wait && is_body).then_some(start + head.len() + 1)
         })
     }
 
-    /// Returns the place of the name of a function, or of a method of the type `receiver`.
+    /// Returns the offset of the name of a function, or of a method of the type `receiver`.
     pub fn function(&self, receiver: Option<&str>, name: &str) -> Option<usize> {
         self.lines().find_map(|(start, line)| {
             let mut rest = line.trim_start().strip_prefix("func")?;
             if let Some(receiver) = receiver {
-                rest = rest.split_once(')').filter(|(of, _)| of.trim_end().ends_with(receiver))?.1;
+                let (declared_receiver, after) = rest.split_once(')')?;
+                if !declared_receiver.trim_end().ends_with(receiver) {
+                    return None;
+                }
+                rest = after;
             }
+
             let rest = rest.trim_start();
-            rest.strip_prefix(name)?.trim_start().starts_with('(').then_some(start + line.len() - rest.len())
+            let is_whole_name = rest.strip_prefix(name)?.trim_start().starts_with('(');
+            is_whole_name.then_some(start + line.len() - rest.len())
         })
     }
 
     /// Returns the name and the line of each method of the type `Raft`.
     pub fn methods(&self) -> impl Iterator<Item = (&str, usize)> {
         self.code.lines().zip(1..).filter_map(|(line, number)| {
+            // For example, `func (rf *Raft) Start(`.
             let (receiver, rest) = line.strip_prefix("func")?.trim_start().strip_prefix('(')?.split_once(')')?;
-            receiver.trim_end().ends_with("Raft").then_some((rest.split('(').next()?.trim(), number))
+            let name = rest.split('(').next()?.trim();
+            receiver.trim_end().ends_with("Raft").then_some((name, number))
         })
     }
 
@@ -85,27 +105,35 @@ impl GoFile {
 
     /// Returns true if the file belongs to the lab's tests, although its name does not end in `_test.go`.
     pub fn is_of_tester(&self) -> bool {
-        let tests = self.imports().into_iter().any(|place| &self.text[place] == "testing");
+        let imports_testing = self.imports().into_iter().any(|range| &self.text[range] == "testing");
         let serves_tests = self.code.contains("type rfsrv struct") || self.text.contains("\"rfsrv.");
-        (tests || serves_tests) && self.function(None, "Make").is_none()
+        (imports_testing || serves_tests) && self.function(None, "Make").is_none()
     }
 
-    /// Returns the lines of the code, each with its place.
+    /// Returns the lines of the code, each with its offset.
     pub fn lines(&self) -> impl Iterator<Item = (usize, &str)> {
-        self.code.split_inclusive('\n').scan(0, |next, line| Some((std::mem::replace(next, *next + line.len()), line)))
+        self.code.split_inclusive('\n').scan(0, |offset, line| {
+            let start = *offset;
+            *offset += line.len();
+            Some((start, line))
+        })
     }
 }
 
 /// Returns the inside of the string or character at the start of a text.
 fn literal(text: &str) -> Option<&str> {
     let quote = text.chars().next().filter(|first| matches!(first, '"' | '\'' | '`'))?;
+    let rest = &text[1..];
+    let is_raw = quote == '`';
+
     let mut is_escaped = false;
-    let length = text[1..].find(|c| {
-        let ends = c == quote && !is_escaped;
-        is_escaped = c == '\\' && !is_escaped && quote != '`';
-        ends
-    })?;
-    Some(&text[1..1 + length])
+    for (offset, c) in rest.char_indices() {
+        if c == quote && !is_escaped {
+            return Some(&rest[..offset]);
+        }
+        is_escaped = c == '\\' && !is_escaped && !is_raw;
+    }
+    None
 }
 
 #[cfg(test)]

@@ -1,4 +1,6 @@
 //! The student's Go, and the overlay that makes its runtime deterministic.
+//!
+//! With `go build -overlay`, Go reads edited copies in place of some files of its standard library.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -15,36 +17,50 @@ pub const OLDEST: u32 = 22;
 /// The same for the newest. A later Go works as long as each replacement fits.
 const NEWEST: u32 = 26;
 
-/// A file of the standard library, a text that it has exactly once, and the new text, in which `@` is the old one.
-type Replacement = (&'static str, &'static str, &'static str);
+/// An edit of a file of the standard library.
+struct Replacement {
+    path: &'static str,
+    /// A text that the file has exactly once.
+    old: &'static str,
+    /// The new text, in which `@` stands for the old one.
+    new: &'static str,
+}
 
 /// The replacements without which the adapter does not work.
 const REQUIRED: [Replacement; 6] = [
     // One processor, and no thread that preempts goroutines by the real clock.
-    ("runtime/proc.go", "if procresize(procs) != nil {", "procs = 1; @"),
-    ("runtime/proc.go", "newm(sysmon, nil, -1)", ""),
-    ("runtime/proc.go", "beforeIdle(now, pollUntil)", "raftlabIdle(pollUntil)"),
+    Replacement { path: "runtime/proc.go", old: "if procresize(procs) != nil {", new: "procs = 1; @" },
+    Replacement { path: "runtime/proc.go", old: "newm(sysmon, nil, -1)", new: "" },
+    Replacement { path: "runtime/proc.go", old: "beforeIdle(now, pollUntil)", new: "raftlabIdle(pollUntil)" },
     // A handler of signals needs threads of its own.
-    ("os/signal/signal.go", "func Notify(c chan<- os.Signal, sig ...os.Signal) {", "@ if true { return };"),
-    // A file that a lab creates is a log. Its lines belong beside their steps, and all processes would share it.
-    (
-        "os/file.go",
-        "func OpenFile(name string, flag int, perm FileMode) (*File, error) {",
-        "@ if flag&O_CREATE != 0 { fd, err := syscall.Dup(2); return NewFile(uintptr(fd), name), err };",
-    ),
+    Replacement {
+        path: "os/signal/signal.go",
+        old: "func Notify(c chan<- os.Signal, sig ...os.Signal) {",
+        new: "@ if true { return };",
+    },
+    // A file that a lab creates is a log, which all processes would share. On stderr, each line stays with its step.
+    Replacement {
+        path: "os/file.go",
+        old: "func OpenFile(name string, flag int, perm FileMode) (*File, error) {",
+        new: "@ if flag&O_CREATE != 0 { fd, err := syscall.Dup(2); return NewFile(uintptr(fd), name), err };",
+    },
     // A panic shows the file and the line.
-    ("os/proc.go", "func Exit(code int) {", "@ if true { panic(\"os.Exit or log.Fatal\") };"),
+    Replacement {
+        path: "os/proc.go",
+        old: "func Exit(code int) {",
+        new: "@ if true { panic(\"os.Exit or log.Fatal\") };",
+    },
 ];
 
-/// The replacements that only make a run repeat.
-const FOR_REPEATS: [Replacement; 5] = [
-    // All chance comes from the seed. A new thread draws no number.
-    ("runtime/rand.go", "globalRand.state.Init(*seed)", "clear(seed[:]); @"),
-    ("runtime/rand.go", "func rand() uint64 {", "@ if true { return raftlabRandom() };"),
-    ("runtime/rand.go", "mp.chacha8.Init64(seed)", "@; if true { return }"),
-    ("runtime/select.go", "cheaprandn(uint32(norder + 1))", "randn(uint32(norder + 1))"),
+/// The replacements that only make a run repeatable.
+const FOR_DETERMINISM: [Replacement; 5] = [
+    // All randomness comes from the seed. A new thread draws no number.
+    Replacement { path: "runtime/rand.go", old: "globalRand.state.Init(*seed)", new: "clear(seed[:]); @" },
+    Replacement { path: "runtime/rand.go", old: "func rand() uint64 {", new: "@ if true { return raftlabRandom() };" },
+    Replacement { path: "runtime/rand.go", old: "mp.chacha8.Init64(seed)", new: "@; if true { return }" },
+    Replacement { path: "runtime/select.go", old: "cheaprandn(uint32(norder + 1))", new: "randn(uint32(norder + 1))" },
     // In the lab's tests, the servers share one generator, so the same seed does not give them the same timeouts.
-    ("math/rand/rand.go", "func Seed(seed int64) {", "@ if true { return };"),
+    Replacement { path: "math/rand/rand.go", old: "func Seed(seed int64) {", new: "@ if true { return };" },
 ];
 
 /// An installed Go.
@@ -80,26 +96,32 @@ pub fn check_system(system: &str) -> Result<(), String> {
 
 /// Returns 22 for `1.22.4` or `go1.22rc1`.
 pub fn minor_version(version: &str) -> Option<u32> {
-    version.split_once("1.")?.1.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+    let (_, rest) = version.split_once("1.")?;
+    let digits = rest.split(|c: char| !c.is_ascii_digit()).next()?;
+    digits.parse().ok()
 }
 
 impl Toolchain {
     /// Finds the command `go`.
     pub fn find() -> Result<Toolchain, String> {
         let output = go().args(["env", "GOVERSION", "GOROOT"]).output().map_err(|error| {
-            format!("cannot start `go`: {error}\n{}: install one of them from https://go.dev/dl", tested())
+            format!("cannot start `go`: {error}\n{}: install one of them from https://go.dev/dl", tested_versions())
         })?;
         if !output.status.success() {
-            return Err(unusable(&format!("`go env` fails: {}", String::from_utf8_lossy(&output.stderr).trim())));
+            return Err(with_install_hint(&format!(
+                "`go env` fails: {}",
+                String::from_utf8_lossy(&output.stderr).trim()
+            )));
         }
+
         let text = String::from_utf8_lossy(&output.stdout);
         let (version, root) = text.trim_end().split_once('\n').unwrap_or_default();
         match minor_version(version) {
             Some(minor @ OLDEST..) => {
                 Ok(Toolchain { version: version.into(), minor, library: Path::new(root).join("src") })
             }
-            Some(_) => Err(unusable(&format!("{version} is too old"))),
-            None => Err(unusable("`go env GOVERSION` names no known version")),
+            Some(_) => Err(with_install_hint(&format!("{version} is too old"))),
+            None => Err(with_install_hint("`go env GOVERSION` names no known version")),
         }
     }
 
@@ -113,14 +135,18 @@ impl Toolchain {
         let clock = include_str!("../../adapter/runtime/time_fake.go");
         let mut files = BTreeMap::from([("runtime/time_fake.go".to_owned(), clock.to_owned())]);
         for replacement in REQUIRED {
-            self.replace(&mut files, replacement).map_err(|reason| self.unknown(&reason))?;
+            self.replace(&mut files, replacement).map_err(|reason| self.unknown_runtime(&reason))?;
         }
+
         let mut warning = None;
-        for replacement in FOR_REPEATS {
+        for replacement in FOR_DETERMINISM {
             if let Err(reason) = self.replace(&mut files, replacement) {
-                warning.get_or_insert_with(|| format!("runs may not repeat, because {}", self.unknown(&reason)));
+                warning
+                    .get_or_insert_with(|| format!("runs may not repeat, because {}", self.unknown_runtime(&reason)));
             }
         }
+
+        // The list maps the path of each original to that of its edited copy.
         let folder = cache.fill("overlay", &files)?;
         let pair = |path| (self.library.join(path).display().to_string(), folder.join(path).display().to_string());
         let pairs: BTreeMap<String, String> = files.keys().map(pair).collect();
@@ -130,12 +156,14 @@ impl Toolchain {
         Ok(Overlay { list, files, warning })
     }
 
-    fn replace(&self, files: &mut BTreeMap<String, String>, (path, old, new): Replacement) -> Result<(), String> {
+    fn replace(&self, files: &mut BTreeMap<String, String>, replacement: Replacement) -> Result<(), String> {
+        let Replacement { path, old, new } = replacement;
         let read = || fs::read_to_string(self.library.join(path)).unwrap_or_default();
         let text = files.get(path).cloned().unwrap_or_else(read);
         if text.matches(old).count() != 1 {
             return Err(format!("{path} does not have `{old}` exactly once"));
         }
+
         files.insert(path.into(), text.replace(old, &new.replace('@', old)));
         Ok(())
     }
@@ -144,34 +172,42 @@ impl Toolchain {
     pub fn build(&self, module: &Path, overlay: &Overlay, program: &Path) -> Result<Result<(), String>, String> {
         let mut build = go();
         build.args(["build", "-tags=faketime", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay"]);
-        build.arg(&overlay.list).args(module.join("vendor").is_dir().then_some("-mod=vendor"));
+        build.arg(&overlay.list);
+        if module.join("vendor").is_dir() {
+            build.arg("-mod=vendor");
+        }
         build.arg("-o").arg(program).arg("./raftlab").current_dir(module);
+
         let output = build.output().map_err(|error| format!("cannot start `go`: {error}"))?;
+        if output.status.success() {
+            return Ok(Ok(()));
+        }
+
+        // An error in the package `runtime` comes from the overlay, and not from the lab.
         let errors = String::from_utf8_lossy(&output.stderr).into_owned();
         match errors.strip_prefix("# runtime\n") {
-            _ if output.status.success() => Ok(Ok(())),
-            Some(errors) => Err(self.unknown(errors.lines().next().unwrap_or_default())),
+            Some(errors) => Err(self.unknown_runtime(errors.lines().next().unwrap_or_default())),
             None => Ok(Err(errors)),
         }
     }
 
-    fn unknown(&self, reason: &str) -> String {
-        unusable(&format!("raftlab does not know the runtime of {}: {reason}", self.version))
+    fn unknown_runtime(&self, reason: &str) -> String {
+        with_install_hint(&format!("raftlab does not know the runtime of {}: {reason}", self.version))
     }
 }
 
-fn tested() -> String {
+fn tested_versions() -> String {
     format!("--lab is tested with Go 1.{OLDEST} and Go 1.{NEWEST}")
 }
 
 /// Adds the command that installs a tested Go beside the user's. `GOTOOLCHAIN` cannot select one, because Go refuses an
 /// overlay for a library in its module cache.
-fn unusable(reason: &str) -> String {
+fn with_install_hint(reason: &str) -> String {
     let release = format!("go1.{NEWEST}.0");
     format!(
         "{reason}\n{}. To use Go 1.{NEWEST} in this terminal:\n    \
          go run golang.org/dl/{release}@latest download && export PATH=\"$HOME/sdk/{release}/bin:$PATH\"",
-        tested()
+        tested_versions()
     )
 }
 

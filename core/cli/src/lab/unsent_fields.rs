@@ -9,7 +9,7 @@ pub struct UnsentField {
     /// Its name.
     pub name: String,
     /// The file, the line and the struct.
-    pub place: String,
+    pub location: String,
     /// The handler whose request or reply contains it.
     pub method: String,
     /// True if the Raft seems to depend on its value.
@@ -20,65 +20,104 @@ pub struct UnsentField {
 pub(super) fn find(folder: &str, files: &[GoFile]) -> Vec<UnsentField> {
     let mut found = Vec::new();
     for (method, parameters) in files.iter().flat_map(handlers) {
-        if !files.iter().any(|file| file.text.contains(&format!("{method}\""))) {
+        // A call names its handler in a string, such as "Raft.AppendEntries".
+        let is_called = files.iter().any(|file| file.text.contains(&format!("{method}\"")));
+        if !is_called {
             continue;
         }
-        let (mut wanted, mut seen) = (Vec::from_iter(words(parameters)), Vec::new());
-        while let Some(owner) = wanted.pop() {
-            if seen.contains(&owner) {
-                continue;
-            }
-            seen.push(owner);
-            for file in files {
-                for (name, of_type, line) in fields(file, owner) {
-                    if name.starts_with(char::is_uppercase) {
-                        wanted.extend(words(of_type));
-                    } else {
-                        let place = format!("{folder}/{}:{line} in {owner}", file.name);
-                        let is_needed = is_needed(name, files);
-                        found.push(UnsentField { name: name.into(), place, method: method.into(), is_needed });
-                    }
-                }
-            }
+
+        for StructField { name, owner, file, line, .. } in unexported_fields(parameters, files) {
+            let location = format!("{folder}/{file}:{line} in {owner}");
+            let is_needed = is_needed(name, files);
+            found.push(UnsentField { name: name.into(), location, method: method.into(), is_needed });
         }
     }
     found
 }
 
-fn is_needed(field: &str, files: &[GoFile]) -> bool {
-    let mut selected = files.iter().flat_map(|file| file.code.split('.').skip(1)).filter_map(|rest| words(rest).next());
-    // In Figure 2, leaderId only redirects clients.
-    !field.eq_ignore_ascii_case("leaderId") && selected.any(|name| name == field)
+struct StructField<'a> {
+    name: &'a str,
+    /// The code with its name and type, such as `Index, term int`.
+    declaration: &'a str,
+    /// The name of the struct.
+    owner: &'a str,
+    file: &'a str,
+    line: usize,
 }
 
-/// Returns the name and the parameters of each method that has the form of a handler.
+/// Returns the unexported fields of the structs among a handler's parameters, and of the structs that are sent inside
+/// them.
+fn unexported_fields<'a>(parameters: &'a str, files: &'a [GoFile]) -> Vec<StructField<'a>> {
+    // Each word is tried as the name of a struct.
+    let mut pending: Vec<&str> = words(parameters).collect();
+    let mut visited = Vec::new();
+    let mut unexported = Vec::new();
+    while let Some(owner) = pending.pop() {
+        if visited.contains(&owner) {
+            continue;
+        }
+        visited.push(owner);
+
+        for field in files.iter().flat_map(|file| fields(file, owner)) {
+            if field.name.starts_with(char::is_uppercase) {
+                pending.extend(words(field.declaration));
+            } else {
+                unexported.push(field);
+            }
+        }
+    }
+    unexported
+}
+
+/// Returns true if the code uses `.field` anywhere.
+fn is_needed(field: &str, files: &[GoFile]) -> bool {
+    // In Figure 2, leaderId only redirects clients.
+    if field.eq_ignore_ascii_case("leaderId") {
+        return false;
+    }
+
+    let mut after_dots = files.iter().flat_map(|file| file.code.split('.').skip(1));
+    after_dots.any(|rest| words(rest).next() == Some(field))
+}
+
+/// Returns the name and the parameters of each method of the form `Name(args Args, reply *Reply) {`.
 fn handlers(file: &GoFile) -> impl Iterator<Item = (&str, &str)> {
     file.methods().filter(|(name, _)| name.starts_with(char::is_uppercase)).filter_map(|(name, _)| {
         let signature = &file.code[file.function(Some("Raft"), name)? + name.len()..];
         let (parameters, rest) = signature.split_once(')')?;
-        (parameters.split_once(',')?.1.contains('*') && rest.trim_start().starts_with('{'))
-            .then_some((name, parameters))
+        let (_args, reply) = parameters.split_once(',')?;
+        let returns_nothing = rest.trim_start().starts_with('{');
+        (reply.contains('*') && returns_nothing).then_some((name, parameters))
     })
 }
 
-/// Returns the name, the type and the line of each field of a struct, if the file declares it.
-fn fields<'a>(file: &'a GoFile, owner: &str) -> Vec<(&'a str, &'a str, usize)> {
+/// Returns the fields of a struct, if the file declares it.
+fn fields<'a>(file: &'a GoFile, owner: &'a str) -> Vec<StructField<'a>> {
     let declares = |line: &str| words(line).skip_while(|word| *word == "type").take(2).eq([owner, "struct"]);
-    let (mut found, mut depth) = (Vec::new(), 0);
+
+    let mut found = Vec::new();
+    let mut brace_depth = 0;
     for (line, number) in file.code.lines().zip(1..).skip_while(|(line, _)| !declares(line)) {
-        let body = if depth == 0 { line.split_once('{').unwrap_or_default().1 } else { line };
+        let body = if brace_depth == 0 { line.split_once('{').unwrap_or_default().1 } else { line };
         for declaration in body.split(';') {
-            // The commas of a function's type separate no fields.
-            let names = declaration.split('(').next().unwrap_or_default().split(',');
-            let names = names.filter_map(|part| words(part.split_whitespace().next()?).last());
-            found.extend(names.map(|name| (name, declaration, number)));
+            for name in declared_names(declaration) {
+                found.push(StructField { name, declaration, owner, file: &file.name, line: number });
+            }
         }
-        depth = (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
-        if depth == 0 {
+
+        brace_depth = (brace_depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
+        if brace_depth == 0 {
             break;
         }
     }
     found
+}
+
+/// Returns `Index` and `term` for `Index, term int`, and `Mutex` for an embedded `sync.Mutex`.
+fn declared_names(declaration: &str) -> impl Iterator<Item = &str> {
+    // The commas of a function's type separate no fields.
+    let parts = declaration.split('(').next().unwrap_or_default().split(',');
+    parts.filter_map(|part| words(part.split_whitespace().next()?).last())
 }
 
 fn words(code: &str) -> impl Iterator<Item = &str> {
@@ -105,7 +144,7 @@ func (r *Raft) Append(args *Args,
     reply *Reply) { r.follow(args.leaderId, args.Entries[0].term); call(\"Raft.Append\") }
 func (r *Raft) Copy(me int, to *Raft) {}";
         let found = find("raft", &[GoFile::new("a.go".into(), code.into())]);
-        let found: Vec<_> = found.iter().map(|field| (&*field.name, &*field.place, field.is_needed)).collect();
+        let found: Vec<_> = found.iter().map(|field| (&*field.name, &*field.location, field.is_needed)).collect();
         let expected = [
             ("unused", "raft/a.go:10 in Reply", false),
             ("leaderId", "raft/a.go:8 in Args", false),

@@ -13,8 +13,8 @@ use std::time::Duration;
 /// The longest answer in bytes.
 pub const LONGEST_ANSWER: u64 = 16 * 1024 * 1024;
 
-/// The bytes that a pipe with room takes at once: `PIPE_BUF`.
-const SHORT: usize = if cfg!(target_os = "linux") { 4_096 } else { 512 };
+/// The bytes that a pipe with room takes without blocking.
+const PIPE_BUF: usize = if cfg!(target_os = "linux") { 4_096 } else { 512 };
 
 /// The time in which an answer counts as quick.
 const QUICK: Duration = Duration::from_millis(20);
@@ -44,62 +44,94 @@ struct PipeEnds {
     stdout: BufReader<ChildStdout>,
 }
 
+enum WaitFor {
+    Stdout,
+    EitherPipe,
+}
+
+/// The pipes that can be used without blocking.
+#[derive(Default)]
+struct Ready {
+    stdin: bool,
+    stdout: bool,
+}
+
 impl Pipes {
     /// Connects to a program.
     pub fn new(stdin: ChildStdin, stdout: ChildStdout) -> Pipes {
         let ends = Arc::new(Mutex::new(PipeEnds { stdin, stdout: BufReader::new(stdout) }));
-        let ((inputs, lines), (to_us, answers), shared) = (channel(), channel(), ends.clone());
+        let (inputs, input_receiver) = channel();
+        let (answer_sender, answers) = channel();
+
+        let thread_ends = ends.clone();
         spawn(move || {
-            lines.iter().try_for_each(|input| {
-                let line = shared.lock().unwrap_or_else(PoisonError::into_inner).exchange(input);
-                to_us.send(line)
-            })
+            for input in input_receiver {
+                let line = thread_ends.lock().unwrap_or_else(PoisonError::into_inner).exchange(input);
+                if answer_sender.send(line).is_err() {
+                    return;
+                }
+            }
         });
         Pipes { ends, inputs, answers, is_busy: false }
     }
 
     /// Sends an input, and returns a quick answer. [`Pipes::wait`] returns any other.
     pub fn send(&mut self, input: String) -> Option<OutputLine> {
-        let mut left = Some(input);
+        let mut unwritten = Some(input);
         if !self.is_busy
-            && let Some(line) = self.ends.lock().unwrap_or_else(PoisonError::into_inner).exchange_quickly(&mut left)
+            && let Some(line) =
+                self.ends.lock().unwrap_or_else(PoisonError::into_inner).exchange_quickly(&mut unwritten)
         {
             return Some(line);
         }
+
         self.is_busy = true;
-        self.inputs.send(left).err().map(|_| OutputLine::End)
+        match self.inputs.send(unwritten) {
+            Ok(()) => None,
+            Err(_) => Some(OutputLine::End),
+        }
     }
 
     /// Returns the answer if it arrives in this time.
     pub fn wait(&mut self, time: Duration) -> Option<OutputLine> {
-        let line = self.answers.recv_timeout(time);
-        self.is_busy = matches!(line, Err(RecvTimeoutError::Timeout));
-        (!self.is_busy).then(|| line.unwrap_or(OutputLine::End))
+        let line = match self.answers.recv_timeout(time) {
+            Ok(line) => Some(line),
+            Err(RecvTimeoutError::Disconnected) => Some(OutputLine::End),
+            Err(RecvTimeoutError::Timeout) => None,
+        };
+        self.is_busy = line.is_none();
+        line
     }
 }
 
 impl PipeEnds {
     /// Writes an input and reads the answer, as far as this cannot block. Takes the input if it is written.
     fn exchange_quickly(&mut self, input: &mut Option<String>) -> Option<OutputLine> {
-        let is_idle = || self.stdout.buffer().is_empty() && self.ready(true, Duration::ZERO) == (true, false);
-        let input = input.take_if(|input| input.len() <= SHORT && is_idle())?;
+        let input = input.take_if(|input| input.len() <= PIPE_BUF && self.is_idle())?;
         if self.stdin.write_all(input.as_bytes()).is_err() {
             return Some(OutputLine::End);
         }
+
+        // `read_line` would block after an empty or unfinished line.
         let is_whole = |bytes: &[u8]| bytes.starts_with(b"{") && bytes.ends_with(b"\n");
-        (self.is_readable(QUICK) && self.stdout.fill_buf().is_ok_and(is_whole)).then(|| read_line(&mut self.stdout))
+        let has_answer = self.is_readable(QUICK) && self.stdout.fill_buf().is_ok_and(is_whole);
+        has_answer.then(|| read_line(&mut self.stdout))
     }
 
-    /// Writes an input, and reads one line after it.
+    /// Writes an input if there is one, and reads a line. Both may block.
     fn exchange(&mut self, input: Option<String>) -> OutputLine {
-        match input {
-            Some(_) if self.has_surplus() => match read_line(&mut self.stdout) {
-                OutputLine::Text(text) => OutputLine::Surplus(text),
-                other => other,
-            },
-            Some(input) if self.stdin.write_all(input.as_bytes()).is_err() => OutputLine::End,
-            _ => read_line(&mut self.stdout),
+        if let Some(input) = input {
+            if self.has_surplus() {
+                return match read_line(&mut self.stdout) {
+                    OutputLine::Text(text) => OutputLine::Surplus(text),
+                    other => other,
+                };
+            }
+            if self.stdin.write_all(input.as_bytes()).is_err() {
+                return OutputLine::End;
+            }
         }
+        read_line(&mut self.stdout)
     }
 
     /// Returns true if the program wrote something without an input, or closed its output. An empty line is nothing.
@@ -107,35 +139,53 @@ impl PipeEnds {
         while self.is_readable(Duration::ZERO) {
             let Ok(bytes) = self.stdout.fill_buf() else { return true };
             let blank = bytes.iter().take_while(|byte| byte.is_ascii_whitespace()).count();
-            let is_surplus = blank == 0 || blank < bytes.len();
+            let is_closed = bytes.is_empty();
+            let has_text = blank < bytes.len();
+
             self.stdout.consume(blank);
-            if is_surplus {
+            if is_closed || has_text {
                 return true;
             }
         }
         false
     }
 
-    /// Returns true if the program has written something that nobody has read, at the latest after this time.
-    fn is_readable(&self, within: Duration) -> bool {
-        !self.stdout.buffer().is_empty() || self.ready(false, within).1
+    /// Returns true if the input has room, and no output is unread.
+    fn is_idle(&self) -> bool {
+        if !self.stdout.buffer().is_empty() {
+            return false;
+        }
+        let ready = self.poll(WaitFor::EitherPipe, Duration::ZERO);
+        ready.stdin && !ready.stdout
     }
 
-    /// Returns whether the input has room, if that is asked, and whether the output has data. It waits for one of them,
-    /// for a time below one second.
+    /// Returns true if unread output is there, or arrives in this time.
+    fn is_readable(&self, within: Duration) -> bool {
+        !self.stdout.buffer().is_empty() || self.poll(WaitFor::Stdout, within).stdout
+    }
+
+    /// Waits until one of the wanted pipes is ready, for a time below one second.
     #[cfg(unix)]
-    fn ready(&self, to_write: bool, within: Duration) -> (bool, bool) {
+    fn poll(&self, wanted: WaitFor, within: Duration) -> Ready {
         use rustix::event::{PollFd, PollFlags, Timespec, poll};
         let mut ends = [PollFd::new(self.stdout.get_ref(), PollFlags::IN), PollFd::new(&self.stdin, PollFlags::OUT)];
-        let time = Timespec { tv_sec: 0, tv_nsec: within.subsec_nanos() as _ };
-        let is_known = poll(&mut ends[..=usize::from(to_write)], Some(&time)).is_ok();
-        let has = |end: &PollFd, flag| is_known && end.revents().intersects(flag);
-        (has(&ends[1], PollFlags::OUT), has(&ends[0], PollFlags::IN))
+        let polled = match wanted {
+            WaitFor::Stdout => &mut ends[..1],
+            WaitFor::EitherPipe => &mut ends[..],
+        };
+        let timeout = Timespec { tv_sec: 0, tv_nsec: within.subsec_nanos() as _ };
+        if poll(polled, Some(&timeout)).is_err() {
+            return Ready::default();
+        }
+
+        let [stdout, stdin] = ends.map(|end| end.revents());
+        Ready { stdin: stdin.intersects(PollFlags::OUT), stdout: stdout.intersects(PollFlags::IN) }
     }
 
+    /// Reports no pipe as ready, so the thread handles each input.
     #[cfg(not(unix))]
-    fn ready(&self, _: bool, _: Duration) -> (bool, bool) {
-        (false, false)
+    fn poll(&self, _: WaitFor, _: Duration) -> Ready {
+        Ready::default()
     }
 }
 
@@ -145,9 +195,9 @@ fn read_line(stdout: &mut impl BufRead) -> OutputLine {
         let mut bytes = Vec::new();
         match stdout.take(LONGEST_ANSWER).read_until(b'\n', &mut bytes) {
             Ok(_) if bytes.ends_with(b"\n") => {
-                // Programs for .NET begin their output with a byte order mark.
                 let text =
                     String::from_utf8(bytes).unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into());
+                // Programs for .NET begin their output with a byte order mark.
                 match text.trim_start_matches('\u{feff}').trim() {
                     "" => {}
                     text => return OutputLine::Text(text.to_owned()),

@@ -11,9 +11,10 @@ use raft_sim_scenario::Scenario;
 use raft_sim_suite::failure::Answered;
 use raft_sim_suite::run::{Director, Until, play_on};
 
+use super::cluster::{Cluster, Pool};
 use super::lab::log_layout;
 use super::lab::watch::WatchedCluster;
-use super::process::{self, Cluster, Limits, Pool};
+use super::process::{self, Limits};
 use crate::arguments::{count, duration};
 use crate::lab::{Lab, stacks};
 use crate::source::{extension, protect};
@@ -51,19 +52,25 @@ impl Program {
     pub fn build(&mut self) -> Result<(), String> {
         self.lab = self.lab_folder.as_deref().map(Lab::build).transpose()?;
         self.log_layout.take();
-        let lab_files = self.lab.iter().flat_map(|lab| &lab.folders).flat_map(std::fs::read_dir).flatten().flatten();
-        let sources = lab_files.map(|entry| entry.path()).filter(|path| extension(path) == "go");
-        for path in sources.chain(self.command.iter().map(PathBuf::from)).filter(|path| path.is_file()) {
-            protect(&path);
+
+        // No output file may replace a file of the program.
+        let mut sources: Vec<PathBuf> = self.command.iter().map(PathBuf::from).collect();
+        for folder in self.lab.iter().flat_map(|lab| &lab.folders) {
+            let Ok(entries) = std::fs::read_dir(folder) else { continue };
+            sources.extend(entries.flatten().map(|entry| entry.path()).filter(|path| extension(path) == "go"));
+        }
+        for path in sources.iter().filter(|path| path.is_file()) {
+            protect(path);
         }
         Ok(())
     }
 
     /// Returns the name for a title.
     pub fn name(&self) -> String {
-        self.lab_folder
-            .as_ref()
-            .map_or_else(|| process::name(&self.command), |folder| format!("the lab in {}", folder.display()))
+        match &self.lab_folder {
+            Some(folder) => format!("the lab in {}", folder.display()),
+            None => process::name(&self.command),
+        }
     }
 
     /// Returns the command that runs the scenario of a file with this program, to be pasted into a shell.
@@ -86,15 +93,18 @@ impl Program {
             Some(lab) => self.play_lab(lab, &self.lab_arguments(lab, scenario), scenario, director),
             None => {
                 let mut cluster = Cluster::new(&self.command, self.limits(), pool);
-                Answered { played: play_on(scenario, director, &mut cluster), answers: cluster.answers }
+                let played = play_on(scenario, director, &mut cluster);
+                Answered { played, answers: cluster.answers }
             }
         }
     }
 
-    /// Plays the same run. The answers of a lab also have the fields of its Raft, which is slower.
+    /// Plays like [`Program::play`], but the answers of a lab also have the fields of its Raft, which is slower.
     pub(super) fn inspect(&self, scenario: &Scenario, director: &mut dyn Director) -> Answered {
         let Some(lab) = &self.lab else { return self.play(scenario, director, None) };
-        self.play_lab(lab, &[self.lab_arguments(lab, scenario), vec!["inspect"]].concat(), scenario, director)
+        let mut arguments = self.lab_arguments(lab, scenario);
+        arguments.push("inspect");
+        self.play_lab(lab, &arguments, scenario, director)
     }
 
     fn limits(&self) -> Limits {
@@ -106,11 +116,11 @@ impl Program {
         if !log_layout::has_snapshots(scenario) {
             return Vec::new();
         }
+
         let layout = self.log_layout.get_or_init(|| {
             let arguments = ["snapshots", log_layout::MEASURE];
-            log_layout::argument(
-                &self.play_lab(lab, &arguments, &log_layout::scenario(), &mut Until(Time::ZERO)).played,
-            )
+            let measurement = self.play_lab(lab, &arguments, &log_layout::scenario(), &mut Until(Time::ZERO));
+            log_layout::argument(&measurement.played)
         });
         ["snapshots"].into_iter().chain(*layout).collect()
     }
@@ -119,12 +129,13 @@ impl Program {
         let command: Vec<OsString> = lab.command.iter().cloned().chain(arguments.iter().map(OsString::from)).collect();
         let cluster = Cluster::new(&command, self.limits(), None).with_stack_reader(&stacks::read);
         let mut watched = WatchedCluster::new(cluster, scenario);
+
         let played = play_on(scenario, &mut lab.parts.survivable(director), &mut watched);
         Answered { played, answers: watched.cluster.answers }
     }
 }
 
-/// Returns a word as the shell of this system needs it.
+/// Quotes a word for the shell of this system, if it needs quotes.
 pub(super) fn shell_word(word: impl AsRef<OsStr>) -> String {
     let word = word.as_ref().to_string_lossy();
     let is_plain = |c: char| c.is_alphanumeric() || "/._-+=:,@".contains(c) || c == std::path::MAIN_SEPARATOR;

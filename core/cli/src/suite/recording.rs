@@ -1,4 +1,7 @@
 //! A failed run in the trace format, which the page and `raftlab trace` open: docs/formats.md#trace-format.
+//!
+//! A program reports states, but a trace has events such as `vote` and `append`. They come from the difference between
+//! each report and the state before it.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +16,9 @@ use serde_json::{Value, json};
 /// The value of an entry without a known command, such as the first entry of a new leader.
 const NO_COMMAND: &str = "·";
 
-/// The knowledge about a run so far.
+const FIRST_INDEX: u64 = 1;
+
+/// The lines so far, and the state of the run after them.
 #[derive(Default)]
 struct Recording {
     lines: Vec<String>,
@@ -32,16 +37,17 @@ pub fn recording(run: &Answered, problem: &Problem) -> String {
     let mut trace = Recording { lines: vec![recording::first_line(&played.scenario) + "\n"], ..Recording::default() };
     let mut answers = answers.iter();
     let mut receivers: BTreeMap<u64, ServerId> = BTreeMap::new();
-    let mut last = (Time::ZERO, ServerId(1));
+    let mut last_step = (Time::ZERO, ServerId(1));
+
     for Record { at, what } in &played.records {
         match what {
             What::Step { server, input, answer } => {
-                last = (*at, *server);
-                let said = answer.as_ref().and_then(|_| answers.next());
-                let line = recording::step_line(*at, *server, input, said.map(String::as_str));
+                last_step = (*at, *server);
+                let answer_line = answer.as_ref().and_then(|_| answers.next());
+                let line = recording::step_line(*at, *server, input, answer_line.map(String::as_str));
                 trace.lines.push(line + "\n");
                 if let Some(answer) = answer {
-                    trace.answer(*at, *server, input, answer);
+                    trace.write_answer(*at, *server, input, answer);
                 }
             }
             What::Sends { flight, from, to, body } => {
@@ -57,14 +63,16 @@ pub fn recording(run: &Answered, problem: &Problem) -> String {
             }
             What::Crashes(server) => {
                 let log = trace.reports.remove(server).and_then(|report| report.log);
-                trace.down.insert(*server, log.as_ref().map_or(1, end));
+                trace.down.insert(*server, log.as_ref().map_or(FIRST_INDEX, end));
                 trace.write(*at, *server, "crash", json!({}));
             }
             What::Act(_) | What::Client(_) => {}
         }
     }
+
     let raft = expected(problem).map(String::from).unwrap_or_default();
-    trace.write(last.0, last.1, "problem", json!({"text": problem.to_string(), "raft": raft}));
+    let (at, server) = last_step;
+    trace.write(at, server, "problem", json!({"text": problem.to_string(), "raft": raft}));
     trace.lines.concat()
 }
 
@@ -74,17 +82,20 @@ fn end(log: &Terms) -> u64 {
 }
 
 impl Recording {
-    fn answer(&mut self, at: Time, server: ServerId, input: &Input, answer: &Answer) {
-        let before = if matches!(input, Input::Start(_)) { self.down.remove(&server) } else { None };
-        if before.is_some() {
+    fn write_answer(&mut self, at: Time, server: ServerId, input: &Input, answer: &Answer) {
+        let end_before_crash = if matches!(input, Input::Start(_)) { self.down.remove(&server) } else { None };
+        if end_before_crash.is_some() {
             self.write(at, server, "restart", json!({}));
         }
-        self.step(at, server, input, &answer.report);
-        // The disk lacks entries whose write was not finished.
-        let after = answer.report.log.as_ref().map(end);
-        if let Some(after) = after.filter(|after| before.is_some_and(|before| before > *after)) {
-            self.write(at, server, "truncate", json!({"index": after}));
+        self.write_state(at, server, input, &answer.report);
+
+        // A restart loses the entries whose write was not finished.
+        if let (Some(old_end), Some(log)) = (end_before_crash, &answer.report.log)
+            && end(log) < old_end
+        {
+            self.write(at, server, "truncate", json!({"index": end(log)}));
         }
+
         for effect in &answer.effects {
             if let Effect::Apply { index, .. } = effect {
                 self.write(at, server, "apply", json!({"index": index.0}));
@@ -102,9 +113,10 @@ impl Recording {
     }
 
     /// Writes the changes of a server's state.
-    fn step(&mut self, at: Time, server: ServerId, input: &Input, report: &Report) {
+    fn write_state(&mut self, at: Time, server: ServerId, input: &Input, report: &Report) {
         let before = self.reports.get(&server).cloned().unwrap_or_default();
         let Some(term) = report.term.or(before.term) else { return };
+
         if before.term != Some(term) {
             self.write(at, server, "term", json!({"term": term.0}));
         }
@@ -126,34 +138,43 @@ impl Recording {
         if let Some(log) = &report.log
             && before.log.as_ref() != Some(log)
         {
-            self.log(at, server, input, before.log.as_ref(), log);
+            self.remember_command(input, log);
+            self.write_log(at, server, before.log.as_ref(), log);
         }
+
         self.reports.entry(server).or_default().update(report);
     }
 
-    /// Writes the entries that changed in a log.
-    fn log(&mut self, at: Time, server: ServerId, input: &Input, before: Option<&Terms>, log: &Terms) {
+    /// Takes the command of an input as the value of the last entry, because a log reports only terms.
+    fn remember_command(&mut self, input: &Input, log: &Terms) {
         if let Input::Command { command, .. } = input
             && let Some(term) = log.terms.last()
         {
             self.commands.entry((Index(end(log) - 1), *term)).or_insert_with(|| command.to_string());
         }
-        let last = log.first.previous();
-        if before.map_or(1, |before| before.first.0) < log.first.0
-            && let Some(term) = self.terms.get(&last).copied()
-        {
-            self.write(at, server, "snapshot", json!({"index": last.0, "term": term.0}));
+    }
+
+    /// Writes the events that turn the log `before` into `log`.
+    fn write_log(&mut self, at: Time, server: ServerId, before: Option<&Terms>, log: &Terms) {
+        let was_compacted = before.map_or(FIRST_INDEX, |before| before.first.0) < log.first.0;
+        let snapshot_index = log.first.previous();
+        if was_compacted && let Some(term) = self.terms.get(&snapshot_index).copied() {
+            self.write(at, server, "snapshot", json!({"index": snapshot_index.0, "term": term.0}));
         }
+
         let is_same = |index: u64| before.and_then(|before| before.term(Index(index))) == log.term(Index(index));
-        let first = (log.first.0..end(log)).find(|index| !is_same(*index));
-        for index in first.unwrap_or(end(log))..end(log) {
+        let Some(first_changed) = (log.first.0..end(log)).find(|index| !is_same(*index)) else {
+            if before.is_some_and(|before| end(before) > end(log)) {
+                self.write(at, server, "truncate", json!({"index": end(log)}));
+            }
+            return;
+        };
+
+        for index in first_changed..end(log) {
             let Some(term) = log.term(Index(index)) else { continue };
             let value = self.commands.get(&(Index(index), term)).map_or(NO_COMMAND, String::as_str).to_owned();
             self.terms.insert(Index(index), term);
             self.write(at, server, "append", json!({"index": index, "term": term.0, "value": value}));
-        }
-        if first.is_none() && before.is_some_and(|before| end(before) > end(log)) {
-            self.write(at, server, "truncate", json!({"index": end(log)}));
         }
     }
 }

@@ -83,67 +83,70 @@ pub struct Failure {
     pub diagnosis: Option<Diagnosis>,
 }
 
+/// The numbers of tests with each verdict.
+#[derive(Default)]
+pub struct Counts {
+    pub passed: usize,
+    pub failed: usize,
+    pub skipped: usize,
+}
+
+impl Counts {
+    pub fn of<'a>(tests: impl IntoIterator<Item = &'a TestResult>) -> Counts {
+        let mut counts = Counts::default();
+        for test in tests {
+            counts.passed += usize::from(matches!(test.result, Verdict::Passed));
+            counts.failed += usize::from(matches!(test.result, Verdict::Failed(_)));
+            counts.skipped += usize::from(matches!(test.result, Verdict::Skipped { .. }));
+        }
+        counts
+    }
+}
+
 impl Report {
     /// Counts the results.
     pub fn new(stages: Vec<StageResult>) -> Report {
-        let count = |fits: fn(&Verdict<Failure>) -> bool| {
-            stages.iter().flat_map(|stage| &stage.tests).filter(|test| fits(&test.result)).count()
-        };
-        Report {
-            passed: count(|result| matches!(result, Verdict::Passed)),
-            failed: count(|result| matches!(result, Verdict::Failed(_))),
-            skipped: count(|result| matches!(result, Verdict::Skipped { .. })),
-            stages,
-        }
+        let Counts { passed, failed, skipped } = Counts::of(stages.iter().flat_map(|stage| &stage.tests));
+        Report { passed, failed, skipped, stages }
     }
 
     /// Returns the last line for a terminal.
     pub fn summary(&self) -> String {
         let Report { passed, failed, skipped, .. } = self;
         let counts = format!("{passed} passed, {failed} failed, {skipped} skipped");
-        match *skipped > passed + failed {
-            true => format!("{counts}: most tests were skipped, so this run says little about the program"),
-            false => counts,
+        if *skipped > passed + failed {
+            format!("{counts}: most tests were skipped, so this run says little about the program")
+        } else {
+            counts
         }
     }
 
     /// Returns the results as JUnit XML.
     pub fn junit(&self) -> String {
         let mut xml = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"raftlab test\">\n");
-        let seconds = |ms: u128| format!("{}.{:03}", ms / 1_000, ms % 1_000);
         for stage in &self.stages {
-            let count =
-                |fits: fn(&Verdict<Failure>) -> bool| stage.tests.iter().filter(|test| fits(&test.result)).count();
+            let counts = Counts::of(&stage.tests);
             let _ = writeln!(
                 xml,
                 "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" skipped=\"{}\" time=\"{}\">",
                 stage.name,
                 stage.tests.len(),
-                count(|result| matches!(result, Verdict::Failed(_))),
-                count(|result| matches!(result, Verdict::Skipped { .. })),
+                counts.failed,
+                counts.skipped,
                 seconds(stage.ms)
             );
-            for TestResult { title, ms, result } in &stage.tests {
-                let (title, time) = (escaped(title), seconds(*ms));
-                let _ = write!(xml, "    <testcase classname=\"{}\" name=\"{title}\" time=\"{time}\"", stage.name);
-                let _ = match result {
-                    Verdict::Skipped { reason } => {
-                        writeln!(xml, ">\n      <skipped message=\"{}\"/>\n    </testcase>", escaped(reason))
-                    }
-                    Verdict::Failed(failure) => writeln!(
-                        xml,
-                        ">\n      <failure message=\"{}\">{}</failure>\n    </testcase>",
-                        escaped(failure.problem.lines().next().unwrap_or_default()),
-                        escaped(&failure.text())
-                    ),
-                    _ => writeln!(xml, "/>"),
-                };
+            for test in &stage.tests {
+                test.write_junit(stage.name, &mut xml);
             }
             xml.push_str("  </testsuite>\n");
         }
         xml.push_str("</testsuites>\n");
         xml
     }
+}
+
+fn seconds(ms: u128) -> String {
+    format!("{}.{:03}", ms / 1_000, ms % 1_000)
 }
 
 /// Returns a text for XML, without characters that XML forbids.
@@ -153,6 +156,29 @@ fn escaped(text: &str) -> String {
 }
 
 impl TestResult {
+    pub fn skipped(title: String, reason: &str) -> TestResult {
+        TestResult { title, ms: 0, result: Verdict::Skipped { reason: reason.to_owned() } }
+    }
+
+    fn write_junit(&self, stage: &str, xml: &mut String) {
+        let title = escaped(&self.title);
+        let _ = write!(xml, "    <testcase classname=\"{stage}\" name=\"{title}\" time=\"{}\"", seconds(self.ms));
+
+        let _ = match &self.result {
+            Verdict::Skipped { reason } => {
+                writeln!(xml, ">\n      <skipped message=\"{}\"/>\n    </testcase>", escaped(reason))
+            }
+            Verdict::Failed(failure) => writeln!(
+                xml,
+                ">\n      <failure message=\"{}\">{}</failure>\n    </testcase>",
+                escaped(failure.problem.lines().next().unwrap_or_default()),
+                escaped(&failure.text())
+            ),
+            // The test has passed. `Verdict` is non-exhaustive, so the match needs a wildcard.
+            _ => writeln!(xml, "/>"),
+        };
+    }
+
     /// Prints the line of the test.
     pub fn print(&self, out: &mut Output) -> io::Result<()> {
         match &self.result {
@@ -176,7 +202,9 @@ impl Failure {
         if let Some(raft) = &self.raft {
             let _ = writeln!(text, "Raft does this instead: {raft}");
         }
-        self.places.iter().for_each(|place| _ = writeln!(text, "Look at {place}."));
+        for place in &self.places {
+            let _ = writeln!(text, "Look at {place}.");
+        }
         if let Some(difference) = &self.difference {
             let _ = write!(text, "\n{difference}\n");
         }
@@ -187,17 +215,21 @@ impl Failure {
     pub fn text(&self) -> String {
         let mut text = self.explanation();
         let _ = write!(text, "\nThe run:\n{}\n\nThe scenario:\n", self.story.join("\n"));
-        self.scenario.lines().for_each(|line| _ = writeln!(text, "    {line}"));
+        for line in self.scenario.lines() {
+            let _ = writeln!(text, "    {line}");
+        }
+
         if let Some(replay) = &self.replay {
             let _ = write!(text, "\nTo repeat it:         {replay}\n");
         }
         if let Some(play) = &self.play {
             let _ = writeln!(text, "To see it in the page: {play}");
         } else if let Some(recording) = &self.recording {
-            let _ = match page::has_page() {
-                true => writeln!(text, "To see it in the page: raftlab open {}", shell_word(recording)),
-                false => writeln!(text, "To see it in the page: drop {recording} on the Raft Playground"),
-            };
+            if page::has_page() {
+                let _ = writeln!(text, "To see it in the page: raftlab open {}", shell_word(recording));
+            } else {
+                let _ = writeln!(text, "To see it in the page: drop {recording} on the Raft Playground");
+            }
         }
         without_escape_codes(&text)
     }

@@ -16,7 +16,8 @@ use raft_sim_explore::Chance;
 use raft_sim_scenario::{Protocol, Scenario, parse};
 use raft_sim_suite::play;
 
-use super::process::{Cluster, Limits, Pool};
+use super::cluster::{Cluster, Pool};
+use super::process::Limits;
 
 const STEPS: u64 = 24;
 /// The milliseconds between two steps of a calm schedule.

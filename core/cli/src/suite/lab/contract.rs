@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use raft_core::{Index, RoleName, ServerId, Time};
 use raft_sim_scenario::{Scenario, parse};
-use raft_sim_suite::{Answer, Effect, Input};
-use serde_json::Value;
+use raft_sim_suite::{Answer, Input};
 
+use super::effects::{applied_indexes, bytes_of, requests, saved_states};
 use super::message::LabMessage;
 use crate::lab::LabPart;
 
@@ -18,17 +18,26 @@ pub const STAGE: &str = "lab";
 /// The subject of the stage.
 pub const ABOUT: &str = "the code keeps the rules that the lab's tester adds to Raft";
 
-// The limits of the lab's tester, for three servers.
+/// The size of the cluster in all scenarios.
+const SERVERS: usize = 3;
+
+// The limits of the lab's tester, for this size.
 const MAX_ELECTION_RPCS: usize = 30;
 const MAX_IDLE_RPCS: usize = 60;
 const MAX_BURST_RPCS: usize = 42;
 const MAX_STATE_BYTES: u64 = 2_000;
 
 /// The commands of the burst. The tester sends 12, and a lab that exceeds its limit with fewer also does so there.
-const BURST: u64 = 8;
+const BURST_COMMANDS: u64 = 8;
 
 /// The number of different requests after which a follower has certainly been searched entry by entry.
 const MAX_ATTEMPTS: usize = 100;
+
+/// The number of applied entries from which the size of the saved state is judged.
+const MIN_APPLIED_FOR_TRIMMING: u64 = 150;
+
+/// The server that the scenario of [`Rule::Backtracking`] isolates first.
+const OLD_LEADER: ServerId = ServerId(1);
 
 /// A rule of the contract.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -120,7 +129,8 @@ impl Rule {
                 when C1 got ok within 5s"
             }
         };
-        let text = format!("raft 1\ntitle {}\nservers 3\n{steps}\n", self.title());
+
+        let text = format!("raft 1\ntitle {}\nservers {SERVERS}\n{steps}\n", self.title());
         parse(&text).expect("the contract has valid scenarios").scenario
     }
 }
@@ -128,13 +138,13 @@ impl Rule {
 /// The check of a rule in one run.
 pub struct ContractWatch {
     rule: Rule,
-    /// The leader that was reported last.
-    leader: Option<ServerId>,
+    /// True once any server has been the leader.
+    has_leader: bool,
     /// The times of the requests that count against the current limit.
     requests: VecDeque<Time>,
     commands: u64,
     applied: BTreeMap<ServerId, Index>,
-    /// The different requests that each server has got from each other one since it last applied a command.
+    /// The different requests by receiver and sender, since the receiver last applied a command or reported its log.
     attempts: BTreeMap<(ServerId, ServerId), BTreeSet<String>>,
     state_bytes: BTreeMap<ServerId, u64>,
 }
@@ -144,7 +154,7 @@ impl ContractWatch {
     pub fn new(rule: Rule) -> ContractWatch {
         ContractWatch {
             rule,
-            leader: None,
+            has_leader: false,
             requests: VecDeque::new(),
             commands: 0,
             applied: BTreeMap::new(),
@@ -153,21 +163,18 @@ impl ContractWatch {
         }
     }
 
-    /// Takes a step. No server of these scenarios restarts, so all clocks show the same time.
+    /// Checks the next step. No server of these scenarios restarts, so all clocks show the same time.
     pub fn check(&mut self, server: ServerId, input: &Input, answer: &Answer, now: Time) -> Result<(), String> {
         match self.rule {
             Rule::Indexes => self.check_first_index(answer)?,
-            Rule::IdleRpcs => self.check_idle(server, answer, now)?,
+            Rule::IdleRpcs => self.check_idle(answer, now)?,
             Rule::BurstRpcs => self.check_burst(input, answer, now)?,
             Rule::Backtracking => self.check_backtracking(server, input, answer)?,
             Rule::Trimming => self.check_trimming(server, input, answer)?,
         }
+
         self.applied.extend(applied_indexes(answer).map(|index| (server, index)));
         Ok(())
-    }
-
-    fn applied_by(&self, server: ServerId) -> Index {
-        self.applied.get(&server).copied().unwrap_or_default()
     }
 
     fn check_first_index(&self, answer: &Answer) -> Result<(), String> {
@@ -180,21 +187,26 @@ impl ContractWatch {
         }
     }
 
-    fn check_idle(&mut self, server: ServerId, answer: &Answer, now: Time) -> Result<(), String> {
-        if answer.report.role == Some(RoleName::Leader) && self.leader.replace(server).is_none() {
+    /// Counts all requests until the first leader, and from then on those of the last second.
+    fn check_idle(&mut self, answer: &Answer, now: Time) -> Result<(), String> {
+        if !self.has_leader && answer.report.role == Some(RoleName::Leader) {
+            self.has_leader = true;
             self.requests.clear();
         }
+
         self.requests.extend(requests(answer).map(|_| now));
-        if self.leader.is_some() {
+        if self.has_leader {
             self.requests.retain(|sent| now.since(*sent) < Time::seconds(1));
         }
+
         // The first heartbeats of a leader can come in addition to its regular ones.
-        match (self.leader, self.requests.len()) {
-            (None, count) if count > MAX_ELECTION_RPCS => Err(format!(
-                "The servers have sent {count} RPCs and have no leader yet. The lab's tester allows {MAX_ELECTION_RPCS} \
-                 for the first election."
+        let first_heartbeats = SERVERS - 1;
+        match self.requests.len() {
+            count if !self.has_leader && count > MAX_ELECTION_RPCS => Err(format!(
+                "The servers have sent {count} RPCs and have no leader yet. The lab's tester allows \
+                 {MAX_ELECTION_RPCS} for the first election."
             )),
-            (Some(_), count) if count > MAX_IDLE_RPCS + 2 => Err(format!(
+            count if self.has_leader && count > MAX_IDLE_RPCS + first_heartbeats => Err(format!(
                 "The idle servers sent {count} RPCs within {} ms. The lab's tester allows {MAX_IDLE_RPCS} in a second, \
                  and its handout ten heartbeats per second.",
                 now.since(self.requests[0]).0 / 1_000
@@ -203,12 +215,14 @@ impl ContractWatch {
         }
     }
 
+    /// Counts the requests from the first command until all servers have applied the burst.
     fn check_burst(&mut self, input: &Input, answer: &Answer, now: Time) -> Result<(), String> {
         self.commands += u64::from(matches!(input, Input::Command { .. }));
-        let is_done = self.applied.values().filter(|index| index.0 >= BURST).count() == 3;
+        let is_done = self.applied.values().filter(|index| index.0 >= BURST_COMMANDS).count() == SERVERS;
         if self.commands > 0 && !is_done {
             self.requests.extend(requests(answer).map(|_| now));
         }
+
         match self.requests.len() {
             count if count > MAX_BURST_RPCS => Err(format!(
                 "The servers needed {count} RPCs for {} commands. The lab's tester allows {MAX_BURST_RPCS} for 12 \
@@ -223,10 +237,15 @@ impl ContractWatch {
         if applied_indexes(answer).next().is_some() || answer.report.log.is_some() {
             self.attempts.retain(|(to, _), _| *to != server);
         }
+
         // Only the old leader lags. The others get many different requests during the load.
-        let (ServerId(1), Input::Message { from, body }) = (server, input) else { return Ok(()) };
-        let (message, attempts) = (LabMessage::read(body), self.attempts.entry((server, *from)).or_default());
-        attempts.extend(message.is_of_leader().then(|| message.content()));
+        let (OLD_LEADER, Input::Message { from, body }) = (server, input) else { return Ok(()) };
+        let message = LabMessage::read(body);
+        let attempts = self.attempts.entry((server, *from)).or_default();
+        if message.is_of_leader() {
+            attempts.insert(message.content());
+        }
+
         match attempts.len() {
             MAX_ATTEMPTS.. => Err(format!(
                 "After {MAX_ATTEMPTS} different requests, the leader {from} still looks for the last entry that it shares \
@@ -238,46 +257,21 @@ impl ContractWatch {
     }
 
     fn check_trimming(&mut self, server: ServerId, input: &Input, answer: &Answer) -> Result<(), String> {
-        // The command of the client comes when the servers have been idle for a while.
+        // The scenario ends with a client's command, such as `C1#1 x=1`, when the servers have been idle for a while.
         let is_last = matches!(input, Input::Command { command, .. } if command.starts_with('C'));
-        let (bytes, applied) = (self.state_bytes.get(&server).copied().unwrap_or_default(), self.applied_by(server));
-        if is_last && bytes >= MAX_STATE_BYTES && applied.0 >= 150 {
+        let bytes = self.state_bytes.get(&server).copied().unwrap_or_default();
+        let applied = self.applied.get(&server).copied().unwrap_or_default();
+        if is_last && bytes >= MAX_STATE_BYTES && applied.0 >= MIN_APPLIED_FOR_TRIMMING {
             return Err(format!(
                 "The Raft state in the Persister has {bytes} bytes after {applied} applied entries and a call of \
                  Snapshot for every ten. The lab's tester allows less than {MAX_STATE_BYTES}: Snapshot removes the \
                  entries up to its index, and saves the shorter log (§7)."
             ));
         }
-        self.state_bytes.extend(saved_states(answer).last().and_then(bytes_of).map(|bytes| (server, bytes)));
+
+        if let Some(bytes) = saved_states(answer).last().and_then(bytes_of) {
+            self.state_bytes.insert(server, bytes);
+        }
         Ok(())
     }
-}
-
-/// Returns the indexes of the commands that an answer applies.
-pub fn applied_indexes(answer: &Answer) -> impl Iterator<Item = Index> {
-    answer.effects.iter().filter_map(|effect| match effect {
-        Effect::Apply { index, .. } => Some(*index),
-        _ => None,
-    })
-}
-
-/// Returns each Raft state that an answer writes to the disk.
-pub fn saved_states(answer: &Answer) -> impl Iterator<Item = &str> {
-    answer.effects.iter().filter_map(|effect| match effect {
-        Effect::Write { data, .. } => data.iter().find(|(key, _)| &**key == "raftstate")?.1.as_deref(),
-        _ => None,
-    })
-}
-
-/// Returns the size of a value on the disk.
-pub fn bytes_of(value: &str) -> Option<u64> {
-    serde_json::from_str::<Value>(value).ok()?["bytes"].as_u64()
-}
-
-/// Returns the requests that an answer sends.
-pub fn requests(answer: &Answer) -> impl Iterator<Item = LabMessage> {
-    answer.effects.iter().filter_map(|effect| match effect {
-        Effect::Send { body, .. } => Some(LabMessage::read(body)).filter(|message| message.is_request),
-        _ => None,
-    })
 }

@@ -1,7 +1,7 @@
-//! The place at which the slice of a lab's log continues after a snapshot.
+//! The position at which the slice of a lab's log continues after a snapshot.
 //!
-//! Some labs keep the last entry of the snapshot as a dummy, and others do not. One calm run measures this, and all later
-//! runs with snapshots report their logs by the result.
+//! Some labs keep the last entry of the snapshot as a dummy, and others do not. In one extra run, the adapter measures
+//! this and writes the note `kept=1` or `kept=0`. Later runs with snapshots get this note as an argument.
 
 use std::collections::BTreeSet;
 
@@ -31,13 +31,16 @@ pub fn argument(measured: &Played) -> Option<&'static str> {
         _ => None,
     });
     let notes: BTreeSet<&str> = notes.collect();
-    ["kept=0", "kept=1"].into_iter().find(|layout| notes.iter().eq([layout]))
+    ["kept=0", "kept=1"].into_iter().find(|layout| notes.len() == 1 && notes.contains(layout))
 }
 
 /// Returns true if servers take snapshots in a scenario.
 pub fn has_snapshots(scenario: &Scenario) -> bool {
-    let sets = |set: &Set| matches!(set.change, Change::SnapshotEvery(1..));
-    let takes =
-        |action: &Action| matches!(action, Action::Snapshot(_)) || matches!(action, Action::Set(set) if sets(set));
-    scenario.settings.iter().any(sets) || scenario.steps.iter().flat_map(|step| &step.actions).any(takes)
+    let turns_on = |set: &Set| matches!(set.change, Change::SnapshotEvery(1..));
+    let causes_snapshot = |action: &Action| match action {
+        Action::Snapshot(_) => true,
+        Action::Set(set) => turns_on(set),
+        _ => false,
+    };
+    scenario.settings.iter().any(turns_on) || scenario.steps.iter().flat_map(|step| &step.actions).any(causes_snapshot)
 }

@@ -1,4 +1,7 @@
 //! A request or reply of a lab, as `adapter/host/rpc.go` writes it.
+//!
+//! Its JSON has the fields of the student's struct, a `type` such as `AppendEntriesReply`, and the adapter's own packet
+//! in `opaque`. Students choose the names, so their meaning is guessed from words such as `vote`.
 
 use raft_core::{Index, Term};
 use raft_sim_suite::protocol::shown;
@@ -26,8 +29,11 @@ impl LabMessage {
     /// Reads the body of a message.
     pub fn read(body: &str) -> LabMessage {
         let mut fields: Map<String, Value> = serde_json::from_str(body).unwrap_or_default();
-        let (kind, packet) = (fields.remove("type").unwrap_or_default(), fields.remove("opaque").unwrap_or_default());
-        let (kind, is_request) = (kind.as_str().unwrap_or_default(), packet["method"].is_string());
+        let kind = fields.remove("type").unwrap_or_default();
+        let kind = kind.as_str().unwrap_or_default();
+        let packet = fields.remove("opaque").unwrap_or_default();
+
+        let is_request = packet["method"].is_string();
         let method = if is_request { kind } else { kind.strip_suffix("Reply").unwrap_or(kind) };
         LabMessage { method: method.into(), is_request, call: packet["call"].as_u64().unwrap_or_default(), fields }
     }
@@ -52,8 +58,8 @@ impl LabMessage {
         self.fields.iter().find_map(|(name, term)| {
             let is_of_entry = |stem: &&str| ["Last", "Pre", "Snap"].iter().any(|word| stem.contains(word));
             let stem = name.strip_suffix("Term").filter(is_of_entry)?;
-            let partner = ["Index", "Idx"].iter().find_map(|end| self.fields.get(&format!("{stem}{end}")))?;
-            (*partner == index.0).then_some((name.as_str(), Term(term.as_u64()?)))
+            let index_field = ["Index", "Idx"].iter().find_map(|end| self.fields.get(&format!("{stem}{end}")))?;
+            (*index_field == index.0).then_some((name.as_str(), Term(term.as_u64()?)))
         })
     }
 
@@ -65,10 +71,10 @@ impl LabMessage {
 
     /// Returns the fields as Go prints them. Long lists and texts are cut, so that each field appears.
     pub fn content(&self) -> String {
+        // The term comes first, and lists come last.
         let mut fields: Vec<_> = self.fields.iter().collect();
         fields.sort_by_key(|(name, value)| (*name != "Term", value.is_array() || value.is_null()));
-        let fields: Vec<String> = fields.iter().map(|(name, value)| format!("{name}:{}", describe(value))).collect();
-        format!("{{{}}}", fields.join(" "))
+        describe_struct(fields)
     }
 }
 
@@ -76,17 +82,21 @@ fn describe(value: &Value) -> String {
     match value {
         Value::Null => "nil".into(),
         Value::String(text) => format!("\"{}\"", shown(text, MAX_CHARACTERS).escape_debug()),
-        Value::Array(all) => {
-            let more = (all.len() > MAX_ELEMENTS).then(|| format!("and {} more", all.len() - MAX_ELEMENTS));
-            format!("[{}]", all.iter().take(MAX_ELEMENTS).map(describe).chain(more).collect::<Vec<_>>().join(" "))
+        Value::Array(elements) => {
+            let mut parts: Vec<String> = elements.iter().take(MAX_ELEMENTS).map(describe).collect();
+            if elements.len() > MAX_ELEMENTS {
+                parts.push(format!("and {} more", elements.len() - MAX_ELEMENTS));
+            }
+            format!("[{}]", parts.join(" "))
         }
-        Value::Object(fields) => {
-            let fields: Vec<String> =
-                fields.iter().map(|(name, value)| format!("{name}:{}", describe(value))).collect();
-            format!("{{{}}}", fields.join(" "))
-        }
+        Value::Object(fields) => describe_struct(fields),
         _ => value.to_string(),
     }
+}
+
+fn describe_struct<'a>(fields: impl IntoIterator<Item = (&'a String, &'a Value)>) -> String {
+    let parts: Vec<String> = fields.into_iter().map(|(name, value)| format!("{name}:{}", describe(value))).collect();
+    format!("{{{}}}", parts.join(" "))
 }
 
 #[cfg(test)]

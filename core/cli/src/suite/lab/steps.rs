@@ -1,4 +1,7 @@
-//! The steps of an inspected run: what each one changed in the student's `Raft`, and by which line.
+//! The steps of a lab's run: what each one changed in the student's `Raft`, and by which line.
+//!
+//! Only an *inspected* run has these facts (`Program::inspect`). The adapter then reports each field as text: a list
+//! like `len 3: […]`, and a time like `Make + 1.5s`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,7 +12,14 @@ use raft_sim_scenario::programs::extensions::{ExtendedAnswer, InputContext};
 use raft_sim_suite::failure::Answered;
 use raft_sim_suite::{Input, Record, What, protocol};
 
-use super::contract::saved_states;
+use super::effects::{STATE_KEY, saved_states};
+
+// The names of effects among the sources of an answer, as in `adapter/host/sources.go`.
+pub const SEND: &str = "(send)";
+pub const WRITE: &str = "(write)";
+pub const APPLY: &str = "(apply)";
+
+const MAX_VALUE_CHARACTERS: usize = 40;
 
 /// One input of a server, with its results.
 pub struct LabStep<'a> {
@@ -32,44 +42,68 @@ pub struct LabStep<'a> {
 /// Returns the steps of a run.
 pub fn steps(run: &Answered) -> Vec<LabStep<'_>> {
     let mut lines = run.answers.iter();
-    let mut fields: BTreeMap<ServerId, ProgramFields> = BTreeMap::new();
-    let mut saved: BTreeMap<ServerId, Arc<str>> = BTreeMap::new();
+    let mut servers: BTreeMap<ServerId, ServerState> = BTreeMap::new();
     let mut steps = Vec::new();
     for (record, Record { at, what }) in run.played.records.iter().enumerate() {
         let What::Step { server, input, .. } = what else { continue };
         let read = |line: &String| protocol::extended_answer_to(input, InputContext::default(), line).ok();
         let extended = lines.next().and_then(read).unwrap_or_default();
-        let known = fields.entry(*server).or_default();
-        let mut has_all_saves = false;
-        if let Input::Start(start) = input {
-            known.restart(*at);
-            let on_disk = start.disk.iter().find(|(key, _)| &**key == "raftstate").map(|(_, state)| state.clone());
-            has_all_saves = on_disk.as_ref() == saved.get(server);
-            saved.extend(on_disk.map(|state| (*server, state)));
-        }
-        known.update(*at, &extended);
-        saved.extend(saved_states(&extended.answer).last().map(|state| (*server, state.into())));
-        let changes =
-            known.fields.iter().filter(|field| field.is_new && !extended.fields.is_empty()).cloned().collect();
-        let lost = if has_all_saves { known.lost.clone() } else { Vec::new() };
-        steps.push(LabStep { record, at: *at, server: *server, input, extended, changes, lost });
+
+        let mut step =
+            LabStep { record, at: *at, server: *server, input, extended, changes: Vec::new(), lost: Vec::new() };
+        servers.entry(*server).or_default().annotate(&mut step);
+        steps.push(step);
     }
     steps
+}
+
+#[derive(Default)]
+struct ServerState {
+    variables: ProgramFields,
+    /// The Raft state that the server last saved or started with.
+    saved: Option<Arc<str>>,
+}
+
+impl ServerState {
+    /// Follows the server's next step, and fills in its `changes` and `lost`.
+    fn annotate(&mut self, step: &mut LabStep) {
+        let mut restarts_with_last_save = false;
+        if let Input::Start(start) = step.input {
+            self.variables.restart(step.at);
+            let on_disk = start.disk.iter().find(|(key, _)| &**key == STATE_KEY).map(|(_, state)| state.clone());
+            restarts_with_last_save = on_disk == self.saved;
+            self.saved = on_disk.or(self.saved.take());
+        }
+
+        self.variables.update(step.at, &step.extended);
+        if let Some(state) = saved_states(&step.extended.answer).last() {
+            self.saved = Some(state.into());
+        }
+
+        // After an answer without fields, `is_new` still marks the changes of an earlier step.
+        if !step.extended.fields.is_empty() {
+            step.changes = self.variables.fields.iter().filter(|field| field.is_new).cloned().collect();
+        }
+        // A save that a crash interrupted is not the student's mistake.
+        if restarts_with_last_save {
+            step.lost = self.variables.lost.clone();
+        }
+    }
 }
 
 impl LabStep<'_> {
     /// Returns true if the step saves, unless it is known to do so only before it changes a field.
     pub fn saves_after(&self, field: &str) -> bool {
         let position = |name: &str| self.extended.sources.iter().position(|(of, _)| &**of == name);
-        match position("(write)") {
+        match position(WRITE) {
             Some(save) => position(field).is_none_or(|change| change < save),
             None => saved_states(&self.extended.answer).next().is_some(),
         }
     }
 
-    /// Returns the line that caused an effect, such as `(apply)`.
+    /// Returns the line that caused an effect, such as [`APPLY`].
     pub fn source(&self, effect: &str) -> Option<&str> {
-        self.extended.sources.iter().find(|(of, _)| &**of == effect).map(|(_, place)| &**place)
+        self.extended.sources.iter().find(|(of, _)| &**of == effect).map(|(_, location)| &**location)
     }
 }
 
@@ -97,20 +131,25 @@ pub enum Variable {
 impl Variable {
     /// Returns the variable that a field of the student seems to be. The guess only chooses the lines to show.
     pub fn of(field: &ProgramField) -> Option<Variable> {
+        if is_time(field) || field.name.to_lowercase().contains("snap") {
+            return None;
+        }
+
+        // The first rule that fits wins.
         let name = field.name.rsplit('.').next()?.to_lowercase();
         let has = |part| name.contains(part);
-        Some(match &*name {
-            _ if is_time(field) || field.name.to_lowercase().contains("snap") => return None,
-            _ if has("vote") && (has("for") || has("to") && !has("total")) => Variable::Vote,
-            _ if name == "term" || has("cur") && has("term") => Variable::Term,
-            _ if has("next") => Variable::Next,
-            _ if has("match") => Variable::Match,
-            _ if field.value.starts_with("len ") && (has("log") || has("entr")) => Variable::Log,
-            _ if has("commit") => Variable::Commit,
-            _ if has("applied") => Variable::Applied,
-            _ if has("state") || has("role") || has("status") => Variable::Role,
-            _ => return None,
-        })
+        let rules = [
+            // `votedFor` and `voteTo`, but not `totalVotes`.
+            (Variable::Vote, has("vote") && (has("for") || has("to") && !has("total"))),
+            (Variable::Term, name == "term" || has("cur") && has("term")),
+            (Variable::Next, has("next")),
+            (Variable::Match, has("match")),
+            (Variable::Log, field.value.starts_with("len ") && (has("log") || has("entr"))),
+            (Variable::Commit, has("commit")),
+            (Variable::Applied, has("applied")),
+            (Variable::Role, has("state") || has("role") || has("status")),
+        ];
+        rules.into_iter().find_map(|(variable, fits)| fits.then_some(variable))
     }
 }
 
@@ -124,7 +163,7 @@ pub fn is_time(field: &ProgramField) -> bool {
 pub fn brief(value: &str) -> String {
     match value.split_once(':') {
         Some((length, _)) if value.starts_with("len ") => length.to_owned(),
-        _ => protocol::shown(value, 40),
+        _ => protocol::shown(value, MAX_VALUE_CHARACTERS),
     }
 }
 

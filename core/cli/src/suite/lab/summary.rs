@@ -1,5 +1,6 @@
 //! The output for a lab: a line for each stage, one short run for each problem, and what to do next.
 
+use std::cmp::Reverse;
 use std::io::{self, Write};
 
 use raft_sim_scenario::characters::without_escape_codes;
@@ -7,17 +8,17 @@ use raft_sim_suite::runner::Verdict;
 
 use super::diagnosis::{Category, Diagnosis};
 use crate::output::Output;
-use crate::suite::report::{Failure, Report, StageResult};
+use crate::suite::report::{Counts, Failure, Report, StageResult};
 use crate::suite::story::excerpt;
 
-/// The lines of steps that all runs share, and the fewest for one run.
+/// The lines of events that are divided among all problems, and the fewest for one problem.
 const STORY_LINES: usize = 20;
 const MIN_STORY_LINES: usize = 8;
 
 /// The failed tests that seem to have one cause.
 struct Group<'a> {
     tests: Vec<FailedTest<'a>>,
-    /// The number of tests without progress, which any safety problem or crash can cause.
+    /// The number of other tests that stall without a known cause, and that this problem may explain.
     stalls: usize,
 }
 
@@ -30,13 +31,10 @@ struct FailedTest<'a> {
 
 /// Prints the line of a stage.
 pub fn print_stage(stage: &StageResult, out: &mut Output) -> io::Result<()> {
-    let count = |fits: fn(&Verdict<Failure>) -> bool| stage.tests.iter().filter(|test| fits(&test.result)).count();
-    let counts = [
-        (count(|result| matches!(result, Verdict::Passed)), "passed"),
-        (count(|result| matches!(result, Verdict::Failed(_))), "FAILED"),
-        (count(|result| matches!(result, Verdict::Skipped { .. })), "skipped"),
-    ];
+    let Counts { passed, failed, skipped } = Counts::of(&stage.tests);
+    let counts = [(passed, "passed"), (failed, "FAILED"), (skipped, "skipped")];
     let counts: Vec<String> = counts.iter().filter(|(n, _)| *n > 0).map(|(n, word)| format!("{n} {word}")).collect();
+
     let reason = stage.tests.iter().find_map(|test| match &test.result {
         Verdict::Skipped { reason } => Some(format!(": {reason}")),
         _ => None,
@@ -54,19 +52,25 @@ pub fn print_problems(report: &Report, out: &mut Output) -> io::Result<()> {
             1 => format!("in the test \"{title}\""),
             n => format!("in {n} tests, such as \"{title}\""),
         };
+
         let mut lines: Vec<String> = failure.explanation().lines().map(String::from).collect();
         lines.extend(excerpt(&diagnosis.events, story_lines));
         if group.stalls > 0 {
             lines.push(format!("Fix this first: it can also explain the tests without progress ({}).", group.stalls));
         }
-        lines.extend(failure.replay.iter().map(|replay| format!("Every step and print: {replay} --all")));
+        if let Some(replay) = &failure.replay {
+            lines.push(format!("Every step and print: {replay} --all"));
+        }
+
         writeln!(out, "\nProblem {number}: {}, {tests}", heading(diagnosis.category))?;
-        lines.iter().try_for_each(|line| writeln!(out, "  {}", without_escape_codes(line)))?;
+        for line in &lines {
+            writeln!(out, "  {}", without_escape_codes(line))?;
+        }
     }
     writeln!(out)
 }
 
-/// Prints one line for each problem with the command that shows it, or else the limits of a pass.
+/// Prints one line for each problem with the command that shows it. Without a problem, prints what was not checked.
 pub fn print_end(report: &Report, out: &mut Output) -> io::Result<()> {
     if report.failed == 0 {
         return writeln!(
@@ -75,13 +79,17 @@ pub fn print_end(report: &Report, out: &mut Output) -> io::Result<()> {
              Now run the lab's own tests with `go test -race`."
         );
     }
+
     for (group, number) in groups(report).iter().zip(1..) {
         let FailedTest { failure, diagnosis, .. } = group.example();
-        let place = diagnosis.suspects.first().map(|suspect| format!("{}: ", suspect.place)).unwrap_or_default();
+        let location = diagnosis.suspects.first().map(|suspect| format!("{}: ", suspect.location)).unwrap_or_default();
         let first_line = diagnosis.text.lines().next().unwrap_or_default();
         let sentence = first_line.split_inclusive(". ").next().unwrap_or_default().trim_end();
-        writeln!(out, "{number}. {place}{}", without_escape_codes(sentence))?;
-        failure.play.iter().try_for_each(|play| writeln!(out, "   {play}"))?;
+
+        writeln!(out, "{number}. {location}{}", without_escape_codes(sentence))?;
+        if let Some(play) = &failure.play {
+            writeln!(out, "   {play}")?;
+        }
     }
     Ok(())
 }
@@ -95,38 +103,51 @@ fn heading(category: Category) -> &'static str {
     }
 }
 
-/// Groups the failures by their causes. One without a known cause joins the first group of its family.
+/// Groups the failures by their causes. The groups are sorted by category, and then the largest comes first.
 fn groups(report: &Report) -> Vec<Group<'_>> {
     let failed = report.stages.iter().flat_map(|stage| &stage.tests).filter_map(|test| {
         let Verdict::Failed(failure) = &test.result else { return None };
         Some(FailedTest { title: &test.title, failure, diagnosis: failure.diagnosis.as_ref()? })
     });
+
+    // The failures with a known cause form the groups first, so that the others can join them.
     let (explained, others): (Vec<_>, Vec<_>) = failed.partition(|test| test.diagnosis.cause.is_some());
     let mut groups: Vec<Group> = Vec::new();
     for test in explained.into_iter().chain(others) {
-        let Diagnosis { cause, family, category, .. } = test.diagnosis;
-        // Stalls have too many causes for one of them to explain the others.
-        let is_related = |other: &FailedTest| match cause {
-            Some(_) => other.diagnosis.cause == *cause,
-            None if *category == Category::Progress && other.diagnosis.cause.is_some() => false,
-            None => other.diagnosis.family == *family,
-        };
-        match groups.iter_mut().find(|group| group.tests.iter().any(is_related)) {
+        match groups.iter_mut().find(|group| group.accepts(test.diagnosis)) {
             Some(group) => group.tests.push(test),
             None => groups.push(Group { tests: vec![test], stalls: 0 }),
         }
     }
-    groups.sort_by_key(|group| (group.category(), usize::MAX - group.tests.len()));
-    if groups.first().is_some_and(|first| first.category() < Category::Progress) {
-        let stalls = groups.extract_if(.., |group| {
-            group.category() == Category::Progress && group.example().diagnosis.cause.is_none()
-        });
-        groups[0].stalls = stalls.map(|group| group.tests.len()).sum();
-    }
+
+    groups.sort_by_key(|group| (group.category(), Reverse(group.tests.len())));
+    absorb_stalls(&mut groups);
     groups
 }
 
+/// Replaces the unexplained stalls by a count in the first group, if that is a crash or a safety problem.
+fn absorb_stalls(groups: &mut Vec<Group>) {
+    if !matches!(groups.first().map(Group::category), Some(Category::Crash | Category::Safety)) {
+        return;
+    }
+
+    let is_unexplained_stall =
+        |group: &mut Group| group.category() == Category::Progress && group.example().diagnosis.cause.is_none();
+    let stalls = groups.extract_if(.., is_unexplained_stall).map(|group| group.tests.len()).sum();
+    groups[0].stalls = stalls;
+}
+
 impl<'a> Group<'a> {
+    /// Returns true if a member has the same cause as a failure, or the same family if that cause is unknown.
+    fn accepts(&self, new: &Diagnosis) -> bool {
+        self.tests.iter().any(|member| match new.cause {
+            Some(_) => member.diagnosis.cause == new.cause,
+            // Stalls have too many causes for one of them to explain the others.
+            None if new.category == Category::Progress && member.diagnosis.cause.is_some() => false,
+            None => member.diagnosis.family == new.family,
+        })
+    }
+
     /// Returns the test with the shortest run among those that show the problem best.
     fn example(&self) -> FailedTest<'a> {
         let rank = |test: &&FailedTest| {

@@ -1,4 +1,4 @@
-//! Two wrong terms from which a cluster often recovers, so that the end of a scenario does not show them.
+//! Two checks for wrong terms. A cluster often recovers from these mistakes, so the end of a scenario would hide them.
 
 use std::collections::BTreeMap;
 
@@ -6,10 +6,10 @@ use raft_core::{Index, RoleName, ServerId, Term, Time};
 use raft_sim_scenario::{Action, Scenario, Trigger};
 use raft_sim_suite::{Answer, Input};
 
-use super::contract::{applied_indexes, requests};
+use super::effects::{applied_indexes, requests};
 use super::message::LabMessage;
 
-/// The time after the first election in which a server that timed out at the same moment may still disturb the leader.
+/// The time after the first election in which a server that timed out at the same moment may still disturb its winner.
 const SETTLING: Time = Time::millis(500);
 
 /// The check that the term stays unchanged without faults (§5.2).
@@ -39,21 +39,24 @@ impl IdleTerm {
             && scenario.steps.iter().all(|step| step.actions.iter().all(|action| is_calm(&step.trigger, action)))
     }
 
-    /// Takes a step. No server restarts, so all clocks show the same time.
+    /// Checks the next step. No server restarts, so all clocks show the same time.
     pub fn check(&mut self, server: ServerId, input: &Input, answer: &Answer, now: Time) -> Result<(), String> {
         if let Some(term) = answer.report.term.filter(|term| *term > self.term) {
             let is_settled = self.first_election.is_some_and(|first| now.since(first) > SETTLING);
-            if let Some(leader) = self.leader.take().filter(|_| is_settled) {
+            let old_leader = self.leader.take();
+            if is_settled && let Some(leader) = old_leader {
                 let reason = self.reason(server, leader, now);
                 return Err(format!("{server} starts term {term}, although nothing has failed. {reason} (§5.2)."));
             }
             self.term = term;
             self.heartbeats.clear();
         }
+
         if answer.report.role == Some(RoleName::Leader) && answer.report.term == Some(self.term) {
             self.leader = Some(server);
             self.first_election.get_or_insert(now);
         }
+
         if let Input::Message { from, body } = input {
             let message = LabMessage::read(body);
             if self.leader == Some(*from) && message.is_of_leader() {
@@ -64,8 +67,11 @@ impl IdleTerm {
     }
 
     fn reason(&self, server: ServerId, leader: ServerId, now: Time) -> String {
+        if server == leader {
+            return "It was the leader, and a leader starts no election".into();
+        }
+
         match self.heartbeats.get(&server) {
-            _ if server == leader => "It was the leader, and a leader starts no election".into(),
             None => format!("It has no heartbeat from the leader {leader}. A new leader sends one at once"),
             Some((at, method)) => format!(
                 "It got {method} from the leader {leader} {} ms before. Each heartbeat resets the election timer, and \
@@ -93,7 +99,7 @@ impl SnapshotTerm {
     /// The title of its scenario, which is also the kind of its faults.
     pub const TITLE: &str = "a snapshot keeps the term of its last entry";
 
-    /// Takes a step.
+    /// Checks the next step: no request may give the snapshot's last entry a term later than the one that applied it.
     pub fn check(&mut self, server: ServerId, input: &Input, answer: &Answer) -> Result<(), String> {
         self.term = self.term.max(answer.report.term.unwrap_or_default());
         for index in applied_indexes(answer) {
@@ -104,9 +110,12 @@ impl SnapshotTerm {
             Input::Command { .. } => self.last_command_in = self.term,
             _ => {}
         }
+
         let Some(index) = self.snapshots.get(&server) else { return Ok(()) };
         let Some(&applied_in) = self.applied_in.get(index) else { return Ok(()) };
-        // A lab that counts from 0 has this number for the next entry, which can have a later term.
+
+        // In a lab that counts from 0, this index in another request means the next entry. That entry can have a later
+        // term if a command has arrived in one.
         let is_certain = |request: &LabMessage| request.is_snapshot() || self.last_command_in <= applied_in;
         for request in requests(answer).filter(is_certain) {
             if let Some((field, term)) = request.term_at(*index).filter(|(_, term)| *term > applied_in) {

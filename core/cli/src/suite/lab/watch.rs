@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::contract::{ContractWatch, Rule};
 use super::terms::{IdleTerm, SnapshotTerm};
-use crate::suite::process::Cluster;
+use crate::suite::cluster::Cluster;
 
 /// The kind of the adapter's faults about a result of `Start`. These kinds are also in `adapter/host/wire.go`.
 pub const WRONG_START: &str = "wrong start";
@@ -21,10 +21,10 @@ pub const BAD_SNAPSHOT: &str = "bad snapshot";
 /// The kind of its faults about a message that gob refuses.
 pub const BAD_MESSAGE: &str = "bad message";
 
-/// A function that takes each step of a run, with the time on the server's clock.
+/// A function that checks each step of a run. It also gets the time on the server's clock.
 type StepCheck = Box<dyn FnMut(ServerId, &Input, &Answer, Time) -> Result<(), String>>;
 
-/// A cluster whose first step against the check becomes a fault.
+/// A cluster in which a step that fails the check becomes a fault.
 pub struct WatchedCluster<'a> {
     /// The processes.
     pub cluster: Cluster<'a>,
@@ -67,6 +67,7 @@ impl Programs for WatchedCluster<'_> {
     fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
         let reply = self.cluster.extended_step(server, input, context);
         let extended = reply.map_err(|fault| Fault { kind: self.kind_of_fault().unwrap_or(fault.kind), ..fault })?;
+
         if let Some((kind, check)) = &mut self.check {
             check(server, input, &extended.answer, context.now).map_err(|text| Fault { kind, text })?;
         }

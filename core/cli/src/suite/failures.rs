@@ -1,0 +1,119 @@
+//! Shortens a failed run, describes it for the report, and saves it in the folder of `--failures`.
+
+use std::cell::Cell;
+use std::path::Path;
+use std::sync::PoisonError;
+use std::time::{Duration, Instant};
+use std::{fs, io};
+
+use raft_core::Time;
+use raft_sim_engine::programs::checks::Problem;
+use raft_sim_scenario::{Scenario, format};
+use raft_sim_suite::expected::expected;
+use raft_sim_suite::failure::{Answered, Failure as ShortenedRun};
+use raft_sim_suite::run::Until;
+use raft_sim_suite::runner::Test;
+
+use super::events::events;
+use super::lab::diagnosis::Diagnosis;
+use super::recording::recording;
+use super::report::Failure;
+use super::story::story;
+use super::{TestSuite, process};
+use crate::output::files::{refuse_foreign, write_file};
+use crate::output::note;
+
+const MAX_SHORTENING_TIME: Duration = Duration::from_secs(20);
+
+/// The limit for a lab instead of the time. Its speed is known, and a count gives the same run on each machine.
+const MAX_SHORTENING_ANSWERS: usize = 20_000;
+
+impl TestSuite {
+    pub(super) fn shorten(&self, test: &Test, run: &Answered, problem: &Problem) -> ShortenedRun {
+        // A brief output shows only one run of a problem.
+        let is_first_of_kind = self.shortened.lock().unwrap_or_else(PoisonError::into_inner).insert(problem.kind());
+        let is_worthwhile = is_first_of_kind || !self.is_brief() || self.junit.is_some();
+
+        let began = Instant::now();
+        let answers = Cell::new(0);
+        let has_budget = || match self.program.lab {
+            Some(_) => is_worthwhile && answers.get() < MAX_SHORTENING_ANSWERS,
+            None => began.elapsed() < MAX_SHORTENING_TIME,
+        };
+        let mut play = |scenario: &Scenario| {
+            let run = self.play(scenario);
+            answers.update(|count| count + run.answers.len());
+            run
+        };
+        run.shortened(problem, test.is_search(), &mut play, &has_budget)
+    }
+
+    /// Describes a failed run, and saves it if `save_as` names it.
+    pub(super) fn failure(
+        &self,
+        run: &Answered,
+        problem: &Problem,
+        difference: Option<String>,
+        save_as: Option<&str>,
+    ) -> Failure {
+        let inspected = self.inspected(run, problem);
+        let run = inspected.as_ref().unwrap_or(run);
+        let mut failure = Failure {
+            raft: expected(problem).map(String::from),
+            difference,
+            scenario: format(&run.played.scenario),
+            ..Failure::default()
+        };
+
+        if let Some(name) = save_as {
+            match save(&self.failures, name, &failure.scenario, &recording(run, problem)) {
+                Ok((scenario_file, recording_file)) => {
+                    failure.replay = Some(self.program.replay_command(&scenario_file));
+                    failure.play = self.program.play_command(&scenario_file);
+                    failure.recording = Some(recording_file);
+                }
+                Err(error) => note(format!("the failure is not saved in {}: {error}", self.failures.display())),
+            }
+        }
+
+        let Some(lab) = &self.program.lab else {
+            return Failure { problem: problem.to_string(), story: story(events(run), self.all), ..failure };
+        };
+        let diagnosis = Diagnosis::of(lab, run, problem);
+        Failure {
+            problem: diagnosis.text.clone(),
+            story: story(diagnosis.events.clone(), self.all),
+            places: diagnosis.places().collect(),
+            diagnosis: Some(diagnosis),
+            ..failure
+        }
+    }
+
+    /// Repeats the failed run of a lab, and records the fields of its Raft. A hang would only cost its time again.
+    fn inspected(&self, run: &Answered, problem: &Problem) -> Option<Answered> {
+        if self.program.lab.is_none() || problem.kind() == process::LATE {
+            return None;
+        }
+
+        let again = self.program.inspect(&run.played.scenario, &mut Until(Time::ZERO));
+        (again.played.problem.as_ref() == Some(problem)).then_some(again)
+    }
+}
+
+/// Writes the scenario and the recording of a failure, and returns their paths.
+fn save(folder: &Path, name: &str, scenario: &str, recording: &str) -> io::Result<(String, String)> {
+    let words: Vec<&str> = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let stem = folder.join(words.join("-"));
+    let scenario_file = stem.with_extension("raft");
+    let recording_file = stem.with_extension("jsonl");
+
+    // A scenario does not show who wrote it, but the recording beside it does.
+    let are_ours = fs::read_to_string(&recording_file).is_ok_and(|old| old.contains(r#""event":"problem""#));
+    refuse_foreign(&scenario_file, are_ours)?;
+    refuse_foreign(&recording_file, are_ours)?;
+
+    fs::create_dir_all(folder)?;
+    write_file(&recording_file, recording)?;
+    write_file(&scenario_file, scenario)?;
+    Ok((scenario_file.display().to_string(), recording_file.display().to_string()))
+}
