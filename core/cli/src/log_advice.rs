@@ -16,7 +16,7 @@ pub fn as_text(advice: &Advice, indent: &str) -> String {
     lines.iter().map(|line| format!("{indent}{line}\n")).collect()
 }
 
-/// Returns a problem with each part as a field. `advice` joins them into one paragraph.
+/// Returns a problem with each part as a field. The field `advice` has the same parts as one paragraph.
 pub fn as_json(problem: &Problem, text: &str, advice: &Advice) -> Value {
     let paragraph = as_text(advice, "");
     let sentences: Vec<&str> = paragraph.lines().map(|line| line.trim_start().trim_start_matches("- ")).collect();

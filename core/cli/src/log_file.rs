@@ -10,45 +10,57 @@ use raft_sim_traces::decode::decode;
 use crate::output::note;
 use crate::source::{empty_error, read_maybe_empty};
 
+/// The limit before decoding. In UTF-16, a log has twice as many bytes.
+const MAX_FILE_BYTES: usize = 2 * MOST_BYTES;
+
+const GZIP_MAGIC: &[u8] = b"\x1F\x8B";
+
 /// Reads a file, or standard input for `-`.
 pub fn read_log(file: &str) -> Result<String, String> {
-    Ok(read_logs(&[file.to_owned()])?.remove(0).1)
+    let (_, text) = read_logs(&[file.to_owned()])?.remove(0);
+    Ok(text)
 }
 
-/// Reads logs, each with its name. Some may be empty, as after a rotation, but not all.
+/// Returns the name and the text of each log. Some may be empty, as after a rotation, but not all.
 pub fn read_logs(files: &[String]) -> Result<Vec<(String, String)>, String> {
     let logs = files.iter().map(|file| Ok((file.clone(), text_of(file)?))).collect::<Result<Vec<_>, String>>()?;
-    let empty: Vec<String> =
+
+    let empty_errors: Vec<String> =
         logs.iter().filter(|(_, text)| text.trim().is_empty()).map(|(file, _)| empty_error(file)).collect();
-    if empty.len() == logs.len() {
-        return Err(empty.join("\n"));
+    if empty_errors.len() == logs.len() {
+        return Err(empty_errors.join("\n"));
     }
-    empty.iter().for_each(|error| note(format!("{error} and is skipped")));
+    for error in empty_errors {
+        note(format!("{error} and is skipped"));
+    }
     Ok(logs)
 }
 
 fn text_of(file: &str) -> Result<String, String> {
-    // In UTF-16 a log has twice as many bytes.
-    let bytes = read_maybe_empty(Path::new(file), 2 * MOST_BYTES).map_err(|error| format!("{file}: {error}"))?;
+    let bytes = read_maybe_empty(Path::new(file), MAX_FILE_BYTES).map_err(|error| format!("{file}: {error}"))?;
     let bytes = unpacked(file, bytes)?;
     Ok(decode(&bytes).0.into_owned())
 }
 
 /// Unpacks a log that was rotated, such as `etcd.log.1.gz`.
 fn unpacked(file: &str, bytes: Vec<u8>) -> Result<Vec<u8>, String> {
-    if !bytes.starts_with(b"\x1F\x8B") {
+    if !bytes.starts_with(GZIP_MAGIC) {
         return Ok(bytes);
     }
-    let (most, mut out) = (2 * MOST_BYTES, Vec::new());
-    let unpacked = MultiGzDecoder::new(&*bytes).take(most as u64 + 1).read_to_end(&mut out);
+
+    let mut out = Vec::new();
+    let unpacked = MultiGzDecoder::new(&*bytes).take(MAX_FILE_BYTES as u64 + 1).read_to_end(&mut out);
     match unpacked {
-        // A packed file can be cut, too.
         Err(error) if out.is_empty() => return Err(format!("{file}: {error}")),
         Err(error) => note(format!("{file} is damaged: {error}. Only its beginning is checked")),
         Ok(_) => note(format!("{file} was unpacked")),
     }
-    if out.len() > most {
-        return Err(format!("{file}: longer than {} KiB when it is unpacked, the most that is read", most / 1024));
+
+    if out.len() > MAX_FILE_BYTES {
+        return Err(format!(
+            "{file}: longer than {} KiB when it is unpacked, the most that is read",
+            MAX_FILE_BYTES / 1024
+        ));
     }
     Ok(out)
 }
