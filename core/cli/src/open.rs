@@ -26,34 +26,33 @@ pub struct Open {
 impl Open {
     /// Serves the page until the user ends the program.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let recording = self.file.as_deref().filter(|file| is_recording(file));
-        let element = recording.map(drop_element).transpose()?;
-        let link = match &self.file {
-            Some(file) if element.is_none() => OpenDocument::read(file)?.link()?,
-            _ => String::new(),
+        let (link, page) = match &self.file {
+            Some(file) if is_recording(file) => {
+                let element = drop_element(file)?;
+                (String::new(), with_element(&self.page.read()?, &element)?)
+            }
+            Some(file) => (OpenDocument::read(file)?.link()?, self.page.read()?),
+            None => (String::new(), self.page.read()?),
         };
-        let page = self.page.read()?;
-        let page = match element {
-            Some(element) => with_element(&page, &element)?,
-            None => page,
-        };
-        let answer = |request: &Request| (request.what == "GET /").then(|| ("text/html", page.clone()));
-        self.page.serve(&link, out, &answer)
+
+        let handler = |request: &Request| (request.route == "GET /").then(|| ("text/html", page.clone()));
+        self.page.serve(&link, out, &handler)
     }
 }
 
-/// Returns true for the name of a recording.
 fn is_recording(file: &str) -> bool {
-    std::path::Path::new(file).extension().is_some_and(|ending| ending.eq_ignore_ascii_case("jsonl"))
+    std::path::Path::new(file).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("jsonl"))
 }
 
 /// Returns an element that drops a recording on the page, as a user does with a file.
 fn drop_element(file: &str) -> Result<String, String> {
     let text = read_text(file, foreign_traces::MOST_BYTES)?;
     foreign_traces::check(&text, None).map_err(|error| match error.line {
+        // Line 0 stands for the whole log. Any other error starts with its line number.
         0 => format!("{file}: {error}"),
         _ => format!("{file}:{error}"),
     })?;
+
     let name = file_name(file);
     let data = json!({"name": name, "text": text}).to_string().replace('&', "&amp;").replace('\'', "&#39;");
     Ok(format!("<script data-dropped='{data}'>{DROP}</script>"))

@@ -1,7 +1,13 @@
 //! `raftlab play`: the page, whose servers run the user's program.
 //!
-//! The page sends the text of its run. The command plays this text with the program, and returns the answers. Nothing else
-//! is kept between two requests.
+//! The page sends the text of its run. The command plays this text with the program, and returns a recording, so no
+//! run is kept between two requests.
+//!
+//! | Request | Response |
+//! |---|---|
+//! | `GET /` | the page, with a random key that all other requests need |
+//! | `POST /run?MICROSECONDS` | the recording of the scenario in the body up to this time, or an error message |
+//! | `GET /changed?FINGERPRINT` | the fingerprint of the program's files, once it differs or after a while |
 
 mod watch;
 
@@ -22,15 +28,15 @@ use raft_sim_suite::{Played, What, refused};
 use crate::input::load;
 use crate::outcome::Outcome;
 use crate::output::Output;
-use crate::page::{Answer, PageOptions, Request, with_element};
+use crate::page::{PageOptions, Request, Response, with_element};
 use crate::suite::{Program, play_until, recording_for_page};
 use watch::Files;
 
-/// The field of a request that only the page of this command knows. A page of another site cannot send it.
-const KEY: &str = "x-raftlab";
+/// The header with the key. Only the page of this command knows the key, so a page of another site cannot send it.
+const KEY_HEADER: &str = "x-raftlab";
 
 /// The answer to a browser that another site has sent here.
-const ELSEWHERE: &str = "raftlab play opens only at the URL that it printed. Paste that URL into a new tab.";
+const OTHER_SITE_MESSAGE: &str = "raftlab play opens only at the URL that it printed. Paste that URL into a new tab.";
 
 /// See your own Raft on the page
 ///
@@ -49,67 +55,88 @@ pub struct Play {
 impl Play {
     /// Serves the page until the user ends the program.
     pub fn run(mut self, out: &mut Output) -> Outcome {
-        let labelled = match &self.file {
-            Some(file) => {
-                let labelled = load(file)?.labelled;
-                if let Some(refusal) = refused(&labelled.scenario) {
-                    return Err(format!("{file}: {}", refusal.reason).into());
-                }
-                labelled
-            }
-            None => Labelled::plain(Scenario {
-                title: self.program.name(),
-                servers: Scenario::first_servers(3),
-                ..Scenario::default()
-            }),
-        };
+        let labelled = self.first_scenario()?;
         self.program.build()?;
-        // A program that cannot start is a mistake of the command line.
+
+        // A program that cannot start fails the command here, before a page opens.
         let played = play_until(&self.program, &labelled.scenario, &mut Until(Time::ZERO))?.played;
         let view = if self.program.lab.is_some() { view_of_failure(&played) } else { View::default() };
+
         let key = format!("{:016x}{:016x}", random(), random());
-        let first = format(&labelled.scenario);
-        let link = Route { view, ..Place::of_run(&labelled).into() };
-        let element = format!("<script data-play=\"{key}\" data-scenario=\"{link}\"></script>");
-        let page = with_element(&self.page.read()?, &element)?;
-        // The page may ask this command, and nobody else.
-        let page = String::from_utf8_lossy(&page).replace("connect-src ", "connect-src 'self' ").into_bytes();
+        let page = self.prepare_page(&key, &Route { view, ..Place::of_run(&labelled).into() })?;
         let files = match &self.program.lab {
             Some(lab) => Files::in_folders(lab.folders.clone()),
             None => Files::of(&self.program.command, Path::new(".")),
         };
-        // One run at a time: a run uses all processes of a cluster.
-        let turn = Mutex::new(WatchedProgram { program: self.program, built: None });
-        let answer = |request: &Request| -> Answer {
-            if is_of_another_site(request) {
-                return (request.what == "GET /").then(|| ("text/plain", ELSEWHERE.into()));
-            }
-            if request.what == "GET /" {
-                return Some(("text/html", page.clone()));
-            }
-            if request.field(KEY) != Some(&key) {
-                return None;
-            }
-            match &*request.what {
-                "POST /run" => {
-                    // The page of an earlier version, which `--page` can name, starts without a text.
-                    let text = if request.body.is_empty() { &first } else { &request.body };
-                    let until = Time(request.query.parse().ok()?);
-                    let mut watched = turn.lock().unwrap_or_else(PoisonError::into_inner);
-                    let run = parse(text).map_err(|mistake| mistake.to_string());
-                    let run = run
-                        .and_then(|parsed| play_until(watched.current(&files)?, &parsed.scenario, &mut Until(until)));
-                    Some((
-                        "text/plain",
-                        run.map_or_else(|mistake| mistake, |run| recording_for_page(&watched.program, &run))
-                            .into_bytes(),
-                    ))
-                }
-                "GET /changed" => Some(("text/plain", files.changed(&request.query).into_bytes())),
-                _ => None,
-            }
+        let program = Mutex::new(WatchedProgram { program: self.program, built: None });
+
+        let backend = Backend { page, key, first_scenario: format(&labelled.scenario), files, program };
+        self.page.serve("", out, &|request| backend.respond(request))
+    }
+
+    fn first_scenario(&self) -> Result<Labelled, String> {
+        let Some(file) = &self.file else {
+            let servers = Scenario::first_servers(3);
+            return Ok(Labelled::plain(Scenario { title: self.program.name(), servers, ..Scenario::default() }));
         };
-        self.page.serve("", out, &answer)
+
+        let labelled = load(file)?.labelled;
+        match refused(&labelled.scenario) {
+            Some(refusal) => Err(format!("{file}: {}", refusal.reason)),
+            None => Ok(labelled),
+        }
+    }
+
+    /// Returns the page with the key and the first scenario in it.
+    fn prepare_page(&self, key: &str, link: &Route) -> Result<Vec<u8>, String> {
+        let element = format!("<script data-play=\"{key}\" data-scenario=\"{link}\"></script>");
+        let page = with_element(&self.page.read()?, &element)?;
+        // The content security policy must allow requests to this command.
+        Ok(String::from_utf8_lossy(&page).replace("connect-src ", "connect-src 'self' ").into_bytes())
+    }
+}
+
+/// The state that all requests share.
+struct Backend {
+    page: Vec<u8>,
+    key: String,
+    first_scenario: String,
+    files: Files,
+    /// The lock allows one run at a time, because a run uses all processes of a cluster.
+    program: Mutex<WatchedProgram>,
+}
+
+impl Backend {
+    fn respond(&self, request: &Request) -> Response {
+        if is_of_another_site(request) {
+            return (request.route == "GET /").then(|| ("text/plain", OTHER_SITE_MESSAGE.into()));
+        }
+        if request.route == "GET /" {
+            return Some(("text/html", self.page.clone()));
+        }
+        if request.header(KEY_HEADER) != Some(&self.key) {
+            return None;
+        }
+
+        let text = match &*request.route {
+            "POST /run" => {
+                // The page of an earlier version, which `--page` can name, starts without a text.
+                let scenario = if request.body.is_empty() { &self.first_scenario } else { &request.body };
+                let until = Time(request.query.parse().ok()?);
+                self.record(scenario, until).unwrap_or_else(|error| error)
+            }
+            "GET /changed" => self.files.wait_for_change(&request.query),
+            _ => return None,
+        };
+        Some(("text/plain", text.into_bytes()))
+    }
+
+    fn record(&self, scenario: &str, until: Time) -> Result<String, String> {
+        let mut watched = self.program.lock().unwrap_or_else(PoisonError::into_inner);
+        let parsed = parse(scenario).map_err(|mistake| mistake.to_string())?;
+        let program = watched.rebuild_if_changed(&self.files)?;
+        let run = play_until(program, &parsed.scenario, &mut Until(until))?;
+        Ok(recording_for_page(program, &run))
     }
 }
 
@@ -118,28 +145,29 @@ fn view_of_failure(played: &Played) -> View {
     let Some(problem) = played.problem.as_ref().filter(|problem| !problem.is_of_scenario()) else {
         return View::default();
     };
-    let last = played.records.iter().rev().find_map(|record| match record.what {
+
+    let last_server = played.records.iter().rev().find_map(|record| match record.what {
         What::Step { server, .. } => Some(server),
         _ => None,
     });
     // A missed expectation is not the fault of the last step.
-    let select = last.filter(|_| !matches!(problem, Problem::Expected { .. }));
+    let select = if matches!(problem, Problem::Expected { .. }) { None } else { last_server };
     View { at: Some(played.end), select, ..View::default() }
 }
 
 /// A program that is built again when its files have changed.
 struct WatchedProgram {
     program: Program,
-    /// The state of the files before the last successful build.
+    /// The fingerprint of the files before the last successful build.
     built: Option<String>,
 }
 
 impl WatchedProgram {
-    fn current(&mut self, files: &Files) -> Result<&Program, String> {
-        let state = Some(files.state());
-        if state != self.built {
+    fn rebuild_if_changed(&mut self, files: &Files) -> Result<&Program, String> {
+        let fingerprint = Some(files.fingerprint());
+        if fingerprint != self.built {
             self.program.build()?;
-            self.built = state;
+            self.built = fingerprint;
         }
         Ok(&self.program)
     }
@@ -149,10 +177,12 @@ fn random() -> u64 {
     RandomState::new().build_hasher().finish()
 }
 
-/// Returns true if another site sent a request. It must not get the page with the key: under its own name, which it can
-/// point to this machine, it could read the page, and in a frame or a window it could send commands to the page.
+/// Returns true if another site sent a request. Such a site must not get the page with the key:
+///
+/// - It can point its own name to this machine (DNS rebinding) and read the page. `Host` shows this.
+/// - It can open the page in an iframe or a window and send commands to it. `Sec-Fetch-Site` shows this.
 fn is_of_another_site(request: &Request) -> bool {
-    let host = request.field("host").and_then(|host| host.split(':').next());
+    let host = request.header("host").and_then(|host| host.split(':').next());
     !matches!(host, Some("127.0.0.1" | "localhost"))
-        || matches!(request.field("sec-fetch-site"), Some("cross-site" | "same-site"))
+        || matches!(request.header("sec-fetch-site"), Some("cross-site" | "same-site"))
 }

@@ -3,14 +3,16 @@
 use std::path::Path;
 use std::{env, fs};
 
-/// The command for a program that was built in a copy of the repository.
+/// The command for a program that was built in a clone.
 const BUILD: &str = "cargo build --release --package raftlab";
 
 /// Returns the message for this program. `build.rs` names the reason.
 pub fn message() -> String {
     let program = env::current_exe().unwrap_or_default();
-    let again = program.ancestors().nth(2).and_then(install_command);
-    explain(env!("RAFTLAB_NO_PAGE"), option_env!("RUSTUP_TOOLCHAIN"), again.as_deref().unwrap_or(BUILD))
+    // `cargo install` puts the program at `ROOT/bin/raftlab`.
+    let install_root = program.ancestors().nth(2);
+    let reinstall = install_root.and_then(install_command);
+    explain(env!("RAFTLAB_NO_PAGE"), option_env!("RUSTUP_TOOLCHAIN"), reinstall.as_deref().unwrap_or(BUILD))
 }
 
 /// Returns the message for a reason. `again` is the command that builds this program as a release.
@@ -25,6 +27,7 @@ fn explain(reason: &str, toolchain: Option<&str>, again: &str) -> String {
         "unwanted" => {
             format!("RAFTLAB_PAGE was `none` or empty\nto get the page, remove this variable and type\n  {again}")
         }
+        // The only other reason is "package".
         _ => "its package has none\n`cargo xtask packages` writes a package with the page".into(),
     };
     format!("this raftlab contains no page: {why}\nif you have the file raft-playground.html, name it with --page")
@@ -33,27 +36,31 @@ fn explain(reason: &str, toolchain: Option<&str>, again: &str) -> String {
 /// Returns the command that installs `raftlab` again, if `cargo install` has put it below this folder.
 fn install_command(root: &Path) -> Option<String> {
     let source = source_in(&fs::read_to_string(root.join(".crates.toml")).ok()?)?;
-    let usual = env::var_os("CARGO_HOME").map(Into::into).or_else(|| Some(env::home_dir()?.join(".cargo")));
-    let is_usual = usual.is_some_and(|usual| usual.canonicalize().ok() == root.canonicalize().ok());
-    let root = if is_usual { String::new() } else { format!(" --root {}", quoted(&root.to_string_lossy())) };
+
+    let cargo_home = env::var_os("CARGO_HOME").map(Into::into).or_else(|| Some(env::home_dir()?.join(".cargo")));
+    let is_cargo_home = cargo_home.is_some_and(|cargo_home| cargo_home.canonicalize().ok() == root.canonicalize().ok());
+    let root = if is_cargo_home { String::new() } else { format!(" --root {}", quoted(&root.to_string_lossy())) };
     Some(format!("cargo install --locked --force{root} {source}"))
 }
 
 /// Returns the options of `cargo install` that name the source of `raftlab` in cargo's list of installed packages.
 fn source_in(list: &str) -> Option<String> {
+    // For example: "raftlab 0.1.0 (git+https://example.org/raft?tag=v1#9cbdee1)" = ["raftlab"]
     let line = list.lines().find(|line| line.starts_with("\"raftlab "))?;
-    let source = line.split_once(" (")?.1.rsplit_once(")\"")?.0;
+    let (_, rest) = line.split_once(" (")?;
+    let (source, _) = rest.rsplit_once(")\"")?;
     if source.starts_with("path+") {
         return Some(format!("--path {}", quoted(env!("CARGO_MANIFEST_DIR"))));
     }
-    let address = source.strip_prefix("git+")?.rsplit_once('#')?.0;
+
+    let (url, _commit) = source.strip_prefix("git+")?.rsplit_once('#')?;
     // The query is `branch=…`, `tag=…` or `rev=…`.
-    let (address, query) = address.split_once('?').unwrap_or((address, ""));
+    let (url, query) = url.split_once('?').unwrap_or((url, ""));
     let reference = query.split_once('=').map(|(kind, name)| format!(" --{kind} {}", name.replace("%2F", "/")));
-    Some(format!("--git {}{} raftlab", quoted(address), reference.unwrap_or_default()))
+    Some(format!("--git {}{} raftlab", quoted(url), reference.unwrap_or_default()))
 }
 
-/// Returns a path or an address as one word of a command line.
+/// Returns a path or a URL as one word of a command line.
 fn quoted(word: &str) -> String {
     if word.contains(char::is_whitespace) { format!("\"{word}\"") } else { word.into() }
 }

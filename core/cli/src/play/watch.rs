@@ -1,4 +1,4 @@
-//! The files of a program, and the wait for a change of them.
+//! Finds the files of a program, and polls them for changes.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -8,16 +8,15 @@ use std::time::{Duration, Instant};
 use std::{fs, thread};
 
 /// The time for which the page waits for a change.
-const WATCH: Duration = Duration::from_secs(20);
+const MAX_WAIT: Duration = Duration::from_secs(20);
 
-/// The time between two looks at the files.
-const LOOK: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The most entries of a folder that are watched, with those below it.
-const MOST_FILES: usize = 500;
+const MAX_FILES: usize = 500;
 
-/// The endings of files that programs, compilers and editors write. A program with a log file must not start itself again.
-const OUTPUT: [&str; 11] = ["bak", "csv", "err", "exe", "json", "jsonl", "lock", "log", "out", "tmp", "txt"];
+/// The extensions of files that programs, compilers and editors write. A program's log file must not cause a restart.
+const OUTPUT_EXTENSIONS: [&str; 11] = ["bak", "csv", "err", "exe", "json", "jsonl", "lock", "log", "out", "tmp", "txt"];
 
 /// The files of a program: those in its command line, and the source files in their folders.
 pub struct Files {
@@ -26,16 +25,17 @@ pub struct Files {
 }
 
 impl Files {
-    /// Finds the files of a command that runs in the folder `here`.
-    pub fn of(command: &[OsString], here: &Path) -> Files {
+    /// Finds the files of a command that runs in the folder `working_dir`.
+    pub fn of(command: &[OsString], working_dir: &Path) -> Files {
         // Windows starts `my-raft.exe` for the word `my-raft`.
-        let program = command.first().map(|word| here.join(word).with_added_extension("exe"));
-        let paths = command.iter().map(|word| here.join(word)).chain(program).filter(|path| path.exists());
+        let program = command.first().map(|word| working_dir.join(word).with_added_extension("exe"));
+        let paths = command.iter().map(|word| working_dir.join(word)).chain(program).filter(|path| path.exists());
         let (named, mut folders): (Vec<PathBuf>, Vec<PathBuf>) = paths.partition(|path| path.is_file());
+
         folders.extend(named.iter().filter(|file| is_source(file)).filter_map(|file| Some(file.parent()?.to_owned())));
         if named.is_empty() {
             // For example `cargo run`.
-            folders.push(here.to_owned());
+            folders.push(working_dir.to_owned());
         }
         Files { named, folders }
     }
@@ -45,38 +45,50 @@ impl Files {
         Files { named: Vec::new(), folders }
     }
 
-    /// Returns the state of the files when it differs from `known`, or after a while.
-    pub fn changed(&self, known: &str) -> String {
-        let began = Instant::now();
+    /// Returns the fingerprint as soon as it differs from `known`, or after [`MAX_WAIT`].
+    pub fn wait_for_change(&self, known: &str) -> String {
+        let started = Instant::now();
         loop {
-            let now = self.state();
-            if now != known || began.elapsed() > WATCH {
-                return now;
+            let current = self.fingerprint();
+            if current != known || started.elapsed() > MAX_WAIT {
+                return current;
             }
-            thread::sleep(LOOK);
+            thread::sleep(POLL_INTERVAL);
         }
     }
 
-    /// Returns a text that changes with the files.
-    pub fn state(&self) -> String {
+    /// Returns a hash of the paths, modification times and sizes of the files.
+    pub fn fingerprint(&self) -> String {
         let files = self.named.iter().cloned().chain(self.folders.iter().flat_map(|folder| sources(folder)));
-        let stamp = |file: PathBuf| fs::metadata(&file).ok().map(|data| (file, (data.modified().ok(), data.len())));
+        let mut versions = BTreeMap::new();
+        for file in files {
+            if let Ok(metadata) = fs::metadata(&file) {
+                versions.insert(file, (metadata.modified().ok(), metadata.len()));
+            }
+        }
+
         let mut hasher = DefaultHasher::new();
-        files.filter_map(stamp).collect::<BTreeMap<_, _>>().hash(&mut hasher);
+        versions.hash(&mut hasher);
         format!("{:x}", hasher.finish())
     }
 }
 
 /// Returns the source files in a folder and below its `src`. Other folders in it can be caches or other projects.
 fn sources(root: &Path) -> Vec<PathBuf> {
-    let (mut folders, mut files, mut left) = (vec![root.to_owned()], Vec::new(), MOST_FILES);
+    let mut files = Vec::new();
+    let mut folders = vec![root.to_owned()];
+    let mut entries_left = MAX_FILES;
     while let Some(folder) = folders.pop() {
-        for path in fs::read_dir(folder).into_iter().flatten().flatten().take(left).map(|entry| entry.path()) {
-            left -= 1;
-            match path.is_dir() {
-                true if path.starts_with(root.join("src")) => folders.push(path),
-                false if is_source(&path) => files.push(path),
-                _ => {}
+        let Ok(entries) = fs::read_dir(folder) else { continue };
+        for entry in entries.flatten().take(entries_left) {
+            entries_left -= 1;
+            let path = entry.path();
+            if path.is_dir() {
+                if path.starts_with(root.join("src")) {
+                    folders.push(path);
+                }
+            } else if is_source(&path) {
+                files.push(path);
             }
         }
     }
@@ -86,7 +98,7 @@ fn sources(root: &Path) -> Vec<PathBuf> {
 fn is_source(file: &Path) -> bool {
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     let is_of_editor = name.starts_with(['.', '#']) || name.ends_with('~');
-    !is_of_editor && name.rsplit_once('.').is_some_and(|(_, ending)| !OUTPUT.contains(&ending))
+    !is_of_editor && name.rsplit_once('.').is_some_and(|(_, extension)| !OUTPUT_EXTENSIONS.contains(&extension))
 }
 
 #[cfg(test)]
@@ -115,9 +127,9 @@ mod tests {
             fs::create_dir_all(file.parent().expect("a folder")).expect("a temporary folder");
             fs::write(&file, "old").expect("a temporary file");
             let files = Files::of(&command.split(' ').map(OsString::from).collect::<Vec<_>>(), &here);
-            let before = files.state();
+            let before = files.fingerprint();
             fs::write(&file, "changed").expect("a temporary file");
-            assert_eq!(files.state() != before, counts, "{command}: {name}");
+            assert_eq!(files.fingerprint() != before, counts, "{command}: {name}");
         }
         fs::remove_dir_all(here).expect("the folder of this test");
     }
