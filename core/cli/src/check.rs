@@ -19,17 +19,16 @@ use raft_sim_explain::narration::{stalls, title};
 use raft_sim_explain::storyboard;
 use raft_sim_explain::verdict::Unexpected;
 use raft_sim_scenario::document::DocumentKind;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Lines, Parsed};
 use serde::Serialize;
 
 use crate::document::OpenDocument;
 use crate::input::Loaded;
-use crate::outcome::Outcome;
+use crate::outcome::{INVALID_INPUT, Outcome, verdict};
 use crate::output::{Output, count};
 
 /// The most events of one scenario. A longer scenario fails.
-pub const MOST_EVENTS: usize = 50_000_000;
+pub const MAX_EVENTS: usize = 50_000_000;
 
 /// Run scenarios and check their expectations
 #[derive(Args)]
@@ -68,6 +67,15 @@ enum FileVerdict {
     Error { errors: Vec<String> },
 }
 
+impl FileVerdict {
+    fn of(run: &Run, failures: Vec<CheckFailure>) -> FileVerdict {
+        if !failures.is_empty() {
+            return FileVerdict::Failed { failures };
+        }
+        FileVerdict::Ok { steps: run.steps_done(), events: run.world().events(), simulated_us: run.world().now().0 }
+    }
+}
+
 /// An expectation that failed, or a safety property that is violated although no line expects it.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -92,34 +100,34 @@ impl Check {
     pub fn run(self, out: &mut Output) -> Outcome {
         let mut files = Vec::new();
         for file in self.files {
-            let (verdict, warnings) = check(&file);
+            let (verdict, warnings) = match check(&file) {
+                Ok(result) => result,
+                Err(errors) => (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new()),
+            };
             let checked = CheckedFile { file, verdict, warnings };
             if !self.json {
                 checked.print(out)?;
             }
             files.push(checked);
         }
-        let count = |fits: fn(&FileVerdict) -> bool| files.iter().filter(|checked| fits(&checked.verdict)).count();
-        let passed = count(|verdict| matches!(verdict, FileVerdict::Ok { .. }));
-        let invalid = count(|verdict| matches!(verdict, FileVerdict::Error { .. }));
+
+        let has_invalid_file = files.iter().any(|file| matches!(file.verdict, FileVerdict::Error { .. }));
+        let passed = files.iter().filter(|file| matches!(file.verdict, FileVerdict::Ok { .. })).count();
         let failed = files.len() - passed;
+
         if self.json {
             writeln!(out, "{}", serde_json::to_string(&CheckReport { passed, failed, files })?)?;
         } else {
             writeln!(out, "{passed} passed, {failed} failed")?;
         }
-        Ok(ExitCode::from(match (invalid, failed) {
-            (0, 0) => 0,
-            (0, _) => 1,
-            _ => 2,
-        }))
+        Ok(if has_invalid_file { ExitCode::from(INVALID_INPUT) } else { verdict(failed == 0) })
     }
 }
 
 impl CheckedFile {
     fn print(&self, out: &mut Output) -> std::io::Result<()> {
         let file = &self.file;
-        let place = |line: &Option<u32>| line.map(|line| format!(":{line}")).unwrap_or_default();
+        let line_suffix = |line: &Option<u32>| line.map(|line| format!(":{line}")).unwrap_or_default();
         match &self.verdict {
             FileVerdict::Ok { steps, events, simulated_us } => {
                 let steps = count(*steps as u64, "step");
@@ -127,26 +135,34 @@ impl CheckedFile {
                 writeln!(out, "ok      {file}: {steps}, {events}, {} simulated", Time(*simulated_us))?;
             }
             FileVerdict::Failed { failures } => {
-                failures.iter().try_for_each(|CheckFailure { line, text, at_us }| {
-                    writeln!(out, "FAILED  {file}{}: {text} (at {})", place(line), Time(*at_us))
-                })?
+                for CheckFailure { line, text, at_us } in failures {
+                    writeln!(out, "FAILED  {file}{}: {text} (at {})", line_suffix(line), Time(*at_us))?;
+                }
             }
-            FileVerdict::Error { errors } => errors.iter().try_for_each(|error| writeln!(out, "ERROR   {error}"))?,
+            FileVerdict::Error { errors } => {
+                for error in errors {
+                    writeln!(out, "ERROR   {error}")?;
+                }
+            }
         }
-        let mut warnings = self.warnings.iter();
-        warnings.try_for_each(|Warning { line, text }| writeln!(out, "warning {file}{}: {text}", place(line)))
+
+        for Warning { line, text } in &self.warnings {
+            writeln!(out, "warning {file}{}: {text}", line_suffix(line))?;
+        }
+        Ok(())
     }
 }
 
-fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
-    let checked = OpenDocument::read(file).and_then(|open| match open.document.kind() {
-        DocumentKind::Level => Ok((check_level(&open.game()?), Vec::new())),
-        DocumentKind::Lesson => Ok(check_lesson(&open.unchecked_lesson()?)),
-        _ if let Some(variant) = &open.variant => Ok(check_variant(variant)),
-        _ => Loaded::of_scenario(&open).map(|loaded| check_scenario(&open, loaded)),
-    });
-    checked.unwrap_or_else(|errors| {
-        (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new())
+fn check(file: &str) -> Result<(FileVerdict, Vec<Warning>), String> {
+    let open = OpenDocument::read(file)?;
+    Ok(match open.document.kind() {
+        DocumentKind::Level => (check_level(&open.game()?), Vec::new()),
+        DocumentKind::Lesson => {
+            let script = open.unchecked_lesson()?;
+            (check_lesson(&script), stops_without_claims(&script))
+        }
+        _ if let Some(variant) = &open.variant => check_variant(variant),
+        _ => check_scenario(&open, &Loaded::of_scenario(&open)?),
     })
 }
 
@@ -159,31 +175,30 @@ pub fn warnings_of_text(open: &OpenDocument, loaded: &Loaded) -> Vec<Warning> {
     warnings
 }
 
-fn check_scenario(open: &OpenDocument, loaded: Loaded) -> (FileVerdict, Vec<Warning>) {
-    let mut warnings = warnings_of_text(open, &loaded);
-    let (run, is_over) = Run::played(loaded.scenario(), MOST_EVENTS);
-    let lines = loaded.lines;
-    let (world, mut failures) = (run.world(), failures(&run, &lines));
-    failures.extend(unmet_choices(&loaded.labelled, &lines));
-    if !is_over {
-        let text = format!("not at its last step after {MOST_EVENTS} events");
-        failures.push(CheckFailure { line: None, text, at_us: world.now().0 });
+fn check_scenario(open: &OpenDocument, loaded: &Loaded) -> (FileVerdict, Vec<Warning>) {
+    let mut warnings = warnings_of_text(open, loaded);
+    let (run, is_over) = Run::played(loaded.scenario(), MAX_EVENTS);
+    warnings.extend(warnings_of_run(&run, &loaded.lines));
+
+    let mut failures = failures_of_run(&run, &loaded.lines);
+    // These are the lines `point messages` that find no message.
+    for failure in storyboard::unmet_choices(&loaded.labelled) {
+        failures.push(on_its_line(&failure, &loaded.lines));
     }
-    let verdict = if failures.is_empty() {
-        FileVerdict::Ok { steps: run.steps_done(), events: world.events(), simulated_us: world.now().0 }
-    } else {
-        FileVerdict::Failed { failures }
-    };
-    warnings.extend(warnings_of(&run, &lines));
-    (verdict, warnings)
+    if !is_over {
+        let text = format!("not at its last step after {MAX_EVENTS} events");
+        failures.push(CheckFailure { line: None, text, at_us: run.world().now().0 });
+    }
+    (FileVerdict::of(&run, failures), warnings)
 }
 
 /// Checks the safety of a library story with another seed or size. The violation that it is about is no failure.
 fn check_variant(variant: &Variant) -> (FileVerdict, Vec<Warning>) {
-    let (run, _) = Run::played(variant.scenario.clone(), MOST_EVENTS);
+    let (run, _) = Run::played(variant.scenario.clone(), MAX_EVENTS);
     let text =
         format!("only safety is checked: the expectations of '#demo={}' need its own seed and size", variant.name);
     let mut warnings = vec![Warning { line: None, text }];
+
     let mut failures = Vec::new();
     for Unexpected { property, at, facts } in run.unexpected_violations() {
         let title = title(property);
@@ -193,11 +208,7 @@ fn check_variant(variant: &Variant) -> (FileVerdict, Vec<Warning>) {
             failures.push(CheckFailure { line: None, text: format!("{title} is violated: {facts}"), at_us: at.0 });
         }
     }
-    if !failures.is_empty() {
-        return (FileVerdict::Failed { failures }, warnings);
-    }
-    let world = run.world();
-    (FileVerdict::Ok { steps: run.steps_done(), events: world.events(), simulated_us: world.now().0 }, warnings)
+    (FileVerdict::of(&run, failures), warnings)
 }
 
 fn check_level(game: &Game) -> FileVerdict {
@@ -206,65 +217,70 @@ fn check_level(game: &Game) -> FileVerdict {
             "the goal \"a saved write is lost\" needs a write: add \"card write x=1\", or write in a step".into();
         return FileVerdict::Failed { failures: vec![CheckFailure { line: None, text, at_us: 0 }] };
     }
-    let (run, _) = Run::played(game.scenario(), MOST_EVENTS);
+
+    let (run, _) = Run::played(game.scenario(), MAX_EVENTS);
     FileVerdict::Ok { steps: run.steps_done(), events: run.world().events(), simulated_us: 0 }
 }
 
 /// Checks the claims of each run of a lesson. Its violations are its subject, so they are no failures.
-fn check_lesson(script: &LessonScript) -> (FileVerdict, Vec<Warning>) {
+fn check_lesson(script: &LessonScript) -> FileVerdict {
     let failure = |(at, claim): &(Time, LineMistake)| CheckFailure {
         line: Some(claim.line),
         text: claim.text.to_string(),
         at_us: at.0,
     };
     let failures: Vec<_> = script.false_claims().iter().map(failure).collect();
-    let of_detours = script.detours().flat_map(|(_, detour)| detour.stops());
-    let unchecked = script.stops().iter().chain(of_detours).filter(|stop| stop.claims == 0);
-    let warning =
-        |line| Warning { line: Some(line), text: "this stop has no claim: add an \"expect\" to its step".into() };
-    let warnings = unchecked.map(|stop| stop.line).collect::<BTreeSet<_>>().into_iter().map(warning).collect();
-    let Some(last) = script.stops().last().filter(|_| failures.is_empty()) else {
-        return (FileVerdict::Failed { failures }, warnings);
-    };
-    let (run, _) = Run::played(last.run.scenario().clone(), MOST_EVENTS);
-    (
-        FileVerdict::Ok { steps: run.steps_done(), events: run.world().events(), simulated_us: run.world().now().0 },
-        warnings,
-    )
+
+    match script.stops().last() {
+        Some(last) if failures.is_empty() => {
+            let (run, _) = Run::played(last.run.scenario().clone(), MAX_EVENTS);
+            FileVerdict::of(&run, failures)
+        }
+        _ => FileVerdict::Failed { failures },
+    }
+}
+
+fn stops_without_claims(script: &LessonScript) -> Vec<Warning> {
+    let detour_stops = script.detours().flat_map(|(_, detour)| detour.stops());
+    let stops = script.stops().iter().chain(detour_stops);
+    let lines: BTreeSet<u32> = stops.filter(|stop| stop.claims == 0).map(|stop| stop.line).collect();
+
+    let text = "this stop has no claim: add an \"expect\" to its step";
+    lines.into_iter().map(|line| Warning { line: Some(line), text: text.into() }).collect()
 }
 
 /// Warns of lines such as `stop S1`. They show a text to the reader, and many people expect that they stop a server.
-fn texts_that_name_servers(parsed: &Parsed) -> impl Iterator<Item = Warning> {
-    let is_server = |word: &str| {
-        let number = word.strip_prefix(['S', 's']);
-        matches!(word, "leader" | "follower") || number.is_some_and(|number| number.parse::<u32>().is_ok())
-    };
-    let all = parsed.scenario.steps.iter().enumerate();
-    let all =
-        all.flat_map(|(step, of)| of.actions.iter().enumerate().map(move |(place, action)| (step, place, action)));
-    all.filter_map(move |(step, place, action)| {
-        let Action::Stop(text) = action else { return None };
-        let names_servers = !text.is_empty() && text.split(' ').all(is_server);
-        names_servers.then(|| Warning {
-            line: Some(parsed.lines.action(step, place)),
-            text: format!("\"stop {text}\" only shows the text \"{text}\": write \"crash {text}\" to stop the server"),
-        })
-    })
+fn texts_that_name_servers(parsed: &Parsed) -> Vec<Warning> {
+    let mut warnings = Vec::new();
+    for (step_index, step) in parsed.scenario.steps.iter().enumerate() {
+        for (action_index, action) in step.actions.iter().enumerate() {
+            if let Action::Stop(text) = action
+                && text.split(' ').all(names_server)
+            {
+                let text = format!(
+                    "\"stop {text}\" only shows the text \"{text}\": write \"crash {text}\" to stop the server"
+                );
+                warnings.push(Warning { line: Some(parsed.lines.action(step_index, action_index)), text });
+            }
+        }
+    }
+    warnings
 }
 
-fn failures(run: &Run, lines: &Lines) -> Vec<CheckFailure> {
-    let expected = run.failures().iter().map(|failure| on_its_line(failure, lines));
+fn names_server(word: &str) -> bool {
+    let number = word.strip_prefix(['S', 's']);
+    matches!(word, "leader" | "follower") || number.is_some_and(|number| number.parse::<u32>().is_ok())
+}
+
+fn failures_of_run(run: &Run, lines: &Lines) -> Vec<CheckFailure> {
+    let failed_steps = run.failures().iter().map(|failure| on_its_line(failure, lines));
     let violations = run.unexpected_violations().into_iter().map(|Unexpected { property, at, facts }| {
-        let (title, name) = (title(property), property.name());
+        let title = title(property);
+        let name = property.name();
         let text = format!("{title} is violated: {facts} If the scenario is about this, add: expect violated {name}");
         CheckFailure { line: None, text, at_us: at.0 }
     });
-    expected.chain(violations).collect()
-}
-
-/// Returns the lines `point messages` that find no message.
-fn unmet_choices(story: &Labelled, lines: &Lines) -> Vec<CheckFailure> {
-    storyboard::unmet_choices(story).iter().map(|failure| on_its_line(failure, lines)).collect()
+    failed_steps.chain(violations).collect()
 }
 
 fn on_its_line(failure: &Failure, lines: &Lines) -> CheckFailure {
@@ -272,16 +288,22 @@ fn on_its_line(failure: &Failure, lines: &Lines) -> CheckFailure {
     CheckFailure { line: Some(line), text: failure.what.clone(), at_us: failure.at.0 }
 }
 
-fn warnings_of(run: &Run, lines: &Lines) -> Vec<Warning> {
-    let late = run.late().iter().map(|Late { step, due, at }| Warning {
-        line: Some(lines.trigger(*step)),
-        text: format!("the step at {due} happens at {at}: the step before it took longer"),
-    });
-    let unstable = run.world().unstable();
-    let unstable = unstable.map(|cause| Warning { line: None, text: stalls::unstable(&cause).into() });
-    let load = run.world().refused_load();
-    let load = load.map(|(id, entries)| Warning { line: None, text: stalls::refuses_load(id, entries).into() });
-    let full = run.world().full_since();
-    let full = full.map(|_| Warning { line: None, text: stalls::drops_surplus().into() });
-    late.chain(unstable).chain(load).chain(full).collect()
+fn warnings_of_run(run: &Run, lines: &Lines) -> Vec<Warning> {
+    let mut warnings = Vec::new();
+    for Late { step, due, at } in run.late() {
+        let text = format!("the step at {due} happens at {at}: the step before it took longer");
+        warnings.push(Warning { line: Some(lines.trigger(*step)), text });
+    }
+
+    let world = run.world();
+    if let Some(cause) = world.unstable() {
+        warnings.push(Warning { line: None, text: stalls::unstable(&cause).into() });
+    }
+    if let Some((server, entries)) = world.refused_load() {
+        warnings.push(Warning { line: None, text: stalls::refuses_load(server, entries).into() });
+    }
+    if world.full_since().is_some() {
+        warnings.push(Warning { line: None, text: stalls::drops_surplus().into() });
+    }
+    warnings
 }

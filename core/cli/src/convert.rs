@@ -9,13 +9,13 @@ use raft_core::Time;
 use raft_sim_engine::timeline::Timeline;
 
 use crate::arguments::time;
-use crate::check::MOST_EVENTS;
+use crate::check::MAX_EVENTS;
 use crate::input::Input;
 use crate::outcome::Outcome;
 use crate::output::{Output, note};
 
-/// The address at which `cargo xtask serve` shows the page.
-pub const LOCAL: &str = "http://127.0.0.1:8080/";
+/// The URL at which `cargo xtask serve` shows the page.
+pub const LOCAL_URL: &str = "http://127.0.0.1:8080/";
 
 /// Format a scenario, a lesson or a level
 #[derive(Args)]
@@ -61,40 +61,45 @@ impl Link {
         if let Some(at) = self.at {
             open.move_to(at)?;
         }
-        if let (Some(at), None, Some((parsed, _))) = (open.view.at, open.view.event, open.document.labelled()) {
+
+        if let Some(at) = open.view.at
+            && open.view.event.is_none()
+            && let Some((parsed, _)) = open.document.labelled()
+        {
             let mut timeline = Timeline::new(parsed.scenario);
-            if !timeline.approach(at, MOST_EVENTS) {
-                return Err(format!("--at {at}: the run is there only after {MOST_EVENTS} events").into());
+            if !timeline.approach(at, MAX_EVENTS) {
+                return Err(format!("--at {at}: the run is there only after {MAX_EVENTS} events").into());
             }
             open.view.digest = Some(timeline.run().world().digest());
         }
-        let link = self.url.map(base).transpose()?.unwrap_or_default() + &open.link()?;
-        writeln!(out, "{link}")?;
+
+        let base = self.url.map(base_url).transpose()?.unwrap_or_default();
+        writeln!(out, "{base}{}", open.link()?)?;
         Ok(ExitCode::SUCCESS)
     }
 }
 
-/// Returns the address of the playground, for the value of `--url`.
-pub fn base(given: String) -> Result<String, String> {
-    Ok(known_address(given)?.unwrap_or_else(|| {
-        note(format!("{LOCAL} opens on this machine only: write --url=https://… for your own playground"));
-        LOCAL.to_owned()
-    }))
+/// Returns the [`configured_url`], or else the local one with a note.
+pub fn base_url(given: String) -> Result<String, String> {
+    if let Some(url) = configured_url(given)? {
+        return Ok(url);
+    }
+    note(format!("{LOCAL_URL} opens on this machine only: write --url=https://… for your own playground"));
+    Ok(LOCAL_URL.to_owned())
 }
 
-/// Returns the address of `--url`, of the environment or of the build.
-pub fn known_address(given: String) -> Result<Option<String>, String> {
-    // A release has the address of its playground from the build.
-    let built = || option_env!("PLAYGROUND_URL").map(String::from);
-    let is_set = |address: &String| !address.is_empty();
-    let set = || env::var("PLAYGROUND_URL").ok().filter(is_set).or_else(built).filter(is_set);
-    let address = if given.is_empty() { set() } else { Some(given) };
-    let Some(address) = address else { return Ok(None) };
-    if ["https://", "http://", "file://"].iter().any(|scheme| address.starts_with(scheme)) {
-        Ok(address.split('#').next().map(String::from))
-    } else {
-        Err(format!("--url {address}: write the full URL, for example https://example.org/raft/"))
+/// Returns the URL of the playground without a fragment. `given` is the value of `--url`, and may be empty.
+pub fn configured_url(given: String) -> Result<Option<String>, String> {
+    let from_environment = env::var("PLAYGROUND_URL").unwrap_or_default();
+    let from_build = option_env!("PLAYGROUND_URL").unwrap_or_default().to_owned();
+    let Some(url) = [given, from_environment, from_build].into_iter().find(|url| !url.is_empty()) else {
+        return Ok(None);
+    };
+
+    if !["https://", "http://", "file://"].iter().any(|scheme| url.starts_with(scheme)) {
+        return Err(format!("--url {url}: write the full URL, for example https://example.org/raft/"));
     }
+    Ok(url.split('#').next().map(String::from))
 }
 
 impl Text {

@@ -1,4 +1,7 @@
 //! A scenario, a lesson or a level from a file, a picture, a link or standard input. No input is trusted.
+//!
+//! A link can have parameters besides its document. `&stop`, `&try` (a detour of a lesson) and the moves of a level
+//! choose a moment. `&seed` and `&servers` change the run, and are applied to the document as it is read.
 
 use std::path::Path;
 
@@ -28,10 +31,11 @@ pub struct OpenDocument {
     pub document: Document,
     /// The moment of a scenario.
     pub view: View,
-    /// The start of its errors: the name of its file, or "link".
+    /// The prefix of its errors: the name of its file, or "link".
     pub name: String,
-    /// The story of the library that its link has turned into a plain run.
+    /// Set if `&seed` or `&servers` has turned a story of the library into a run without captions and expectations.
     pub variant: Option<Variant>,
+    // The parameters of the link, as it has them. They are checked only when they are used.
     detour: Option<String>,
     stop: Option<String>,
     moves: Option<String>,
@@ -43,7 +47,7 @@ pub fn is_link(argument: &str) -> bool {
 }
 
 impl OpenDocument {
-    /// Reads what an argument names. The error has a line for each mistake: its place, the text and a correction.
+    /// Reads what an argument names. The error has a line for each mistake: its position, the text and a correction.
     pub fn read(file: &str) -> Result<OpenDocument, String> {
         let link = if is_link(file) {
             file.to_owned()
@@ -52,7 +56,7 @@ impl OpenDocument {
                 format!("{file}: the picture contains no link: only a picture that the playground has saved does")
             })?
         } else {
-            let text = read_text(file, 2 * MAX_BYTES).map_err(|error| error + &shipped(file))?;
+            let text = read_text(file, 2 * MAX_BYTES).map_err(|error| error + &library_hint(file))?;
             match only_link(&text) {
                 Some(link) => link,
                 None if text.split_whitespace().count() == 1 && Route::is_link(&text) => text,
@@ -64,7 +68,7 @@ impl OpenDocument {
 
     /// Reads the text of a file.
     pub fn of_text(file: &str, text: &str) -> Result<OpenDocument, String> {
-        let document = Document::read(text).map_err(|mistakes| listed(file, &mistakes))?;
+        let document = Document::read(text).map_err(|mistakes| list_mistakes(file, &mistakes))?;
         Ok(OpenDocument {
             document,
             view: View::default(),
@@ -77,45 +81,53 @@ impl OpenDocument {
     }
 
     fn of_link(link: &str) -> Result<OpenDocument, String> {
-        let Route { place, view, detour, mut stop, moves, .. } =
-            Route::parse(link).map_err(|error| error.to_string())?;
-        let mut document = Document::parse(&text_at(place)?)
-            .map_err(|mut mistakes| LinkError::Scenario(mistakes.swap_remove(0)).to_string())?;
+        let Route { place, view, detour, stop, moves, .. } = Route::parse(link).map_err(|error| error.to_string())?;
+        let document = parse_strictly(&text_at(place)?).map_err(|mistake| LinkError::Scenario(mistake).to_string())?;
         if view.compare.is_some() {
             note("the link compares two clusters: this is the run without `&compare`");
         }
-        let mut variant = None;
-        let changes_run = view.seed.is_some() || view.servers.is_some();
-        if changes_run && let Some((parsed, labels)) = document.labelled() {
-            let applied = view.apply(parsed.scenario.clone());
-            let possible = applied.clone().ok().or_else(|| shrink(&parsed.scenario, &view));
-            variant = possible.and_then(|possible| Variant::find(&parsed.scenario, &possible));
-            let scenario = match &variant {
-                Some(variant) => Ok(variant.scenario.clone()),
-                None => applied.map(without_stale_choices),
-            };
-            let changed = scenario.and_then(|scenario| {
-                Document::parse(&labels.format(&scenario)).map_err(|mut mistakes| mistakes.swap_remove(0))
-            });
-            document = changed.map_err(|error| format!("with its `&servers`: {error}"))?;
+
+        let mut open = OpenDocument { document, view, name: "link".into(), variant: None, detour, stop, moves };
+        if view.seed.is_some() || view.servers.is_some() {
+            open.apply_seed_and_servers().map_err(|error| format!("with its `&servers`: {error}"))?;
         }
-        if let Some(Variant { name, is_cut, .. }) = &variant {
+
+        if let Some(Variant { name, is_cut, .. }) = &open.variant {
             note(format!(
                 "with another seed or size, this is a plain run without the captions and expectations of '#demo={name}'"
             ));
             if *is_cut {
                 note("its scenario ends early, before a step that is not possible in this run");
             }
-            if let Some(stop) = stop.take() {
+            if let Some(stop) = open.stop.take() {
                 note(format!("`&stop={stop}` is left out: a plain run has no stops"));
             }
         }
-        Ok(OpenDocument { document, view, name: "link".into(), variant, detour, stop, moves })
+        Ok(open)
+    }
+
+    /// Rewrites a scenario with the link's `&seed` and `&servers`. A lesson or a level stays as it is.
+    fn apply_seed_and_servers(&mut self) -> Result<(), ParseError> {
+        let Some((parsed, labels)) = self.document.labelled() else { return Ok(()) };
+        let original = parsed.scenario;
+        let applied = self.view.apply(original.clone());
+
+        // `apply` refuses to remove a server that an expectation names, but a variant has no expectations.
+        let candidate = applied.clone().ok().or_else(|| shrink(&original, &self.view));
+        self.variant = candidate.and_then(|changed| Variant::find(&original, &changed));
+
+        let scenario = match &self.variant {
+            Some(variant) => variant.scenario.clone(),
+            None => without_stale_choices(applied?),
+        };
+        self.document = parse_strictly(&labels.format(&scenario))?;
+        Ok(())
     }
 
     /// Plays it as a lesson, whose claims may be false.
     pub fn unchecked_lesson(&self) -> Result<LessonScript, String> {
         let script = LessonScript::of(&self.document).map_err(|mistake| self.error(&mistake))?;
+        // Fails if the link names a stop or a detour that the lesson lacks.
         self.stop_in(&script)?;
         Ok(script)
     }
@@ -136,16 +148,19 @@ impl OpenDocument {
 
     /// Returns the stop of a lesson that the link names, or else the last one.
     pub fn stop_in<'a>(&self, script: &'a LessonScript) -> Result<&'a LessonStop, String> {
-        let tried = |name: &String| {
-            let detour = script.detours().find(|(_, detour)| detour.name == *name);
-            detour
-                .map(|(_, it)| (it.script.stops(), it.stops()))
-                .ok_or_else(|| format!("link: `&try={name}`: the lesson has no such detour"))
+        let (stops, default_number) = match &self.detour {
+            None => (script.stops(), script.stops().len()),
+            Some(name) => {
+                let Some((_, detour)) = script.detours().find(|(_, detour)| detour.name == *name) else {
+                    return Err(format!("link: `&try={name}`: the lesson has no such detour"));
+                };
+                // A detour's own stops come first, then those of its control run. The default is the last of its own.
+                (detour.stops(), detour.script.stops().len())
+            }
         };
-        let (own, stops) = self.detour.as_ref().map_or(Ok((script.stops(), script.stops())), tried)?;
+
         let count = stops.len();
-        // A link to a detour is about its own rule, unless it names a stop of the control run.
-        let number = self.stop.as_ref().map_or(Some(own.len()), |stop| stop.parse().ok());
+        let number = self.stop.as_ref().map_or(Some(default_number), |stop| stop.parse().ok());
         number.and_then(|number| stops.get(number.checked_sub(1)?)).ok_or_else(|| {
             format!(
                 "link: `&stop={}`: this lesson has the stops 1 to {count}",
@@ -157,6 +172,7 @@ impl OpenDocument {
     /// Returns the moment of a story that the link shows. A stop becomes the event that ends its step.
     pub fn view_of(&self, story: &Labelled) -> Result<View, String> {
         let Some(stop) = &self.stop else { return Ok(self.view) };
+
         let board = Storyboard::of(story);
         let position = match stop.parse::<usize>() {
             Ok(0) => Some(&board.beginning),
@@ -191,22 +207,28 @@ impl OpenDocument {
         let text = self.document.format();
         let too_long = |error: LinkError| format!("{}: no page could open its link: {error}", self.name);
         // The canonical text can be longer than the written one.
-        Document::parse(&text).map_err(|mut mistakes| too_long(LinkError::Scenario(mistakes.swap_remove(0))))?;
+        parse_strictly(&text).map_err(|mistake| too_long(LinkError::Scenario(mistake)))?;
+
         let route = match self.document.kind() {
             DocumentKind::Lesson => {
+                // The page refuses a lesson with a false claim.
                 self.lesson()?;
                 Route { detour: self.detour.clone(), stop: self.stop.clone(), ..Place::Text(text).into() }
             }
             DocumentKind::Level => Route { moves: self.moves.clone(), ..self.place_of_level(text)?.into() },
             _ => Route {
+                // The document has the seed and the servers already.
                 view: View { seed: None, servers: None, ..self.view },
                 stop: self.stop.clone(),
                 ..Place::Scenario(self.document.first_run().labelled()).into()
             },
         };
-        Some(route.to_string()).filter(|link| link.len() <= MAX_LINK).ok_or_else(|| too_long(LinkError::TooLong))
+
+        let link = route.to_string();
+        if link.len() > MAX_LINK { Err(too_long(LinkError::TooLong)) } else { Ok(link) }
     }
 
+    /// Links to a level of the game by its name, and to any other level by its text.
     fn place_of_level(&self, text: String) -> Result<Place, String> {
         let name = self.game()?.level().name().to_owned();
         match levels::source(&name).map(Document::parse) {
@@ -219,6 +241,11 @@ impl OpenDocument {
     fn error(&self, mistake: &LineMistake) -> String {
         format!("{}:{mistake}", self.name)
     }
+}
+
+/// Parses a document without the repairs of [`Document::read`], and keeps only the first mistake.
+fn parse_strictly(text: &str) -> Result<Document, ParseError> {
+    Document::parse(text).map_err(|mut mistakes| mistakes.swap_remove(0))
 }
 
 /// Returns the text of the document that a link contains or names.
@@ -250,7 +277,7 @@ fn text_at(place: Place) -> Result<String, String> {
     }
 }
 
-fn listed(file: &str, mistakes: &[ParseError]) -> String {
+fn list_mistakes(file: &str, mistakes: &[ParseError]) -> String {
     let mut lines: Vec<_> = mistakes.iter().map(|mistake| format!("{file}:{mistake}")).collect();
     if mistakes.len() == MAX_MISTAKES {
         lines.push(format!("{file}: these are the first {MAX_MISTAKES} mistakes"));
@@ -258,8 +285,8 @@ fn listed(file: &str, mistakes: &[ParseError]) -> String {
     lines.join("\n")
 }
 
-/// Returns advice if a name that is no file is the name of a scenario that comes with the page.
-fn shipped(name: &str) -> String {
+/// Returns a suffix for the error about a missing file, if a scenario of the library has that name.
+fn library_hint(name: &str) -> String {
     match scenarios::find(name) {
         Some(_) if !Path::new(name).exists() => format!("; to use the scenario of this name, write '#demo={name}'"),
         _ => String::new(),

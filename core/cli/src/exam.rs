@@ -7,16 +7,19 @@ use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueEnum, value_parser};
 use raft_sim_classroom::exam_files;
 use raft_sim_classroom::possible_logs::exam::{
-    AnswerField, Edition, ExamPlan, Level, MOST_OWN_QUESTIONS, MOST_QUESTIONS, MOST_STUDENTS, Misconception,
-    OwnQuestion, QuestionKind, SheetQuestion, letter,
+    AnswerField, AnswerSheet, Edition, ExamPlan, Level, MOST_OWN_QUESTIONS, MOST_QUESTIONS, MOST_STUDENTS,
+    Misconception, OwnQuestion, QuestionKind, SheetQuestion, letter,
 };
 use serde_json::{Value, json};
 
-use crate::convert::base;
+use crate::convert::base_url;
 use crate::logs::read_table;
 use crate::outcome::Outcome;
 use crate::output::{Output, note};
 use crate::source::sole_file;
+
+/// The number of the sheet that belongs to no student.
+const COMMON_SHEET: u32 = 0;
 
 /// Write exam questions with a key
 #[derive(Args)]
@@ -77,60 +80,69 @@ impl Exam {
     /// Prints the exam in one format.
     pub fn run(self, out: &mut Output) -> Outcome {
         let exam = self.plan()?;
-        let sheet = exam.sheet(self.sheet.unwrap_or(0));
-        let page = || base(self.url.clone().unwrap_or_default());
-        let numbered = || sheet.questions().into_iter().zip(1..);
-        let text = match (self.class, self.format) {
-            (Some(students), _) => {
-                let links = exam_files::class_links(&exam, students, &page()?);
-                note(format!("grade the answers with: raftlab grade '{}' CLASS-LIST", exam.link()));
-                links
-            }
-            _ if self.json => {
-                let page = page()?;
-                let questions: Vec<Value> =
-                    sheet.questions().iter().map(|question| question_json(question, exam.edition, &page)).collect();
-                let all = json!({ "exam": exam.link(), "sheet": sheet.name(), "rules": sheet.rules(), "questions": questions });
-                format!("{all}\n")
-            }
-            (_, ExamFormat::Text) => {
-                let questions: String = numbered().map(|(question, number)| question_text(number, &question)).collect();
-                format!("Questions about Raft, sheet {}\n\n{}\n{questions}", sheet.name(), sheet.rules())
-            }
-            (_, ExamFormat::TextKey) => {
-                let page = page()?;
-                let answers: String = numbered().map(|(question, number)| key_text(number, &question, &page)).collect();
-                format!("Key, sheet {} of {}\n{answers}", sheet.name(), exam.link())
-            }
-            (_, ExamFormat::Sheet) => exam_files::sheet_page(&sheet),
-            (_, ExamFormat::Key) => exam_files::key_page(&exam, &sheet, &page()?),
-            (_, ExamFormat::Moodle) => exam_files::moodle_xml(&sheet, &page()?),
+        let sheet = exam.sheet(self.sheet.unwrap_or(COMMON_SHEET));
+
+        let text = if let Some(students) = self.class {
+            let links = exam_files::class_links(&exam, students, &self.page_url()?);
+            note(format!("grade the answers with: raftlab grade '{}' CLASS-LIST", exam.link()));
+            links
+        } else if self.json {
+            format!("{}\n", sheet_json(&exam, &sheet, &self.page_url()?))
+        } else {
+            self.format_sheet(&exam, &sheet)?
         };
         out.write_all(text.as_bytes())?;
+
         if self.edition.is_none() {
             note("these questions are of edition 1, whose answers can be guessed: add --edition 2 for new ones");
         }
         Ok(ExitCode::SUCCESS)
     }
 
+    fn format_sheet(&self, exam: &ExamPlan, sheet: &AnswerSheet) -> Result<String, String> {
+        let numbered = || sheet.questions().into_iter().zip(1..);
+        Ok(match self.format {
+            ExamFormat::Text => {
+                let questions: String = numbered().map(|(question, number)| question_text(number, &question)).collect();
+                format!("Questions about Raft, sheet {}\n\n{}\n{questions}", sheet.name(), sheet.rules())
+            }
+            ExamFormat::TextKey => {
+                let page = self.page_url()?;
+                let answers: String = numbered().map(|(question, number)| key_text(number, &question, &page)).collect();
+                format!("Key, sheet {} of {}\n{answers}", sheet.name(), exam.link())
+            }
+            ExamFormat::Sheet => exam_files::sheet_page(sheet),
+            ExamFormat::Key => exam_files::key_page(exam, sheet, &self.page_url()?),
+            ExamFormat::Moodle => exam_files::moodle_xml(sheet, &self.page_url()?),
+        })
+    }
+
+    /// Returns the start of links. It can print a note or fail, so only formats with links call it.
+    fn page_url(&self) -> Result<String, String> {
+        base_url(self.url.clone().unwrap_or_default())
+    }
+
+    /// Builds the plan from the text that its link has, such as `2.mixed.medium.30.7`. Edition 1 has no prefix.
     fn plan(&self) -> Result<ExamPlan, String> {
         let Exam { kind, level, questions, seed, own, .. } = self;
-        let edition = match self.edition {
-            Some(2) => "2.",
-            _ if kind == QuestionKind::Rule.name() => {
-                return Err("edition 1 has no --kind rule: add --edition 2".into());
-            }
-            _ if !own.is_empty() => return Err("edition 1 has no --own: add --edition 2".into()),
-            _ => "",
-        };
+        let is_first_edition = self.edition != Some(2);
+        if is_first_edition && kind == QuestionKind::Rule.name() {
+            return Err("edition 1 has no --kind rule: add --edition 2".into());
+        }
+        if is_first_edition && !own.is_empty() {
+            return Err("edition 1 has no --own: add --edition 2".into());
+        }
         if own.len() > MOST_OWN_QUESTIONS {
             return Err(format!("--own is given {} times: use it at most {MOST_OWN_QUESTIONS} times", own.len()));
         }
-        // The instructor's own questions can be the only ones.
+
+        let edition = if is_first_edition { "" } else { "2." };
+        // `read` refuses an exam without questions, but `--questions 0` is valid with `--own`, so it is set afterwards.
         let drawn = if own.is_empty() { *questions } else { (*questions).max(1) };
         let exam = ExamPlan::read(&format!("{edition}{kind}.{level}.{drawn}.{seed}"));
         let mut exam = exam.map_err(|error| format!("--questions: {error}"))?;
         exam.count = *questions;
+
         for text in own {
             exam.own.push(own_question(text).map_err(|error| format!("--own {text:?}: {error}"))?);
         }
@@ -149,25 +161,42 @@ fn own_question(text: &str) -> Result<OwnQuestion, String> {
 }
 
 fn question_text(number: usize, question: &SheetQuestion) -> String {
-    let (mut text, rows, columns) = (format!("\n{number}. {}\n", question.text), question.rows(), question.columns());
-    let width = rows.iter().map(|row| row.name.len() + 1).fold("index ".len(), usize::max);
-    let digits = rows.iter().flat_map(|row| &row.terms).map(|term| term.to_string().len()).fold(1, usize::max);
-    let (cell, before) = (digits + 2, width - 1);
-    if !rows.is_empty() {
-        let indexes: String = (1..=columns).map(|index| format!("{index:>cell$}")).collect();
-        text += &format!("   {:before$}{indexes}\n", "index");
-    }
-    for row in rows {
-        let terms: String = row.terms.iter().map(|term| format!("[{:>digits$}]", term.0)).collect();
-        text += format!("   {:width$}{terms:all$}  {}", row.name, row.facts, all = cell * columns).trim_end();
-        text.push('\n');
-    }
     let boxes = question.field.boxes().into_iter();
-    text + &match question.field {
+    let answer_field: String = match question.field {
         AnswerField::OneOf(_) => boxes.map(|words| format!("   {words}\n")).collect(),
         AnswerField::Index(_) => "   Up to index ____\n".into(),
         _ => boxes.map(|words| format!("   [ ] {words}")).collect::<String>() + "\n",
+    };
+    format!("\n{number}. {}\n{}{answer_field}", question.text, logs_text(question))
+}
+
+/// Draws the logs of a question, if it has any:
+///
+/// ```text
+///    index  1  2  3
+///    S1    [1][1][2]
+///    S2    [1]
+/// ```
+fn logs_text(question: &SheetQuestion) -> String {
+    let rows = question.rows();
+    if rows.is_empty() {
+        return String::new();
     }
+
+    let columns = question.columns();
+    let name_width = rows.iter().map(|row| row.name.len()).fold("index".len(), usize::max);
+    let digits = rows.iter().flat_map(|row| &row.terms).map(|term| term.to_string().len()).fold(1, usize::max);
+    let cell_width = digits + "[]".len();
+    let log_width = cell_width * columns;
+
+    let indexes: String = (1..=columns).map(|index| format!("{index:>cell_width$}")).collect();
+    let mut text = format!("   {:name_width$}{indexes}\n", "index");
+    for row in rows {
+        let terms: String = row.terms.iter().map(|term| format!("[{:>digits$}]", term.0)).collect();
+        text += format!("   {:name_width$} {terms:log_width$}  {}", row.name, row.facts).trim_end();
+        text.push('\n');
+    }
+    text
 }
 
 fn key_text(number: usize, question: &SheetQuestion, page: &str) -> String {
@@ -176,6 +205,7 @@ fn key_text(number: usize, question: &SheetQuestion, page: &str) -> String {
         _ => question.field.words(question.right),
     };
     let mut text = format!("\n{number}. {right}\n   {}\n", question.reason);
+
     for (wrong, mistakes) in &question.wrong {
         let wrong = match question.field {
             AnswerField::OneOf(_) => question.field.words(*wrong),
@@ -188,38 +218,58 @@ fn key_text(number: usize, question: &SheetQuestion, page: &str) -> String {
     text + &format!("   {page}{}\n", question.link())
 }
 
-/// Returns a question. An answer is a letter, a list of servers, or an index.
+fn sheet_json(exam: &ExamPlan, sheet: &AnswerSheet, page: &str) -> Value {
+    let questions: Value =
+        sheet.questions().iter().map(|question| question_json(question, exam.edition, page)).collect();
+    json!({ "exam": exam.link(), "sheet": sheet.name(), "rules": sheet.rules(), "questions": questions })
+}
+
 fn question_json(question: &SheetQuestion, edition: Edition, page: &str) -> Value {
-    let (rows, field) = (question.rows(), &question.field);
+    let rows = question.rows();
+    let field = &question.field;
     let logs = rows.iter().map(|row| row.terms.iter().map(|term| term.0).collect::<Vec<_>>());
-    let names = |mistakes: &[Misconception]| mistakes.iter().map(|mistake| mistake.name()).collect::<Vec<_>>();
-    let answer = |answer: usize| match field {
-        AnswerField::OneOf(_) => json!(letter(answer)),
-        AnswerField::Servers(all) => {
-            (0..all.len()).filter(|place| field.is_ticked(answer, *place)).map(|place| all[place].clone()).collect()
-        }
-        _ => json!(answer),
-    };
-    let choice = |(place, text)| json!({ "letter": letter(place), "text": text, "misconceptions": names(question.mistakes(place)) });
-    let choices: Vec<Value> = match field {
-        AnswerField::OneOf(texts) => texts.iter().enumerate().map(choice).collect(),
-        _ => Vec::new(),
-    };
-    let mut all = json!({
+    let mut object = json!({
         "logs": logs.collect::<Vec<_>>(),
         "question": question.text,
-        "choices": choices,
-        "answer": answer(question.right),
+        "choices": choices_json(question),
+        "answer": answer_json(field, question.right),
         "reason": question.reason,
         "link": format!("{page}{}", question.link()),
     });
+
     if edition != Edition::First {
-        let wrong = question.wrong.iter();
-        all["kind"] = question.kind.name().into();
-        all["servers"] = rows.iter().map(|row| json!({ "name": row.name, "facts": row.facts })).collect();
-        all["boxes"] = field.boxes().into();
-        all["mistakes"] =
-            wrong.map(|(given, all)| json!({ "answer": answer(*given), "misconceptions": names(all) })).collect();
+        let mistakes = question.wrong.iter().map(|(answer, misconceptions)| {
+            json!({ "answer": answer_json(field, *answer), "misconceptions": names(misconceptions) })
+        });
+        object["kind"] = question.kind.name().into();
+        object["servers"] = rows.iter().map(|row| json!({ "name": row.name, "facts": row.facts })).collect();
+        object["boxes"] = field.boxes().into();
+        object["mistakes"] = mistakes.collect();
     }
-    all
+    object
+}
+
+fn choices_json(question: &SheetQuestion) -> Vec<Value> {
+    let AnswerField::OneOf(texts) = &question.field else { return Vec::new() };
+    let choice = |(index, text)| {
+        let misconceptions = names(question.mistakes(index));
+        json!({ "letter": letter(index), "text": text, "misconceptions": misconceptions })
+    };
+    texts.iter().enumerate().map(choice).collect()
+}
+
+/// Decodes the number that stands for an answer into a letter, a list of servers, or a log index.
+fn answer_json(field: &AnswerField, answer: usize) -> Value {
+    match field {
+        AnswerField::OneOf(_) => json!(letter(answer)),
+        AnswerField::Servers(servers) => {
+            let ticked = servers.iter().enumerate().filter(|(index, _)| field.is_ticked(answer, *index));
+            ticked.map(|(_, server)| server.as_str()).collect()
+        }
+        _ => json!(answer),
+    }
+}
+
+fn names(misconceptions: &[Misconception]) -> Vec<&'static str> {
+    misconceptions.iter().map(|misconception| misconception.name()).collect()
 }

@@ -1,33 +1,30 @@
 //! `raftlab explore`: searches for a schedule that violates a safety property, on all cores.
 //!
-//! Each seed is one search. The lowest seed that finds a schedule counts, so the result does not
-//! depend on the number of threads or their speed.
+//! A *schedule* is a sequence of steps, such as deliveries, timeouts and faults. Each seed is one search, which tries
+//! many schedules. The schedule of the lowest successful seed is shortened and printed as a scenario.
 
+mod parallel;
 mod report;
 mod table;
 
 use std::ops::Range;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use clap::{Args, ValueHint};
 use cpu_time::ThreadTime;
 use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_explore::{Budget, Explorer, Goal, Minimiser, PHASE, Progress, Start};
+use raft_sim_explore::{Budget, Goal, Minimiser, PHASE, Start};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{Protocol, Scenario};
 
-use crate::arguments::{bugs, count, duration, seeds, threads};
-use crate::check::MOST_EVENTS;
+use crate::arguments::{bugs, count, duration, seeds};
+use crate::check::MAX_EVENTS;
 use crate::input::load;
 use crate::outcome::Outcome;
 use crate::output::Output;
-use report::{Finding, Report};
-
-/// The events between two looks at the limits of a search.
-const SLICE: u64 = 20_000;
+use report::Finding;
+pub use report::Report;
 
 /// The time of a search without any limit.
 const DEFAULT_TIME: Duration = Duration::from_secs(60);
@@ -94,6 +91,7 @@ impl Explore {
         if self.merge {
             return report::merge(&self.files)?.print(self.json, out);
         }
+
         if self.seeds.is_none() && self.cpu.is_none() && self.events.is_none() {
             self.time.get_or_insert(DEFAULT_TIME);
         }
@@ -108,46 +106,24 @@ impl Explore {
     fn search(&self) -> Result<Report, String> {
         let start = self.start()?;
         let goal = self.goal(&start)?;
-        let (began, here) = (Instant::now(), ThreadTime::now());
+
+        let started = Instant::now();
+        let cpu_started = ThreadTime::now();
         let seeds = self.seeds.clone().unwrap_or(0..u64::MAX);
-        let shared = SharedSearch {
-            next: AtomicU64::new(seeds.start),
-            end: seeds.end,
-            lowest: AtomicU64::new(u64::MAX),
-            spent: AtomicU64::new(0),
-            sum: Mutex::new(SearchTotals::default()),
-        };
-        std::thread::scope(|scope| {
-            for _ in 0..threads(self.jobs) {
-                scope.spawn(|| shared.work(self, &start, &goal, began));
-            }
-        });
-        let sum = shared.sum.into_inner().unwrap_or_else(PoisonError::into_inner);
-        let found = sum.found.map(|(seed, mut minimiser)| {
-            let found_ops = minimiser.ops().len() as u64;
-            minimiser.run(u64::MAX / 2);
-            let scenario = minimiser.scenario();
-            Finding {
-                seed,
-                promise: minimiser.property().map(|promise| promise.name().to_owned()),
-                found_ops,
-                ops: minimiser.ops().len() as u64,
-                servers: (scenario.servers.len() + scenario.learners.len() + scenario.spares.len()) as u64,
-                tests: minimiser.effort().0,
-                scenario: scenario::format(&scenario),
-            }
-        });
+        let totals = parallel::search(self, &start, &goal, seeds.clone(), started);
+        let found = totals.found.map(|(seed, minimiser)| minimise(seed, minimiser));
+
         Ok(Report {
             first_seed: seeds.start,
-            seeds: sum.seeds,
-            runs: sum.progress.runs,
-            events: sum.progress.events,
-            worlds: sum.progress.worlds,
-            ways: sum.progress.ways,
-            states: sum.progress.states,
-            millis: began.elapsed().as_millis() as u64,
-            busy_millis: sum.busy.as_millis() as u64,
-            cpu_millis: (sum.busy + here.elapsed()).as_millis() as u64,
+            seeds: totals.seeds,
+            runs: totals.progress.runs,
+            events: totals.progress.events,
+            worlds: totals.progress.worlds,
+            ways: totals.progress.ways,
+            states: totals.progress.states,
+            millis: started.elapsed().as_millis() as u64,
+            busy_millis: totals.cpu_time.as_millis() as u64,
+            cpu_millis: (totals.cpu_time + cpu_started.elapsed()).as_millis() as u64,
             found,
         })
     }
@@ -157,7 +133,7 @@ impl Explore {
     }
 
     /// Returns an error if a bug or a rule belongs to another protocol.
-    fn must_fit(&self, protocol: Protocol) -> Result<(), String> {
+    fn check_protocol(&self, protocol: Protocol) -> Result<(), String> {
         let title = protocol.title();
         match self.bugs.iter().find(|bug| Protocol::of_bug(**bug) != protocol) {
             Some(bug) => Err(format!("--bug {}: {title} has no such bug: leave it out", bug.name())),
@@ -168,15 +144,19 @@ impl Explore {
         }
     }
 
+    /// Returns the state from which the search starts, with the bugs and rules of the command line added to `--from`.
     fn start(&self) -> Result<Start, String> {
         let Some(file) = &self.from else {
-            return self.must_fit(self.protocol()).map(|()| Start::Anywhere(self.bugs.clone()));
+            self.check_protocol(self.protocol())?;
+            return Ok(Start::Anywhere(self.bugs.clone()));
         };
+
         let loaded = load(file)?;
         // A link can show a moment before the end.
         let moment = loaded.time(None);
         let mut scenario = loaded.scenario();
-        self.must_fit(scenario.protocol)?;
+        self.check_protocol(scenario.protocol)?;
+
         for bug in &self.bugs {
             if !scenario.bugs.contains(bug) {
                 scenario.bugs.push(*bug);
@@ -186,30 +166,29 @@ impl Explore {
             scenario.rules.retain(|other| other.rule != edited.rule);
             scenario.rules.push(edited.clone());
         }
+
         let start = match moment {
-            Some(at) => Start::moment(scenario, at, MOST_EVENTS),
-            None => Start::end_of(scenario, MOST_EVENTS),
+            Some(at) => Start::moment(scenario, at, MAX_EVENTS),
+            None => Start::end_of(scenario, MAX_EVENTS),
         };
         start.map_err(|why| format!("{file}: {why}"))
     }
 
-    /// Reads the predicate as a step of a scenario with the same servers and clients.
+    /// Returns the predicate of `--goal`, or else the goal of violating any safety property.
     fn goal(&self, start: &Start) -> Result<Goal, String> {
         let Some(text) = &self.goal else {
-            return start.must_be_whole().map(|()| Goal::Broken).map_err(|why| format!("--from: {why}"));
+            // No property may be violated at the start already.
+            start.must_be_whole().map_err(|why| format!("--from: {why}"))?;
+            return Ok(Goal::Broken);
         };
+
+        // The scenario tells the parser which servers and clients the predicate may name.
         let scenario = match start {
             Start::Anywhere(_) => Scenario { servers: Scenario::first_servers(3), clients: 4, ..Scenario::default() },
             Start::Moment(scenario, _) => (**scenario).clone(),
         };
-        let read = scenario::read_condition(text, &scenario).map_err(|error| format!("--goal: {error}"));
-        read.map(|(predicate, _)| Goal::Holds(predicate))
-    }
-
-    fn is_late(&self, spent: u64, began: Instant, here: ThreadTime) -> bool {
-        self.time.is_some_and(|time| began.elapsed() >= time)
-            || self.cpu.is_some_and(|time| here.elapsed() >= time)
-            || self.events.is_some_and(|events| spent >= events)
+        let (predicate, _) = scenario::read_condition(text, &scenario).map_err(|error| format!("--goal: {error}"))?;
+        Ok(Goal::Holds(predicate))
     }
 }
 
@@ -217,69 +196,22 @@ fn protocol(name: &str) -> Result<Protocol, String> {
     Protocol::find(name).ok_or_else(|| format!("write {}", Protocol::NAMES.join(" or ")))
 }
 
-/// The state that all threads share.
-struct SharedSearch {
-    /// The next seed.
-    next: AtomicU64,
-    /// The seed after the last one.
-    end: u64,
-    /// The lowest seed that found a schedule.
-    lowest: AtomicU64,
-    /// The events of all seeds.
-    spent: AtomicU64,
-    sum: Mutex<SearchTotals>,
-}
+/// Shortens the schedule that a seed has found, however long that takes.
+fn minimise(seed: u64, mut minimiser: Minimiser) -> Finding {
+    const UNLIMITED: u64 = u64::MAX / 2;
 
-#[derive(Default)]
-struct SearchTotals {
-    progress: Progress,
-    /// The number of seeds that were tried.
-    seeds: u64,
-    /// The processor time of all threads.
-    busy: Duration,
-    found: Option<(u64, Minimiser)>,
-}
+    let found_ops = minimiser.ops().len() as u64;
+    minimiser.run(UNLIMITED);
 
-impl SharedSearch {
-    fn work(&self, search: &Explore, start: &Start, goal: &Goal, began: Instant) {
-        let here = ThreadTime::now();
-        let late = || search.is_late(self.spent.load(Ordering::Relaxed), began, here);
-        loop {
-            let seed = self.next.fetch_add(1, Ordering::Relaxed);
-            if seed >= self.end || seed > self.lowest.load(Ordering::Relaxed) || late() {
-                break;
-            }
-            let explorer = Explorer::new(start.clone(), search.budget, seed).toward(goal.clone()).blind(search.blind);
-            let mut explorer = explorer.under(search.rules.clone()).with_protocol(search.protocol());
-            let mut before = 0;
-            loop {
-                let progress = explorer.run(SLICE.min(search.each - before));
-                self.spent.fetch_add(progress.events - before, Ordering::Relaxed);
-                before = progress.events;
-                let wanted = seed <= self.lowest.load(Ordering::Relaxed);
-                if progress.found || !wanted || progress.events >= search.each || late() {
-                    break;
-                }
-            }
-            self.add(seed, &explorer);
-        }
-        self.sum.lock().unwrap_or_else(PoisonError::into_inner).busy += here.elapsed();
-    }
-
-    fn add(&self, seed: u64, explorer: &Explorer) {
-        let mut sum = self.sum.lock().unwrap_or_else(PoisonError::into_inner);
-        let (one, all) = (explorer.progress(), &mut sum.progress);
-        all.runs += one.runs;
-        all.events += one.events;
-        all.worlds += one.worlds;
-        all.ways = all.ways.max(one.ways);
-        all.states = all.states.max(one.states);
-        sum.seeds += 1;
-        if let Some(minimiser) = explorer.minimiser()
-            && sum.found.as_ref().is_none_or(|(lowest, _)| seed < *lowest)
-        {
-            sum.found = Some((seed, minimiser));
-            self.lowest.fetch_min(seed, Ordering::Relaxed);
-        }
+    let scenario = minimiser.scenario();
+    let (tests, _events) = minimiser.effort();
+    Finding {
+        seed,
+        promise: minimiser.property().map(|property| property.name().to_owned()),
+        found_ops,
+        ops: minimiser.ops().len() as u64,
+        servers: (scenario.servers.len() + scenario.learners.len() + scenario.spares.len()) as u64,
+        tests,
+        scenario: scenario::format(&scenario),
     }
 }

@@ -16,8 +16,8 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_traces as foreign_traces;
 
 use crate::arguments::{count, time};
-use crate::check::MOST_EVENTS;
-use crate::convert::{base, known_address};
+use crate::check::MAX_EVENTS;
+use crate::convert::{base_url, configured_url};
 use crate::document::OpenDocument;
 use crate::input::{Input, Loaded};
 use crate::outcome::Outcome;
@@ -25,6 +25,9 @@ use crate::output::files::write_pictures;
 use crate::output::{Output, note, note_late_start};
 use crate::page::read_page;
 use crate::slides;
+
+/// The largest factor of `--slower`.
+const MAX_SLOWDOWN: u64 = 10_000;
 
 /// Export a run as a picture, a diagram, slides or data
 #[derive(Args)]
@@ -117,6 +120,7 @@ impl Export {
     /// Prints the part of the run.
     pub fn run(self, out: &mut Output) -> Outcome {
         let format = self.format.unwrap_or(Format::Json);
+        // These two formats take a whole document, such as a lesson with all its runs. The others take one run.
         if format == Format::Slides {
             return self.write_slides(out);
         }
@@ -125,30 +129,36 @@ impl Export {
             out.write_all(self.one_file(open)?.as_bytes())?;
             return Ok(ExitCode::SUCCESS);
         }
+
         let loaded = Loaded::of_any(&open)?;
         let to = loaded.time(self.to);
         let story = &loaded.labelled;
         let until = match loaded.view.event {
-            // All events of a drawn story can have one time.
+            // All events of a story from the whiteboard can have the same time, so only the event marks the moment.
             Some(event) if self.to.is_none() && story.is_drawn() => Until::Event(event),
             _ => to.map_or(Until::End, Until::Time),
         };
-        let told = || self.checked(Excerpt::of_story(story, self.from, until, MOST_EVENTS));
+
+        // Formats for readers show the story with its names. Formats for programs get all events, and no names.
+        let story_excerpt = || self.checked(Excerpt::of_story(story, self.from, until, MAX_EVENTS));
+        let from = self.from.unwrap_or_default();
+        let raw_excerpt = || self.checked(Excerpt::of(story.scenario.clone(), from, to, MAX_EVENTS));
+
         let text = match format {
-            Format::Frames => return self.write_frames(story, &told()?, out),
-            Format::Trace => foreign_traces::write(story.scenario.clone(), to, MOST_EVENTS),
-            Format::Report => export::story_report(story, to, MOST_EVENTS),
+            Format::Mermaid => export::mermaid(&story_excerpt()?, self.all),
+            Format::Plantuml => export::plantuml(&story_excerpt()?, self.all),
+            Format::Transcript => export::transcript(&story_excerpt()?, self.all),
+            Format::Shiviz => export::shiviz(&raw_excerpt()?),
+            Format::Json => export::json(&raw_excerpt()?),
+            Format::Trace => foreign_traces::write(story.scenario.clone(), to, MAX_EVENTS),
+            Format::Report => export::story_report(story, to, MAX_EVENTS),
             Format::Figure => export::linked(&self.figure(story)?, &self.link(story, View::default())?),
-            // Programs get all events, and no names.
-            Format::Json | Format::Shiviz => {
-                let excerpt = Excerpt::of(story.scenario.clone(), self.from.unwrap_or_default(), to, MOST_EVENTS);
-                self.text(format, &self.checked(excerpt)?)
-            }
             Format::Svg => {
-                let excerpt = told()?;
-                export::linked(&self.text(format, &excerpt), &self.link(story, excerpt.view())?)
+                let excerpt = story_excerpt()?;
+                export::linked(&self.svg(&excerpt), &self.link(story, excerpt.view())?)
             }
-            format => self.text(format, &told()?),
+            Format::Frames => return self.write_frames(story, &story_excerpt()?, out),
+            Format::Slides | Format::Html => unreachable!("these formats have returned above"),
         };
         out.write_all(text.as_bytes())?;
         Ok(ExitCode::SUCCESS)
@@ -159,6 +169,7 @@ impl Export {
         if let Some(at) = self.to.or(self.from.filter(|from| *from > Time::ZERO)) {
             open.move_to(at)?;
         }
+
         let link = open.link()?;
         let page = read_page(self.page.as_deref())?;
         export::page_with_run(&String::from_utf8_lossy(&page), &link)
@@ -168,6 +179,7 @@ impl Export {
     fn figure(&self, story: &Labelled) -> Result<String, String> {
         let file = &self.input.file;
         let board = Storyboard::of(story);
+        // A run that fails does not reach all the stops that its text has.
         let written = board.end.stops().len();
         let reached = board.stops.len();
         if written == 0 {
@@ -175,6 +187,7 @@ impl Export {
                 "{file}: a figure needs a stop: add a line such as \"note S1 leads.\", or use --as svg"
             ));
         }
+
         let all = [1..=written];
         let numbers = if self.stops.is_empty() { &all[..] } else { &self.stops };
         let stop = |number: usize| match board.stops.get(number - 1) {
@@ -194,7 +207,8 @@ impl Export {
     /// Reports a part that is too long, empty or incomplete.
     fn checked(&self, excerpt: Option<Excerpt>) -> Result<Excerpt, String> {
         let excerpt =
-            excerpt.ok_or_else(|| format!("{}: the run is longer than {MOST_EVENTS} events", self.input.file))?;
+            excerpt.ok_or_else(|| format!("{}: the run is longer than {MAX_EVENTS} events", self.input.file))?;
+
         note_late_start(self.from.unwrap_or_default(), excerpt.to);
         if excerpt.left_out > 0 {
             note(format!("{} later events are left out: choose a part with --from and --to", excerpt.left_out));
@@ -202,38 +216,34 @@ impl Export {
         Ok(excerpt)
     }
 
-    fn text(&self, format: Format, excerpt: &Excerpt) -> String {
-        match (format, self.view) {
-            (Format::Mermaid, _) => export::mermaid(excerpt, self.all),
-            (Format::Plantuml, _) => export::plantuml(excerpt, self.all),
-            (Format::Shiviz, _) => export::shiviz(excerpt),
-            (Format::Transcript, _) => export::transcript(excerpt, self.all),
-            (Format::Json, _) => export::json(excerpt),
-            (_, SvgView::Spacetime) => export::space_time(excerpt),
-            (_, SvgView::Log) => export::log(excerpt),
-            (_, SvgView::Ring) => export::ring(excerpt),
-            (_, SvgView::Rows) => export::rows(excerpt),
-            (_, SvgView::History) => export::history(excerpt),
-            (_, SvgView::Metrics) => export::metrics(excerpt),
-            (_, SvgView::Moving) => export::moving(excerpt, self.slower()),
-            (_, SvgView::MovingRows) => export::moving_rows(excerpt, self.slower()),
+    fn svg(&self, excerpt: &Excerpt) -> String {
+        match self.view {
+            SvgView::Spacetime => export::space_time(excerpt),
+            SvgView::Log => export::log(excerpt),
+            SvgView::Ring => export::ring(excerpt),
+            SvgView::Rows => export::rows(excerpt),
+            SvgView::History => export::history(excerpt),
+            SvgView::Metrics => export::metrics(excerpt),
+            SvgView::Moving => export::moving(excerpt, self.slower()),
+            SvgView::MovingRows => export::moving_rows(excerpt, self.slower()),
         }
     }
 
     fn slower(&self) -> u64 {
-        self.slower.clamp(1, 10_000)
+        self.slower.clamp(1, MAX_SLOWDOWN)
     }
 
-    /// Returns the link to a moment of a run. Without an address, it still opens when its picture is dropped on the page.
+    /// Returns the link to a moment of a run. Without a URL, it still opens when its picture is dropped on the page.
     fn link(&self, story: &Labelled, view: View) -> Result<String, String> {
-        Ok(known_address(self.url.clone())?.unwrap_or_default()
-            + &Route { view, ..Place::of_run(story).into() }.to_string())
+        let base = configured_url(self.url.clone())?.unwrap_or_default();
+        let route = Route { view, ..Place::of_run(story).into() };
+        Ok(format!("{base}{route}"))
     }
 
     /// Writes slides to the folder of `--out`, and their headings and notes to standard output.
     fn write_slides(&self, out: &mut Output) -> Outcome {
         let folder = out.take_folder().ok_or("--as slides writes files: add --out <FOLDER>")?;
-        let deck = slides::deck(&self.input, self.to, &base(self.url.clone())?)?;
+        let deck = slides::deck(&self.input, self.to, &base_url(self.url.clone())?)?;
         out.write_all(slides::write(&deck, &folder)?.as_bytes())?;
         Ok(ExitCode::SUCCESS)
     }
@@ -248,9 +258,13 @@ impl Export {
                 self.slower()
             ));
         }
+
         let link = self.link(story, View::default())?;
-        let frame = |number| Some(export::linked(&reel.next_frame()?, &format!("{link}&at={}", reel.moment(number))));
-        let count = write_pictures(&folder, 0, (0..).map_while(frame))?;
+        let frames = (0..).map_while(|number| {
+            let svg = reel.next_frame()?;
+            Some(export::linked(&svg, &format!("{link}&at={}", reel.moment(number))))
+        });
+        let count = write_pictures(&folder, 0, frames)?;
         writeln!(out, "{count} pictures, each to be shown for {} ms", FRAME.0 / 1_000)?;
         Ok(ExitCode::SUCCESS)
     }

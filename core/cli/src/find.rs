@@ -1,4 +1,7 @@
 //! `raftlab find`: the answer to a question, and the scenarios that show it.
+//!
+//! A *hit* of the library has a scenario, the diagnosis of a known log line, or both. Its scenario can come with a
+//! written answer. *Trials*, which are clusters with a setting to change, have a search of their own.
 
 use std::io::Write;
 
@@ -10,7 +13,7 @@ use raft_sim_traces::problems::LogDiagnosis;
 use serde_json::{Value, json};
 
 use crate::arguments::count;
-use crate::convert::{LOCAL, base};
+use crate::convert::{LOCAL_URL, base_url};
 use crate::log_advice;
 use crate::log_file::read_log;
 use crate::outcome::{Outcome, verdict};
@@ -49,75 +52,116 @@ const NOTHING: &str = "nothing fits: no answer or known problem matches this. Tr
 impl Find {
     /// Prints the results that fit, the best first.
     pub fn run(self, out: &mut Output) -> Outcome {
+        let question = match sole_file(&self.words)? {
+            Some(file) => read_log(file)?,
+            None => self.words.join(" "),
+        };
+        let url = self.url.map(base_url).transpose()?;
+        let url = url.as_deref();
+        let limit = self.limit as usize;
+
         let library = Library::new();
-        let question = sole_file(&self.words)?.map_or_else(|| Ok(self.words.join(" ")), read_log)?;
-        let hits: Vec<Hit<'_>> = library.search(&question).into_iter().take(self.limit as usize).collect();
-        let address = self.url.map(base).transpose()?;
-        let trials = trials::search(&question).into_iter().take(self.limit as usize);
-        let trials: Vec<String> = trials.map(|trial| trial_text(trial, address.as_deref())).collect();
-        if hits.is_empty() && trials.is_empty() {
+        let hits = library.search(&question).into_iter().take(limit).collect();
+        let trials = trials::search(&question).into_iter().take(limit).map(|trial| trial_text(trial, url)).collect();
+        let results = Results { question: &question, url, hits, trials };
+        if results.hits.is_empty() && results.trials.is_empty() {
             note(NOTHING);
         }
-        if self.json {
-            // The list has only scenarios. A trial is none, and a problem outside Raft has none.
-            trials.iter().for_each(|trial| note(trial.trim_end()));
-            hits.iter().filter(|hit| hit.found.is_none()).for_each(|hit| note(problem(hit, &question).trim_end()));
-            let found = hits.iter().filter_map(|hit| Some(as_json(&hit.found?, hit, address.as_deref())));
-            let found: Vec<Value> = found.collect();
-            writeln!(out, "{}", json!(found))?;
-            return Ok(verdict(!found.is_empty()));
-        }
-        let text = |hit: &Hit<'_>| {
-            problem(hit, &question)
-                + &hit.found.map(|found| as_text(&found, hit, address.as_deref())).unwrap_or_default()
-        };
-        let mut results: Vec<String> = hits.iter().map(text).collect();
-        let has_answer = hits.first().is_some_and(|hit| hit.fits);
-        if !has_answer && let Some(first) = results.first_mut() {
-            first.insert_str(0, "Related scenarios:\n\n");
-        }
-        // As on the page, trials follow an answer, and come before scenarios that have only some of the words.
-        let position = usize::from(has_answer);
-        results.splice(position..position, trials);
-        results.truncate(self.limit as usize);
-        out.write_all(results.join("\n").as_bytes())?;
-        Ok(verdict(!results.is_empty()))
+
+        if self.json { results.print_json(out) } else { results.print_text(limit, out) }
     }
 }
 
-fn trial_text(trial: &Trial, address: Option<&str>) -> String {
+struct Results<'a> {
+    question: &'a str,
+    /// The URL of the playground, with `--url`.
+    url: Option<&'a str>,
+    hits: Vec<Hit<'a>>,
+    /// A paragraph about each trial.
+    trials: Vec<String>,
+}
+
+impl Results<'_> {
+    /// Prints the list of scenarios. Trials and hits without a scenario do not fit into it, and become notes.
+    fn print_json(self, out: &mut Output) -> Outcome {
+        for trial in &self.trials {
+            note(trial.trim_end());
+        }
+
+        let mut scenarios = Vec::new();
+        for hit in &self.hits {
+            match &hit.found {
+                Some(found) => scenarios.push(scenario_json(found, hit, self.url)),
+                None => note(diagnosis_text(hit, self.question).trim_end()),
+            }
+        }
+        writeln!(out, "{}", json!(scenarios))?;
+        Ok(verdict(!scenarios.is_empty()))
+    }
+
+    fn print_text(self, limit: usize, out: &mut Output) -> Outcome {
+        let mut paragraphs = Vec::new();
+        for hit in &self.hits {
+            let scenario = hit.found.map(|found| scenario_text(&found, hit, self.url)).unwrap_or_default();
+            paragraphs.push(diagnosis_text(hit, self.question) + &scenario);
+        }
+
+        let has_answer = self.hits.first().is_some_and(|hit| hit.fits);
+        if !has_answer && let Some(first) = paragraphs.first_mut() {
+            first.insert_str(0, "Related scenarios:\n\n");
+        }
+
+        // As on the page, trials follow an answer, and come before scenarios that have only some of the words.
+        let trials_index = if has_answer { 1 } else { 0 };
+        paragraphs.splice(trials_index..trials_index, self.trials);
+        paragraphs.truncate(limit);
+
+        out.write_all(paragraphs.join("\n").as_bytes())?;
+        Ok(verdict(!paragraphs.is_empty()))
+    }
+}
+
+fn trial_text(trial: &Trial, url: Option<&str>) -> String {
     let link = format!("#trial={}", trial.name);
-    let page = address.map(|address| format!("  {address}{link}\n")).unwrap_or_default();
+    let page = url.map(|url| format!("  {url}{link}\n")).unwrap_or_default();
     format!("Try this: {}\n  {}\n  raftlab open '{link}'\n{page}", trial.title, trial.about)
 }
 
 /// Returns what a known line of a log proves, with its possible causes and checks.
-fn problem(hit: &Hit<'_>, log: &str) -> String {
+fn diagnosis_text(hit: &Hit<'_>, log: &str) -> String {
     let Some(LogDiagnosis { line: number, meaning, advice, .. }) = &hit.diagnosis else { return String::new() };
     let line = hit.quoted_line(log).map(|line| format!("  line {number}: {line}\n"));
     format!("The log says: {meaning}.\n{}{}", line.unwrap_or_default(), log_advice::as_text(advice, "  "))
 }
 
-fn as_text(found: &Found<'_>, hit: &Hit<'_>, address: Option<&str>) -> String {
+fn scenario_text(found: &Found<'_>, hit: &Hit<'_>, url: Option<&str>) -> String {
     let entry = found.entry;
     let name = entry.shipped.name;
-    let head = match found.answer {
+    let mut text = match found.answer {
         Some(answer) => format!("{}\n  {}\n", answer.question, answer.text),
         None if hit.diagnosis.is_some() => format!("  See the mechanism: {}\n", entry.title),
         None => format!("{}\n  {}\n", entry.title, entry.about),
     };
-    let until = found.answer.map(|answer| format!(" --until {}", answer.moment.at)).unwrap_or_default();
-    let title = found.answer.map(|_| format!("    # {}", entry.title)).unwrap_or_default();
-    let run = format!("  raftlab run '{}'{until}{title}\n", link(name));
-    let fix = fix_of(name).map(|fix| format!("  The same run with the fix: raftlab run '{}'\n", link(fix.name)));
-    let pages = address.map(|address| {
-        let answer = found.answer.and_then(|answer| answer_page(address, answer.name));
-        answer.into_iter().chain([page(address, name)]).map(|page| format!("  {page}\n")).collect::<String>()
-    });
-    [head, run, fix.unwrap_or_default(), pages.unwrap_or_default()].concat()
+
+    text += &format!("  raftlab run '{}'", link(name));
+    if let Some(answer) = found.answer {
+        text += &format!(" --until {}    # {}", answer.moment.at, entry.title);
+    }
+    text.push('\n');
+    if let Some(fix) = fix_of(name) {
+        text += &format!("  The same run with the fix: raftlab run '{}'\n", link(fix.name));
+    }
+
+    if let Some(url) = url {
+        if let Some(page) = found.answer.and_then(|answer| answer_page(url, answer.name)) {
+            text += &format!("  {page}\n");
+        }
+        text += &format!("  {}\n", scenario_page(url, name));
+    }
+    text
 }
 
-fn as_json(found: &Found<'_>, hit: &Hit<'_>, address: Option<&str>) -> Value {
+fn scenario_json(found: &Found<'_>, hit: &Hit<'_>, url: Option<&str>) -> Value {
     let entry = found.entry;
     let name = entry.shipped.name;
     let answer = found.answer.map(|answer| {
@@ -126,10 +170,11 @@ fn as_json(found: &Found<'_>, hit: &Hit<'_>, address: Option<&str>) -> Value {
             "question": answer.question,
             "text": answer.text,
             "link": answer.moment.link(),
-            "page": address.and_then(|address| answer_page(address, answer.name)),
+            "page": url.and_then(|url| answer_page(url, answer.name)),
         })
     });
     let problem = hit.diagnosis.as_ref().map(|found| log_advice::as_json(found.problem, &found.meaning, &found.advice));
+
     json!({
         "name": name,
         "title": entry.title,
@@ -139,7 +184,7 @@ fn as_json(found: &Found<'_>, hit: &Hit<'_>, address: Option<&str>) -> Value {
         "fits": hit.fits,
         "link": link(name),
         "fix": fix_of(name).map(|fix| link(fix.name)),
-        "page": address.map(|address| page(address, name)),
+        "page": url.map(|url| scenario_page(url, name)),
     })
 }
 
@@ -148,19 +193,21 @@ fn link(name: &str) -> String {
     format!("#demo={name}")
 }
 
-/// Returns the address of the scenario in a playground. A release has a page for each scenario, and chats show a preview
-/// of this page.
-fn page(address: &str, name: &str) -> String {
-    release(address).map_or_else(|| format!("{LOCAL}{}", link(name)), |folder| format!("{folder}/s/{name}.html"))
+/// Returns the URL of a scenario. A release has a page for each scenario, of which chats show a preview.
+fn scenario_page(url: &str, name: &str) -> String {
+    match release_folder(url) {
+        Some(folder) => format!("{folder}/s/{name}.html"),
+        None => format!("{LOCAL_URL}{}", link(name)),
+    }
 }
 
-/// Returns the address of the page of an answer. Only a release has it.
-fn answer_page(address: &str, name: &str) -> Option<String> {
-    release(address).map(|folder| format!("{folder}/a/{name}.html"))
+/// Returns the URL of the page of an answer. Only a release has it.
+fn answer_page(url: &str, name: &str) -> Option<String> {
+    release_folder(url).map(|folder| format!("{folder}/a/{name}.html"))
 }
 
 /// Returns the folder of a release, or `None` for the playground of `cargo xtask serve`.
-fn release(address: &str) -> Option<&str> {
-    let folder = address.trim_end_matches("index.html").trim_end_matches('/');
-    (folder != LOCAL.trim_end_matches('/')).then_some(folder)
+fn release_folder(url: &str) -> Option<&str> {
+    let folder = url.trim_end_matches("index.html").trim_end_matches('/');
+    (folder != LOCAL_URL.trim_end_matches('/')).then_some(folder)
 }

@@ -1,4 +1,7 @@
-//! The run that a command works on, and its moment.
+//! The run that a command works on, and the moment at which the command looks at it.
+//!
+//! A time on the command line, such as `--at`, comes first. Next is the moment in a link, which is a time, the number
+//! of an event, or both. Without either, the run goes to its last step.
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
@@ -9,7 +12,7 @@ use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Lines, Parsed, Scenario};
 
-use crate::check::MOST_EVENTS;
+use crate::check::MAX_EVENTS;
 use crate::document::OpenDocument;
 use crate::output::note;
 
@@ -56,6 +59,7 @@ impl Loaded {
                 open.name
             )
         })?;
+
         let labelled = Labelled::new(parsed.scenario, labels);
         Ok(Loaded { view: open.view_of(&labelled)?, labelled, lines: parsed.lines })
     }
@@ -92,28 +96,31 @@ impl Loaded {
         Parsed { scenario: self.scenario(), lines: self.lines.clone() }
     }
 
-    /// Returns the time of an option, or else of the link. `None` is the last step.
-    pub fn time(&self, option: Option<Time>) -> Option<Time> {
-        let event = || {
-            let mut timeline = Timeline::new(self.scenario());
-            timeline.seek_event(self.view.event?);
-            Some(timeline.now())
-        };
-        option.or(self.view.at).or_else(event)
+    /// Returns the time from the command line, or else that of the link. `None` is the last step.
+    pub fn time(&self, requested: Option<Time>) -> Option<Time> {
+        if let Some(time) = requested.or(self.view.at) {
+            return Some(time);
+        }
+
+        let mut timeline = Timeline::new(self.scenario());
+        timeline.seek_event(self.view.event?);
+        Some(timeline.now())
     }
 
-    /// Runs to the time of an option, or else to the moment of the link, or else to the last step.
-    pub fn timeline(self, option: Option<Time>) -> Timeline {
+    /// Runs to the time from the command line, or else to the moment of the link, or else to the last step.
+    pub fn timeline(self, requested: Option<Time>) -> Timeline {
+        let view = if requested.is_some() { View { at: requested, ..View::default() } } else { self.view };
+
         let mut timeline = Timeline::new(self.scenario());
-        let view = if option.is_some() { View::default() } else { self.view };
-        match (option.or(view.at), view.event) {
-            (Some(time), _) => _ = timeline.approach(time, MOST_EVENTS),
-            (None, Some(_)) => {}
-            (None, None) => run_to_last_step(&mut timeline),
+        if let Some(time) = view.at {
+            timeline.approach(time, MAX_EVENTS);
+        } else if view.event.is_none() {
+            run_to_last_step(&mut timeline);
         }
         if let Some(event) = view.event {
             timeline.seek_event(event);
         }
+
         if view.digest.is_some_and(|digest| digest != timeline.run().world().digest()) {
             note("the link comes from another version: the same steps lead to another state here");
         }
@@ -121,16 +128,15 @@ impl Loaded {
     }
 }
 
-/// Runs a scenario to its last step.
 fn run_to_last_step(timeline: &mut Timeline) {
-    for _ in 0..MOST_EVENTS {
+    for _ in 0..MAX_EVENTS {
         if timeline.run().is_over() || !timeline.step() {
             return;
         }
     }
 }
 
-/// Reads a scenario. The error has a line for each mistake: its place, the wrong text and a correction.
+/// Reads a scenario. The error has a line for each mistake: its position, the wrong text and a correction.
 pub fn load(file: &str) -> Result<Loaded, String> {
     Loaded::of_scenario(&OpenDocument::read(file)?)
 }

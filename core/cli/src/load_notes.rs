@@ -7,12 +7,19 @@ use raft_sim_scenario::{Action, Change, Scenario, Scope, Set, format_action};
 
 use crate::output::note;
 
-/// Names the lines that a scenario with load lacks, and that can change its figures.
+/// Names the settings that real systems use under load, such as group commit, and that a scenario with load lacks.
 pub fn note_missing_settings(scenario: &Scenario) {
-    let real = scenario.preset.map_or("real systems have".into(), |name| format!("the system of preset {name} has"));
+    let who_has = match scenario.preset {
+        Some(name) => format!("the system of preset {name} has"),
+        None => "real systems have".into(),
+    };
+
     for companion in companions::missing(scenario) {
-        let line = line(companion.change.clone());
-        note(format!("{real} {}, and this run does not, so its writes can be slower: add \"{line}\"", companion.name));
+        let line = set_statement(companion.change.clone());
+        note(format!(
+            "{who_has} {}, and this run does not, so its writes can be slower: add \"{line}\"",
+            companion.name
+        ));
         if companion.change == GROUP_COMMIT
             && let Some(caveat) = companions::group_commit_caveat(scenario)
         {
@@ -32,11 +39,11 @@ pub fn note_limits(runs: &[ExtraMetrics]) {
         note(format!(
             "writes were refused at the simulator's limit of memory, which is no limit of Raft: snapshots keep the \
              logs short, as with \"{}\"",
-            line(SNAPSHOTS)
+            set_statement(SNAPSHOTS)
         ));
     }
 }
 
-fn line(change: Change) -> String {
+fn set_statement(change: Change) -> String {
     format_action(&Action::Set(Set { change, on: Scope::All }))
 }

@@ -58,19 +58,22 @@ impl Logs {
     pub fn run(self, out: &mut Output) -> Outcome {
         let question = read_question(&self.logs)?;
         if let Some(warning) = question.warning() {
-            note(question.unread.iter().fold(warning.to_string(), |all, line| format!("{all}\n  {}", shown(line))));
+            let lines: String = question.unread.iter().map(|line| format!("\n  {}", shown(line))).collect();
+            note(format!("{warning}{lines}"));
         }
+
         let mut table = question.table;
         table.logs.no_op = self.no_op;
         for entry in &self.confirmed {
             let entry = table.logs.read_entry(entry).map_err(|error| format!("--confirmed {entry}: {error}"))?;
             table.logs.confirmed.push(entry);
         }
+
         let answer = table.answer();
         match &answer {
             Ok(answer) if self.run => write!(out, "{}", answer.origin.scenario)?,
-            Ok(answer) if self.json => writeln!(out, "{}", possible(&table, answer))?,
-            Err(reason) if self.json => writeln!(out, "{}", impossible(&table, reason))?,
+            Ok(answer) if self.json => writeln!(out, "{}", possible_json(&table, answer))?,
+            Err(reason) if self.json => writeln!(out, "{}", impossible_json(&table, reason))?,
             Ok(answer) => {
                 writeln!(out, "These logs are possible.")?;
                 print_table(&table, out)?;
@@ -89,6 +92,7 @@ fn read_question(arguments: &[String]) -> Result<PastedQuestion, String> {
     if let Some(file) = sole_file(arguments)? {
         return PastedQuestion::read(&[&read_table(file)?]).map_err(|error| format!("{file}: {error}"));
     }
+
     let texts: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let question = PastedQuestion::read(&texts).map_err(|error| error.to_string())?;
     match arguments {
@@ -100,74 +104,114 @@ fn read_question(arguments: &[String]) -> Result<PastedQuestion, String> {
     }
 }
 
-/// Reads the text of a table from a file, or from the first filled sheet of a workbook.
+/// Reads the text of a table from a file, or from the first filled sheet of a workbook, with a tab after each cell.
 pub fn read_table(file: &str) -> Result<String, String> {
     let bytes = read_bytes(file, 4 * MAX_BYTES)?;
     if !is_workbook(&bytes) {
         return Ok(decode(&bytes).0.into_owned());
     }
+
     let mut sheets = workbook::read(file, &bytes).map_err(|what| format!("{file} is {what}"))?.into_iter();
     let (_, rows) = sheets.next().ok_or_else(|| format!("{file}: the workbook is empty"))?;
-    sheets.for_each(|(name, _)| note(format!("{file}: the sheet \"{name}\" is skipped: only the first one is read")));
-    let line =
-        |row: &Vec<String>| row.iter().map(|cell| cell.replace(['\t', '\r', '\n'], " ") + "\t").collect::<String>();
-    Ok(rows.iter().map(|row| line(row) + "\n").collect())
+    for (name, _) in sheets {
+        note(format!("{file}: the sheet \"{name}\" is skipped: only the first one is read"));
+    }
+
+    let mut text = String::new();
+    for row in rows {
+        text.extend(row.iter().map(|cell| cell.replace(['\t', '\r', '\n'], " ") + "\t"));
+        text.push('\n');
+    }
+    Ok(text)
 }
 
 /// Prints the logs as they were read, in a form that the command reads, too.
 fn print_table(table: &LogTable, out: &mut Output) -> std::io::Result<()> {
-    let (rows, first) = (&table.logs.servers, table.first().0 as usize);
-    let width = rows.iter().map(|row| columns(&table.name(row.server)) + 1).fold("index".len(), usize::max);
-    let last = rows.iter().map(|row| row.log.len()).fold(first, usize::max);
-    writeln!(out, "\nThe logs as read, for a cluster of {}:", rows.len())?;
-    let mut line = |name: &str, cells: &dyn Fn(usize) -> Option<String>, facts: &str| {
-        let cells: String = (first..=last).map(|index| format!("{:>3}", cells(index).unwrap_or_default())).collect();
-        writeln!(out, "{}", format!("  {}{cells}  {facts}", padded(name, width)).trim_end())
+    let rows = &table.logs.servers;
+    let first_index = table.first().0 as usize;
+    let last_index = rows.iter().map(|row| row.log.len()).fold(first_index, usize::max);
+    let label = |server| table.name(server) + ":";
+    let label_width = rows.iter().map(|row| display_width(&label(row.server))).fold("index".len(), usize::max);
+    let line = |label: &str, cells: Vec<String>, facts: &str| {
+        let cells: String = cells.iter().map(|cell| format!("{cell:>3}")).collect();
+        format!("  {}{cells}  {facts}", padded(label, label_width)).trim_end().to_owned()
     };
-    line("index", &|index| Some(index.to_string()), "")?;
+
+    writeln!(out, "\nThe logs as read, for a cluster of {}:", rows.len())?;
+    let indexes = (first_index..=last_index).map(|index| index.to_string());
+    writeln!(out, "{}", line("index", indexes.collect(), ""))?;
     for ServerLog { server, log, .. } in rows {
-        line(&(table.name(*server) + ":"), &|index| log.get(index - 1).map(Term::to_string), &table.facts(*server))?;
+        let terms = (first_index..=last_index).map(|index| log.get(index - 1).map(Term::to_string).unwrap_or_default());
+        writeln!(out, "{}", line(&label(*server), terms.collect(), &table.facts(*server)))?;
     }
-    table.assumptions().iter().try_for_each(|sentence| writeln!(out, "  {}", table.with_names(sentence)))
+    print_sentences(table, &table.assumptions(), out)
 }
 
 fn print_answer(table: &LogTable, answer: &LogAnswer, out: &mut Output) -> std::io::Result<()> {
-    let print_all = |title: &str, sentences: &[Text], out: &mut Output| {
-        writeln!(out, "\n{title}")?;
-        sentences.iter().try_for_each(|sentence| writeln!(out, "  {}", table.with_names(sentence)))
-    };
-    print_all("Next election:", &answer.candidates, out)?;
-    let risks = answer.risks.iter().map(|risk| table.with_names(&risk.text));
-    let entries: Vec<_> =
-        answer.outlook.entries.iter().zip(risks).filter(|(fate, _)| fate.at.index >= table.first()).collect();
-    let width = entries.iter().map(|(_, risk)| columns(risk)).fold(16, usize::max);
-    if !entries.is_empty() {
-        writeln!(out, "\nEntry  Term  Committed  {:width$}  Servers", "Can be lost")?;
+    writeln!(out, "\nNext election:")?;
+    print_sentences(table, &answer.candidates, out)?;
+
+    print_entries(table, answer, out)?;
+    if let Some(sentence) = &answer.missing_fact {
+        writeln!(out, "{}", table.with_names(sentence))?;
     }
-    for (Fate { at, servers, committed, .. }, risk) in entries {
-        let servers: Vec<String> = servers.iter().map(|server| table.name(*server)).collect();
-        let (index, term, committed) = (at.index.0, at.term.0, committed.name());
-        writeln!(out, "{index:>5}  {term:>4}  {committed:<9}  {}  {}", padded(&risk, width), servers.join(" "))?;
+
+    writeln!(out, "\nThe shortest run:")?;
+    print_sentences(table, &answer.history, out)?;
+    if let Some(sentence) = table.names_in_runs() {
+        writeln!(out, "  {sentence}")?;
     }
-    answer.missing_fact.iter().try_for_each(|sentence| writeln!(out, "{}", table.with_names(sentence)))?;
-    print_all("The shortest run:", &answer.history, out)?;
-    table.names_in_runs().iter().try_for_each(|sentence| writeln!(out, "  {sentence}"))?;
     let link = parse(&answer.origin.scenario).map(|parsed| encode(&parsed.scenario, &View::default()));
     writeln!(out, "{}", link.unwrap_or_default())
 }
 
+/// Prints a table that says for each entry whether it is committed and can be lost.
+fn print_entries(table: &LogTable, answer: &LogAnswer, out: &mut Output) -> std::io::Result<()> {
+    const MIN_RISK_WIDTH: usize = 16;
+
+    // The user's table can start after index 1, and the entries before its start are left out.
+    let risks = answer.risks.iter().map(|risk| table.with_names(&risk.text));
+    let entries: Vec<_> =
+        answer.outlook.entries.iter().zip(risks).filter(|(fate, _)| fate.at.index >= table.first()).collect();
+    if entries.is_empty() {
+        return Ok(());
+    }
+
+    let width = entries.iter().map(|(_, risk)| display_width(risk)).fold(MIN_RISK_WIDTH, usize::max);
+    writeln!(out, "\nEntry  Term  Committed  {:width$}  Servers", "Can be lost")?;
+    for (Fate { at, servers, committed, .. }, risk) in entries {
+        let (index, term) = (at.index.0, at.term.0);
+        let committed = committed.name();
+        let servers: Vec<String> = servers.iter().map(|server| table.name(*server)).collect();
+        writeln!(out, "{index:>5}  {term:>4}  {committed:<9}  {}  {}", padded(&risk, width), servers.join(" "))?;
+    }
+    Ok(())
+}
+
+/// Prints indented sentences, with the user's names for the servers.
+fn print_sentences(table: &LogTable, sentences: &[Text], out: &mut Output) -> std::io::Result<()> {
+    for sentence in sentences {
+        writeln!(out, "  {}", table.with_names(sentence))?;
+    }
+    Ok(())
+}
+
 /// Returns the width of a text in a terminal, where Chinese characters and emoji take two columns.
-fn columns(text: &str) -> usize {
-    text.chars().map(|c| if c >= '\u{2E80}' { 2 } else { 1 }).sum()
+fn display_width(text: &str) -> usize {
+    const FIRST_WIDE: char = '\u{2E80}';
+    text.chars().map(|c| if c >= FIRST_WIDE { 2 } else { 1 }).sum()
 }
 
 fn padded(text: &str, width: usize) -> String {
-    text.to_owned() + &" ".repeat(width.saturating_sub(columns(text)))
+    text.to_owned() + &" ".repeat(width.saturating_sub(display_width(text)))
 }
 
-fn possible(table: &LogTable, answer: &LogAnswer) -> Value {
+fn possible_json(table: &LogTable, answer: &LogAnswer) -> Value {
     let leader = |(term, server): &(Term, ServerId)| json!({ "term": term.0, "server": name(server) });
-    let candidate = |Candidate { server, voters, can_win }: &Candidate| json!({ "server": name(server), "canWin": can_win, "voters": voters.iter().map(name).collect::<Vec<_>>() });
+    let candidate = |Candidate { server, voters, can_win }: &Candidate| {
+        let voters: Vec<String> = voters.iter().map(name).collect();
+        json!({ "server": name(server), "canWin": can_win, "voters": voters })
+    };
     let entry = |(Fate { at, servers, committed, lost_if_wins }, risk): (&Fate, &EntryRisk)| {
         json!({
             "index": at.index.0,
@@ -178,9 +222,10 @@ fn possible(table: &LogTable, answer: &LogAnswer) -> Value {
             "neverCommitted": risk.is_doomed,
         })
     };
+
     json!({
         "possible": true,
-        "logs": as_read(table),
+        "logs": logs_json(table),
         "candidates": answer.outlook.candidates.iter().map(candidate).collect::<Vec<_>>(),
         "entries": answer.outlook.entries.iter().zip(&answer.risks).map(entry).collect::<Vec<_>>(),
         "leaders": answer.origin.leaders.iter().map(leader).collect::<Vec<_>>(),
@@ -188,12 +233,12 @@ fn possible(table: &LogTable, answer: &LogAnswer) -> Value {
     })
 }
 
-fn impossible(table: &LogTable, reason: &Contradiction) -> Value {
+fn impossible_json(table: &LogTable, reason: &Contradiction) -> Value {
     let cells = reason.cells.map(|cell| json!({ "server": name(&cell.server), "index": cell.index.0 }));
-    json!({ "possible": false, "logs": as_read(table), "reason": reason.text.to_string(), "cells": cells })
+    json!({ "possible": false, "logs": logs_json(table), "reason": reason.text.to_string(), "cells": cells })
 }
 
-fn as_read(table: &LogTable) -> Value {
+fn logs_json(table: &LogTable) -> Value {
     let row = |ServerLog { server, log, .. }: &ServerLog| {
         let terms: Vec<u64> = log.iter().map(|term| term.0).collect();
         json!({ "server": name(server), "name": table.name(*server), "terms": terms, "facts": table.facts(*server) })
@@ -201,6 +246,7 @@ fn as_read(table: &LogTable) -> Value {
     table.logs.servers.iter().map(row).collect()
 }
 
+/// Returns `S1` and so on, by which the JSON refers to servers, whatever the user calls them.
 fn name(server: &ServerId) -> String {
     server.to_string()
 }

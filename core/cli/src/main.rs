@@ -47,7 +47,7 @@ use output::Output;
 
 /// The explorer allocates two messages for each event.
 #[global_allocator]
-static MEMORY: mimalloc::MiMalloc = mimalloc::MiMalloc;
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Run, check and search Raft scenarios
 #[derive(Parser)]
@@ -103,6 +103,7 @@ enum Command {
 fn main() -> ExitCode {
     let arguments = command_line::read(std::env::args_os());
     let out = &mut Output::new(arguments.out);
+
     let outcome = match arguments.command {
         None => setup::print_help(Arguments::command(), out),
         Some(Command::Open(open)) => open.run(out),
@@ -126,9 +127,14 @@ fn main() -> ExitCode {
         Some(Command::Completions(completions)) => completions.run(Arguments::command(), out),
         Some(Command::Man(man)) => man.run(Arguments::command(), out),
     };
-    let outcome = outcome.and_then(|code| Ok(out.finish().map(|()| code)?));
+
+    // After an error, the file of `--out` keeps its old content.
+    let outcome = outcome.and_then(|code| {
+        out.finish()?;
+        Ok(code)
+    });
     outcome.unwrap_or_else(|error| {
         let _ = writeln!(stderr(), "{}", without_escape_codes(&error.to_string()));
-        ExitCode::from(2)
+        ExitCode::from(outcome::INVALID_INPUT)
     })
 }

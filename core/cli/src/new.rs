@@ -90,25 +90,30 @@ impl New {
     /// Writes the files. An existing file stays as it is, and is an error.
     pub fn run(self, out: &mut Output) -> Outcome {
         let Template { name, files, build, program } = self.language.template();
+        let (raft_file, _) = files[0];
+        let (protocol_file, _) = files[1];
         let test = format!("{build}$ raftlab test --stage election -- {program}");
         let play = format!("$ raftlab play -- {program}");
         let readme = include_str!("../templates/README.md")
             .replace("LANGUAGE", name)
-            .replace("PROTOCOL_FILE", files[1].0)
-            .replace("RAFT_FILE", files[0].0)
+            .replace("PROTOCOL_FILE", protocol_file)
+            .replace("RAFT_FILE", raft_file)
             .replace("TEST_COMMAND", &test)
             .replace("PLAY_COMMAND", &play);
-        let mut all: Vec<(&str, &str)> = files.to_vec();
-        all.extend([("PROTOCOL.md", include_str!("../templates/PROTOCOL.md")), ("README.md", &*readme)]);
-        let taken = all.iter().map(|(path, _)| self.folder.join(path)).find(|path| path.exists());
-        if let Some(path) = taken {
+
+        let mut all_files: Vec<(&str, &str)> = files.to_vec();
+        all_files.extend([("PROTOCOL.md", include_str!("../templates/PROTOCOL.md")), ("README.md", &*readme)]);
+        let existing = all_files.iter().map(|(path, _)| self.folder.join(path)).find(|path| path.exists());
+        if let Some(path) = existing {
             return Err(format!("{} exists already: choose another folder", path.display()).into());
         }
-        for (path, text) in &all {
+
+        for (path, text) in &all_files {
             write(&self.folder.join(path), text)?;
             writeln!(out, "wrote {}", self.folder.join(path).display())?;
         }
-        writeln!(out, "\nWrite your Raft in {}. To test it:\n", self.folder.join(files[0].0).display())?;
+
+        writeln!(out, "\nWrite your Raft in {}. To test it:\n", self.folder.join(raft_file).display())?;
         writeln!(out, "$ cd {}\n{test}", self.folder.display())?;
         writeln!(out, "\nTo see it run in the browser:\n\n{play}")?;
         Ok(ExitCode::SUCCESS)
@@ -120,6 +125,7 @@ fn write(path: &Path, text: &str) -> Result<(), String> {
     if let Some(folder) = path.parent() {
         fs::create_dir_all(folder).map_err(explain)?;
     }
+
     let mut file = File::create_new(path).map_err(|error| match error.kind() {
         ErrorKind::AlreadyExists => format!("{} exists already: choose another folder", path.display()),
         _ => explain(error),

@@ -1,4 +1,7 @@
 //! The output of a command: standard output, or the file of `--out`.
+//!
+//! Output for a regular file is collected in a temporary file, so a command that fails leaves the old content. A
+//! *stream*, such as a device or a pipe, is written directly.
 
 mod content_kind;
 pub mod files;
@@ -14,6 +17,9 @@ use raft_sim_scenario::characters::without_escape_codes;
 
 use content_kind::{ContentKind, FOLDER};
 use files::{StagedFile, folder_of, in_file, is_stream, refuse_input};
+
+/// The number of bytes by which the format of the output is recognised.
+const SNIFFED_BYTES: u64 = 64;
 
 /// The output of a command. The file of `--out` changes only in [`Output::finish`].
 pub struct Output {
@@ -45,67 +51,85 @@ impl Output {
     /// Replaces the file of `--out` with the output. Later text goes to standard output.
     pub fn finish(&mut self) -> io::Result<()> {
         let Some(path) = self.path.take().filter(|path| !is_stream(path)) else { return Ok(()) };
-        let mut file = self.file.take().map_or_else(|| self.open(&path), Ok)?;
+        let mut file = match self.file.take() {
+            Some(file) => file,
+            None => self.open(&path)?,
+        };
         // A command can read more inputs after its first output.
-        self.check(&path)?;
+        self.check_replaceable(&path)?;
+
         let mut start = Vec::new();
         file.rewind()?;
-        (&file).take(64).read_to_end(&mut start)?;
+        (&file).take(SNIFFED_BYTES).read_to_end(&mut start)?;
         StagedFile::new(&path, start.chain(file))?.commit()?;
+
         if !start.is_empty() {
             ContentKind::of(&start).check_extension(&path);
         }
         Ok(())
     }
 
-    fn check(&self, path: &Path) -> io::Result<()> {
+    fn check_replaceable(&self, path: &Path) -> io::Result<()> {
         if self.may_replace_input { Ok(()) } else { refuse_input(path) }
     }
 
     fn open(&self, path: &Path) -> io::Result<File> {
-        self.check(path)?;
-        let file = match folder_of(path) {
-            _ if is_stream(path) => File::create(path),
-            folder if folder.is_dir() => tempfile::tempfile_in(folder),
-            folder => Err(io::Error::other(format!("the folder {} does not exist", folder.display()))),
+        self.check_replaceable(path)?;
+
+        let folder = folder_of(path);
+        let file = if is_stream(path) {
+            File::create(path)
+        } else if folder.is_dir() {
+            tempfile::tempfile_in(folder)
+        } else {
+            Err(io::Error::other(format!("the folder {} does not exist", folder.display())))
         };
         file.map_err(in_file(path))
     }
 
-    /// Returns true if the reader of a pipe has stopped, as in `raftlab run FILE | head`. A command then needs no more output,
-    /// but its exit code still counts.
+    /// Returns true if the reader of a pipe has stopped, as in `raftlab run FILE | head`. A command then needs no more
+    /// output, but its exit code still counts.
     pub fn is_closed(&self) -> bool {
         self.is_closed
     }
 
-    fn attempt<T>(&mut self, act: impl Fn(&mut dyn Write) -> io::Result<T>, closed: T) -> io::Result<T> {
+    /// Calls `action` with standard output or the file, which opens at its first use. Returns `None` if the output is
+    /// closed.
+    fn with_writer<T>(&mut self, action: impl Fn(&mut dyn Write) -> io::Result<T>) -> io::Result<Option<T>> {
+        if self.is_closed {
+            return Ok(None);
+        }
+
         let Some(path) = &self.path else {
-            return match act(&mut stdout()) {
+            return match action(&mut stdout()) {
                 Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {
                     self.is_closed = true;
-                    Ok(closed)
+                    Ok(None)
                 }
-                result => result,
+                result => result.map(Some),
             };
         };
+
         if self.file.is_none() {
             self.file = Some(self.open(path)?);
         }
-        act(self.file.as_mut().expect("it was created")).map_err(in_file(path))
+        action(self.file.as_mut().expect("it was created")).map(Some).map_err(in_file(path))
     }
 }
 
+/// A closed output discards everything without an error.
 impl Write for Output {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        if self.is_closed { Ok(bytes.len()) } else { self.attempt(|out| out.write(bytes), bytes.len()) }
+        Ok(self.with_writer(|out| out.write(bytes))?.unwrap_or(bytes.len()))
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        if self.is_closed { Ok(()) } else { self.attempt(|out| out.flush(), ()) }
+        self.with_writer(|out| out.flush())?;
+        Ok(())
     }
 }
 
-/// Prints a line beside the output. `eprintln!` would panic if nobody reads it.
+/// Prints a line to standard error. `eprintln!` would panic if nobody reads it.
 pub fn note(text: impl Display) {
     let _ = writeln!(stderr(), "raftlab: {}", without_escape_codes(&text.to_string()));
 }

@@ -36,35 +36,47 @@ impl Man {
     pub fn run(self, program: Command, out: &mut Output) -> Outcome {
         let mut program = program.disable_help_subcommand(true);
         program.build();
-        let (whole, mut page) = (clap_mangen::Man::new(program.clone()), Vec::new());
+
+        let mut page = Vec::new();
+        let whole = clap_mangen::Man::new(program.clone());
         whole.render_title(&mut page)?;
         whole.render_name_section(&mut page)?;
         whole.render_synopsis_section(&mut page)?;
         for command in program.get_subcommands() {
-            let (part, mut sections) = (clap_mangen::Man::new(command.clone()), Vec::new());
-            part.render_description_section(&mut sections)?;
-            part.render_synopsis_section(&mut sections)?;
-            part.render_options_section(&mut sections)?;
-            render_list(command, &mut sections)?;
-            // The sections of a command become parts of its section.
-            let sections = String::from_utf8(sections)?.replace(".SH ", ".SS ");
-            write!(page, ".SH \"RAFTLAB {}\"\n{sections}", command.get_name().to_uppercase())?;
+            render_command(command, &mut page)?;
         }
-        render_list(&program, &mut page)?;
+        render_after_help(&program, &mut page)?;
+
         out.write_all(&page)?;
         Ok(ExitCode::SUCCESS)
     }
 }
 
+fn render_command(command: &Command, page: &mut Vec<u8>) -> Result<(), Box<dyn Error>> {
+    let mut sections = Vec::new();
+    let man = clap_mangen::Man::new(command.clone());
+    man.render_description_section(&mut sections)?;
+    man.render_synopsis_section(&mut sections)?;
+    man.render_options_section(&mut sections)?;
+    render_after_help(command, &mut sections)?;
+
+    // The command gets one section (`.SH`), so its own sections become subsections (`.SS`).
+    let sections = String::from_utf8(sections)?.replace(".SH ", ".SS ");
+    write!(page, ".SH \"RAFTLAB {}\"\n{sections}", command.get_name().to_uppercase())?;
+    Ok(())
+}
+
 /// Writes the list below the options, such as the exit codes. Its first line becomes the title of the section.
-fn render_list(command: &Command, page: &mut Vec<u8>) -> Result<(), Box<dyn Error>> {
+fn render_after_help(command: &Command, page: &mut Vec<u8>) -> Result<(), Box<dyn Error>> {
     let list = command.get_after_help().map(ToString::to_string).unwrap_or_default();
-    if let Some((title, _)) = list.split_once(":\n") {
-        let mut section = Vec::new();
-        clap_mangen::Man::new(command.clone()).render_extra_section(&mut section)?;
-        let section = String::from_utf8(section)?.replacen(&format!("{title}:\n"), "", 1);
-        page.write_all(section.replacen("EXTRA", &format!("\"{}\"", title.to_uppercase()), 1).as_bytes())?;
-    }
+    let Some((title, _)) = list.split_once(":\n") else { return Ok(()) };
+
+    let mut section = Vec::new();
+    clap_mangen::Man::new(command.clone()).render_extra_section(&mut section)?;
+
+    // `clap_mangen` gives every such section the title EXTRA.
+    let section = String::from_utf8(section)?.replacen(&format!("{title}:\n"), "", 1);
+    page.write_all(section.replacen("EXTRA", &format!("\"{}\"", title.to_uppercase()), 1).as_bytes())?;
     Ok(())
 }
 

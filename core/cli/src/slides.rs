@@ -14,21 +14,24 @@ use crate::input::{Input, Loaded};
 use crate::output::files::{picture_name, write_pictures};
 use crate::output::note;
 
-/// Returns the slides of a scenario or a lesson. Their links start with an address, and a run lasts at least until a time.
-pub fn deck(input: &Input, until: Option<Time>, address: &str) -> Result<Deck, String> {
+/// Returns the slides of a scenario or a lesson. The run of a scenario lasts at least until `until`.
+pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, String> {
     let mut deck = Deck::new(String::from);
     let open = input.open()?;
+
     if open.document.kind() == DocumentKind::Lesson {
         let script = open.lesson()?;
         let title = script.stops()[0].run.scenario().title.clone();
         deck.add_lesson(title.into(), &script, &|_, stop| {
-            [address, &encode(stop.run.scenario(), &View { event: Some(stop.event), ..View::default() })].concat()
+            let view = View { event: Some(stop.event), ..View::default() };
+            format!("{base_url}{}", encode(stop.run.scenario(), &view))
         });
         return Ok(deck);
     }
+
     let loaded = Loaded::of_any(&open)?;
     let until = loaded.time(until).unwrap_or_default();
-    let link = format!("{address}{}", Route::from(Place::of_run(&loaded.labelled)));
+    let link = format!("{base_url}{}", Route::from(Place::of_run(&loaded.labelled)));
     deck.set_library_story(has_library_captions(&loaded.labelled.scenario));
     deck.add_story(&loaded.labelled, until, &link);
     if deck.is_cut() {
@@ -40,10 +43,13 @@ pub fn deck(input: &Input, until: Option<Time>, address: &str) -> Result<Deck, S
 /// Writes `001.svg`, `002.svg` and so on into a folder. Returns each file's name with its heading and its notes.
 pub fn write(deck: &Deck, folder: &Path) -> io::Result<String> {
     write_pictures(folder, 1, deck.slides().iter().map(|slide| slide.svg()))?;
+
     let mut list = String::new();
     for (slide, number) in deck.slides().iter().zip(1..) {
         list += &format!("{}  {}\n", picture_name(number), slide.heading());
-        slide.notes().iter().for_each(|note| list += &format!("         {note}\n"));
+        for note in slide.notes() {
+            list += &format!("         {note}\n");
+        }
     }
     Ok(list)
 }

@@ -33,22 +33,31 @@ pub fn read_bytes(file: &str, max_bytes: usize) -> Result<Vec<u8>, String> {
 
 /// Reads one of several inputs, of which some may be empty. The limit is needed because a pipe may have no end.
 pub fn read_maybe_empty(path: &Path, max_bytes: usize) -> io::Result<Vec<u8>> {
-    let is_first_read = protect(path);
-    let source: Box<dyn Read> = match path == Path::new(STDIN) {
-        true if is_first_read => Box::new(io::stdin()),
-        true => return Err(io::Error::other("standard input can be read only once: use a file for the other input")),
-        false if path.is_dir() => return Err(io::Error::other("this is a folder: name a file inside it")),
-        false => Box::new(File::open(path).map_err(|error| match error.kind() {
-            ErrorKind::NotFound => io::Error::other("no such file"),
-            _ => error,
-        })?),
-    };
     let mut bytes = Vec::new();
-    source.take(max_bytes as u64 + 1).read_to_end(&mut bytes)?;
+    open_input(path)?.take(max_bytes as u64 + 1).read_to_end(&mut bytes)?;
     if bytes.len() > max_bytes {
         return Err(io::Error::other(format!("longer than {} KiB, the most that is read", max_bytes / 1024)));
     }
     Ok(bytes)
+}
+
+fn open_input(path: &Path) -> io::Result<Box<dyn Read>> {
+    let is_first_read = protect(path);
+    if path == Path::new(STDIN) {
+        if !is_first_read {
+            return Err(io::Error::other("standard input can be read only once: use a file for the other input"));
+        }
+        return Ok(Box::new(io::stdin()));
+    }
+
+    if path.is_dir() {
+        return Err(io::Error::other("this is a folder: name a file inside it"));
+    }
+    match File::open(path) {
+        Ok(file) => Ok(Box::new(file)),
+        Err(error) if error.kind() == ErrorKind::NotFound => Err(io::Error::other("no such file")),
+        Err(error) => Err(error),
+    }
 }
 
 /// Returns true if the bytes contain at most white space and a byte-order mark.
@@ -67,7 +76,8 @@ pub fn is_file(argument: &str) -> bool {
     Path::new(argument).metadata().is_ok_and(|metadata| !metadata.is_dir())
 }
 
-/// Returns the file to read in place of arguments that are usually text. Only a sole argument can name one.
+/// Returns the file to read for a command that takes either text or one file, such as `find`. `None` means that the
+/// arguments are the text.
 pub fn sole_file(arguments: &[String]) -> Result<Option<&str>, String> {
     match arguments {
         [argument] if argument == STDIN => Ok(Some(argument)),
@@ -76,10 +86,11 @@ pub fn sole_file(arguments: &[String]) -> Result<Option<&str>, String> {
             note(format!("reading the file {argument}"));
             Ok(Some(argument))
         }
-        // Operators ask about this file of HashiCorp's Raft.
+        // This is a search term, not a missing file: operators ask about the `peers.json` of HashiCorp's Raft.
         [argument] if Path::new(argument).ends_with("peers.json") => Ok(None),
         [argument] if looks_like_file(argument) => Err(format!("{argument}: no such file")),
         _ => {
+            // A word of a sentence can be the name of a file by chance, which deserves no note.
             let all_are_files = arguments.iter().all(|argument| is_file(argument));
             for file in arguments.iter().filter(|word| is_file(word) && (all_are_files || looks_like_file(word))) {
                 note(format!("the file {file} is not read: only a sole argument can be a file"));
@@ -108,8 +119,9 @@ pub fn protect(path: &Path) -> bool {
 /// Returns true if a file is an input, even under another name or as redirected standard input.
 pub fn is_input(path: &Path) -> bool {
     // Opening a named pipe would block.
-    let open = |path: &Path| path.is_file().then(|| Handle::from_path(path).ok()).flatten();
+    let open = |path: &Path| if path.is_file() { Handle::from_path(path).ok() } else { None };
     let Some(file) = open(path) else { return false };
+
     let inputs = INPUTS.lock().unwrap_or_else(PoisonError::into_inner);
     let handle = |input: &PathBuf| if input == Path::new(STDIN) { Handle::stdin().ok() } else { open(input) };
     inputs.iter().filter_map(handle).any(|input| input == file)

@@ -51,14 +51,18 @@ impl Why {
     pub fn run(self, out: &mut Output) -> Outcome {
         let timeline = self.input.load()?.timeline(self.at);
         let world = timeline.run().world();
-        let asked = self.question.join(" ");
-        let report = match ask(&asked, world) {
-            Err(AskError::NotUnderstood(_)) => ask_about(&asked, world).map(|asked| Report::about(asked, &timeline)),
-            question => question.map(|question| Report::of(question, &timeline)),
+        let text = self.question.join(" ");
+
+        // There are three kinds of questions, tried in this order: why something has not happened (`ask`), why it has
+        // (`ask_about`), and why writes are slow.
+        let report = match ask(&text, world) {
+            Ok(question) => Ok(Report::why_not(question, &timeline)),
+            Err(AskError::NotUnderstood(_)) => ask_about(&text, world).map(|asked| Report::why(asked, &timeline)),
+            Err(error) => Err(error),
         };
         let report = match report {
             Ok(report) => report,
-            Err(AskError::NotUnderstood(_)) if bottleneck::is_asked(&asked) => {
+            Err(AskError::NotUnderstood(_)) if bottleneck::is_asked(&text) => {
                 return slow_writes::answer(&timeline, self.json, out);
             }
             Err(error @ AskError::NotUnderstood(_)) => {
@@ -66,6 +70,7 @@ impl Why {
             }
             Err(error) => return Err(error.to_string().into()),
         };
+
         if self.json {
             writeln!(out, "{}", report.as_json(world))?;
         } else {

@@ -16,12 +16,14 @@ pub fn warnings(document: &Document, run: &Labelled) -> Vec<Warning> {
             warnings.push(Warning { line: line_of(document, "name", &server.to_string()), text });
         }
     }
+
     for rule in run.scenario.rules.iter().map(|edited| edited.rule) {
         if let Some(advice) = rule.missing_setting(&run.scenario) {
             let text = format!("rule {}: {advice}", rule.name());
             warnings.push(Warning { line: line_of(document, "rule", rule.name()), text });
         }
     }
+
     if let Some(reason) = Logs::of_start(&run.scenario).and_then(|logs| logs.objection()) {
         warnings.push(Warning { line: None, text: reason.at_start().into() });
     }
@@ -33,6 +35,7 @@ fn name_warning(run: &Labelled, server: ServerId) -> Option<String> {
     let name = labels.own_name(server)?;
     let mut servers = [&scenario.servers[..], &scenario.learners, &scenario.spares].concat();
     servers.extend(scenario.steps.iter().flat_map(|step| &step.actions).flat_map(Action::joining_servers));
+
     if !servers.contains(&server) {
         return Some(format!(
             "\"{name}\" names {server}, which is never in this run: name another server, or remove the line"
@@ -46,8 +49,8 @@ fn name_warning(run: &Labelled, server: ServerId) -> Option<String> {
 
 /// Returns true for `Ann # leads`, and false for `Node #1`.
 fn has_comment(name: &str) -> bool {
-    let mut after_signs = name.split(' ').filter_map(|word| word.strip_prefix('#'));
-    after_signs.any(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()))
+    let mut after_hashes = name.split(' ').filter_map(|word| word.strip_prefix('#'));
+    after_hashes.any(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// Returns the number of the line that starts with these two words.
@@ -56,7 +59,8 @@ fn line_of(document: &Document, statement: &str, subject: &str) -> Option<u32> {
     if document.runs().len() > 1 {
         return None;
     }
-    let is_meant =
+
+    let is_match =
         |line: &str| line.split([' ', '\t', '=']).filter(|word| !word.is_empty()).take(2).eq([statement, subject]);
-    document.source().lines().zip(1..).find_map(|(line, number)| is_meant(line).then_some(number))
+    document.source().lines().zip(1..).find_map(|(line, number)| is_match(line).then_some(number))
 }

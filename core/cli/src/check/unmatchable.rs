@@ -6,7 +6,8 @@ use raft_sim_scenario::{
 
 use super::Warning;
 
-/// The variables of Figure 2 and their like, in lower case without separators, each with its condition.
+/// The variables of Figure 2 and similar names, in lower case without separators, each with the word that a predicate
+/// uses for it. A predicate reads a word that it does not know, such as `commitIndex`, as a key of the store.
 const VARIABLES: [(&str, &str); 8] = [
     ("currentterm", "term"),
     ("votedfor", "vote"),
@@ -22,11 +23,11 @@ const VARIABLES: [(&str, &str); 8] = [
 pub fn warnings(Parsed { scenario, lines }: &Parsed) -> Vec<Warning> {
     let mut warnings = Vec::new();
     let mut warn = |line, text: Option<String>| warnings.extend(text.map(|text| Warning { line: Some(line), text }));
-    for (index, step) in scenario.steps.iter().enumerate() {
+    for (step_index, step) in scenario.steps.iter().enumerate() {
         if let Trigger::When { predicate, .. } = &step.trigger {
-            warn(lines.trigger(index), unwritten_key(scenario, predicate));
+            warn(lines.trigger(step_index), unwritten_key(scenario, predicate));
         }
-        for (position, action) in step.actions.iter().enumerate() {
+        for (action_index, action) in step.actions.iter().enumerate() {
             let text = match action {
                 Action::Expect { predicate, .. } => unwritten_key(scenario, predicate),
                 Action::Hold(select) | Action::Deliver(select) | Action::Drop(select) | Action::Duplicate(select) => {
@@ -34,12 +35,13 @@ pub fn warnings(Parsed { scenario, lines }: &Parsed) -> Vec<Warning> {
                 }
                 _ => None,
             };
-            warn(lines.action(index, position), text);
+            warn(lines.action(step_index, action_index), text);
         }
     }
     warnings
 }
 
+/// Returns a warning about the first key in a predicate that nothing writes.
 fn unwritten_key(scenario: &Scenario, predicate: &Predicate) -> Option<String> {
     let key = match predicate {
         Predicate::And(parts) | Predicate::Or(parts) => {
@@ -49,25 +51,31 @@ fn unwritten_key(scenario: &Scenario, predicate: &Predicate) -> Option<String> {
         Predicate::Value { key, .. } | Predicate::Holds(_, key) => key,
         _ => return None,
     };
-    let is_of_load = &**key == "load" && sets(scenario, |change| matches!(change, Change::Load(1..)));
-    if is_of_load || scenario.operations().any(|operation| operation.key() == key && !operation.is_read()) {
+
+    let is_written_by_load = &**key == "load" && sets(scenario, |change| matches!(change, Change::Load(1..)));
+    let is_written_by_step = scenario.operations().any(|operation| operation.key() == key && !operation.is_read());
+    if is_written_by_load || is_written_by_step {
         return None;
     }
-    let plain = key.to_lowercase().replace(['-', '_'], "");
-    let advice = match VARIABLES.iter().find(|(variable, word)| plain == *variable || plain == *word) {
+
+    let normalised = key.to_lowercase().replace(['-', '_'], "");
+    let advice = match VARIABLES.iter().find(|(variable, word)| normalised == *variable || normalised == *word) {
         Some((_, word)) => format!("for the state of the server, write \"{word}\""),
         None => "check its spelling".into(),
     };
     Some(format!("\"{key}\" is a key of the store here, and no step writes it: {advice}"))
 }
 
+/// Returns a warning if a step selects a kind of message that needs a setting or an action which the scenario lacks.
 fn unsent_kind(scenario: &Scenario, select: &Select) -> Option<String> {
     let kind = select.kind?;
-    let streams = sets(scenario, |change| *change == Change::Replication(Replication::Streaming));
+    let has_streaming = sets(scenario, |change| *change == Change::Replication(Replication::Streaming));
     let (is_sent, reason) = match kind {
-        MessageKind::HeartbeatReply => (streams, "without streaming, the reply to a heartbeat is an \"append-reply\""),
+        MessageKind::HeartbeatReply => {
+            (has_streaming, "without streaming, the reply to a heartbeat is an \"append-reply\"")
+        }
         MessageKind::StreamOpen | MessageKind::Stream | MessageKind::StreamAck => {
-            (streams, "it needs \"set replication streaming\"")
+            (has_streaming, "it needs \"set replication streaming\"")
         }
         MessageKind::PreVote | MessageKind::PreVoteReply => {
             (sets(scenario, |change| *change == Change::PreVote(true)), "it needs \"set pre-vote on\"")
@@ -78,17 +86,18 @@ fn unsent_kind(scenario: &Scenario, select: &Select) -> Option<String> {
         ),
         MessageKind::Snapshot | MessageKind::SnapshotReply => (
             sets(scenario, |change| matches!(change, Change::SnapshotEvery(1..)))
-                || actions(scenario).any(|it| matches!(it, Action::Snapshot(_) | Action::ForceNewCluster(_))),
+                || actions(scenario).any(|action| matches!(action, Action::Snapshot(_) | Action::ForceNewCluster(_))),
             "no server takes a snapshot",
         ),
         // A leader that removes itself hands over, too.
         MessageKind::TimeoutNow => (
-            actions(scenario).any(|it| matches!(it, Action::Transfer { .. } | Action::Reconfigure { .. })),
+            actions(scenario).any(|action| matches!(action, Action::Transfer { .. } | Action::Reconfigure { .. })),
             "no step transfers the leadership",
         ),
         _ => return None,
     };
-    // A user's program sends what it likes.
+
+    // A user's program can send any kind of message.
     let has_programs = scenario.programs != Scenario::default().programs;
     (!is_sent && !has_programs).then(|| format!("this cluster never sends a \"{kind}\": {reason}"))
 }
@@ -98,7 +107,7 @@ fn actions(scenario: &Scenario) -> impl Iterator<Item = &Action> {
 }
 
 /// Returns true if the header or a step makes such a change.
-fn sets(scenario: &Scenario, is_meant: fn(&Change) -> bool) -> bool {
-    scenario.settings.iter().any(|set| is_meant(&set.change))
-        || actions(scenario).any(|action| matches!(action, Action::Set(set) if is_meant(&set.change)))
+fn sets(scenario: &Scenario, is_match: fn(&Change) -> bool) -> bool {
+    scenario.settings.iter().any(|set| is_match(&set.change))
+        || actions(scenario).any(|action| matches!(action, Action::Set(set) if is_match(&set.change)))
 }

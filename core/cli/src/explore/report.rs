@@ -9,7 +9,7 @@ use crate::outcome::{Outcome, verdict};
 use crate::output::Output;
 use crate::source::read_text;
 
-/// The result of a search.
+/// The result of a search. The names of the fields are the keys of `--json`.
 #[derive(Serialize, Deserialize)]
 pub struct Report {
     /// The first seed.
@@ -28,9 +28,9 @@ pub struct Report {
     pub states: u64,
     /// The real time of search and minimisation.
     pub millis: u64,
-    /// The processor time of the search, all threads together.
+    /// The CPU time of the search, all threads together.
     pub busy_millis: u64,
-    /// The processor time of search and minimisation.
+    /// The CPU time of search and minimisation.
     pub cpu_millis: u64,
     /// The schedule with the lowest seed.
     pub found: Option<Finding>,
@@ -67,16 +67,17 @@ impl Report {
         Ok(verdict(self.found.is_none()))
     }
 
-    /// The scenario with the effort as comments.
-    fn text(&self) -> String {
+    /// Returns the scenario with the effort as comments.
+    pub fn text(&self) -> String {
         let Report { runs, events, worlds, ways, states, .. } = self;
         let effort = format!(
             "{runs} runs, {events} events, {worlds} start states, {} s, {} s of processor time, {} events/s, \
              at most {ways} decision sequences and {states} states from one start state",
-            tenths(self.millis),
+            seconds(self.millis),
             self.cpu_seconds(),
             events * 1_000 / self.busy_millis.max(1)
         );
+
         let Some(Finding { seed, promise, found_ops, ops, servers, tests, scenario }) = &self.found else {
             return format!("no schedule found: {effort}\n");
         };
@@ -87,13 +88,13 @@ impl Report {
         )
     }
 
-    /// The processor time of search and minimisation in seconds: `12.3`.
+    /// Returns the CPU time of search and minimisation in seconds: `12.3`.
     pub fn cpu_seconds(&self) -> String {
-        tenths(self.cpu_millis)
+        seconds(self.cpu_millis)
     }
 
     /// Merges two results: the finding with the lower seed counts.
-    fn and(self, other: Report) -> Report {
+    fn merged_with(self, other: Report) -> Report {
         let found = [self.found, other.found].into_iter().flatten().min_by_key(|found| found.seed);
         Report {
             first_seed: self.first_seed.min(other.first_seed),
@@ -111,8 +112,8 @@ impl Report {
     }
 }
 
-/// `12.3`
-fn tenths(millis: u64) -> String {
+/// Formats 12,345 milliseconds as `12.3`.
+fn seconds(millis: u64) -> String {
     format!("{}.{}", millis / 1_000, millis % 1_000 / 100)
 }
 
@@ -123,6 +124,7 @@ pub fn merge(files: &[String]) -> Result<Report, String> {
             .map_err(|error| format!("{file}: not a result of `raftlab explore --json`: {error}"))
     };
     let reports = files.iter().map(read).collect::<Result<Vec<Report>, String>>()?;
-    let merged = reports.into_iter().reduce(Report::and);
+
+    let merged = reports.into_iter().reduce(Report::merged_with);
     merged.ok_or_else(|| "--merge needs files: write the results of `raftlab explore --json`".to_owned())
 }

@@ -28,14 +28,18 @@ impl ContentKind {
     pub fn of(start: &[u8]) -> ContentKind {
         let start = String::from_utf8_lossy(start).to_lowercase();
         let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| start.starts_with(prefix));
-        let is_heading = |cell: &str| cell.chars().all(|c| c.is_alphanumeric() || c == '_');
-        match start.split_once(',') {
-            _ if starts_with(&["<svg"]) => SVG,
-            _ if starts_with(&["<!doctype html", "<html"]) => HTML,
-            _ if starts_with(&["<"]) => XML,
-            _ if starts_with(&["{", "[{", "[]"]) => JSON,
-            Some((cell, _)) if is_heading(cell.trim_start_matches('\u{feff}')) => CSV,
-            _ => TEXT,
+        if starts_with(&["<svg"]) {
+            SVG
+        } else if starts_with(&["<!doctype html", "<html"]) {
+            HTML
+        } else if starts_with(&["<"]) {
+            XML
+        } else if starts_with(&["{", "[{", "[]"]) {
+            JSON
+        } else if starts_with_csv_heading(&start) {
+            CSV
+        } else {
+            TEXT
         }
     }
 
@@ -52,4 +56,10 @@ impl ContentKind {
             ));
         }
     }
+}
+
+fn starts_with_csv_heading(text: &str) -> bool {
+    const BYTE_ORDER_MARK: char = '\u{feff}';
+    let Some((cell, _)) = text.split_once(',') else { return false };
+    cell.trim_start_matches(BYTE_ORDER_MARK).chars().all(|c| c.is_alphanumeric() || c == '_')
 }

@@ -19,6 +19,7 @@ pub fn write_file(path: &Path, text: &str) -> io::Result<()> {
 /// refused, no file changes.
 pub fn write_pictures(folder: &Path, first: usize, pictures: impl Iterator<Item = String>) -> io::Result<usize> {
     fs::create_dir_all(folder).map_err(in_file(folder))?;
+
     let mut paths = (first..).map(|number| folder.join(picture_name(number)));
     let mut staged = Vec::new();
     for (picture, path) in pictures.zip(&mut paths) {
@@ -26,12 +27,20 @@ pub fn write_pictures(folder: &Path, first: usize, pictures: impl Iterator<Item 
         refuse_foreign(&path, is_our_picture(&path))?;
         staged.push(StagedFile::new(&path, picture.as_bytes())?);
     }
-    // The rest of a longer series would seem to continue this one.
+
+    // The rest of a longer series would seem to continue this one. `paths` is now at the first unused number.
     let outdated: Vec<PathBuf> = paths.take_while(|path| is_our_picture(path)).collect();
-    outdated.iter().try_for_each(|path| refuse_input(path))?;
+    for path in &outdated {
+        refuse_input(path)?;
+    }
+
     let count = staged.len();
-    staged.into_iter().try_for_each(StagedFile::commit)?;
-    outdated.iter().try_for_each(|path| fs::remove_file(path).map_err(in_file(path)))?;
+    for file in staged {
+        file.commit()?;
+    }
+    for path in &outdated {
+        fs::remove_file(path).map_err(in_file(path))?;
+    }
     Ok(count)
 }
 
@@ -89,9 +98,14 @@ pub(super) struct StagedFile {
 
 impl StagedFile {
     pub(super) fn new(path: &Path, content: impl Read) -> io::Result<StagedFile> {
-        // A symbolic link stays a link.
-        let missing_target = |_| path.read_link().map(|target| folder_of(path).join(target));
-        let target = path.canonicalize().or_else(missing_target).unwrap_or_else(|_| path.to_owned());
+        // A symbolic link stays a link: its target is written, even if that does not exist yet.
+        let target = if let Ok(existing) = path.canonicalize() {
+            existing
+        } else if let Ok(missing) = path.read_link() {
+            folder_of(path).join(missing)
+        } else {
+            path.to_owned()
+        };
         StagedFile::write(target, content).map_err(in_file(path))
     }
 
@@ -104,6 +118,7 @@ impl StagedFile {
             let old = File::options().write(true).open(&target)?;
             file.as_file().set_permissions(old.metadata()?.permissions())?;
         }
+
         io::copy(&mut content, file.as_file_mut())?;
         Ok(StagedFile { temporary: file.into_temp_path(), target })
     }

@@ -7,7 +7,7 @@ use raft_sim_engine::metrics::seeds::{
 };
 use raft_sim_scenario::Protocol;
 
-use super::table::{Row, aligned, shown};
+use super::table::{Row, aligned, with_unit};
 use crate::load_notes::note_limits;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
@@ -19,25 +19,37 @@ pub(super) fn compare(
     as_json: bool,
     out: &mut Output,
 ) -> Outcome {
-    let [raft, paxos] = Protocol::ALL
-        .map(|protocol| plan.with_protocol(protocol).map_err(|error| format!("--protocols: {}", error.text())));
+    let plan_for = |protocol| plan.with_protocol(protocol).map_err(|error| format!("--protocols: {}", error.text()));
+    let raft_plan = plan_for(Protocol::Raft)?;
+    let paxos_plan = plan_for(Protocol::MultiPaxos)?;
+
     let mut all_extras = Vec::new();
-    let both = [raft?, paxos?].map(|mut side| {
-        let changed = side.adapt_to(plan);
-        note_changed_steps(side.scenario().protocol, &changed);
-        let (samples, extras) = run(&side);
-        let mut metrics = Vec::from_iter(OF_PROTOCOLS.iter().filter_map(|measure| Spread::of(measure, &samples)));
-        metrics.extend(NEXT_COMMIT.spread(&extras));
-        metrics.extend(ExtraMeasure::of_load(&extras).iter().filter_map(|measure| measure.spread(&extras)));
+    let mut measure = |mut protocol_plan: Plan| {
+        let changed_lines = protocol_plan.adapt_to(plan);
+        note_changed_steps(protocol_plan.scenario().protocol, &changed_lines);
+
+        let (samples, extras) = run(&protocol_plan);
+        let metrics = compared_metrics(&samples, &extras);
         all_extras.extend(extras);
-        Summary { metrics, ..side.summary(&samples) }
-    });
+        Summary { metrics, ..protocol_plan.summary(&samples) }
+    };
+    let raft = measure(raft_plan);
+    let paxos = measure(paxos_plan);
     note_limits(&all_extras);
-    match as_json {
-        true => writeln!(out, "{}", serde_json::json!({ "raft": both[0], "multiPaxos": both[1] }))?,
-        false => writeln!(out, "{}", lines(&both, ExtraMeasure::of_load(&all_extras)).join("\n"))?,
+
+    if as_json {
+        writeln!(out, "{}", serde_json::json!({ "raft": raft, "multiPaxos": paxos }))?;
+    } else {
+        writeln!(out, "{}", as_text(&raft, &paxos, ExtraMeasure::of_load(&all_extras)))?;
     }
-    Ok(verdict(both.iter().all(Summary::is_well)))
+    Ok(verdict(raft.is_well() && paxos.is_well()))
+}
+
+fn compared_metrics(samples: &[Sample], extras: &[ExtraMetrics]) -> Vec<Spread> {
+    let mut metrics = Vec::from_iter(OF_PROTOCOLS.iter().filter_map(|measure| Spread::of(measure, samples)));
+    metrics.extend(NEXT_COMMIT.spread(extras));
+    metrics.extend(ExtraMeasure::of_load(extras).iter().filter_map(|measure| measure.spread(extras)));
+    metrics
 }
 
 fn note_changed_steps(protocol: Protocol, lines: &[u32]) {
@@ -52,26 +64,28 @@ fn note_changed_steps(protocol: Protocol, lines: &[u32]) {
     }
 }
 
-fn lines(both: &[Summary; 2], of_load: &[ExtraMeasure]) -> Vec<String> {
-    let row = |Row { name, title, unit }| {
-        let [[a, b], [c, d]] =
-            both.each_ref().map(|summary| match summary.metrics.iter().find(|spread| spread.metric == name) {
-                Some(spread) => [spread.p50, spread.p99].map(|ranked| shown(unit, ranked.value)),
-                None => ["-", "-"].map(str::to_owned),
-            });
-        [title.to_owned(), a, b, c, d]
-    };
+fn as_text(raft: &Summary, paxos: &Summary, load_measures: &[ExtraMeasure]) -> String {
     let mut rows = vec![["", "Raft: median", "p99", "Multi-Paxos: median", "p99"].map(str::to_owned)];
-    let measures = of_load.iter().map(Row::from).chain(OF_PROTOCOLS.iter().map(Row::from));
-    rows.extend(measures.chain([Row::from(&NEXT_COMMIT)]).map(row));
-    let mut lines = aligned(&rows);
-    lines.push(format!("\nRuns of each protocol: {}. Settings that only Raft has are off for both.", both[0].runs));
-    for (protocol, Summary { runs, violations, problems, .. }) in Protocol::ALL.iter().zip(both) {
-        let remarks = violations
-            .iter()
-            .map(|found| found.sentence(*runs))
-            .chain(problems.iter().map(|found| found.sentence(*runs)));
-        lines.extend(remarks.map(|remark| format!("{}: {remark}", protocol.title())));
+    let metrics = load_measures.iter().map(Row::from).chain(OF_PROTOCOLS.iter().map(Row::from));
+    for metric in metrics.chain([Row::from(&NEXT_COMMIT)]) {
+        let [raft_median, raft_p99] = median_and_p99(raft, &metric);
+        let [paxos_median, paxos_p99] = median_and_p99(paxos, &metric);
+        rows.push([metric.title.to_owned(), raft_median, raft_p99, paxos_median, paxos_p99]);
     }
-    lines
+
+    let mut lines = aligned(&rows);
+    lines.push(format!("\nRuns of each protocol: {}. Settings that only Raft has are off for both.", raft.runs));
+    for (protocol, summary) in [(Protocol::Raft, raft), (Protocol::MultiPaxos, paxos)] {
+        let violations = summary.violations.iter().map(|violation| violation.sentence(summary.runs));
+        let problems = summary.problems.iter().map(|problem| problem.sentence(summary.runs));
+        lines.extend(violations.chain(problems).map(|remark| format!("{}: {remark}", protocol.title())));
+    }
+    lines.join("\n")
+}
+
+fn median_and_p99(summary: &Summary, metric: &Row) -> [String; 2] {
+    match summary.metrics.iter().find(|spread| spread.metric == metric.name) {
+        Some(spread) => [spread.p50, spread.p99].map(|ranked| with_unit(metric.unit, ranked.value)),
+        None => ["-", "-"].map(str::to_owned),
+    }
 }

@@ -3,7 +3,7 @@
 //! Each seed is one run. The runs are sorted by seed before anything is counted, so the output does not depend on the
 //! number of threads.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{IsTerminal, Write, stderr};
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -22,7 +22,7 @@ use raft_sim_scenario::units::length;
 use serde::Serialize;
 
 use super::Run;
-use super::table::{Row, aligned, shown};
+use super::table::{Row, aligned, with_unit};
 use crate::arguments::threads;
 use crate::convert;
 use crate::input::Loaded;
@@ -31,81 +31,90 @@ use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
 
 /// The most runs of one command. All of them stay in memory.
-const MOST_RUNS: u64 = 100_000;
+const MAX_RUNS: u64 = 100_000;
 
 /// The real time between two lines about the progress.
-const PAUSE: Duration = Duration::from_millis(200);
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(200);
 
 impl Run {
     /// Runs the scenario with each seed and prints the distribution of the metrics.
     pub(super) fn run_seeds(self, loaded: Loaded, seeds: Range<u64>, out: &mut Output) -> Outcome {
         let Range { start, end } = seeds;
-        if end - start > MOST_RUNS {
-            let most = start + MOST_RUNS;
+        let run_count = end - start;
+        if run_count > MAX_RUNS {
+            let max_end = start + MAX_RUNS;
             return Err(
-                format!("--seeds {start}..{end}: at most {MOST_RUNS} runs at once: write {start}..{most}").into()
+                format!("--seeds {start}..{end}: at most {MAX_RUNS} runs at once: write {start}..{max_end}").into()
             );
         }
-        let links = Links::new(&loaded.labelled, self.url.map(convert::base).transpose()?);
+
+        let links = Links::new(&loaded.labelled, self.url.map(convert::base_url).transpose()?);
         let until = loaded.time(self.until);
         let plan = Plan::new(loaded.parsed(), self.from.unwrap_or_default(), until);
-        let most = usize::try_from(end - start).unwrap_or(usize::MAX).max(1);
-        let threads = threads(self.jobs).min(most);
-        let run = |plan: &Plan| -> (Vec<Sample>, Vec<ExtraMetrics>) {
-            sample(|seed| plan.sample_with_extras(seed), seeds.clone(), threads).into_iter().unzip()
+        let threads = threads(self.jobs).min(run_count as usize);
+        let run_all = |plan: &Plan| -> (Vec<Sample>, Vec<ExtraMetrics>) {
+            run_in_parallel(plan, seeds.clone(), threads).into_values().unzip()
         };
         if self.protocols {
-            return super::protocols::compare(&plan, run, self.json, out);
+            return super::protocols::compare(&plan, run_all, self.json, out);
         }
-        let (mut samples, extras) = run(&plan);
+
+        let (mut samples, extras) = run_all(&plan);
         if ignore_story_expectations(plan.scenario(), &mut samples) {
             note("the expectations of a library story are not checked: they are written for its own seed");
         }
         let mut summary = plan.summary(&samples);
-        // Programs find the released metrics at their places.
+        // These come last, so that the released metrics keep their indexes in the JSON list.
         summary.metrics.extend(WRITE_LATENCIES.iter().filter_map(|measure| measure.spread(&extras)));
         note_limits(&extras);
         note_what_is_missing(&plan, &samples, until);
+
         if self.csv {
             let link = |seed| links.of(seed).unwrap_or_default();
             out.write_all(csv_with_extras(&samples, &extras, &summary, link).as_bytes())?;
         } else if self.json {
             writeln!(out, "{}", serde_json::to_string(&SeedResults::new(&samples, &extras, &summary, &links))?)?;
         } else {
-            out.write_all(text(&samples, &summary, &links).as_bytes())?;
+            out.write_all(as_text(&samples, &summary, &links).as_bytes())?;
         }
         Ok(verdict(summary.is_well()))
     }
 }
 
-/// Runs all seeds. Returns the runs in ascending order of their seeds.
-fn sample<T: Send>(run: impl Fn(u64) -> T + Sync, seeds: Range<u64>, threads: usize) -> Vec<T> {
-    let next = AtomicU64::new(seeds.start);
-    let (found, shown) = (Mutex::new(Vec::new()), stderr().is_terminal());
+/// Runs a plan with each seed, and shows the progress in a terminal. Returns the metrics by seed.
+fn run_in_parallel(plan: &Plan, seeds: Range<u64>, threads: usize) -> BTreeMap<u64, (Sample, ExtraMetrics)> {
+    let next_seed = AtomicU64::new(seeds.start);
+    let results = Mutex::new(BTreeMap::new());
+    let shows_progress = stderr().is_terminal();
+
     let work = || {
-        let mut told = Instant::now();
+        let mut last_progress = Instant::now();
         loop {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
+            let seed = next_seed.fetch_add(1, Ordering::Relaxed);
             if !seeds.contains(&seed) {
                 break;
             }
-            let run = run(seed);
-            let mut found = found.lock().unwrap_or_else(PoisonError::into_inner);
-            found.push((seed, run));
-            if shown && told.elapsed() > PAUSE {
-                told = Instant::now();
-                let _ = write!(stderr(), "\r{} of {} runs", found.len(), seeds.end - seeds.start);
+            let metrics = plan.sample_with_extras(seed);
+
+            let mut results = results.lock().unwrap_or_else(PoisonError::into_inner);
+            results.insert(seed, metrics);
+            if shows_progress && last_progress.elapsed() > PROGRESS_INTERVAL {
+                last_progress = Instant::now();
+                let _ = write!(stderr(), "\r{} of {} runs", results.len(), seeds.end - seeds.start);
             }
         }
     };
-    std::thread::scope(|scope| (0..threads).for_each(|_| _ = scope.spawn(work)));
-    if shown {
+    std::thread::scope(|scope| {
+        for _ in 0..threads {
+            scope.spawn(work);
+        }
+    });
+
+    if shows_progress {
         // Erases the line about the progress.
         let _ = write!(stderr(), "\r\x1b[K");
     }
-    let mut found = found.into_inner().unwrap_or_else(PoisonError::into_inner);
-    found.sort_by_key(|(seed, _)| *seed);
-    found.into_iter().map(|(_, run)| run).collect()
+    results.into_inner().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Explains numbers that the user may not expect.
@@ -126,13 +135,13 @@ struct Links {
 }
 
 impl Links {
-    fn new(run: &Labelled, address: Option<String>) -> Links {
+    fn new(run: &Labelled, base_url: Option<String>) -> Links {
         let link = Route::from(Place::of_run(run)).to_string();
         if let Err(error) = decode_ignoring_labels(&link) {
             note(format!("the runs have no links: {error}"));
             return Links { base: None };
         }
-        Links { base: Some(address.unwrap_or_default() + &link) }
+        Links { base: Some(base_url.unwrap_or_default() + &link) }
     }
 
     fn of(&self, seed: u64) -> Option<String> {
@@ -140,7 +149,7 @@ impl Links {
     }
 }
 
-/// The output for programs.
+/// The output of `--json`.
 #[derive(Serialize)]
 struct SeedResults<'a> {
     total: Total<'a>,
@@ -183,6 +192,7 @@ impl<'a> SeedResults<'a> {
             let seed = spread.worst()?.seed;
             Some(Linked { of: Worst { metric: spread.metric, seed }, link: links.of(seed) })
         });
+
         let of_load = ExtraMeasure::of_load(extras);
         let runs = samples.iter().zip(extras).map(|(run, extra)| RunResult {
             run: Linked { of: run, link: links.of(run.seed) },
@@ -192,41 +202,48 @@ impl<'a> SeedResults<'a> {
     }
 }
 
-/// Returns the output for a reader.
-fn text(samples: &[Sample], summary: &Summary, links: &Links) -> String {
-    let all = summary.runs;
-    let mut lines = vec![head(samples), String::new()];
+fn as_text(samples: &[Sample], summary: &Summary, links: &Links) -> String {
+    let total = summary.runs;
+    let mut lines = vec![heading(samples), String::new()];
     lines.extend(table(summary));
-    for (Row { title, .. }, spread) in metrics(summary).filter(|(_, spread)| spread.runs < all) {
-        lines.push(format!("{title}: {} of {all} runs have no value.", all - spread.runs));
+    for (Row { title, .. }, spread) in metrics(summary).filter(|(_, spread)| spread.runs < total) {
+        lines.push(format!("{title}: {} of {total} runs have no value.", total - spread.runs));
     }
+
     lines.push(String::new());
-    let mut seeds: Vec<u64> = summary.metrics.iter().filter_map(|spread| Some(spread.worst()?.seed)).collect();
     if summary.violations.is_empty() {
         lines.push("No safety property is violated.".to_owned());
     }
-    lines.extend(summary.violations.iter().map(|violation| violation.sentence(all).into()));
-    lines.extend(summary.problems.iter().map(|problem| problem.sentence(all).into()));
-    seeds.extend(summary.violations.iter().map(|violation| violation.seed));
-    seeds.extend(summary.problems.iter().map(|problem| problem.seed));
-    seeds.sort_unstable();
-    seeds.dedup();
-    let links = seeds.iter().filter_map(|seed| Some(format!("seed {seed}: {}", links.of(*seed)?)));
+    lines.extend(summary.violations.iter().map(|violation| violation.sentence(total).into()));
+    lines.extend(summary.problems.iter().map(|problem| problem.sentence(total).into()));
+
     lines.push(String::new());
-    lines.extend(links);
+    for seed in notable_seeds(summary) {
+        lines.extend(links.of(seed).map(|link| format!("seed {seed}: {link}")));
+    }
     lines.join("\n").trim_end().to_owned() + "\n"
 }
 
+/// Returns the worst seed of each metric, and the seed that the summary gives for each violation and problem.
+fn notable_seeds(summary: &Summary) -> BTreeSet<u64> {
+    let worst = summary.metrics.iter().filter_map(|spread| Some(spread.worst()?.seed));
+    let violations = summary.violations.iter().map(|violation| violation.seed);
+    let problems = summary.problems.iter().map(|problem| problem.seed);
+    worst.chain(violations).chain(problems).collect()
+}
+
 /// Returns a line with the seeds and the times of the runs.
-fn head(samples: &[Sample]) -> String {
+fn heading(samples: &[Sample]) -> String {
     let (Some(first), Some(last)) = (samples.first(), samples.last()) else { return String::new() };
     let runs = match samples.len() {
         1 => format!("1 run with seed {}", first.seed),
         n => format!("{n} runs with the seeds {} to {}", first.seed, last.seed),
     };
+
     let ends = samples.iter().map(|run| Time(run.to));
-    let (least, most) = (ends.clone().min().unwrap_or_default(), ends.max().unwrap_or_default());
-    let to = if least == most { length(most) } else { format!("{} to {}", length(least), length(most)) };
+    let earliest = ends.clone().min().unwrap_or_default();
+    let latest = ends.max().unwrap_or_default();
+    let to = if earliest == latest { length(latest) } else { format!("{} to {}", length(earliest), length(latest)) };
     match first.from {
         0 => format!("{runs}. End: {to}."),
         from => format!("{runs}. Start: {}. End: {to}.", length(Time(from))),
@@ -241,12 +258,12 @@ fn metrics(summary: &Summary) -> impl Iterator<Item = (Row, &Spread)> {
 
 /// Returns the table of the metrics, with aligned columns.
 fn table(summary: &Summary) -> Vec<String> {
-    let head = ["", "median", "p90", "p99", "worst", "worst seed", "runs above 0"].map(str::to_owned);
-    let mut rows = vec![head];
-    for (measure, spread) in metrics(summary) {
-        let [p50, p90, p99, max] = spread.quantiles().map(|ranked| shown(measure.unit, ranked.value));
+    let headings = ["", "median", "p90", "p99", "worst", "worst seed", "runs above 0"].map(str::to_owned);
+    let mut rows = vec![headings];
+    for (metric, spread) in metrics(summary) {
+        let [p50, p90, p99, max] = spread.quantiles().map(|ranked| with_unit(metric.unit, ranked.value));
         let seed = spread.worst().map_or_else(|| "-".to_owned(), |worst| worst.seed.to_string());
-        rows.push([measure.title.to_owned(), p50, p90, p99, max, seed, spread.above_zero.to_string()]);
+        rows.push([metric.title.to_owned(), p50, p90, p99, max, seed, spread.above_zero.to_string()]);
     }
     aligned(&rows)
 }

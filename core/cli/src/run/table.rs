@@ -23,8 +23,7 @@ impl From<&ExtraMeasure> for Row {
     }
 }
 
-/// Returns a value with its unit.
-pub(super) fn shown(unit: Unit, value: u64) -> String {
+pub(super) fn with_unit(unit: Unit, value: u64) -> String {
     match unit {
         Unit::Time => length(Time(value)),
         Unit::Count => value.to_string(),
@@ -35,6 +34,7 @@ pub(super) fn shown(unit: Unit, value: u64) -> String {
 pub(super) fn aligned<const N: usize>(rows: &[[String; N]]) -> Vec<String> {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or_default();
     let widths: Vec<usize> = (0..N).map(width).collect();
+
     let line = |row: &[String; N]| {
         let cells = row.iter().zip(&widths).skip(1).map(|(cell, width)| format!("  {cell:>width$}"));
         format!("{:<width$}{}", row[0], cells.collect::<String>(), width = widths[0])

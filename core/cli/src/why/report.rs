@@ -14,37 +14,40 @@ use serde_json::{Value, json};
 /// Everything that the command says about a question.
 pub struct Report {
     question: String,
-    /// True if the assumption of the question is correct.
-    is_so: bool,
+    /// False if the question assumes something untrue, as "why is S3 the leader?" does about a follower.
+    premise_holds: bool,
     explanation: Explanation,
-    /// The single facts, unless they would be about another entry at the same index.
+    /// The facts behind the explanation; `None` if they would be about another entry at the same index.
     facts: Option<Answer>,
-    /// The result of the search, if the question is about something that is missing.
+    /// The result of the search for steps that end the wait. Only a "why not" question has one.
     found: Option<Found>,
 }
 
 impl Report {
-    /// Answers why something is not so.
-    pub fn of(question: Question, timeline: &Timeline) -> Report {
+    /// Answers a question such as "why is entry 4 not committed?".
+    pub fn why_not(question: Question, timeline: &Timeline) -> Report {
         let world = timeline.run().world();
         let facts = Answer::to(question, world, timeline.records());
         let mut explanation = inspect::explain(Subject::of(question, world), timeline);
         explanation.reason = inspect::answer(question, timeline);
+
         let found = Some(Search::new(Goal::of(question, world), world).finish());
-        Report { question: question.to_string(), is_so: facts.so, explanation, facts: Some(facts), found }
+        Report { question: question.to_string(), premise_holds: facts.so, explanation, facts: Some(facts), found }
     }
 
-    /// Answers why something is so.
-    pub fn about(asked: Asked, timeline: &Timeline) -> Report {
+    /// Answers a question such as "why is entry 3 committed?".
+    pub fn why(asked: Asked, timeline: &Timeline) -> Report {
         let world = timeline.run().world();
+        // Term 0 means that neither the question nor a log gives the entry's term.
         let name = |entry: Position| if entry.term.0 == 0 { entry.index.to_string() } else { entry.to_string() };
-        let (question, is_so) = match asked {
+        let (question, premise_holds) = match asked {
             Asked::Leader(server) => (format!("Why is {server} the leader?"), Goal::Leads(server).is_reached(world)),
             Asked::Committed(entry) => {
                 (format!("Why is entry {} committed?", name(entry)), Goal::Committed(entry).is_reached(world))
             }
             Asked::Fate(entry) => (format!("What happened to entry {}?", name(entry)), true),
         };
+
         let (subject, opposite) = match asked {
             Asked::Leader(server) => (Subject::Server(server), Question::NotLeader(server)),
             Asked::Committed(entry) | Asked::Fate(entry) => {
@@ -52,9 +55,12 @@ impl Report {
             }
         };
         let explanation = inspect::explain(subject, timeline);
+
+        // The facts come from the opposite question, which names an entry only by its index, and so can mean another
+        // one. They are then left out, unless there is no reason to show instead.
         let has_facts = explanation.reason.is_none() || Subject::of(opposite, world) == subject;
         let facts = has_facts.then(|| Answer::to(opposite, world, timeline.records()));
-        Report { question, is_so, explanation, facts, found: None }
+        Report { question, premise_holds, explanation, facts, found: None }
     }
 
     /// Returns the reason, the history, and for an open wait its facts and the steps that end it.
@@ -65,21 +71,24 @@ impl Report {
             Some(reason) => rows.push(format!("  {}{}", reason.text(), cited(reason.section))),
             None => rows.extend(self.fact_rows()),
         }
+
         if !history.is_empty() || gap.is_some() {
             rows.push("History".into());
             rows.extend(gap.iter().map(|gap| format!("  {gap}")));
             rows.extend(history.iter().map(|line| format!("  {:>10}  {}", millis(line.at), line.text)));
         }
-        if self.is_so
+
+        if self.premise_holds
             && let Some(found) = &self.found
         {
+            // Without a reason, the facts are at the top already.
             if reason.is_some() {
                 rows.push("Facts".into());
                 rows.extend(self.fact_rows());
             }
             rows.push(format!("What would it take? {}", text::found(found)));
-            for (number, step) in self.way().iter().enumerate() {
-                rows.push(format!("  {}. {}  [{}]", number + 1, text::step(world, step), script(step)));
+            for (index, step) in self.remedy_steps().iter().enumerate() {
+                rows.push(format!("  {}. {}  [{}]", index + 1, text::step(world, step), script(step)));
             }
         }
         rows.join("\n") + "\n"
@@ -103,11 +112,13 @@ impl Report {
             let at = reason.since.map(|since| since.at.0);
             json!({ "text": text, "section": section, "event": event, "at_us": at })
         });
-        let steps = self.way().iter().map(|step| json!({ "text": text::step(world, step), "script": script(step) }));
+        let steps =
+            self.remedy_steps().iter().map(|step| json!({ "text": text::step(world, step), "script": script(step) }));
+
         json!({
             "question": self.question,
             "at_us": world.now().0,
-            "so": self.is_so,
+            "so": self.premise_holds,
             "answer": answer,
             "history": history.collect::<Vec<_>>(),
             "history_gap": gap,
@@ -117,7 +128,7 @@ impl Report {
         })
     }
 
-    fn way(&self) -> &[Step] {
+    fn remedy_steps(&self) -> &[Step] {
         match &self.found {
             Some(Found::Way(steps)) => steps,
             _ => &[],
@@ -129,7 +140,7 @@ fn cited(section: Option<&str>) -> String {
     section.map(|section| format!(" · {section}")).unwrap_or_default()
 }
 
-/// The step as a scenario has it.
+/// Returns a step in the language of scenarios.
 fn script(step: &Step) -> String {
     match step {
         Step::Do(action) => format_action(action),

@@ -25,6 +25,7 @@ pub(super) fn answer(timeline: &Timeline, as_json: bool, out: &mut Output) -> Ou
         Obstacle::Programs => "this question needs the built-in servers, and the run has a program".to_owned(),
     })?;
     note_missing_settings(timeline.scenario());
+
     let report = analysis.finish();
     if as_json {
         writeln!(out, "{}", json_of(&report, now))?;
@@ -43,26 +44,36 @@ fn text_of(report: &Report, now: Time) -> String {
     if let Some(unchanged) = report.unchanged
         && !report.suggestions.is_empty()
     {
-        let names = report.suggestions.iter().map(|suggestion| suggestion.name.chars().count());
-        let width = names.max().unwrap_or_default().max(Report::no_change().len());
-        let figures = report.suggestions.iter().map(|suggestion| suggestion.figures).chain([unchanged]);
-        let [.., heading] = Report::columns();
-        let latency_width = figures.map(|it| it.latency_text().chars().count()).fold(heading.len(), usize::max);
-        let row = |[name, throughput, latency]: [Text; 3]| {
-            format!("  {:width$}  {:>8}  {:>latency_width$}", name.as_str(), throughput.as_str(), latency.as_str())
-        };
-        let cells = |name: Text, figures: Figures| [name, figures.throughput(), figures.latency_text()];
-        lines.push(row(Report::columns()));
-        lines.push(row(cells(Report::no_change(), unchanged)));
-        for suggestion in &report.suggestions {
-            let figures = row(cells(suggestion.name.clone(), suggestion.figures));
-            lines.push(format!("{figures}  [{}]", script(suggestion).join("; ")));
-            lines.extend(suggestion.warning.iter().map(|warning| format!("    {warning}")));
-        }
+        lines.extend(table(unchanged, &report.suggestions));
     }
     lines.push(report.footnote().to_string());
+
     lines.retain(|line| !line.is_empty());
     format!("{QUESTION} (at {})\n  {}\n", millis(now), lines.join("\n  "))
+}
+
+/// Returns a table with the throughput and latency without a change, and with each suggested change.
+fn table(unchanged: Figures, suggestions: &[Suggestion]) -> Vec<String> {
+    let [.., latency_heading] = Report::columns();
+    let mut name_width = Report::no_change().len();
+    let mut latency_width = latency_heading.len().max(unchanged.latency_text().chars().count());
+    for suggestion in suggestions {
+        name_width = name_width.max(suggestion.name.chars().count());
+        latency_width = latency_width.max(suggestion.figures.latency_text().chars().count());
+    }
+
+    let row = |[name, throughput, latency]: [Text; 3]| {
+        format!("  {:name_width$}  {:>8}  {:>latency_width$}", name.as_str(), throughput.as_str(), latency.as_str())
+    };
+    let figures_row = |name: Text, figures: Figures| row([name, figures.throughput(), figures.latency_text()]);
+
+    let mut lines = vec![row(Report::columns()), figures_row(Report::no_change(), unchanged)];
+    for suggestion in suggestions {
+        let figures = figures_row(suggestion.name.clone(), suggestion.figures);
+        lines.push(format!("{figures}  [{}]", script(suggestion).join("; ")));
+        lines.extend(suggestion.warning.iter().map(|warning| format!("    {warning}")));
+    }
+    lines
 }
 
 /// Returns the actions of a change as a scenario has them.

@@ -1,0 +1,111 @@
+//! The default output of `raftlab run`: a line for each event, with warnings at the time at which they arise.
+
+use std::io::{self, BufWriter, Write};
+
+use raft_core::Time;
+use raft_sim_engine::checks::liveness::Warning;
+use raft_sim_engine::checks::stability::Unstable;
+use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::run::Run;
+use raft_sim_explain::export::{millis, transcript_line_at};
+use raft_sim_explain::narration::{stalls, violations};
+use raft_sim_scenario::{Quiz, Scenario};
+
+use crate::output::Output;
+
+/// Prints the events from a time up to the present moment of a timeline.
+pub(super) fn print(timeline: &Timeline, from: Time, shows_all_events: bool, out: &mut Output) -> io::Result<()> {
+    let mut transcript = Transcript {
+        out: BufWriter::new(out),
+        from,
+        shows_all_events,
+        lemmas_seen: 0,
+        last_stall: None,
+        last_instability: None,
+    };
+
+    // A timeline keeps only the latest records, so the run starts again.
+    let mut trace = Trace::new();
+    let mut run = Run::new(timeline.scenario().clone(), &mut trace);
+    loop {
+        let records: Vec<Record> = trace.drain().collect();
+        transcript.print_records(&records, timeline.scenario())?;
+        transcript.print_new_broken_lemmas(run.world())?;
+        transcript.print_changed_warnings(run.world())?;
+
+        let is_done = run.world().events() >= timeline.events() || transcript.out.get_ref().is_closed();
+        if is_done || !run.step(&mut trace) {
+            return transcript.out.flush();
+        }
+    }
+}
+
+struct Transcript<'a> {
+    out: BufWriter<&'a mut Output>,
+    from: Time,
+    shows_all_events: bool,
+    // The world reports these again after every event, and the transcript prints only what is new.
+    lemmas_seen: usize,
+    last_stall: Option<Warning>,
+    last_instability: Option<Unstable>,
+}
+
+impl Transcript<'_> {
+    fn print_records(&mut self, records: &[Record], scenario: &Scenario) -> io::Result<()> {
+        for (index, record) in records.iter().enumerate().filter(|(_, record)| record.at >= self.from) {
+            let Some(line) = transcript_line_at(records, index, self.shows_all_events) else { continue };
+            self.out.write_all(line.as_bytes())?;
+
+            if let What::Poses(quiz) = &record.what
+                && let Some(reason) = scenario.reason(quiz)
+            {
+                writeln!(self.out, "{:>12}  {}{reason}", "", right_answers(quiz))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn print_new_broken_lemmas(&mut self, world: &World) -> io::Result<()> {
+        let lemmas = world.checker().broken_lemmas();
+        for lemma in lemmas.iter().skip(self.lemmas_seen).filter(|lemma| lemma.at >= self.from) {
+            let text = violations::lemma(&lemma.what);
+            let section = violations::lemma_section(&lemma.what);
+            writeln!(self.out, "{:>12}  rule violated: {text} {section}", millis(lemma.at))?;
+        }
+        self.lemmas_seen = lemmas.len();
+        Ok(())
+    }
+
+    fn print_changed_warnings(&mut self, world: &World) -> io::Result<()> {
+        let now = world.now();
+        if now < self.from {
+            return Ok(());
+        }
+
+        let stall = world.stall();
+        if stall != self.last_stall {
+            if let Some(stall) = &stall {
+                writeln!(self.out, "{:>12}  warning: {}", millis(now), stalls::warning(stall, now))?;
+            }
+            self.last_stall = stall;
+        }
+
+        let instability = world.unstable();
+        if instability != self.last_instability {
+            if let Some(cause) = &instability {
+                writeln!(self.out, "{:>12}  warning: {}", millis(now), stalls::unstable(cause))?;
+            }
+            self.last_instability = instability;
+        }
+        Ok(())
+    }
+}
+
+/// Returns a prefix such as `"S1, S2. "`, which is empty if the quiz lists no right answer.
+fn right_answers(quiz: &Quiz) -> String {
+    let right = quiz.answers.listed().iter().filter(|answer| answer.right);
+    let texts: Vec<&str> = right.map(|answer| answer.text.as_str()).collect();
+    if texts.is_empty() { String::new() } else { format!("{}. ", texts.join(", ")) }
+}
