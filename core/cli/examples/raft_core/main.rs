@@ -28,16 +28,21 @@ fn main() -> Result<(), Box<dyn Error>> {
         _ => return Err("usage: raft_core [--bug NAME]".into()),
     };
     let rules = InForce::new(&bugs);
+
     let mut server = None;
     for line in stdin().lock().lines() {
         let input: Value = serde_json::from_str(&line?)?;
         let answer = match &mut server {
-            None => server.insert(Server::start(&input, rules.clone()).ok_or("the first input is \"start\"")?).answer(),
+            None => {
+                let started = Server::start(&input, rules.clone()).ok_or("the first input is \"start\"")?;
+                server.insert(started).answer()
+            }
             Some(server) => {
                 server.receive(&input).ok_or("this input is not part of the protocol")?;
                 server.answer()
             }
         };
+
         let mut out = stdout().lock();
         writeln!(out, "{answer}")?;
         out.flush()?;

@@ -1,4 +1,7 @@
 //! The messages and entries of raft-core as JSON.
+//!
+//! Each `read_…` function reverses the function of the same name, and returns `None` for invalid JSON. Some messages
+//! share a `type`, and differ in the fields that they have.
 
 use std::sync::Arc;
 
@@ -20,9 +23,9 @@ pub fn message(term: Term, message: &Message) -> Value {
         Message::RequestVoteReply { refused } => {
             json!({"type": "vote-reply", "refused": refused.as_ref().map(refusal)})
         }
-        Message::AppendEntries { previous, entries: run, commit, round } => json!({
-            "type": if run.is_empty() { "heartbeat" } else { "append" },
-            "previous": position(*previous), "entries": entries(run), "commit": commit.0, "round": round,
+        Message::AppendEntries { previous, entries: batch, commit, round } => json!({
+            "type": if batch.is_empty() { "heartbeat" } else { "append" },
+            "previous": position(*previous), "entries": entries(batch), "commit": commit.0, "round": round,
         }),
         Message::AppendAccepted { matched, round } => {
             json!({"type": "append-reply", "matched": matched.0, "round": round})
@@ -51,8 +54,8 @@ pub fn message(term: Term, message: &Message) -> Value {
             json!({"type": "stream-open", "epoch": epoch, "last": position(*last)})
         }
         Message::StreamReset { epoch, at } => json!({"type": "stream-open", "epoch": epoch, "at": position(*at)}),
-        Message::StreamEntries { epoch, previous, entries: run, commit } => json!({
-            "type": "stream", "epoch": epoch, "previous": position(*previous), "entries": entries(run),
+        Message::StreamEntries { epoch, previous, entries: batch, commit } => json!({
+            "type": "stream", "epoch": epoch, "previous": position(*previous), "entries": entries(batch),
             "commit": commit.0,
         }),
         Message::StreamAck { epoch, matched } => json!({"type": "stream-ack", "epoch": epoch, "matched": matched.0}),
@@ -66,56 +69,59 @@ pub fn message(term: Term, message: &Message) -> Value {
 pub fn read_message(value: &Value) -> Option<(Term, Message)> {
     let number = |name: &str| value[name].as_u64();
     let index = |name: &str| number(name).map(Index);
-    let place = |name: &str| read_position(&value[name]);
+    let position = |name: &str| read_position(&value[name]);
     let round = || number("round");
     let refused = || match &value["refused"] {
+        // A valid reply that grants the vote.
         Value::Null => Some(None),
         refused => read_refusal(refused).map(Some),
     };
-    let run = || value["entries"].as_array()?.iter().map(read_entry).collect::<Option<Vec<Entry>>>();
-    let run = || run().map(|run| run.into_iter().collect::<Entries>());
+    let entries = || value["entries"].as_array()?.iter().map(read_entry).collect::<Option<Entries>>();
+
     let message = match value["type"].as_str()? {
-        "pre-vote" => Message::RequestPreVote { next: Term(number("next")?), last: place("last")? },
+        "pre-vote" => Message::RequestPreVote { next: Term(number("next")?), last: position("last")? },
         "pre-vote-reply" => Message::PreVoteReply { next: Term(number("next")?), refused: refused()? },
-        "vote" => Message::RequestVote { last: place("last")?, transfer: value["transfer"].as_bool()? },
+        "vote" => Message::RequestVote { last: position("last")?, transfer: value["transfer"].as_bool()? },
         "vote-reply" => Message::RequestVoteReply { refused: refused()? },
         "heartbeat" if value["previous"].is_null() => {
             Message::Heartbeat { commit: index("commit")?, sent: index("sent"), round: round()? }
         }
         "append" | "heartbeat" => Message::AppendEntries {
-            previous: place("previous")?,
-            entries: run()?,
+            previous: position("previous")?,
+            entries: entries()?,
             commit: index("commit")?,
             round: round()?,
         },
         "append-reply" if value["matched"].is_null() => Message::AppendRefused {
             previous: index("previous")?,
             last: index("last")?,
-            hint: place("hint")?,
+            hint: position("hint")?,
             round: round()?,
         },
         "append-reply" => Message::AppendAccepted { matched: index("matched")?, round: round()? },
         "snapshot" => Message::InstallSnapshot {
-            last: place("last")?,
+            last: position("last")?,
             membership: Arc::new(read_membership(&value["members"])?),
             offset: number("offset")? as usize,
             of: number("of")? as usize,
             piece: Image::from(value["piece"].as_str()?.as_bytes()),
         },
         "snapshot-reply" => Message::PieceAccepted {
-            last: place("last")?,
+            last: position("last")?,
             offset: number("offset")? as usize,
             received: number("received")? as usize,
         },
         "read-index" => Message::ReadIndex { id: ReadId(number("id")?) },
         "read-index-reply" => Message::ReadIndexReply { id: ReadId(number("id")?), index: index("index") },
         "heartbeat-reply" => Message::HeartbeatReply { verified: index("verified")?, round: round()? },
-        "stream-open" if value["at"].is_null() => Message::StreamOpen { epoch: number("epoch")?, last: place("last")? },
-        "stream-open" => Message::StreamReset { epoch: number("epoch")?, at: place("at")? },
+        "stream-open" if value["at"].is_null() => {
+            Message::StreamOpen { epoch: number("epoch")?, last: position("last")? }
+        }
+        "stream-open" => Message::StreamReset { epoch: number("epoch")?, at: position("at")? },
         "stream" => Message::StreamEntries {
             epoch: number("epoch")?,
-            previous: place("previous")?,
-            entries: run()?,
+            previous: position("previous")?,
+            entries: entries()?,
             commit: index("commit")?,
         },
         "stream-ack" => Message::StreamAck { epoch: number("epoch")?, matched: index("matched")? },
@@ -172,15 +178,15 @@ pub fn membership(members: &Membership) -> Value {
 /// Reads a configuration.
 pub fn read_membership(value: &Value) -> Option<Membership> {
     Some(Membership {
-        voters: servers(&value["voters"])?,
-        outgoing: servers(&value["outgoing"])?,
-        learners: servers(&value["learners"])?,
+        voters: read_servers(&value["voters"])?,
+        outgoing: read_servers(&value["outgoing"])?,
+        learners: read_servers(&value["learners"])?,
         auto_leave: value["auto_leave"].as_bool()?,
     })
 }
 
 /// Reads a list of servers.
-pub fn servers(value: &Value) -> Option<Vec<ServerId>> {
+pub fn read_servers(value: &Value) -> Option<Vec<ServerId>> {
     value.as_array()?.iter().map(|id| id.as_u64().map(|id| ServerId(id as u32))).collect()
 }
 
@@ -195,7 +201,7 @@ fn refusal(refusal: &VoteRefusal) -> Value {
 }
 
 fn read_refusal(value: &Value) -> Option<VoteRefusal> {
-    let number = |place: usize| value[place].as_u64();
+    let number = |index: usize| value[index].as_u64();
     let server = || number(1).map(|id| ServerId(id as u32));
     Some(match value[0].as_str()? {
         "stale-term" => VoteRefusal::StaleTerm { theirs: Term(number(1)?), ours: Term(number(2)?) },

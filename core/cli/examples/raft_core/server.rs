@@ -1,4 +1,9 @@
-//! One server: raft-core with the effects and the disk of the protocol.
+//! One server: it translates between raft-core and the JSON protocol of `raftlab test`.
+//!
+//! Each input gets one *answer*, which has the effects of that input and the server's state. The protocol's disk is a
+//! map, in which this server uses the keys `term`, `vote`, `snapshot` and `entry N`.
+//!
+//! Some bugs are in the host and not in Raft. They replace the hooks in `rules.habits`, which otherwise change nothing.
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -22,22 +27,22 @@ pub struct Server {
     outbox: Outbox,
     /// The disk after all writes, finished or not.
     disk: Durable,
-    /// The effects of this answer.
+    /// The effects for the next answer.
     effects: Vec<Value>,
-    /// The reads that wait until this index is applied.
+    /// The ID of each waiting read, with the index that must be applied first.
     reads: Vec<(u64, Index)>,
-    /// The changes that are not committed yet, with the new voters.
+    /// The new voters of each membership change that is not committed yet, by its ID.
     changes: BTreeMap<u64, Vec<ServerId>>,
-    is_new: bool,
-    /// The commit index that was written last.
-    commit: Index,
+    is_first_answer: bool,
+    /// The commit index that was written to the disk last.
+    stored_commit: Index,
 }
 
 /// The bugs that have an effect only if a new leader appends no empty entry.
 const WITHOUT_NO_OP: [&str; 3] = ["commit-clamped-to-own-last", "commit-old-term", "read-before-current-term-commit"];
 
 /// Changes the settings that a bug needs to have an effect.
-fn settings(bugs: &[Bug], config: &mut Config) {
+fn enable_settings_for(bugs: &[Bug], config: &mut Config) {
     let has = |part: &str| bugs.iter().any(|bug| bug.name().contains(part));
     if has("prevote") {
         config.election = Election::PreVote;
@@ -66,15 +71,27 @@ impl Server {
             heartbeat: time(&input["heartbeat"])?,
             ..Config::default()
         };
-        settings(&rules.bugs, &mut config);
+        enable_settings_for(&rules.bugs, &mut config);
         (rules.habits.sets)(&mut config);
-        let mut disk = read_disk(&input["disk"], Membership::of(messages::servers(&input["voters"])?))?;
+
+        let mut disk = read_disk(&input["disk"], Membership::of(messages::read_servers(&input["voters"])?))?;
         (rules.habits.after_crash)(&mut disk, Index(input["disk"]["commit"].as_u64().unwrap_or_default()));
+
         let mut outbox = Outbox::without_notes();
-        let node = Node::start(id, config, disk.clone(), Index(0), &mut outbox);
-        let (effects, reads, changes) = (Vec::new(), Vec::new(), BTreeMap::new());
-        let mut server =
-            Server { id, node, rules, outbox, disk, effects, reads, changes, is_new: true, commit: Index(0) };
+        let applied = Index(0);
+        let node = Node::start(id, config, disk.clone(), applied, &mut outbox);
+        let mut server = Server {
+            id,
+            node,
+            rules,
+            outbox,
+            disk,
+            effects: Vec::new(),
+            reads: Vec::new(),
+            changes: BTreeMap::new(),
+            is_first_answer: true,
+            stored_commit: Index(0),
+        };
         server.settle();
         Some(server)
     }
@@ -99,7 +116,8 @@ impl Server {
             }
             "read" => self.step(Input::Read(ReadId(id()?))),
             "change" => {
-                let (id, voters) = (id()?, messages::servers(&input["voters"])?);
+                let id = id()?;
+                let voters = messages::read_servers(&input["voters"])?;
                 let change = self.change_to(&voters);
                 self.changes.insert(id, voters);
                 self.step(Input::Reconfigure(ProposalId(id), change));
@@ -113,11 +131,11 @@ impl Server {
         Some(())
     }
 
-    /// The shortest change to these voters.
+    /// Returns the shortest change to these voters.
     fn change_to(&self, voters: &[ServerId]) -> Change {
-        let now = &self.node.members().voters;
-        let joins: Vec<ServerId> = voters.iter().copied().filter(|id| !now.contains(id)).collect();
-        let leaves: Vec<ServerId> = now.iter().copied().filter(|id| !voters.contains(id)).collect();
+        let current = &self.node.members().voters;
+        let joins: Vec<ServerId> = voters.iter().copied().filter(|id| !current.contains(id)).collect();
+        let leaves: Vec<ServerId> = current.iter().copied().filter(|id| !voters.contains(id)).collect();
         match (joins.as_slice(), leaves.as_slice()) {
             ([id], []) => Change::Add(*id),
             ([], [id]) => Change::Remove(*id),
@@ -130,45 +148,56 @@ impl Server {
         self.settle();
     }
 
-    /// Turns the effects of the core into effects of the protocol, until the core is at rest.
+    /// Executes the effects of the core, which can cause further effects, and then answers the finished requests.
     fn settle(&mut self) {
         while !self.outbox.is_empty() {
             let effects: Vec<Effect> = self.outbox.drain().collect();
-            effects.into_iter().for_each(|effect| self.carry_out(effect));
+            for effect in effects {
+                self.execute(effect);
+            }
         }
-        let view = self.node.view();
-        let (applied, members, role) = (view.applied, view.members.clone(), view.role);
-        let is_settled = view.members_index <= view.commit && !members.is_joint();
-        let ready = self.reads.extract_if(.., |(_, index)| *index <= applied);
-        self.effects.extend(ready.map(|(id, _)| json!({"type": "answer", "id": id})));
-        self.changes.retain(|id, voters| {
-            if is_settled && *voters == members.voters {
-                self.effects.push(json!({"type": "answer", "id": id}));
-                return false;
-            }
-            if role != RoleName::Leader {
-                self.effects.push(json!({"type": "reject", "id": id}));
-            }
-            role == RoleName::Leader
-        });
+        self.finish_reads();
+        self.finish_changes();
     }
 
-    fn carry_out(&mut self, effect: Effect) {
-        let value = match effect {
+    fn finish_reads(&mut self) {
+        let applied = self.node.view().applied;
+        for (id, _) in self.reads.extract_if(.., |(_, index)| *index <= applied) {
+            self.effects.push(json!({"type": "answer", "id": id}));
+        }
+    }
+
+    /// Answers the membership changes that are committed. A server that is not the leader rejects the others.
+    fn finish_changes(&mut self) {
+        let view = self.node.view();
+        let is_committed = view.members_index <= view.commit && !view.members.is_joint();
+        for (id, voters) in mem::take(&mut self.changes) {
+            if is_committed && voters == view.members.voters {
+                self.effects.push(json!({"type": "answer", "id": id}));
+            } else if view.role != RoleName::Leader {
+                self.effects.push(json!({"type": "reject", "id": id}));
+            } else {
+                self.changes.insert(id, voters);
+            }
+        }
+    }
+
+    fn execute(&mut self, effect: Effect) {
+        match effect {
             Effect::Send(Envelope { to, term, message, .. }) => {
-                json!({"type": "send", "to": to.0, "message": messages::message(term, &message)})
+                self.effects.push(json!({"type": "send", "to": to.0, "message": messages::message(term, &message)}));
             }
             Effect::Arm(timer, range) => {
-                let ms = |time: Time| time.0.max(1) as f64 / 1_000.0;
-                json!({"type": "set_timer", "timer": timer_name(timer), "ms": [ms(range.start), ms(range.end)]})
+                let ms = [range.start, range.end].map(|time| time.0.max(1) as f64 / 1_000.0);
+                self.effects.push(json!({"type": "set_timer", "timer": timer_name(timer), "ms": ms}));
             }
-            Effect::Disarm(timer) => json!({"type": "stop_timer", "timer": timer_name(timer)}),
+            Effect::Disarm(timer) => self.effects.push(json!({"type": "stop_timer", "timer": timer_name(timer)})),
             Effect::Persist(token, write) => {
                 let data = self.write(&write);
                 if (self.rules.habits.acks_early)(&write, self.node.role() == RoleName::Leader) {
                     self.node.step(Input::Persisted(token), &self.rules.rules, &mut self.outbox);
                 }
-                json!({"type": "write", "data": data, "id": token.0})
+                self.effects.push(json!({"type": "write", "data": data, "id": token.0}));
             }
             Effect::Apply(range) => {
                 for index in Index::all(range.clone()) {
@@ -177,41 +206,46 @@ impl Server {
                         self.effects.push(json!({"type": "apply", "index": index.0, "command": command}));
                     }
                 }
-                return self.node.step(Input::Applied(*range.end()), &self.rules.rules, &mut self.outbox);
+                self.node.step(Input::Applied(*range.end()), &self.rules.rules, &mut self.outbox);
             }
             Effect::Restore(snapshot) => {
-                let data = String::from_utf8_lossy(&snapshot.image).into_owned();
-                json!({"type": "restore", "index": snapshot.last.index.0, "data": data})
+                let data = String::from_utf8_lossy(&snapshot.image);
+                self.effects.push(json!({"type": "restore", "index": snapshot.last.index.0, "data": data}));
             }
-            Effect::Answer(ProposalId(id), answer) => {
-                let leader = match answer {
-                    Answer::Appended(_) => return,
-                    Answer::NotLeader(leader) => leader,
-                    Answer::HandingOver(server) => Some(server),
-                    Answer::Refused(_) => None,
-                };
-                // A change to the voters of today is done.
-                let members = self.node.members();
-                if self.changes.get(&id) == Some(&members.voters) && self.node.role() == RoleName::Leader {
-                    return;
-                }
-                self.changes.remove(&id);
-                json!({"type": "reject", "id": id, "leader": leader.map(|leader| leader.0)})
-            }
-            Effect::Read(ReadId(id), ReadAnswer::At(index)) => return self.reads.push((id, index)),
-            Effect::Read(ReadId(id), ReadAnswer::NotLeader(leader)) => {
-                json!({"type": "reject", "id": id, "leader": leader.map(|leader| leader.0)})
-            }
-            Effect::Note(_) => return,
-        };
-        self.effects.push(value);
+            Effect::Answer(ProposalId(id), answer) => self.reject_unless_appended(id, answer),
+            Effect::Read(ReadId(id), ReadAnswer::At(index)) => self.reads.push((id, index)),
+            Effect::Read(ReadId(id), ReadAnswer::NotLeader(leader)) => self.reject(id, leader),
+            Effect::Note(_) => {}
+        }
     }
 
-    /// Returns the keys that a write changes.
+    fn reject_unless_appended(&mut self, id: u64, answer: Answer) {
+        let leader = match answer {
+            Answer::Appended(_) => return,
+            Answer::NotLeader(leader) => leader,
+            Answer::HandingOver(server) => Some(server),
+            Answer::Refused(_) => None,
+        };
+
+        // A change to the voters that the leader already has needs no entry: `finish_changes` answers it.
+        if self.changes.get(&id) == Some(&self.node.members().voters) && self.node.role() == RoleName::Leader {
+            return;
+        }
+
+        self.changes.remove(&id);
+        self.reject(id, leader);
+    }
+
+    fn reject(&mut self, id: u64, leader: Option<ServerId>) {
+        self.effects.push(json!({"type": "reject", "id": id, "leader": leader.map(|leader| leader.0)}));
+    }
+
+    /// Applies a write to `disk`, and returns the keys that it changes with their values. `null` deletes a key.
     fn write(&mut self, write: &Write) -> Value {
         let mut data = Map::new();
         let before = self.disk.log.indexes();
         self.disk.write(write);
+
         match write {
             Write::State(state) => {
                 let kept = (self.rules.habits.persists)(*state);
@@ -231,6 +265,7 @@ impl Server {
                 data.insert("snapshot".into(), value);
             }
         }
+
         let after = self.disk.log.indexes();
         for index in Index::all(before).filter(|index| !after.contains(index)) {
             data.insert(entry_key(index.0), Value::Null);
@@ -242,11 +277,12 @@ impl Server {
     pub fn answer(&mut self) -> Value {
         let view = self.node.view();
         let commit = view.commit;
-        if self.commit != commit && self.rules.bugs.iter().any(|bug| bug.name() == "crash-truncates-to-commit") {
-            self.commit = commit;
+        if self.stored_commit != commit && self.rules.bugs.iter().any(|bug| bug.name() == "crash-truncates-to-commit") {
+            self.stored_commit = commit;
             // Only this bug looks at the commit index after a crash. Nothing waits for this write.
             self.effects.push(json!({"type": "write", "data": {"commit": commit.0}, "id": 0}));
         }
+
         let log = self.node.log();
         let mut answer = json!({
             "effects": mem::take(&mut self.effects),
@@ -256,7 +292,7 @@ impl Server {
             "log": log.iter().map(|entry| entry.term.0).collect::<Vec<_>>(),
             "log_first": log.base().index.0 + 1,
         });
-        if mem::take(&mut self.is_new) {
+        if mem::take(&mut self.is_first_answer) {
             answer["supports"] = json!(["read", "change", "snapshot"]);
         }
         answer
@@ -271,13 +307,13 @@ fn entry_key(index: u64) -> String {
     format!("entry {index}")
 }
 
-/// Reads the contents of the disk.
 fn read_disk(value: &Value, members: Membership) -> Option<Durable> {
     let mut disk = Durable::new(members);
     disk.state = HardState {
         term: Term(value["term"].as_u64().unwrap_or_default()),
         voted_for: value["vote"].as_u64().map(|vote| ServerId(vote as u32)),
     };
+
     let mut base = Position::default();
     if let Some(snapshot) = value.get("snapshot") {
         base = messages::read_position(&snapshot["base"])?;
@@ -287,6 +323,7 @@ fn read_disk(value: &Value, members: Membership) -> Option<Durable> {
             image: Image::from(snapshot["data"].as_str()?.as_bytes()),
         };
     }
+
     disk.log = Log::after(base);
     while let Some(entry) = value.get(entry_key(disk.log.last_index().0 + 1)) {
         disk.log.append(messages::read_entry(entry)?);

@@ -25,7 +25,7 @@ pub const MAX_BYTES: usize = 4 << 20;
 struct Call {
     client: ConnectionId,
     key: String,
-    /// The value of a put.
+    /// The value of a put; `None` for a get.
     value: Option<String>,
     deadline: Instant,
 }
@@ -43,7 +43,7 @@ impl Call {
 struct Waiting {
     call: Call,
     index: Index,
-    /// The term of a put's entry.
+    /// The term of a put's entry; `None` for a get.
     term: Option<Term>,
 }
 
@@ -76,6 +76,7 @@ impl Calls {
         let new = self.new_puts.iter().chain(&self.new_gets);
         let waiting = self.waiting.iter().map(|waiting| &waiting.call);
         let held = new.chain(self.submitted.values().flatten()).chain(waiting);
+
         let bytes: usize = held.clone().map(Call::bytes).sum();
         held.count() < MAX_CALLS && bytes + call.bytes() <= MAX_BYTES
     }
@@ -133,9 +134,11 @@ impl Calls {
     /// Gives up on the calls that have waited too long, for example because no majority answers.
     pub fn expire(&mut self) {
         let now = Instant::now();
+        // Only puts stay new for longer than a turn, while the leader's disk is busy.
         let new = self.new_puts.extract_if(.., |call| call.deadline <= now);
         let submitted = self.submitted.extract_if(.., |_, batch| batch.iter().any(|call| call.deadline <= now));
         let waiting = self.waiting.extract_if(.., |waiting| waiting.call.deadline <= now);
+
         let expired = new.chain(submitted.flat_map(|(_, batch)| batch)).chain(waiting.map(|waiting| waiting.call));
         self.replies.extend(expired.map(|call| call.refusal("the request has timed out")));
     }

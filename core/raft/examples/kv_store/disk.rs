@@ -19,6 +19,9 @@ use super::SERVERS;
 /// The duration of a write after which the disk counts as hanging.
 const MAX_WRITE_TIME: Duration = Duration::from_secs(1);
 
+/// The length of the start of a record: a checksum of eight hex digits, and a space.
+const PREFIX_LENGTH: usize = 9;
+
 /// The event loop's side of the disk.
 pub struct Disk {
     queue: VecDeque<(Token, Write)>,
@@ -32,14 +35,16 @@ impl Disk {
     /// Opens a server's disk and returns its content. The end of each later write wakes the event loop.
     pub fn open(folder: &Path, id: ServerId, event_loop: Waker) -> io::Result<(Disk, Durable)> {
         let (mut file, stored) = recover(folder, id)?;
+
         let (thread, writes) = mpsc::sync_channel(1);
         let (finished, results) = mpsc::sync_channel(1);
         thread::spawn(move || {
             for (token, write) in writes {
-                _ = finished.send(match append(&mut file, &write) {
+                let result = match append(&mut file, &write) {
                     Ok(()) => Ok((token, write)),
                     Err(error) => Err(io::Error::other(format!("cannot write {id}.disk: {error}"))),
-                });
+                };
+                _ = finished.send(result);
                 _ = event_loop.wake();
             }
         });
@@ -83,6 +88,7 @@ impl Disk {
     fn next_record(&mut self) -> Option<(Token, Write)> {
         let (mut token, write) = self.queue.pop_front()?;
         let Write::Log { first, entries } = write else { return Some((token, write)) };
+
         let mut joined = entries.to_vec();
         while let Some((next_token, Write::Log { first: next, entries })) = self.queue.front()
             && next.0 == first.0 + joined.len() as u64
@@ -103,7 +109,7 @@ fn append(file: &mut File, write: &Write) -> io::Result<()> {
 
 /// Returns the JSON of a record that is complete and has the right checksum.
 fn intact(record: &[u8]) -> Option<&[u8]> {
-    let (checksum, json) = record.strip_suffix(b"\n")?.split_at_checked(9)?;
+    let (checksum, json) = record.strip_suffix(b"\n")?.split_at_checked(PREFIX_LENGTH)?;
     (checksum == format!("{:08x} ", crc32fast::hash(json)).as_bytes()).then_some(json)
 }
 
@@ -125,27 +131,34 @@ fn recover(folder: &Path, id: ServerId) -> io::Result<(File, Durable)> {
     file.try_lock().map_err(|error| io::Error::other(format!("{id} seems to run already: {error}")))?;
     let mut bytes = Vec::new();
     file.read_to_end(&mut bytes)?;
+
     let mut stored = Durable::new(Membership::of(SERVERS));
-    let mut length = 0;
+    let mut intact_length = 0;
     for record in bytes.split_inclusive(|byte| *byte == b'\n') {
         let Some(json) = intact(record) else { break };
         stored.write(&serde_json::from_slice(json)?);
-        length += record.len();
+        intact_length += record.len();
     }
-    let tail = &bytes[length..];
+
+    let tail = &bytes[intact_length..];
     if !tail.is_empty() {
         // The server has not acknowledged a torn last record. It may have acknowledged all others.
         if !is_torn(tail) {
-            return Err(io::Error::other(format!("{id}.disk is damaged after byte {length}")));
+            return Err(io::Error::other(format!("{id}.disk is damaged after byte {intact_length}")));
         }
-        file.set_len(length as u64)?;
+        file.set_len(intact_length as u64)?;
         file.seek(SeekFrom::End(0))?;
-        _ = writeln!(io::stderr(), "{id}.disk: cut an unfinished write of {} bytes after byte {length}", tail.len());
+        let cut = tail.len();
+        _ = writeln!(io::stderr(), "{id}.disk: cut an unfinished write of {cut} bytes after byte {intact_length}");
     }
-    // The last process may have ended before its `fsync`. A new file also needs its name on the disk.
+
+    // The last process may have ended before its `fsync`.
     file.sync_all()?;
     if cfg!(unix) {
-        fs::canonicalize(folder)?.ancestors().take(2).try_for_each(|folder| File::open(folder)?.sync_all())?;
+        // The name of a new file is stored in its folder, and that of a new folder in its parent.
+        for folder in fs::canonicalize(folder)?.ancestors().take(2) {
+            File::open(folder)?.sync_all()?;
+        }
     }
     Ok((file, stored))
 }

@@ -20,7 +20,8 @@ use super::{SERVERS, random};
 /// The maximum length of a line in bytes.
 pub const MAX_LINE: usize = 8 << 20;
 
-/// The maximum size of a key and its value together. JSON makes up to 24 bytes of each, which must fit into a line.
+/// The maximum size of a key and its value together. In a message between servers, one byte can become 24 bytes of
+/// JSON, and the result must fit into a line.
 const MAX_PUT: usize = 256 * 1024;
 
 /// The number of lines that one connection can add to a turn of the event loop.
@@ -55,6 +56,7 @@ impl Inbox {
         poll.registry().register(&mut listener, LISTENER, Interest::READABLE)?;
         let greeting = (listener.local_addr()?.port(), random());
         fs::write(folder.join(format!("{id}.port")), serde_json::to_string(&greeting)?)?;
+
         Ok(Inbox {
             id,
             greeting,
@@ -80,13 +82,16 @@ impl Inbox {
             Err(error) if error.kind() != ErrorKind::Interrupted => return Err(error),
             _ => self.ready.extend(self.events.iter().map(|event| event.token())),
         }
+
         if self.ready.remove(&LISTENER) || self.has_failed_to_accept {
             self.accept_all();
         }
+
         let mut requests = Vec::new();
         for number in mem::take(&mut self.ready) {
             let Some(connection) = self.connections.get_mut(&number) else { continue };
             match connection.read_requests(self.id, |request| requests.push((number, request))) {
+                // It has used up its lines for this turn, and may have more.
                 Ok(()) => _ = self.ready.insert(number),
                 Err(error) if error.kind() == ErrorKind::WouldBlock => {}
                 Err(_) => _ = self.connections.remove(&number),
@@ -117,6 +122,7 @@ impl Inbox {
         self.last_connection.0 += 1;
         self.poll.registry().register(&mut stream, self.last_connection, Interest::READABLE | Interest::WRITABLE)?;
         stream.set_nodelay(true)?;
+
         let stream = BufReader::new(stream);
         let mut connection = Incoming { stream, line: Vec::new(), unsent: Vec::new(), awaits_reply: false };
         connection.queue(&self.greeting)?;
@@ -144,6 +150,7 @@ impl Incoming {
             if self.awaits_reply {
                 return Err(ErrorKind::WouldBlock.into());
             }
+
             match parse(&self.read_line()?, id) {
                 Ok(request) => {
                     self.awaits_reply = !matches!(request, Request::Raft(..));
@@ -155,20 +162,22 @@ impl Incoming {
         Ok(())
     }
 
-    /// Returns the next line. Of a longer line than `MAX_LINE`, it keeps only one byte more than that.
+    /// Returns the next line. A line that is too long is cut to `MAX_LINE + 1` bytes, so that `parse` still refuses it.
     fn read_line(&mut self) -> io::Result<Vec<u8>> {
         loop {
             let arrived = self.stream.fill_buf()?;
-            if arrived.is_empty() && self.line.is_empty() {
+            let is_closed = arrived.is_empty();
+            if is_closed && self.line.is_empty() {
                 return Err(ErrorKind::UnexpectedEof.into());
             }
-            let end = arrived.iter().position(|byte| *byte == b'\n');
-            let is_complete = end.is_some() || arrived.is_empty();
-            let length = end.unwrap_or(arrived.len());
+
+            let newline = arrived.iter().position(|byte| *byte == b'\n');
+            let length = newline.unwrap_or(arrived.len());
             let room = MAX_LINE + 1 - self.line.len();
             self.line.extend_from_slice(&arrived[..length.min(room)]);
-            self.stream.consume(end.map_or(length, |end| end + 1));
-            if is_complete {
+            self.stream.consume(newline.map_or(length, |newline| newline + 1));
+
+            if newline.is_some() || is_closed {
                 return Ok(mem::take(&mut self.line));
             }
         }
@@ -185,6 +194,7 @@ fn parse(line: &[u8], id: ServerId) -> Result<Request, String> {
     if line.len() > MAX_LINE {
         return Err(format!("the request has more than {MAX_LINE} bytes"));
     }
+
     match serde_json::from_slice(line) {
         Ok(Request::Put(key, value)) if key.len() + value.len() > MAX_PUT => {
             Err(format!("the key and the value have {} bytes: the limit is {MAX_PUT}", key.len() + value.len()))

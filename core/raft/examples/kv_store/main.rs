@@ -35,6 +35,9 @@ use protocol::{Client, Request};
 
 const SERVERS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
 
+/// The time for which a client retries.
+const CLIENT_TIMEOUT: Duration = Duration::from_secs(10);
+
 const USAGE: &str = "usage: kv_store FOLDER (serve 1|2|3 [--no-trace] | put KEY VALUE | get KEY)";
 
 fn main() {
@@ -57,7 +60,8 @@ pub fn run(arguments: &[&str]) -> io::Result<()> {
         [folder, "get", key] => (folder, Request::Get(key.into())),
         _ => return Err(io::Error::other(USAGE)),
     };
-    let value = Client::new(Path::new(folder)).call(&request, Duration::from_secs(10))?;
+
+    let value = Client::new(Path::new(folder)).call(&request, CLIENT_TIMEOUT)?;
     writeln!(io::stdout(), "{}", value.ok_or_else(|| io::Error::other("the key has no value"))?)
 }
 

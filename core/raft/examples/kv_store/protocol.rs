@@ -72,6 +72,7 @@ impl Client {
     pub fn call(&mut self, request: &Request, limit: Duration) -> io::Result<Option<String>> {
         let start = Instant::now();
         while start.elapsed() < limit {
+            // New connections are opened only if there is no last one, or if it fails.
             let others = iter::once_with(|| connect_to_all(&self.folder)).flatten();
             for mut connection in self.connection.take().into_iter().chain(others) {
                 match connection.ask(request) {
@@ -117,8 +118,14 @@ impl Link {
             let mut connection = None;
             while let Ok(first) = messages.recv() {
                 let ready: Vec<Request> = [first].into_iter().chain(messages.try_iter()).take(MAX_UNSENT).collect();
-                let open = connection.or_else(|| Connection::open(&folder, to).ok());
-                connection = open.filter(|open| open.send(&ready).is_ok());
+                if connection.is_none() {
+                    connection = Connection::open(&folder, to).ok();
+                }
+                if let Some(open) = &connection
+                    && open.send(&ready).is_err()
+                {
+                    connection = None;
+                }
             }
         });
         Link(queue)
@@ -137,10 +144,12 @@ impl Connection {
     /// Connects to the port that a server has written to the folder.
     pub fn open(folder: &Path, to: ServerId) -> io::Result<Connection> {
         let greeting: Greeting = serde_json::from_slice(&fs::read(folder.join(format!("{to}.port")))?)?;
-        let stream = TcpStream::connect_timeout(&([127, 0, 0, 1], greeting.0).into(), TIMEOUT)?;
+        let (port, _) = greeting;
+        let stream = TcpStream::connect_timeout(&([127, 0, 0, 1], port).into(), TIMEOUT)?;
         stream.set_nodelay(true)?;
         stream.set_read_timeout(Some(TIMEOUT))?;
         stream.set_write_timeout(Some(TIMEOUT))?;
+
         let mut connection = Connection(BufReader::new(stream));
         // After a crash, another program can get the server's port.
         let is_server = connection.receive::<Greeting>()? == greeting;

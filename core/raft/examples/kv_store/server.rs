@@ -1,7 +1,7 @@
 //! The host of one server: an event loop that gives the core its inputs and executes its effects.
 //!
-//! Each turn takes all requests that have arrived, and only then proposes, writes and sends. A busier server therefore makes
-//! larger batches, and an idle one adds no delay.
+//! Each turn takes all requests that have arrived, and only then proposes, writes and sends. A busier server therefore
+//! makes larger batches, and an idle one adds no delay.
 
 use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write as _};
@@ -65,10 +65,13 @@ pub fn serve(folder: &Path, id: ServerId, has_trace: bool) -> io::Result<()> {
     let poll = Poll::new()?;
     let (disk, stored) = Disk::open(folder, id, Inbox::waker(&poll)?)?;
     let trace = if has_trace { Trace::open(folder, id, &stored)? } else { Trace::off(id) };
+
+    // The state machine is only in memory, so the whole log is applied again.
+    let applied = Index(0);
     let mut effects = Outbox::default();
     let mut server = Server {
         id,
-        node: Node::start(id, config(), stored, Index(0), &mut effects),
+        node: Node::start(id, config(), stored, applied, &mut effects),
         effects,
         disk,
         trace,
@@ -77,11 +80,13 @@ pub fn serve(folder: &Path, id: ServerId, has_trace: bool) -> io::Result<()> {
         unsent: Vec::new(),
         timers: BTreeMap::new(),
         calls: Calls::default(),
+        // 48 random bits, which leaves room to count up.
         last_number: random() >> 16,
         values: HashMap::new(),
-        applied: Index(0),
+        applied,
     };
     server.execute_effects()?;
+
     loop {
         server.receive_requests()?;
         server.finish_write()?;
@@ -96,6 +101,7 @@ impl Server {
     fn receive_requests(&mut self) -> io::Result<()> {
         let next_timer = self.timers.values().min();
         let wait = next_timer.map_or(Duration::MAX, |end| end.saturating_duration_since(Instant::now()));
+
         for (connection, request) in self.inbox.receive(wait)? {
             match request {
                 // A leader that hears no replies steps down, so a server with a working disk takes over.
@@ -134,6 +140,7 @@ impl Server {
         if self.calls.take_gets(number) {
             self.step(Input::Read(ReadId(number)))?;
         }
+
         // Group commit: the puts that arrive during one `fsync` share the next one.
         if self.node.role() == RoleName::Leader && self.disk.is_busy() {
             return Ok(());
@@ -150,6 +157,7 @@ impl Server {
     fn finish_turn(&mut self) -> io::Result<()> {
         self.step(Input::Applied(self.applied))?;
         self.disk.start_write()?;
+
         self.trace.committed(&self.node.view());
         // A cause must be in the trace before another process can write down its effect.
         self.trace.flush()?;
@@ -158,9 +166,13 @@ impl Server {
                 link.send(number, envelope);
             }
         }
+
         self.calls.answer(self.applied, self.node.log(), &self.values);
         self.calls.expire();
-        self.calls.replies.drain(..).try_for_each(|(client, reply)| self.inbox.reply(client, &reply))
+        for (client, reply) in self.calls.replies.drain(..) {
+            self.inbox.reply(client, &reply)?;
+        }
+        Ok(())
     }
 
     fn step(&mut self, input: Input) -> io::Result<()> {
@@ -169,8 +181,11 @@ impl Server {
     }
 
     fn execute_effects(&mut self) -> io::Result<()> {
+        // `execute` needs all of `self`. The empty outbox is put back to reuse its memory.
         let mut effects = mem::take(&mut self.effects);
-        effects.drain().try_for_each(|effect| self.execute(effect))?;
+        for effect in effects.drain() {
+            self.execute(effect)?;
+        }
         self.effects = effects;
         Ok(())
     }

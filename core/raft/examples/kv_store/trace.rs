@@ -36,8 +36,10 @@ impl Trace {
         // The first server creates an empty file, whose time is the start for all.
         let start = append("start")?.metadata()?.modified()?;
         let mut trace = Trace { file: Some(append("trace.jsonl")?), start, ..Trace::off(server) };
-        if stored.state.term > Term(0) {
-            // The last process may have ended between a write and its line.
+
+        let is_restart = stored.state.term > Term(0);
+        if is_restart {
+            // The last process may have ended between a write and its line, so the whole disk is recorded again.
             trace.event("restart", || json!({}));
             trace.stored(&Write::State(stored.state));
             trace.stored(&Write::Log { first: Index(1), entries: stored.log.iter().cloned().collect() });
@@ -103,6 +105,7 @@ impl Trace {
         if self.file.is_none() {
             return;
         }
+
         let mut fields = fields();
         fields["t"] = json!(self.start.elapsed().unwrap_or_default().as_millis() as u64);
         fields["server"] = json!(self.server.to_string());
