@@ -1,6 +1,6 @@
-//! The names of version 0.1: each leads to the item of today.
+//! The deprecated paths of version 0.1, as re-exports and thin wrappers of the current items.
 
-/// Re-exports a module of today under its old path, with the old names of its types.
+/// Re-exports modules under their old paths: `old_module => new::path { OldType => NewType };`.
 macro_rules! moved {
     ($($old:ident => $($new:ident)::+ $({ $($alias:ident => $name:ident),+ })?;)*) => {
         $(
@@ -63,7 +63,7 @@ pub mod foretell {
 pub mod foreign {
     pub use crate::programs::*;
 
-    /// The world of programs is that of every server.
+    /// Moved to `raft_sim::world`, because programs run in the same world as the built-in servers.
     pub mod world {
         pub use crate::world::World;
         pub use crate::world::outside::MOST_INPUTS;
@@ -75,7 +75,8 @@ pub mod foreign {
     }
 }
 
-/// Functions of version 0.1 that return a `String`, where those of today return a [`Text`](crate::text::Text).
+/// Defines functions of version 0.1 that return a `String`, where the current ones return a
+/// [`Text`](crate::text::Text): `old_name(argument: Type) => new::path;`.
 macro_rules! strings {
     ($($name:ident($($argument:ident: $kind:ty),*) => $new:path;)*) => {
         $(
@@ -159,7 +160,8 @@ pub mod words {
                 Stall::NoCommit { leader, first } => format!("{leader} has not committed entry {first}"),
                 Stall::LeftBehind { server, .. } => format!("{server} has received no committed entry"),
             };
-            let (since, servers) = (duration(warning.since), names(&warning.connected));
+            let since = duration(warning.since);
+            let servers = names(&warning.connected);
             format!("{what} since {since}, although {servers} are up and connected.")
         }
     }
