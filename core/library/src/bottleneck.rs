@@ -8,8 +8,8 @@
 //! 3. `cures.rs` applies each change of `remedies.rs`, and ranks those that help.
 //! 4. `wording.rs` and `reasons.rs` write the sentences of the `report.rs`, about the servers of `quorum.rs`.
 //!
-//! These steps read as if all results were known. A function that meets an unknown one returns it as its error, `lab.rs`
-//! runs that `experiment.rs` in slices, and the function is called again.
+//! These steps read as if the results of all experiments were known. A function that lacks one returns a `Need` as its
+//! error. `lab.rs` then runs the experiment in slices, and the function is called again from its start.
 //!
 //! ```
 //! use raft_library::bottleneck::{Analysis, Cause};
@@ -86,18 +86,21 @@ impl Obstacle {
 /// Returns true if a text asks what limits the cluster, such as "why is it so slow?" or "bottleneck".
 pub fn is_asked(text: &str) -> bool {
     let text = text.to_lowercase();
-    let words: Vec<&str> = text.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
-    let has = |any: &[&str]| words.iter().any(|word| any.contains(word));
-    let about_writes = has(&["write", "writes", "commit", "commits", "cluster", "it"]);
-    let about_figure = has(&["throughput", "latency", "backlog"]);
-    let is_complaint = has(&["why", "low", "high", "limit", "limits", "growing", "grows", "improve"]);
-    let is_chinese = text.contains("瓶颈") || (text.contains('慢') && text.contains('写'));
-    words.len() <= MAX_QUESTION_WORDS
-        && (has(&["bottleneck", "bottlenecks", "overloaded"])
-            || (about_writes && has(&["slow", "slower", "slowly", "faster", "limits"]))
-            || (about_figure && is_complaint)
-            || words == ["why", "slow"]
-            || is_chinese)
+    let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    if words.len() > MAX_QUESTION_WORDS {
+        return false;
+    }
+
+    let has_any = |wanted: &[&str]| words.iter().any(|word| wanted.contains(word));
+    let names_bottleneck = has_any(&["bottleneck", "bottlenecks", "overloaded"]);
+    let is_about_slow_writes = has_any(&["write", "writes", "commit", "commits", "cluster", "it"])
+        && has_any(&["slow", "slower", "slowly", "faster", "limits"]);
+    let is_about_bad_figure = has_any(&["throughput", "latency", "backlog"])
+        && has_any(&["why", "low", "high", "limit", "limits", "growing", "grows", "improve"]);
+    // "Bottleneck", or "slow" and "write".
+    let asks_in_chinese = text.contains("瓶颈") || (text.contains('慢') && text.contains('写'));
+
+    names_bottleneck || is_about_slow_writes || is_about_bad_figure || words == ["why", "slow"] || asks_in_chinese
 }
 
 /// The search for the answer. It works on copies, and in slices, so the run on the screen can go on.
@@ -111,7 +114,7 @@ struct Explained {
     window: Window,
     diagnosis: Diagnosis,
     remedies: Vec<Remedy>,
-    /// The number of experiments until then.
+    /// The number of experiments that it took to find the cause.
     experiments: usize,
 }
 
@@ -131,20 +134,18 @@ impl Analysis {
             self.lab.advance(events);
             return None;
         }
-        let need = match &self.explained {
-            Some(it) => match cures::report(&self.lab, &it.window, &it.diagnosis, &it.remedies) {
+
+        if let Some(Explained { window, diagnosis, remedies, .. }) = &self.explained {
+            match cures::report(&self.lab, window, diagnosis, remedies) {
                 Ok(report) => return Some(report),
-                Err(need) => need,
-            },
-            None => match self.explain() {
-                Ok(explained) => {
-                    self.explained = Some(explained);
-                    return None;
-                }
-                Err(need) => need,
-            },
-        };
-        self.lab.start(need);
+                Err(need) => self.lab.start(need),
+            }
+        } else {
+            match self.explain() {
+                Ok(explained) => self.explained = Some(explained),
+                Err(need) => self.lab.start(need),
+            }
+        }
         None
     }
 
@@ -166,14 +167,17 @@ impl Analysis {
         let done = self.lab.experiments();
         // The number of experiments for the cause is unknown, so each one adds less.
         let Some(explained) = &self.explained else { return CAUSE_PERCENT * done / (done + 2) };
+
+        // One experiment for each remedy, and one for the unchanged run.
         let planned = explained.remedies.len() + 1;
         CAUSE_PERCENT + (100 - CAUSE_PERCENT) * (done - explained.experiments).min(planned) / planned
     }
 
     /// Runs all experiments at once.
     pub fn finish(mut self) -> Report {
+        const EVENTS_PER_SLICE: usize = 10_000;
         loop {
-            if let Some(report) = self.advance(10_000) {
+            if let Some(report) = self.advance(EVENTS_PER_SLICE) {
                 return report;
             }
         }

@@ -1,5 +1,7 @@
-//! The lasting throughput of a load, and the difference at which two figures are no tie. The answer to "Why are writes
-//! slow?" and the comparison of runs share them, so that they agree.
+//! The throughput that a cluster can sustain, and the comparison of two figures, which are a *tie* if they are close.
+//!
+//! The answer to "Why are writes slow?" and the comparison of runs share this code, so that they agree. All rates are
+//! in tenths of writes per second.
 
 use std::ops::Range;
 
@@ -14,8 +16,8 @@ pub fn exceeds(one: u64, other: u64) -> bool {
     one * (100 - TIE_PERCENT) > other * 100
 }
 
-/// Returns the committed writes per second in a period, in tenths, as `load` is. A cluster that keeps up has exactly the
-/// rate of its load, and a backlog that drains is no lasting throughput.
+/// Returns the rate of commits in a period, given the offered `load` in tenths. A cluster that keeps up has exactly the
+/// rate of its load, and the extra commits of a draining backlog do not count.
 pub fn tenths_per_second(writes: &Writes, period: &Range<Time>, load: u64) -> u64 {
     let early = writes.between(period.start, Time(period.start.0.midpoint(period.end.0)));
     let late = writes.between(early.to, period.end);
@@ -31,16 +33,26 @@ pub(crate) fn lasting_tenths(whole: &WriteFigures, latency_grows: bool, load: u6
 
 /// Returns true if writes wait longer and longer, given the two halves of a period.
 pub(crate) fn latency_grows(early: &WriteFigures, late: &WriteFigures) -> bool {
+    // A median that rises by up to an eighth is noise.
+    let noise = |median: Time| median.0 / 8;
+    let medians = early.median.zip(late.median);
+
     if late.over_limit > 0 {
-        // The backlog is at the simulator's limit. The latency levels off at the time that it takes to commit all of it.
-        let committed_meanwhile = commit_rate(late) * late.p99.unwrap_or_default().0 / Time::seconds(10).0;
-        let has_risen = early.median.zip(late.median).is_some_and(|(early, late)| late.0 > early.0 + early.0 / 8);
-        return has_risen || committed_meanwhile * 10 < late.waiting * 9;
+        // The backlog is at the simulator's limit, so the latency levels off at the time that it takes to commit all of
+        // it. It still grows if less than 90 % of the backlog commits within the p99 latency.
+        let committed_within_p99 = commit_rate(late) * late.p99.unwrap_or_default().0 / Time::seconds(10).0;
+        let has_slowed = medians.is_some_and(|(before, after)| after.0 > before.0 + noise(before));
+        return has_slowed || committed_within_p99 * 10 < late.waiting * 9;
     }
-    // After a long overload, the growth is only a small share of the latency.
-    let noise = |median: Time| (median.0 / 8).min(late.to.since(late.from).0 / 50);
-    let has_slowed = early.median.zip(late.median).is_none_or(|(early, late)| late.0 > early.0 + noise(early));
-    let gains_backlog = |it: &WriteFigures| it.offered > it.committed + it.refused + it.lost + it.offered / 100;
+
+    // After a long overload, the growth is only a small share of the latency, so 2 % of the half's length is enough.
+    let max_noise = late.to.since(late.from).0 / 50;
+    let has_slowed = medians.is_none_or(|(before, after)| after.0 > before.0 + noise(before).min(max_noise));
+
+    let gains_backlog = |half: &WriteFigures| {
+        let one_percent = half.offered / 100;
+        half.offered > half.committed + half.refused + half.lost + one_percent
+    };
     gains_backlog(early) && gains_backlog(late) && has_slowed
 }
 
@@ -49,16 +61,19 @@ pub(crate) fn has_outage(span: &WriteFigures) -> bool {
     span.refused + span.lost > span.over_limit
 }
 
-/// Returns the tenths of commits per second. A span can end just before or after a batch, so the time counts from
-/// commit to commit. If that changes more than a tie, commits have paused at an end of the span, and the pause counts.
+/// Returns the tenths of commits per second.
 fn commit_rate(span: &WriteFigures) -> u64 {
     let of_span = span.per_second(span.committed * 10);
     if has_outage(span) {
         return of_span;
     }
+
+    // A span can end just before or after a batch, so the time from commit to commit is more exact.
     let mut from_commit_to_commit = *span;
     from_commit_to_commit.from = span.previous_commit;
     from_commit_to_commit.to = span.last_commit;
     let of_batches = from_commit_to_commit.per_second(span.committed * 10);
+
+    // If that changes the rate by more than a tie, commits have paused at an end of the span, and the pause counts.
     if exceeds(of_span, of_batches) || exceeds(of_batches, of_span) { of_span } else { of_batches }
 }

@@ -1,4 +1,10 @@
-//! The search for the cause: a factor is a cause if the symptom is gone in a replay in which that factor is ideal.
+//! The search for the cause of a symptom.
+//!
+//! A *factor* is a [`Cause`] under suspicion. A replay *without* a factor makes it ideal: without `Disk`, disk writes
+//! take no time. The *effect* of a replay is the share of the symptom that it removes, and a large enough effect
+//! *cures* the symptom. The causes are the factors whose removal does that, alone or else together.
+//!
+//! Each replay is costly, so conditions test it last. One that has not run yet ends the search with a [`Need`].
 
 use raft_core::Time;
 use raft_sim_engine::world::World;
@@ -19,7 +25,7 @@ use super::window::{Edit, Window};
 /// The factors that are tried first. Generous timers would hide several of them, and no latency nearly all.
 const FACTORS: [Cause; 6] = [Cause::Faults, Cause::Rules, Cause::Loss, Cause::Bandwidth, Cause::Disk, Cause::Limits];
 
-/// The shares of the missing writes, of the median latency and of a long tail that a cause removes.
+/// The effect that cures missing writes, a high median latency and a long tail.
 const MISSING_PERCENT: u64 = 90;
 const LATENCY_PERCENT: u64 = 33;
 const TAIL_PERCENT: u64 = 66;
@@ -50,6 +56,7 @@ pub(super) fn find(lab: &Lab, window: &Window) -> Result<Option<Finding>, Need> 
     let symptom = if actual.figures.misses_writes(lab.load()) { Symptom::MissingWrites } else { Symptom::Latency };
     let search =
         Search { lab, window, actual, origin: lab.state(window.origin)?.world(), symptom, keeps_faults: false };
+
     // A long tail matters more than a median that is about as low as the links and disks allow.
     let has_low_median = actual.figures.writes.median <= Some(times(2, Timing::of(search.present()).commit));
     if symptom == Symptom::Latency && has_low_median && actual.figures.long_tail().is_some() {
@@ -59,6 +66,7 @@ pub(super) fn find(lab: &Lab, window: &Window) -> Result<Option<Finding>, Need> 
             return of_tail.beyond_trigger(of_tail.finding(causes)?).map(Some);
         }
     }
+
     search.beyond_trigger(search.finding(search.causes()?)?).map(Some)
 }
 
@@ -75,97 +83,126 @@ pub(super) struct Search<'a> {
 }
 
 impl Search<'_> {
+    /// Returns the simplest explanation that the replays support; empty for a healthy cluster.
     pub(super) fn causes(&self) -> Result<Vec<Cause>, Need> {
         if self.actual.is_full && self.symptom == Symptom::MissingWrites {
             return Ok(vec![Cause::Simulator]);
         }
+
+        // Try one factor at a time.
         let single = self.single_causes()?;
         if !single.is_empty() {
             return Ok(single);
         }
-        if self.actual.figures.is_unstable() && self.fits(Cause::Timers) && self.is_cured(self.ideal(&[Cause::Timers])?)
-        {
+        let suspects_timers = self.actual.figures.is_unstable() && self.fits(Cause::Timers);
+        if suspects_timers && self.is_cured(self.replay_without(&[Cause::Timers])?) {
             return Ok(vec![Cause::Timers]);
         }
-        let mut factors = self.flawed_factors();
-        let ideal = self.ideal(&factors)?;
+
+        // Try all of them together.
+        let factors = self.flawed_factors();
+        let ideal = self.replay_without(&factors)?;
         if self.is_cured(ideal) {
-            return self.needed(factors, &|outcome| self.is_cured(outcome));
+            return self.minimise(factors, &|outcome| self.is_cured(outcome));
         }
-        if let Some(ideal) = ideal.filter(|ideal| self.is_limited_by_simulator(ideal)) {
-            let is_as_good =
-                |outcome: Option<&Outcome>| outcome.is_some_and(|it| !ideal.figures.commits_more_than(it.figures));
-            let mut causes = self.needed(factors, &is_as_good)?;
-            causes.push(Cause::Simulator);
-            return Ok(causes);
+
+        match ideal {
+            Some(ideal) if self.is_limited_by_simulator(ideal) => self.causes_with_simulator(factors, ideal),
+            _ if self.symptom == Symptom::Latency && self.has_usual_latency() => Ok(Vec::new()),
+            Some(_) => self.causes_with_last_resort(factors),
+            // The replay was cut short.
+            None => Ok(vec![Cause::Unknown]),
         }
-        if self.symptom == Symptom::Latency && self.has_usual_latency() {
-            return Ok(Vec::new());
-        }
-        let has_slow_messages = everywhere(self.present()).any(|it| it.latency_slow > Time::ZERO);
-        if ideal.is_some() && (self.symptom == Symptom::MissingWrites || has_slow_messages) {
-            for last_resort in [Cause::Latency, Cause::Timers].into_iter().filter(|factor| self.fits(*factor)) {
-                // The first factor is the first to be restored, so it stays only if the others cannot replace it.
-                factors.insert(0, last_resort);
-                if self.is_cured(self.ideal(&factors)?) {
-                    let mut causes = self.needed(factors, &|outcome| self.is_cured(outcome))?;
-                    // The answer names it last.
-                    causes.rotate_left(1);
-                    return Ok(causes);
-                }
-            }
-        }
-        Ok(vec![Cause::Unknown])
     }
 
     /// Returns the factors that each remove the symptom alone, except those with under half the best effect.
     fn single_causes(&self) -> Result<Vec<Cause>, Need> {
         let mut effects = Vec::new();
         for factor in self.flawed_factors() {
-            let outcome = self.ideal(&[factor])?;
+            let outcome = self.replay_without(&[factor])?;
             if self.is_cured(outcome) {
                 effects.push((factor, self.effect(outcome)));
             }
         }
-        // A better spare follower would only bypass what commits wait for.
-        let is_needed = |(factor, _): &(Cause, u64)| !self.suspects().is_spare(*factor);
-        if effects.iter().any(is_needed) {
-            effects.retain(is_needed);
+
+        // Prefer factors in the disks and links that commits wait for. Improving another follower only bypasses them.
+        let delays_commits = |(factor, _): &(Cause, u64)| !self.suspects().is_spare(*factor);
+        if effects.iter().any(delays_commits) {
+            effects.retain(delays_commits);
         }
         Ok(strongest(effects))
     }
 
-    /// Restores each ideal factor without which the outcome is still good, and returns the others.
-    fn needed(&self, mut ideal: Vec<Cause>, is_good: &dyn Fn(Option<&Outcome>) -> bool) -> Result<Vec<Cause>, Need> {
-        for factor in ideal.clone() {
-            let others: Vec<Cause> = ideal.iter().copied().filter(|other| *other != factor).collect();
-            if is_good(self.ideal(&others)?) {
-                ideal = others;
-            }
-        }
-        Ok(ideal)
+    /// Blames the simulator's limit, after the factors that keep the throughput below that of the `ideal` replay.
+    fn causes_with_simulator(&self, factors: Vec<Cause>, ideal: &Outcome) -> Result<Vec<Cause>, Need> {
+        let is_as_good = |outcome: &Outcome| !ideal.figures.commits_more_than(outcome.figures);
+        let mut causes = self.minimise(factors, &|outcome| outcome.is_some_and(is_as_good))?;
+        causes.push(Cause::Simulator);
+        Ok(causes)
     }
 
+    /// Adds the network latency, and then the timers, to factors whose removal was no cure.
+    fn causes_with_last_resort(&self, mut factors: Vec<Cause>) -> Result<Vec<Cause>, Need> {
+        let has_slow_messages = everywhere(self.present()).any(|settings| settings.latency_slow > Time::ZERO);
+        if self.symptom != Symptom::MissingWrites && !has_slow_messages {
+            return Ok(vec![Cause::Unknown]);
+        }
+
+        for last_resort in [Cause::Latency, Cause::Timers].into_iter().filter(|factor| self.fits(*factor)) {
+            // `minimise` tries to drop the first factor first, so it stays only if the others cannot replace it.
+            factors.insert(0, last_resort);
+            if self.is_cured(self.replay_without(&factors)?) {
+                let mut causes = self.minimise(factors, &|outcome| self.is_cured(outcome))?;
+                // The answer names it last.
+                causes.rotate_left(1);
+                return Ok(causes);
+            }
+        }
+        Ok(vec![Cause::Unknown])
+    }
+
+    /// Drops each factor in turn if removing only the others still gives a good outcome.
+    fn minimise(
+        &self,
+        mut factors: Vec<Cause>,
+        is_good: &dyn Fn(Option<&Outcome>) -> bool,
+    ) -> Result<Vec<Cause>, Need> {
+        for factor in factors.clone() {
+            let others: Vec<Cause> = factors.iter().copied().filter(|other| *other != factor).collect();
+            if is_good(self.replay_without(&others)?) {
+                factors = others;
+            }
+        }
+        Ok(factors)
+    }
+
+    /// Collects the figures and the faults that support these causes.
     pub(super) fn finding(&self, causes: Vec<Cause>) -> Result<Finding, Need> {
         let mut removable = causes.clone();
         removable.retain(|cause| !matches!(cause, Cause::Simulator | Cause::Unknown));
+
         let mut alone = Vec::new();
-        let mut is_joint = removable.len() > 1;
+        let mut one_is_enough = false;
         for cause in &removable {
-            let outcome = self.ideal(&[*cause])?;
-            is_joint &= !self.is_cured(outcome);
+            let outcome = self.replay_without(&[*cause])?;
+            one_is_enough |= self.is_cured(outcome);
             alone.extend(outcome.map(|outcome| (*cause, outcome.figures)));
         }
+
+        let mut joint: &[Cause] = &[];
+        let mut together = None;
+        if removable.len() > 1 && !one_is_enough {
+            joint = &removable;
+            together = self.replay_without(joint)?.map(|outcome| outcome.figures);
+        }
+
+        let blames_faults = causes.contains(&Cause::Faults);
         Ok(Finding {
             symptom: self.symptom,
             alone,
-            together: if is_joint { self.ideal(&removable)?.map(|outcome| outcome.figures) } else { None },
-            incidents: if causes.contains(&Cause::Faults) {
-                self.guilty_incidents(if is_joint { &removable } else { &[] })?
-            } else {
-                Vec::new()
-            },
-            is_aftermath: !causes.is_empty() && !causes.contains(&Cause::Faults) && self.is_aftermath()?,
+            together,
+            incidents: if blames_faults { self.guilty_incidents(joint)? } else { Vec::new() },
+            is_aftermath: !causes.is_empty() && !blames_faults && self.is_aftermath()?,
             is_incomplete: self.lab.is_cut_short(),
             causes,
         })
@@ -176,6 +213,7 @@ impl Search<'_> {
         let actions = self.lab.past.actions_since(self.window.origin).iter().map(|past| &past.action);
         let is_tuning = |action: &&Action| matches!(action, Action::Set(set) if !matches!(set.change, Change::Load(_)));
         let sets: Vec<Action> = actions.filter(is_tuning).cloned().collect();
+
         // Under elections and stalls, another run can be better by chance.
         if sets.is_empty() || self.actual.figures.is_unstable() || depends_on_chance(self.present()) {
             return Ok(false);
@@ -185,12 +223,11 @@ impl Search<'_> {
 
     /// Returns the factors that were not ideal all along, and that can have produced the symptom.
     fn flawed_factors(&self) -> Vec<Cause> {
+        let actions = self.lab.past.actions_since(self.window.origin);
         let is_flawed = |factor: &Cause| {
-            let edit = self.edit(&[*factor]);
-            let mut actions = self.lab.past.actions_since(self.window.origin).iter();
-            let changes_later =
-                actions.any(|it| matches!(&it.action, Action::Set(set) if edit.frozen.contains(&set.change.name())));
-            changes_later || edit.restores_rules || !edit.first.is_empty() || !edit.prevented.is_empty()
+            let edit = self.edit_without(&[*factor]);
+            let changes_later = actions.iter().any(|past| edit.freezes(&past.action));
+            changes_later || edit.restores_rules || !edit.at_origin.is_empty() || !edit.prevented.is_empty()
         };
         FACTORS.into_iter().filter(is_flawed).filter(|factor| self.fits(*factor)).collect()
     }
@@ -199,25 +236,32 @@ impl Search<'_> {
         Suspects { world: self.present(), actual: self.actual, symptom: self.symptom }
     }
 
+    /// Returns true if a factor is worth a replay.
     fn fits(&self, factor: Cause) -> bool {
         if factor == Cause::Faults { !self.keeps_faults } else { self.suspects().fits(factor) }
     }
 
-    pub(super) fn ideal(&self, factors: &[Cause]) -> Result<Option<&Outcome>, Need> {
-        if factors.is_empty() { Ok(Some(self.actual)) } else { self.window.replay(self.lab, self.edit(factors)) }
+    /// Returns the outcome of the replay in which these factors are ideal, or `None` if it was cut short.
+    pub(super) fn replay_without(&self, factors: &[Cause]) -> Result<Option<&Outcome>, Need> {
+        if factors.is_empty() {
+            return Ok(Some(self.actual));
+        }
+        self.window.replay(self.lab, self.edit_without(factors))
     }
 
-    pub(super) fn edit(&self, ideal: &[Cause]) -> Edit {
+    pub(super) fn edit_without(&self, factors: &[Cause]) -> Edit {
         let has_wrong_rules = !self.origin.bugs().is_empty() || !self.origin.edited_rules().is_empty();
-        let mut edit = Edit { restores_rules: has_wrong_rules && ideal.contains(&Cause::Rules), ..Edit::default() };
-        for change in ideal.iter().flat_map(|factor| factor.ideal_settings(self.present())) {
-            edit.first.extend(set_everywhere(self.origin, &|_| change.clone()));
+        let mut edit = Edit { restores_rules: has_wrong_rules && factors.contains(&Cause::Rules), ..Edit::default() };
+        for change in factors.iter().flat_map(|factor| factor.ideal_settings(self.present())) {
+            edit.at_origin.extend(set_everywhere(self.origin, &|_| change.clone()));
             edit.frozen.push(change.name());
         }
-        // A running timer keeps its length.
-        edit.first.extend(self.origin.timer_restarts(&edit.first));
-        if ideal.contains(&Cause::Faults) {
-            self.incidents().iter().for_each(|incident| self.prevent(incident.fault, &mut edit));
+
+        // A running timer would keep its old length.
+        edit.at_origin.extend(self.origin.timer_restarts(&edit.at_origin));
+
+        if factors.contains(&Cause::Faults) {
+            self.prevent(&self.incidents(), &mut edit);
         }
         edit
     }
@@ -234,14 +278,15 @@ impl Search<'_> {
     /// Returns the share of the symptom that a replay removes, in percent.
     pub(super) fn effect(&self, outcome: Option<&Outcome>) -> u64 {
         let load = self.lab.load();
-        let size = |outcome: &Outcome| match self.symptom {
+        let severity = |outcome: &Outcome| match self.symptom {
             Symptom::MissingWrites => Some(outcome.figures.shortfall(load)),
             // Refusing writes is no way to a lower latency.
             _ if outcome.figures.misses_writes(load) => None,
             Symptom::Latency => outcome.figures.writes.median.map(|time| time.0),
             Symptom::Tail => outcome.figures.writes.p99.map(|time| time.0),
         };
-        let Some((before, after)) = size(self.actual).zip(outcome.and_then(size)) else { return 0 };
+
+        let Some((before, after)) = severity(self.actual).zip(outcome.and_then(severity)) else { return 0 };
         (before.saturating_sub(after) * 100).checked_div(before).unwrap_or(0)
     }
 
@@ -252,9 +297,8 @@ impl Search<'_> {
     }
 
     fn has_usual_latency(&self) -> bool {
-        self.actual
-            .round_trip
-            .is_none_or(|trip| self.actual.figures.writes.median <= Some(times(MAX_HEALTHY_TRIPS, trip)))
+        let median = self.actual.figures.writes.median;
+        self.actual.round_trip.is_none_or(|trip| median <= Some(times(MAX_HEALTHY_TRIPS, trip)))
     }
 
     pub(super) fn present(&self) -> &World {

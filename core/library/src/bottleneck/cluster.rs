@@ -43,8 +43,10 @@ pub(super) fn trip_to_majority(world: &World, from: ServerId) -> Option<Time> {
     let voters = &members(world).voters;
     let trip = |to: ServerId| if to == from { Time::ZERO } else { mean_round_trip(world.settings(), from, to) };
     let trips: Vec<Time> = voters.iter().copied().filter(|to| is_in_reach(world, from, *to)).map(trip).collect();
-    let is_enough = |limit: &Time| trips.iter().filter(|trip| *trip <= limit).count() > voters.len() / 2;
-    trips.iter().copied().filter(is_enough).min()
+
+    // The answer is the shortest of these times within which more than half of the voters reply.
+    let covers_majority = |limit: &Time| trips.iter().filter(|trip| *trip <= limit).count() > voters.len() / 2;
+    trips.iter().copied().filter(covers_majority).min()
 }
 
 pub(super) fn is_in_reach(world: &World, from: ServerId, to: ServerId) -> bool {
@@ -72,7 +74,7 @@ pub(super) fn mean_round_trip(settings: &Scoped, from: ServerId, to: ServerId) -
 
 /// Returns the bytes per second of the narrowest link, if any has a limit.
 pub(super) fn lowest_bandwidth(world: &World) -> Option<u32> {
-    everywhere(world).map(|it| it.bandwidth).filter(|bandwidth| *bandwidth > 0).min()
+    everywhere(world).map(|settings| settings.bandwidth).filter(|bandwidth| *bandwidth > 0).min()
 }
 
 /// Returns the number of entries in a full message.
@@ -80,11 +82,26 @@ pub(super) fn entries_per_message(settings: &Settings) -> u64 {
     u64::from(settings.batch).min(entries_in(settings.batch_bytes, settings))
 }
 
-/// Returns the entries in flight that the window of messages allows, and those that the window of bytes allows.
-pub(super) fn windows(settings: &Settings) -> [u64; 2] {
-    let batch = entries_per_message(settings);
-    // The first message leaves whatever its size.
-    [u64::from(settings.window) * batch, entries_in(settings.window_bytes, settings).max(batch)]
+/// The number of entries in flight to one follower that each limit of the leader's window allows.
+pub(super) struct WindowCapacity {
+    pub(super) by_messages: u64,
+    pub(super) by_bytes: u64,
+}
+
+impl WindowCapacity {
+    pub(super) fn of(settings: &Settings) -> WindowCapacity {
+        let batch = entries_per_message(settings);
+        WindowCapacity {
+            by_messages: u64::from(settings.window) * batch,
+            // The first message leaves whatever its size.
+            by_bytes: entries_in(settings.window_bytes, settings).max(batch),
+        }
+    }
+
+    /// Returns the number of entries that both limits allow.
+    pub(super) fn entries(&self) -> u64 {
+        self.by_messages.min(self.by_bytes)
+    }
 }
 
 /// Returns the number of entries that a limit in bytes allows. It counts only their commands.
@@ -94,7 +111,8 @@ fn entries_in(bytes: u32, settings: &Settings) -> u64 {
 
 /// Returns true if lost messages or rare stalls make one period differ from the next.
 pub(super) fn depends_on_chance(world: &World) -> bool {
-    everywhere(world).any(|it| it.loss_percent > 0 || it.fsync_slow + it.latency_slow > Time::ZERO)
+    everywhere(world)
+        .any(|settings| settings.loss_percent > 0 || settings.fsync_slow + settings.latency_slow > Time::ZERO)
 }
 
 /// Returns true if a message for each write and server would take an experiment near its limit of events.

@@ -1,7 +1,8 @@
-//! The changes that help, in their order, with their warnings.
+//! Tries each remedy, ranks those that help, and adds their warnings.
 //!
-//! Each change is applied to the present run, because a replay would spare it the backlog, and promise too much. Only
-//! the harm of a fault that is over has to be replayed.
+//! A remedy is normally applied to the present run, which then *continues*. A replay of the past would spare it the
+//! backlog, and promise too much. Remedies are *replayed* only if the cluster recovers from its faults by itself, so
+//! that the present has nothing left to cure.
 
 use std::cmp::Reverse;
 
@@ -18,7 +19,7 @@ use super::figures::Figures;
 use super::lab::{Lab, Need};
 use super::remedies::{Remedy, Subject};
 use super::report::{Diagnosis, Report, Suggestion};
-use super::timing::{Timing, whole_ticks};
+use super::timing::{Timing, ceil_to_tick};
 use super::window::{self, Edit, Window};
 use super::wording::Warning;
 use crate::companions::{GROUP_COMMIT, group_commit_caveat};
@@ -30,7 +31,8 @@ const MAX_SUGGESTIONS: usize = 3;
 /// The longest wait for the queues of disks and links. An overloaded queue never empties.
 const MAX_QUEUE_WAIT: Time = Time::seconds(10);
 
-/// The number of batches from which one more or less changes a rate by less than a tie, and the longest time for them.
+/// The batches that a measurement needs, so that one more or less hardly changes its rate, and the longest time spent
+/// on them.
 const MIN_BATCHES: u64 = 25;
 const MAX_TIME_FOR_BATCHES: Time = Time::seconds(20);
 
@@ -39,49 +41,54 @@ const ERRATIC_COMMITS: u64 = 3;
 
 /// Completes the answer with its cures.
 pub(super) fn report(lab: &Lab, window: &Window, diagnosis: &Diagnosis, remedies: &[Remedy]) -> Result<Report, Need> {
-    let mut report = Report::without_cures(diagnosis.clone(), Scenario::clone(&lab.past.script));
+    let mut report = Report::without_cures(diagnosis.clone(), Scenario::clone(&lab.past.scenario));
     if let Some(actual) = &window.actual
-        && let Some(later) = continued(lab, window, &[], false)?
+        && let Some(later) = continue_with(lab, window, None)?
     {
         let recovers = !later.figures.misses_writes(lab.load())
             && !has_outage(&later.figures.writes)
             && later.figures.improves_on(actual.figures);
         let is_replayed = recovers && diagnosis.causes.contains(&Cause::Faults);
         let unchanged = if is_replayed { actual } else { later };
+
         report.is_replayed = is_replayed;
         report.unchanged = Some(unchanged.figures);
         Ranking { lab, window, unchanged, is_replayed }.fill(&mut report, remedies)?;
     }
+
     report.is_cut_short = lab.is_cut_short();
     report.events = lab.events;
     Ok(report)
 }
 
-/// Applies a change now, waits for queued work and for a leader, skips a window, and measures the next.
-fn continued<'a>(
-    lab: &'a Lab,
-    window: &Window,
-    actions: &[Action],
-    may_depose: bool,
-) -> Result<Option<&'a Outcome>, Need> {
+/// Applies a remedy now, if one is given, and measures the run once it has settled.
+fn continue_with<'a>(lab: &'a Lab, window: &Window, remedy: Option<&Remedy>) -> Result<Option<&'a Outcome>, Need> {
     let present = lab.present().world();
-    let changed = with_actions(present, actions);
+    let actions = remedy.map(|remedy| remedy.actions.clone()).unwrap_or_default();
+    let changed = with_actions(present, &actions);
     let timing = Timing::of(present);
-    let figures = window.actual.as_ref().map(|actual| actual.figures);
-    let needs_election = figures.is_some_and(Figures::is_unstable);
-    // A steady run shows its figures at once. In any other, a lucky second must not pass for a cure.
-    let varies = |it: Figures| is_erratic(present, it) || (needs_election && it.misses_writes(lab.load()));
-    let is_steady = figures.is_some_and(|it| !varies(it));
     let shortest = window::shortest(present);
-    let length = if is_steady { shortest } else { window.length().max(times(2, shortest)) };
-    let for_batches = whole_ticks(times(MIN_BATCHES, timing.commit)).min(MAX_TIME_FOR_BATCHES);
 
+    // Wait for the queued work, one more period, and an election if there can be one.
     let mut wait = changed.longest_disk_queue().max(changed.longest_link_queue()).min(MAX_QUEUE_WAIT) + shortest;
-    if needs_election || may_depose || established_leader(present).is_none() {
+    let is_unstable = window.actual.as_ref().is_some_and(|actual| actual.figures.is_unstable());
+    let may_depose = remedy.is_some_and(|remedy| remedy.subject == Subject::Faults);
+    if is_unstable || may_depose || established_leader(present).is_none() {
         wait = wait + timing.election(changed.settings());
     }
-    let start = whole_ticks(present.now() + wait);
-    lab.outcome(Plan::Continue(actions.to_vec()), &(start..start + length.max(for_batches)))
+    let start = ceil_to_tick(present.now() + wait);
+
+    // A steady run shows its figures at once. In any other, a lucky second must not pass for a cure.
+    let length = if is_steady(lab, window) { shortest } else { window.length().max(times(2, shortest)) };
+    let for_batches = ceil_to_tick(times(MIN_BATCHES, timing.commit)).min(MAX_TIME_FOR_BATCHES);
+    lab.outcome(Plan::Continue(actions), &(start..start + length.max(for_batches)))
+}
+
+/// Returns true if neither chance nor elections have shaped the figures of a window.
+fn is_steady(lab: &Lab, window: &Window) -> bool {
+    let Some(Outcome { figures, .. }) = window.actual else { return false };
+    let elections_cost_writes = figures.is_unstable() && figures.misses_writes(lab.load());
+    !is_erratic(lab.present().world(), figures) && !elections_cost_writes
 }
 
 /// Returns true if lost messages or stalls shape the figures of a cluster.
@@ -121,11 +128,13 @@ struct Candidate<'a> {
 struct Ranking<'a> {
     lab: &'a Lab,
     window: &'a Window,
+    /// The outcome that a remedy must beat.
     unchanged: &'a Outcome,
     is_replayed: bool,
 }
 
 impl Ranking<'_> {
+    /// Tries the remedies, and sorts them into the lists of the report.
     fn fill(&self, report: &mut Report, remedies: &[Remedy]) -> Result<(), Need> {
         let mut candidates = Vec::new();
         let mut useless = Vec::new();
@@ -134,7 +143,7 @@ impl Ranking<'_> {
         for remedy in remedies.iter().filter(|remedy| self.is_worth_trying(remedy.subject)) {
             match self.outcome(remedy)? {
                 None => unmeasured.push(remedy.subject),
-                // It is impossible now, or lets a rule that is switched off do harm.
+                // The remedy is impossible now, or lets a rule that is switched off do harm.
                 Some(outcome) if outcome.has_failed && !self.unchanged.has_failed => {}
                 Some(outcome) if !is_in_effect(remedy, outcome) => not_in_effect.push(remedy.subject),
                 Some(outcome) if self.helps(outcome) => candidates.push(Candidate { remedy, outcome }),
@@ -143,19 +152,22 @@ impl Ranking<'_> {
                 Some(_) => useless.push(remedy.subject),
             }
         }
+
+        // A subject can have several remedies, but appears in one list only.
         not_in_effect.retain(|subject| !unmeasured.contains(subject));
         useless.retain(|subject| !unmeasured.contains(subject) && !not_in_effect.contains(subject));
         let names = |mut subjects: Vec<Subject>| {
-            subjects.retain(|subject| candidates.iter().all(|it| it.remedy.subject != *subject));
+            subjects.retain(|subject| candidates.iter().all(|candidate| candidate.remedy.subject != *subject));
             subjects.dedup();
             subjects.into_iter().map(Subject::name).collect()
         };
         report.without_effect = names(useless);
         report.not_measured = names(unmeasured);
         report.not_in_effect = names(not_in_effect);
+
         let winners = winners(candidates);
         report.suggestions = winners.iter().take(MAX_SUGGESTIONS).map(|winner| self.suggest(*winner)).collect();
-        report.also_helpful = winners.iter().skip(MAX_SUGGESTIONS).map(|it| it.remedy.subject.name()).collect();
+        report.also_helpful = winners.iter().skip(MAX_SUGGESTIONS).map(|winner| winner.remedy.subject.name()).collect();
         Ok(())
     }
 
@@ -175,7 +187,7 @@ impl Ranking<'_> {
         if self.is_replayed {
             self.window.replay(self.lab, Edit::of_settings(remedy.actions.clone()))
         } else {
-            continued(self.lab, self.window, &remedy.actions, remedy.subject == Subject::Faults)
+            continue_with(self.lab, self.window, Some(remedy))
         }
     }
 
@@ -183,7 +195,8 @@ impl Ranking<'_> {
         let load = self.lab.load();
         let before = self.unchanged.figures;
         let after = outcome.figures;
-        // Any change draws other elections, so it must save a third of the missing writes to be more than luck.
+
+        // Any change leads to other elections, so it must save a third of the missing writes to be more than luck.
         if has_outage(&after.writes) && before.misses_writes(load) {
             return 3 * after.shortfall(load) <= 2 * before.shortfall(load);
         }
@@ -213,6 +226,7 @@ impl Ranking<'_> {
         if self.is_replayed {
             return warnings;
         }
+
         let present = self.lab.present().world();
         let changed = with_actions(present, &remedy.actions);
         if has_outage(&outcome.figures.writes) && !outcome.is_full {
@@ -223,7 +237,10 @@ impl Ranking<'_> {
         if outcome.figures.has_disk_backlog {
             warnings.push(Warning::DiskBacklog);
         }
-        if let before @ Some((leader, _)) = leader_of(present)
+
+        // The leader loses its term with this change, but not without it.
+        let before = leader_of(present);
+        if let Some((leader, _)) = before
             && remedy.new_leader.is_none()
             && outcome.leader != before
             && self.unchanged.leader == before
@@ -236,38 +253,60 @@ impl Ranking<'_> {
     /// Describes how a change differs from its counterpart in the real system.
     fn caveat(&self, remedy: &Remedy) -> Option<Text> {
         let is_group_commit = |action: &Action| matches!(action, Action::Set(set) if set.change == GROUP_COMMIT);
-        if remedy.actions.iter().any(is_group_commit) { group_commit_caveat(&self.lab.past.script) } else { None }
+        if remedy.actions.iter().any(is_group_commit) { group_commit_caveat(&self.lab.past.scenario) } else { None }
     }
 }
 
-/// Ranks the best candidate of each subject. The largest effect is among those shown, even if it is no setting.
+/// Returns the best candidate of each subject, the best first.
 fn winners(mut candidates: Vec<Candidate>) -> Vec<Candidate> {
     let mut winners = Vec::new();
     while let Some(winner) = best(&candidates) {
         candidates.retain(|other| other.remedy.subject != winner.remedy.subject);
         winners.push(winner);
     }
-    let effect = |place: &usize| {
-        let figures = winners[*place].outcome.figures;
+
+    // The fastest one must be among the suggestions, even if its drawbacks have ranked it lower.
+    let slowness = |index: &usize| {
+        let figures = winners[*index].outcome.figures;
         (Reverse(figures.tenths_per_second), figures.latency)
     };
-    if let Some(largest @ MAX_SUGGESTIONS..) = (0..winners.len()).min_by_key(effect) {
-        winners.swap(MAX_SUGGESTIONS - 1, largest);
+    if let Some(fastest) = (0..winners.len()).min_by_key(slowness)
+        && fastest >= MAX_SUGGESTIONS
+    {
+        winners.swap(MAX_SUGGESTIONS - 1, fastest);
     }
     winners
 }
 
-/// Returns the candidate with the most throughput. Among ties, those with a stable leader come first, then those whose
-/// disks keep up, then settings, and then latency decides.
+/// Chooses by throughput, then by drawbacks, then by latency, and then the earliest. Close figures count as a tie.
 fn best<'a>(candidates: &[Candidate<'a>]) -> Option<Candidate<'a>> {
-    let most = candidates.iter().map(|it| it.outcome.figures).max_by_key(|figures| figures.tenths_per_second)?;
+    let figures_of = |candidate: &Candidate| candidate.outcome.figures;
     let mut ties = candidates.to_vec();
-    ties.retain(|it| !most.commits_more_than(it.outcome.figures));
-    let drawbacks = |it: &Candidate| {
-        (has_outage(&it.outcome.figures.writes), it.outcome.figures.has_disk_backlog, !it.remedy.subject.is_setting())
-    };
-    let fewest = ties.iter().map(drawbacks).min()?;
-    ties.retain(|it| drawbacks(it) == fewest);
-    let quickest = ties.iter().map(|it| it.outcome.figures).min_by_key(|figures| figures.latency)?;
-    ties.into_iter().find(|it| !it.outcome.figures.is_slower_than(quickest))
+
+    let most_commits = ties.iter().map(figures_of).max_by_key(|figures| figures.tenths_per_second)?;
+    ties.retain(|candidate| !most_commits.commits_more_than(figures_of(candidate)));
+
+    let mildest = ties.iter().map(Drawbacks::of).min()?;
+    ties.retain(|candidate| Drawbacks::of(candidate) == mildest);
+
+    let quickest = ties.iter().map(figures_of).min_by_key(|figures| figures.latency)?;
+    ties.into_iter().find(|candidate| !figures_of(candidate).is_slower_than(quickest))
+}
+
+/// The reasons against a candidate. Field order matters: the derived ordering compares the most serious one first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Drawbacks {
+    has_outage: bool,
+    has_disk_backlog: bool,
+    needs_more_than_a_setting: bool,
+}
+
+impl Drawbacks {
+    fn of(Candidate { remedy, outcome }: &Candidate) -> Drawbacks {
+        Drawbacks {
+            has_outage: has_outage(&outcome.figures.writes),
+            has_disk_backlog: outcome.figures.has_disk_backlog,
+            needs_more_than_a_setting: !remedy.subject.is_setting(),
+        }
+    }
 }

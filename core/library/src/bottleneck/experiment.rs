@@ -17,10 +17,11 @@ use super::quorum::Parts;
 /// The number of times that a continued run is measured again because its backlog still drains.
 const MAX_POSTPONEMENTS: u64 = 3;
 
-/// The description of an experiment.
+/// The description of an experiment, by which the lab looks up its outcome.
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct Experiment {
     pub(super) plan: Plan,
+    /// The time in which the writes are measured.
     pub(super) period: Range<Time>,
 }
 
@@ -56,8 +57,9 @@ pub(super) struct Running {
     run: Run,
     meter: Meter,
     postponements: u64,
-    first_event: u64,
-    known_violations: usize,
+    /// The run's counts when the experiment began.
+    events_at_start: u64,
+    violations_at_start: usize,
 }
 
 impl Running {
@@ -86,11 +88,12 @@ impl Running {
                 }
             }
         }
+
         Running {
             meter: Meter::new(experiment.period.clone()),
             postponements: 0,
-            first_event: run.world().events(),
-            known_violations: run.world().checker().violations().len(),
+            events_at_start: run.world().events(),
+            violations_at_start: run.world().checker().violations().len(),
             experiment,
             run,
         }
@@ -98,16 +101,19 @@ impl Running {
 
     /// Returns the number of events that it has simulated.
     pub(super) fn events(&self) -> u64 {
-        self.run.world().events() - self.first_event
+        self.run.world().events() - self.events_at_start
     }
 
     /// Simulates at most this many events. Returns the outcome at the end.
     pub(super) fn advance(&mut self, events: usize) -> Option<Outcome> {
         let mut trace = Trace::silent();
+        // The meter reads before the events of its time, so the run stops one microsecond earlier.
         let until = self.meter.due().since(Time(1));
         let is_replay = matches!(self.experiment.plan, Plan::Replay { .. });
+
         for _ in 0..events {
-            if self.run.advance(until, 1, &mut trace) {
+            let has_arrived = self.run.advance(until, 1, &mut trace);
+            if has_arrived {
                 return self.measure();
             }
             if is_replay && self.run.is_halted() {
@@ -124,8 +130,11 @@ impl Running {
         self.run.rewrite(Arc::new(scenario));
     }
 
+    /// Takes the meter's next reading. Returns the outcome if no further reading is needed.
     fn measure(&mut self) -> Option<Outcome> {
         let figures = self.meter.read(&mut self.run)?;
+
+        // Figures do not last while a backlog drains. Measure again, after a gap that grows with each attempt.
         let is_continued = matches!(self.experiment.plan, Plan::Continue(_));
         if is_continued && figures.latency == Latency::Falls && self.postponements < MAX_POSTPONEMENTS {
             let length = self.meter.period.end.since(self.meter.period.start);
@@ -134,12 +143,13 @@ impl Running {
             self.postponements += 1;
             return None;
         }
+
         let world = self.run.world();
         let connected_leader = world.leader().filter(|leader| trip_to_majority(world, *leader).is_some());
         Some(Outcome {
             figures,
             scenario: self.run.scenario().clone(),
-            has_failed: self.run.is_halted() || world.checker().violations().len() > self.known_violations,
+            has_failed: self.run.is_halted() || world.checker().violations().len() > self.violations_at_start,
             leader: leader_of(world),
             round_trip: connected_leader.map(|leader| Parts::of_commits(world, Some(leader)).round_trip()),
             is_full: world.is_full_of_entries(),

@@ -3,7 +3,9 @@
 /// The figure that needs an explanation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Symptom {
+    /// The cluster commits fewer writes than are offered.
     MissingWrites,
+    /// The median latency.
     Latency,
     /// The p99 latency.
     Tail,

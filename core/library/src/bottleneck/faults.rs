@@ -19,6 +19,7 @@ pub(super) enum Fault {
     LostData(ServerId),
     /// A forced timeout although there is a leader.
     Election(ServerId),
+    /// All links of the server are cut, in both directions.
     CutOff(ServerId),
     /// The server sends, but receives nothing.
     Deaf(ServerId),
@@ -26,8 +27,11 @@ pub(super) enum Fault {
     Link(ServerId, ServerId),
     /// Any other set of cut links.
     Links,
+    /// A step holds messages back.
     Held,
+    /// A step drops messages.
     Dropped,
+    /// The network delivers messages only by hand.
     Manual,
 }
 
@@ -78,7 +82,7 @@ impl Fault {
     }
 
     /// Returns true if two faults differ at most in their servers.
-    pub(super) fn is_like(self, other: Fault) -> bool {
+    pub(super) fn is_same_kind(self, other: Fault) -> bool {
         discriminant(&self) == discriminant(&other)
     }
 }
@@ -90,11 +94,15 @@ pub(super) fn is_repair(action: &Action) -> bool {
 }
 
 /// Returns the faults that a world has, ordered by kind.
-pub(super) fn standing(world: &World) -> Vec<Fault> {
+pub(super) fn active(world: &World) -> Vec<Fault> {
     let servers = || world.servers().iter().filter(|server| members(world).contains(server.id));
-    let mut faults: Vec<Fault> = servers().filter(|it| !it.is_up()).map(|it| Fault::Crash(it.id)).collect();
-    faults.extend(servers().filter(|it| it.condition() == Condition::Paused).map(|it| Fault::Pause(it.id)));
-    faults.extend(servers().filter(|it| it.pace() != Pace::TRUE).map(|it| Fault::Clock(it.id)));
+    let mut faults: Vec<Fault> =
+        servers().filter(|server| !server.is_up()).map(|server| Fault::Crash(server.id)).collect();
+    faults.extend(
+        servers().filter(|server| server.condition() == Condition::Paused).map(|server| Fault::Pause(server.id)),
+    );
+    faults.extend(servers().filter(|server| server.pace() != Pace::TRUE).map(|server| Fault::Clock(server.id)));
+
     faults.extend(of_cuts(world));
     if !world.network().holds.is_empty() {
         faults.push(Fault::Held);
@@ -108,16 +116,19 @@ pub(super) fn standing(world: &World) -> Vec<Fault> {
 /// Returns the one fault that describes all cut links.
 fn of_cuts(world: &World) -> Option<Fault> {
     let cuts = &world.network().cuts;
-    let &(one, other) = cuts.first()?;
     let peers = world.servers().len() - 1;
-    for id in [other, one] {
+    // If all cuts have a server in common, it is one of the two ends of the first cut.
+    let &(sender, receiver) = cuts.first()?;
+
+    for id in [receiver, sender] {
         if cuts.len() == 2 * peers && cuts.iter().all(|(from, to)| *from == id || *to == id) {
             return Some(Fault::CutOff(id));
         }
     }
-    if cuts.len() == peers && cuts.iter().all(|(_, to)| *to == other) {
-        return Some(Fault::Deaf(other));
+    if cuts.len() == peers && cuts.iter().all(|(_, to)| *to == receiver) {
+        return Some(Fault::Deaf(receiver));
     }
-    let is_one_link = cuts.iter().all(|link| [(one, other), (other, one)].contains(link));
-    Some(if is_one_link { Fault::Link(one, other) } else { Fault::Links })
+
+    let is_one_link = cuts.iter().all(|link| [(sender, receiver), (receiver, sender)].contains(link));
+    Some(if is_one_link { Fault::Link(sender, receiver) } else { Fault::Links })
 }

@@ -1,4 +1,6 @@
 //! The throughput and the latency of one experiment, and their comparison.
+//!
+//! Two figures within a few percent of each other are a *tie*: see [`exceeds`].
 
 use raft_core::Time;
 use raft_sim_engine::metrics::WriteFigures;
@@ -57,11 +59,16 @@ impl Figures {
             Some(_) if keeps_growing => Latency::KeepsGrowing,
             Some(median) => Latency::Median(median),
         };
-        let tenths_per_second = lasting_tenths(&writes, keeps_growing, u64::from(world.settings().all().load) * 10);
-        // A single slow write is no backlog.
-        let slowest_write = everywhere(world).map(|it| it.fsync + it.fsync_jitter + it.fsync_slow).max();
-        let long_queue = times(4, slowest_write.unwrap_or_default()).max(Time(writes.to.since(writes.from).0 / 4));
-        Figures { tenths_per_second, latency, writes, has_disk_backlog: world.longest_disk_queue() > long_queue }
+        let load_tenths = u64::from(world.settings().all().load) * 10;
+        let tenths_per_second = lasting_tenths(&writes, keeps_growing, load_tenths);
+
+        // A single slow write is no backlog: the queue must outlast four of them, and a quarter of the period.
+        let slowest_write = everywhere(world).map(|disk| disk.fsync + disk.fsync_jitter + disk.fsync_slow).max();
+        let period = writes.to.since(writes.from);
+        let long_queue = times(4, slowest_write.unwrap_or_default()).max(Time(period.0 / 4));
+        let has_disk_backlog = world.longest_disk_queue() > long_queue;
+
+        Figures { tenths_per_second, latency, writes, has_disk_backlog }
     }
 
     /// Returns the tenths of writes per second by which the commits fall short of a load.
@@ -71,6 +78,7 @@ impl Figures {
 
     /// Returns true if that shortfall is worth an explanation.
     pub(super) fn misses_writes(self, load: u64) -> bool {
+        // Both sides are in hundredths of writes per second.
         self.shortfall(load) * 10 > load * TOLERATED_PERCENT
     }
 
@@ -101,22 +109,30 @@ impl Figures {
     /// Returns true for more throughput, or for the same with a stable leader, a clearly lower latency or disks that
     /// keep up.
     pub(super) fn improves_on(self, unchanged: Figures) -> bool {
-        if self.commits_more_than(unchanged) || unchanged.commits_more_than(self) {
-            return self.commits_more_than(unchanged);
-        }
-        if has_outage(&unchanged.writes) && !self.is_unstable() && self.tenths_per_second > unchanged.tenths_per_second
-        {
+        if self.commits_more_than(unchanged) {
             return true;
         }
-        let shortens_tail =
+        if unchanged.commits_more_than(self) {
+            return false;
+        }
+
+        // The throughput is a tie.
+        let commits_slightly_more = self.tenths_per_second > unchanged.tenths_per_second;
+        let ends_outage = has_outage(&unchanged.writes) && !self.is_unstable();
+        if ends_outage && commits_slightly_more {
+            return true;
+        }
+
+        let cuts_tail_by_a_third =
             unchanged.long_tail().zip(self.writes.p99).is_some_and(|(old, new)| times(3, new) < times(2, old));
         match (self.latency, unchanged.latency) {
-            (Latency::Median(_), _) if shortens_tail && !self.is_slower_than(unchanged) => true,
+            (Latency::Median(_), _) if cuts_tail_by_a_third && !self.is_slower_than(unchanged) => true,
             (Latency::Median(_), _) if unchanged.has_disk_backlog && !self.has_disk_backlog => true,
             (Latency::Median(new), Latency::Median(old)) => new.0 * 100 < old.0 * (100 - LATENCY_GAIN_PERCENT),
             (Latency::Median(_) | Latency::Falls, Latency::KeepsGrowing) => {
-                self.writes.refused == 0 && self.tenths_per_second > unchanged.tenths_per_second
+                self.writes.refused == 0 && commits_slightly_more
             }
+            // The latency falls anyway, so the change must more than halve it.
             (Latency::Median(new), Latency::Falls) => Some(times(2, new)) < unchanged.writes.median,
             _ => false,
         }
@@ -155,6 +171,7 @@ impl Latency {
 
 /// Returns true if more writes were committed than offered, and not just because a period ends right after a batch.
 fn backlog_drains(whole: &WriteFigures, early: &WriteFigures, late: &WriteFigures) -> bool {
+    // The commits beyond the offered writes, with a tolerance of 2 % and one write.
     let surplus = |span: &WriteFigures| span.committed.saturating_sub(span.offered + span.offered / 50 + 1);
     let falls_throughout = surplus(early) > 0 && surplus(late) > 0 && late.median < early.median;
     falls_throughout || surplus(whole) > whole.waiting

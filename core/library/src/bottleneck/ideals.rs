@@ -18,7 +18,7 @@ const IDEAL_BATCH: u32 = 10_000;
 const IDEAL_LATENCY: Time = Time::millis(1);
 
 impl Cause {
-    /// Returns the settings with which it no longer slows a cluster down.
+    /// Returns the settings with which this cause no longer slows a cluster down; none if it is not about settings.
     pub(super) fn ideal_settings(self, world: &World) -> Vec<Change> {
         let all = world.settings().all();
         match self {

@@ -1,4 +1,7 @@
-//! The place where experiments run, in slices and within limits, and where their outcomes are kept.
+//! Runs experiments in slices and within limits, and caches their outcomes.
+//!
+//! [`Lab::state`] and [`Lab::outcome`] only look a result up, and return a [`Need`] if it is missing. The caller passes
+//! that to [`Lab::start`], calls [`Lab::advance`] while the lab is busy, and asks again.
 
 use std::ops::Range;
 
@@ -23,8 +26,14 @@ pub(super) enum Need {
     Outcome(Experiment),
 }
 
+/// The simulation that satisfies a [`Need`].
 enum Work {
-    Seeking { time: Time, run: Box<Run>, last_event: u64 },
+    /// Plays the run up to a time, or until its count of events reaches `event_limit`.
+    Seeking {
+        time: Time,
+        run: Box<Run>,
+        event_limit: u64,
+    },
     Running(Box<Running>),
 }
 
@@ -50,12 +59,13 @@ impl Lab {
         &self.past.present
     }
 
-    /// Returns its writes per second.
+    /// Returns the offered writes per second at that moment.
     pub(super) fn load(&self) -> u64 {
         self.present().world().settings().all().load.into()
     }
 
-    /// Returns the run before the events of a time. Ahead of the present, it is only as far as the limit allows.
+    /// Returns the run before the events of a time. A run that plays ahead of the present may have stopped earlier,
+    /// after [`MAX_EVENTS_PER_RUN`].
     pub(super) fn state(&self, time: Time) -> Result<&Run, Need> {
         self.states.iter().find(|(known, _)| *known == time).map(|(_, run)| run).ok_or(Need::State(time))
     }
@@ -86,8 +96,8 @@ impl Lab {
         match need {
             Need::State(time) => {
                 let run = Box::new(self.past.stored_before(time));
-                let last_event = self.present().world().events() + MAX_EVENTS_PER_RUN;
-                self.work = Some(Work::Seeking { time, run, last_event });
+                let event_limit = self.present().world().events() + MAX_EVENTS_PER_RUN;
+                self.work = Some(Work::Seeking { time, run, event_limit });
             }
             Need::Outcome(experiment) => {
                 let start = match experiment.plan {
@@ -107,13 +117,13 @@ impl Lab {
     pub(super) fn advance(&mut self, events: usize) {
         let slice = |remaining: u64| remaining.min(events as u64) as usize;
         match &mut self.work {
+            // A new lab first has to collect the past actions.
             None => self.past.advance(events),
-            Some(Work::Seeking { time, run, last_event }) => {
-                let allowed = slice(last_event.saturating_sub(run.world().events()));
-                if *time == Time::ZERO
-                    || allowed == 0
-                    || run.advance(time.since(Time(1)), allowed, &mut Trace::silent())
-                {
+            Some(Work::Seeking { time, run, event_limit }) => {
+                let allowed = slice(event_limit.saturating_sub(run.world().events()));
+                let just_before = time.since(Time(1));
+                let cannot_advance = *time == Time::ZERO || allowed == 0;
+                if cannot_advance || run.advance(just_before, allowed, &mut Trace::silent()) {
                     self.states.push((*time, Run::clone(run)));
                     self.work = None;
                 }

@@ -1,4 +1,7 @@
-//! The measurement of one period. It has its own counters, because a long run's columns are wider than a short period.
+//! The measurement of one period.
+//!
+//! It takes differences of the run's totals. The series behind the charts would be too coarse: in a long run, one of
+//! its columns is wider than a short period.
 
 use std::ops::Range;
 
@@ -41,43 +44,53 @@ impl Meter {
         if self.readings.is_empty() {
             run.measure_anew();
         }
+
         let metrics = run.world().metrics();
         self.readings.push(Reading {
             time: self.due(),
             total: metrics.writes().map(Writes::total).unwrap_or_default(),
             latencies: metrics.write_latencies().cloned().unwrap_or_default(),
         });
+
         let [start, middle, end] = &self.readings[..] else { return None };
         Some(Figures::new(run.world(), end.since(start), &middle.since(start), &end.since(middle)))
     }
 }
 
 impl Reading {
+    /// Returns the figures of the span between two readings.
     fn since(&self, earlier: &Reading) -> WriteFigures {
         let mut span = self.total;
         span.from = earlier.time;
         span.to = self.time;
+
         span.offered -= earlier.total.offered;
         span.committed -= earlier.total.committed;
         span.refused -= earlier.total.refused;
         span.over_limit -= earlier.total.over_limit;
         span.lost -= earlier.total.lost;
         span.elections -= earlier.total.elections;
+
         span.previous_commit = earlier.total.last_commit;
         span.median = self.quantile_since(earlier, 500);
         span.p99 = self.quantile_since(earlier, 990);
         span
     }
 
+    /// Returns a quantile of the latencies between two readings, by subtracting their histograms bucket by bucket.
     fn quantile_since(&self, earlier: &Reading, thousandths: u64) -> Option<Time> {
-        let rank = ((self.latencies.count() - earlier.latencies.count()) * thousandths).div_ceil(1_000).max(1);
-        let mut known = earlier.latencies.steps().peekable();
+        let new_samples = self.latencies.count() - earlier.latencies.count();
+        let rank = (new_samples * thousandths).div_ceil(1_000).max(1);
+
+        // The buckets ascend, and the earlier histogram may lack some of them.
+        let mut earlier_buckets = earlier.latencies.steps().peekable();
         let mut seen = 0;
-        for (interval, count) in self.latencies.steps() {
-            let old = known.next_if(|(other, _)| *other == interval).map_or(0, |(_, count)| count);
-            seen += u64::from(count - old);
+        for (bucket, count) in self.latencies.steps() {
+            let earlier_count = earlier_buckets.next_if(|(other, _)| *other == bucket).map_or(0, |(_, count)| count);
+            seen += u64::from(count - earlier_count);
             if seen >= rank {
-                return Some(interval.end.since(Time(1)).min(self.latencies.most()));
+                let highest_in_bucket = bucket.end.since(Time(1));
+                return Some(highest_in_bucket.min(self.latencies.most()));
             }
         }
         None

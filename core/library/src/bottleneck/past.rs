@@ -1,6 +1,7 @@
 //! The past of the run on the screen: its stored states, and what its recent steps did at which time.
 //!
-//! A script does not say when a `when` step happened, or whom `crash leader` hit, so these steps are replayed.
+//! A scenario does not say when a `when` step happened, or whom `crash leader` hit, so these steps are replayed. That
+//! happens in slices: call [`Past::advance`] until [`Past::is_known`] before you read the actions.
 
 use std::sync::Arc;
 
@@ -27,27 +28,29 @@ pub(super) struct Past {
     /// The run at that moment.
     pub(super) present: Run,
     /// Its scenario without later steps.
-    pub(super) script: Arc<Scenario>,
+    pub(super) scenario: Arc<Scenario>,
     /// The time from which the actions are known.
     pub(super) horizon: Time,
     actions: Vec<PastAction>,
     /// The replay that collects the actions, until it has all.
-    survey: Option<Run>,
+    replay: Option<Run>,
 }
 
 impl Past {
     pub(super) fn new(timeline: &Timeline, horizon: Time) -> Past {
         let present = timeline.run().clone();
-        let script = Arc::new(present.scenario_until_now());
-        let mut past = Past { timeline: timeline.clone(), present, script, horizon, actions: Vec::new(), survey: None };
+        let scenario = Arc::new(present.scenario_until_now());
+        let mut past =
+            Past { timeline: timeline.clone(), present, scenario, horizon, actions: Vec::new(), replay: None };
+
         let start = past.stored_before(horizon);
-        past.survey = past.approach_next_step(start);
+        past.replay = past.approach_next_step(start);
         past
     }
 
     /// Returns the actions at and after a time.
     pub(super) fn actions_since(&self, time: Time) -> &[PastAction] {
-        &self.actions[self.actions.partition_point(|it| it.time < time)..]
+        &self.actions[self.actions.partition_point(|past| past.time < time)..]
     }
 
     /// Returns a state shortly before a time, or the present for a later time. It takes no steps after the present.
@@ -61,40 +64,46 @@ impl Past {
             self.timeline.approach(time.since(Time(1)), 0);
             self.timeline.run().clone()
         };
-        // A failed step ends the script anyway, and its first actions have happened.
+
+        // Remove the steps after the present. A failed step already ends the scenario, and must stay, because its first
+        // actions have happened.
         if !self.present.is_halted() {
-            run.rewrite(self.script.clone());
+            run.rewrite(self.scenario.clone());
         }
         run
     }
 
     pub(super) fn is_known(&self) -> bool {
-        self.survey.is_none()
+        self.replay.is_none()
     }
 
     /// Replays at most this many events, and at most one step.
     pub(super) fn advance(&mut self, events: usize) {
-        let Some(mut run) = self.survey.take() else { return };
+        let Some(mut run) = self.replay.take() else { return };
         let mut trace = Trace::silent();
         let step = run.steps_done();
+
         for _ in 0..events {
+            // Naming a fault needs the world before its step.
             let before = run.is_script_next().then(|| run.world().clone());
             if !run.step(&mut trace) || run.is_halted() {
+                // The replay is over, and is not put back.
                 return;
             }
+
             if let Some(before) = before
                 && run.steps_done() > step
             {
                 let time = run.world().now();
-                for action in self.script.steps[step].actions.iter().filter(|action| !action.is_remark()) {
+                for action in self.scenario.steps[step].actions.iter().filter(|action| !action.is_remark()) {
                     let fault = Fault::of(action, &before, run.world());
                     self.actions.push(PastAction { time, action: action.clone(), fault });
                 }
-                self.survey = self.approach_next_step(run);
+                self.replay = self.approach_next_step(run);
                 return;
             }
         }
-        self.survey = Some(run);
+        self.replay = Some(run);
     }
 
     /// Skips to a keyframe before the next step, if its time is known. Returns `None` after the last step.
@@ -102,7 +111,10 @@ impl Past {
         if run.steps_done() >= self.present.steps_done() {
             return None;
         }
-        let stored = run.between_steps().map(|(_, due)| self.stored_before(due));
-        Some(stored.filter(|stored| stored.world().events() > run.world().events()).unwrap_or(run))
+        let Some((_, due)) = run.between_steps() else { return Some(run) };
+
+        let keyframe = self.stored_before(due);
+        let is_ahead = keyframe.world().events() > run.world().events();
+        Some(if is_ahead { keyframe } else { run })
     }
 }

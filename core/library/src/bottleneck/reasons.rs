@@ -1,4 +1,7 @@
 //! The words for each cause, with the servers and values behind it.
+//!
+//! A cause gets a *clause* for the headline ("… because disk writes take 20 ms"), and can get a sentence of *evidence*.
+//! Both quote the present settings, so a function returns `None` if those do not support its words.
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
@@ -9,7 +12,7 @@ use raft_sim_scenario::units::length;
 use raft_sim_scenario::{Change, Settings, text};
 
 use super::causes::Finding;
-use super::cluster::{entries_per_message, entry_bytes, everywhere, mean_round_trip, times, windows, writes_in};
+use super::cluster::{WindowCapacity, entries_per_message, entry_bytes, everywhere, mean_round_trip, times, writes_in};
 use super::experiment::Outcome;
 use super::factors::{Cause, Symptom};
 use super::faults::{Fault, Incident};
@@ -34,6 +37,7 @@ impl Reasons<'_> {
         if self.finding.is_aftermath {
             return Some(earlier_settings());
         }
+
         let causes = self.finding.causes.iter().filter(|cause| **cause != Cause::Unknown);
         let mut clauses: Vec<Text> =
             causes.map(|cause| self.describe(*cause).unwrap_or_else(earlier_settings)).collect();
@@ -51,13 +55,16 @@ impl Reasons<'_> {
                 _ => text!("the servers follow changed rules"),
             },
             Cause::Loss => {
-                let percent = Some(parts.loss_percent()).filter(|percent| *percent > 0)?;
-                let links = self.links(&|it| it.loss_percent == percent);
+                let percent = parts.loss_percent();
+                if percent == 0 {
+                    return None;
+                }
+                let links = self.links(&|link| link.loss_percent == percent);
                 text!("{links} lose {percent} % of their messages", links, percent)
             }
             Cause::Bandwidth => {
                 let lowest = parts.bandwidth()?;
-                let links = self.links(&|it| it.bandwidth == lowest);
+                let links = self.links(&|link| link.bandwidth == lowest);
                 text!("{links} have a bandwidth of only {rate}", links, rate = size(&Change::Bandwidth(lowest)))
             }
             Cause::Disk => self.disks(&parts)?,
@@ -76,10 +83,11 @@ impl Reasons<'_> {
         Suspects { world: self.world, actual: self.actual, symptom: self.finding.symptom }
     }
 
+    /// Names the links that have a flaw.
     fn links(&self, has_flaw: &dyn Fn(&Settings) -> bool) -> Text {
         if everywhere(self.world).all(has_flaw) {
             text!("the links")
-        } else if self.suspects().needed().link_settings().all(has_flaw) {
+        } else if self.suspects().commit_parts().link_settings().all(has_flaw) {
             text!("the links to the quickest majority")
         } else {
             text!("some links")
@@ -87,16 +95,18 @@ impl Reasons<'_> {
     }
 
     fn latency(&self, parts: &Parts) -> Option<Text> {
-        let has_stalls = parts.link_settings().any(|it| it.latency_slow > Time::ZERO);
+        let has_stalls = parts.link_settings().any(|link| link.latency_slow > Time::ZERO);
         if has_stalls || self.suspects().lacks_leader() || self.actual.round_trip.is_none() {
-            let longest = parts.link_settings().map(|it| it.latency.end.max(it.latency_slow)).max()?;
+            let longest = parts.link_settings().map(|link| link.latency.end.max(link.latency_slow)).max()?;
             return Some(text!("messages travel for up to {time}", time = length(longest)));
         }
+
         let trip = parts.round_trip();
         let time = length(trip);
         let mut farthest =
             parts.links.iter().filter(|(from, to)| mean_round_trip(self.world.settings(), *from, *to) == trip);
         let (leader, server) = *farthest.next()?;
+        // Name the farthest follower only if no other is as far.
         Some(match farthest.next() {
             None => text!(
                 "the leader {leader} needs {server} for a majority, at a round trip of {time}",
@@ -108,30 +118,37 @@ impl Reasons<'_> {
         })
     }
 
+    /// Describes the slowest disk among the parts. Returns `None` if its writes take no time.
     fn disks(&self, parts: &Parts) -> Option<Text> {
         let settings = self.world.settings();
         let mean = |id: &ServerId| mean_write(settings.of_server(*id));
-        let worst = parts.disks.iter().copied().max_by_key(mean).filter(|id| mean(id) > Time::ZERO)?;
-        let is_uniform = self.world.ids().all(|id| mean(&id) == mean(&worst));
-        let slow: Vec<ServerId> = parts.disks.iter().copied().filter(|id| times(4, mean(id)) > mean(&worst)).collect();
+        let slowest = parts.disks.iter().copied().max_by_key(mean).filter(|id| mean(id) > Time::ZERO)?;
+        let disk = settings.of_server(slowest);
+
+        // Name the servers whose disks take over a quarter of its time, unless the whole cluster is slow.
+        let slow: Vec<_> = parts.disks.iter().copied().filter(|id| times(4, mean(id)) > mean(&slowest)).collect();
+        let is_uniform = self.world.ids().all(|id| mean(&id) == mean(&slowest));
         let writes = if is_uniform || slow.len() == self.world.servers().len() {
             text!("disk writes")
         } else {
             text!("disk writes on {servers}", servers = Text::list(&slow))
         };
-        let disk = settings.of_server(worst);
-        let are_alike = disk.fsync_jitter == Time::ZERO && slow.iter().all(|id| settings.fsync(*id) == disk.fsync);
+
+        let is_exact = disk.fsync_jitter == Time::ZERO && slow.iter().all(|id| settings.fsync(*id) == disk.fsync);
         let time = length(disk.fsync + disk.fsync_jitter);
-        let time = if are_alike { Text::from(time) } else { text!("up to {time}", time) };
-        let has_only_tail = self.finding.symptom == Symptom::Tail && disk.fsync_slow > Time::ZERO;
-        Some(if has_only_tail || times(2, mean_write(disk)) > times(3, usual_write(disk)) {
+        let time = if is_exact { Text::from(time) } else { text!("up to {time}", time) };
+
+        let stalls_explain_tail = self.finding.symptom == Symptom::Tail && disk.fsync_slow > Time::ZERO;
+        let stalls_raise_mean_by_half = times(2, mean_write(disk)) > times(3, usual_write(disk));
+        let lacks_group_commit = !disk.disk_blocks && writes_in(usual_write(disk), disk) > 1;
+        Some(if stalls_explain_tail || stalls_raise_mean_by_half {
             text!(
                 "{percent} % of the {writes} stall for {time}",
                 percent = disk.slow_share,
                 writes,
                 time = length(disk.fsync_slow)
             )
-        } else if !disk.disk_blocks && writes_in(usual_write(disk), disk) > 1 {
+        } else if lacks_group_commit {
             text!("{writes} take {time} each, without group commit", writes, time)
         } else {
             text!("{writes} take {time}", writes, time)
@@ -148,6 +165,7 @@ impl Reasons<'_> {
             _ => text!("{count} messages of {batch}", count = count.clone(), batch = &batch),
         };
         let window = |limit: Text| text!("the window allows only {limit} in flight", limit);
+
         Some(match self.suspects().limit()? {
             Limit::Batch => text!("stop-and-wait sends only {batch} per round trip", batch),
             Limit::Reply => text!("stop-and-wait holds new entries back until the previous reply arrives"),
@@ -165,14 +183,15 @@ impl Reasons<'_> {
     fn timers(&self) -> Option<Text> {
         let shortest = self.suspects().timeouts().start;
         let all = candidates(self.world);
-        let hasty: Vec<_> =
+        let with_shortest: Vec<_> =
             all.iter().filter(|id| self.world.settings().election_timeout(**id).start == shortest).collect();
         let time = length(shortest);
-        let time = if hasty.len() == all.len() {
+        let time = if with_shortest.len() == all.len() {
             Text::from(time)
         } else {
-            text!("{time} on {servers}", time, servers = Text::list(hasty))
+            text!("{time} on {servers}", time, servers = Text::list(with_shortest))
         };
+
         Some(match self.suspects().timer_flaw()? {
             TimerFlaw::NoCandidate => text!("no server that reaches a majority may start an election"),
             TimerFlaw::Stretched => text!("the election timers still run with an earlier, longer timeout"),
@@ -193,11 +212,20 @@ impl Reasons<'_> {
         if self.finding.is_aftermath {
             return Vec::new();
         }
+
+        let mut sentences: Vec<Text> =
+            self.finding.causes.iter().filter_map(|cause| self.evidence_for(*cause)).collect();
+        sentences.dedup();
+        sentences
+    }
+
+    fn evidence_for(&self, cause: Cause) -> Option<Text> {
         let all = self.world.settings().all();
-        let of_cause = |cause: &Cause| match cause {
+        match cause {
             Cause::Disk => {
-                self.outlasts_timeout(text!("A slow disk write"), self.suspects().parts(*cause).slowest_write())
+                self.outlasts_timeout(text!("A slow disk write"), self.suspects().parts(cause).slowest_write())
             }
+            // All other evidence is about throughput.
             _ if self.finding.symptom != Symptom::MissingWrites => None,
             Cause::Limits => match self.suspects().limit()? {
                 Limit::Batch => self.per_round_trip(entries_per_message(all)),
@@ -205,7 +233,7 @@ impl Reasons<'_> {
                     "The messages are not full. Writes wait for room in the window, until the simulator refuses more than {count} uncommitted entries.",
                     count = grouped(MAX_UNCOMMITTED)
                 )),
-                _ => self.per_round_trip(windows(all).into_iter().min()?),
+                _ => self.per_round_trip(WindowCapacity::of(all).entries()),
             },
             Cause::Simulator if self.actual.is_full => {
                 Some(text!("More entries would need too much memory. Snapshots keep the log short."))
@@ -213,14 +241,11 @@ impl Reasons<'_> {
             Cause::Simulator => self.per_round_trip(MAX_UNCOMMITTED),
             Cause::Faults => self.outage().or_else(|| self.disruption()),
             Cause::Latency | Cause::Timers => {
-                self.outlasts_timeout(text!("A round trip to a majority"), self.suspects().needed().round_trip())
+                self.outlasts_timeout(text!("A round trip to a majority"), self.suspects().commit_parts().round_trip())
             }
             Cause::Bandwidth => self.link_capacity(),
-            _ => None,
-        };
-        let mut sentences: Vec<Text> = self.finding.causes.iter().filter_map(of_cause).collect();
-        sentences.dedup();
-        sentences
+            Cause::Rules | Cause::Loss | Cause::Unknown => None,
+        }
     }
 
     /// Says why faults stop the commits, where the state of the cluster shows it.
@@ -229,6 +254,7 @@ impl Reasons<'_> {
         if Quorum::of(world, None).is_none() {
             return Some(text!("No server reaches a majority."));
         }
+
         let timeouts = self.suspects().timeouts();
         let awaits_timeout = self.actual.leader.is_none() && self.actual.figures.writes.elections == 0;
         if awaits_timeout && has_stretched_timer(world) {
@@ -236,6 +262,7 @@ impl Reasons<'_> {
             let time = length(timers.map(|(_, due)| due).min()?);
             return Some(text!("There is no leader, and the first election timer expires at {time}.", time));
         }
+
         (awaits_timeout && !lacks_candidate(world)).then(|| {
             text!(
                 "There is no leader, and followers wait {low} to {high} before they start an election.",
@@ -252,17 +279,23 @@ impl Reasons<'_> {
             Fault::Crash(server) if incident.lags_since.is_some() => Some(server),
             _ => None,
         })?;
-        let is_guarded = everywhere(self.world).any(|it| it.pre_vote || it.check_quorum || it.never_leads);
+
+        let is_guarded =
+            everywhere(self.world).any(|settings| settings.pre_vote || settings.check_quorum || settings.never_leads);
         (!is_guarded && self.actual.figures.writes.elections > 1)
             .then(|| text!("Whenever {server} times out, its higher term deposes the leader.", server))
     }
 
+    /// Calculates the throughput of `count` entries per round trip, if that agrees with the measurement.
     fn per_round_trip(&self, count: u64) -> Option<Text> {
-        let trip = self.actual.round_trip? + self.suspects().needed().disk_write();
-        let tenths = Time::seconds(10 * count).0.checked_div(trip.0)?;
+        let trip = self.actual.round_trip? + self.suspects().commit_parts().disk_write();
+        // Both rates are in tenths of writes per second.
+        let calculated = Time::seconds(10 * count).0.checked_div(trip.0)?;
         let measured = self.actual.figures.tenths_per_second;
-        let rate = grouped((tenths + 5) / 10);
-        (!exceeds(tenths, measured) && !exceeds(measured, tenths)).then(|| {
+        let is_tie = !exceeds(calculated, measured) && !exceeds(measured, calculated);
+
+        let rate = grouped((calculated + 5) / 10);
+        is_tie.then(|| {
             text!(
                 "At {entries} per round trip of {time}, that is {rate} per second.",
                 entries = entries(count),
@@ -272,6 +305,7 @@ impl Reasons<'_> {
         })
     }
 
+    /// Says that the narrowest link cannot carry the load, or else that one message outlasts the election timeout.
     fn link_capacity(&self) -> Option<Text> {
         let all = self.world.settings().all();
         let bandwidth = u64::from(self.suspects().parts(Cause::Bandwidth).bandwidth()?);
@@ -284,11 +318,13 @@ impl Reasons<'_> {
                 size
             ));
         }
+
         let count = entries_per_message(all);
         let transmission = Time(Time::seconds(count * entry_bytes(all)).0 / bandwidth);
         self.outlasts_timeout(text!("A full message of {batch}", batch = entries(count)), transmission)
     }
 
+    /// Says that some work takes longer than the election timeout, if it does and there were elections.
     fn outlasts_timeout(&self, work: Text, time: Time) -> Option<Text> {
         let timeout = self.suspects().timeouts().start;
         (self.actual.figures.writes.elections > 0 && time > timeout).then(|| {
@@ -330,16 +366,18 @@ fn entries(count: u64) -> Text {
     if count == 1 { text!("1 entry") } else { text!("{n} entries", n = grouped(count)) }
 }
 
+/// Lists the faults, or only counts them if they are too many.
 fn faults(incidents: &[Incident]) -> Text {
-    let is_one_crash = |one: &Incident, other: &Incident| {
+    let crashed_together = |one: &Incident, other: &Incident| {
         matches!((one.fault, other.fault), (Fault::Crash(_), Fault::Crash(_)))
             && one.times == other.times
             && one.lags_since.or(other.lags_since).is_none()
     };
-    let clauses: Vec<Text> = incidents.chunk_by(is_one_crash).map(fault).collect();
+    let clauses: Vec<Text> = incidents.chunk_by(crashed_together).map(fault).collect();
     if clauses.len() <= MAX_FAULT_CLAUSES {
         return Text::list(clauses);
     }
+
     let count: usize = incidents.iter().map(|incident| incident.times.len().max(1)).sum();
     text!("{count} faults have hit its servers and links", count)
 }
@@ -350,10 +388,14 @@ fn fault(incidents: &[Incident]) -> Text {
     if let Some((server, time)) = fault.server().zip(*lags_since) {
         return text!("{server} has not caught up since its restart at {time}", server, time = length(time));
     }
+
     let event = match *fault {
         Fault::CutOff(server) if times.len() > 2 => return text!("{server} keeps being cut off", server),
         Fault::Crash(_) => {
-            text!("{servers} crashed", servers = Text::list(incidents.iter().filter_map(|it| it.fault.server())))
+            text!(
+                "{servers} crashed",
+                servers = Text::list(incidents.iter().filter_map(|incident| incident.fault.server()))
+            )
         }
         Fault::Pause(server) => text!("{server} was paused", server),
         Fault::Clock(server) => text!("the clock of {server} changed its speed", server),
@@ -367,6 +409,7 @@ fn fault(incidents: &[Incident]) -> Text {
         Fault::Dropped => text!("messages were dropped"),
         Fault::Manual => text!("automatic delivery was switched off"),
     };
+
     match times[..] {
         [] | [Time::ZERO] => event,
         [_] | [_, _] => {

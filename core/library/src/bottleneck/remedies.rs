@@ -1,4 +1,7 @@
 //! The changes that are worth an experiment in a given cluster. None of them weakens a safety property.
+//!
+//! A *remedy* is one such change, such as "512 entries per message", and its *subject* is the thing that it changes,
+//! here the batch size. This file only proposes remedies, and `cures.rs` measures them.
 
 use std::ops::Range;
 
@@ -56,7 +59,7 @@ pub(super) enum Subject {
 }
 
 impl Subject {
-    /// Returns true if an operator can simply choose it. The surroundings cost money, or cannot be changed at all.
+    /// Returns true if an operator can simply choose it. A better environment costs money, or is not available at all.
     pub(super) fn is_setting(self) -> bool {
         !matches!(self, Subject::Latency | Subject::Disk | Subject::Bandwidth | Subject::Loss | Subject::Faults)
     }
@@ -96,9 +99,9 @@ pub(super) struct Remedy {
     pub(super) new_leader: Option<ServerId>,
 }
 
-/// Returns the changes that apply. Of two with the same result, the earlier one is the simpler.
+/// Returns the remedies that apply. The simpler ones come first, because the earlier of two equal results wins.
 pub(super) fn all(run: &Run) -> Vec<Remedy> {
-    let mut list = List { world: run.world(), timing: Timing::of(run.world()), remedies: Vec::new() };
+    let mut list = RemedyList { world: run.world(), timing: Timing::of(run.world()), remedies: Vec::new() };
     list.set(Subject::PreVote, text!("PreVote"), Change::PreVote(true));
     list.add_modes();
     list.add_batches();
@@ -106,18 +109,18 @@ pub(super) fn all(run: &Run) -> Vec<Remedy> {
     list.add_switches();
     list.add_timers();
     list.add_leaders();
-    list.add_surroundings();
+    list.add_environment();
     list.add_repairs(run);
     list.remedies
 }
 
-struct List<'a> {
+struct RemedyList<'a> {
     world: &'a World,
     timing: Timing,
     remedies: Vec<Remedy>,
 }
 
-impl List<'_> {
+impl RemedyList<'_> {
     fn add_modes(&mut self) {
         for (mode, name) in [
             (Replication::Pipelined, text!("Pipelined")),
@@ -131,12 +134,15 @@ impl List<'_> {
     fn add_batches(&mut self) {
         let all = self.world.settings().all();
         let mut counts = vec![larger(all.batch, 2 * self.writes_per_commit(), MAX_BATCH)];
-        // A long message delays the heartbeats behind it.
+
+        // A long message delays the heartbeats behind it, so try a smaller batch that takes half a timeout at most.
         if let Some(bandwidth) = lowest_bandwidth(self.world) {
-            let harmless = half(self.timing.timeouts(self.world.settings()).start);
-            let fitting = u64::from(bandwidth) * harmless.0 / Time::seconds(1).0 / entry_bytes(all);
-            counts.push(fitting.clamp(1, smaller(entries_per_message(all) as u32).into()) as u32);
+            let half_timeout = half(self.timing.timeouts(self.world.settings()).start);
+            let fitting = u64::from(bandwidth) * half_timeout.0 / Time::seconds(1).0 / entry_bytes(all);
+            let step_smaller = smaller(entries_per_message(all) as u32);
+            counts.push(fitting.clamp(1, step_smaller.into()) as u32);
         }
+
         for count in counts {
             let name = match count {
                 1 => text!("1 entry per message"),
@@ -144,6 +150,7 @@ impl List<'_> {
             };
             self.set(Subject::Batch, name, Change::Batch(count));
         }
+
         let full_batch = u64::from(all.batch) * entry_bytes(all);
         if u64::from(all.batch_bytes) < full_batch {
             let change = Change::BatchBytes(larger(all.batch_bytes, full_batch, MAX_BYTES));
@@ -156,46 +163,57 @@ impl List<'_> {
         if all.replication == Replication::StopAndWait {
             return;
         }
-        // A typed value can exceed the slider.
-        let max = if self.writes_per_commit() > MAX_WINDOW.into() { MAX_UNCOMMITTED as u32 } else { MAX_WINDOW };
-        let more_messages = larger(all.window, self.writes_per_commit(), max);
-        let more_bytes = larger(all.window_bytes, 2 * self.writes_per_commit() * entry_bytes(all), MAX_BYTES);
+
+        let needed = self.writes_per_commit();
+        let is_full = needed > all.window.into();
+        // A user can type a value beyond the end of the slider.
+        let max_messages = if needed > MAX_WINDOW.into() { MAX_UNCOMMITTED as u32 } else { MAX_WINDOW };
+        let more_messages = larger(all.window, needed, max_messages);
+        let can_grow = more_messages > all.window;
+        self.add_message_window(more_messages);
+        // If a full window cannot grow, trying only a smaller one would suggest that its size does not matter.
+        if can_grow || !is_full {
+            self.add_message_window(smaller(all.window));
+        }
+
+        let more_bytes = larger(all.window_bytes, 2 * needed * entry_bytes(all), MAX_BYTES);
         let can_fill_bytes = u64::from(all.window_bytes) < MAX_UNCOMMITTED * entry_bytes(all);
-        let mut counts = vec![more_messages];
-        // If a full window cannot grow, trying only a smaller one would seem to clear it.
-        if more_messages > all.window || self.writes_per_commit() <= all.window.into() {
-            counts.push(smaller(all.window));
-        }
-        for count in counts {
-            let name = match count {
-                1 => text!("1 message in flight"),
-                _ => text!("{count} messages in flight", count = grouped(count.into())),
-            };
-            self.set(Subject::Window, name, Change::Window(count));
-        }
-        let mut limits = Vec::new();
         if can_fill_bytes {
-            limits.push(more_bytes);
+            self.add_byte_window(more_bytes);
         }
         if self.has_narrow_link() {
-            limits.push(smaller(all.window_bytes));
+            self.add_byte_window(smaller(all.window_bytes));
         }
-        for change in limits.into_iter().map(Change::WindowBytes) {
-            self.set(Subject::Window, text!("{size} in flight", size = size(&change)), change);
+
+        // Each of the two limits can hide the effect of raising the other.
+        if can_fill_bytes && can_grow && more_bytes > all.window_bytes {
+            self.add_both_windows(more_messages, more_bytes);
         }
-        // Each of the two windows can hide the effect of the other.
-        if can_fill_bytes && more_messages > all.window && more_bytes > all.window_bytes {
-            let bytes = Change::WindowBytes(more_bytes);
-            let name = text!(
-                "{count} messages and {size} in flight",
-                count = grouped(more_messages.into()),
-                size = size(&bytes)
-            );
-            self.set_both(Subject::Window, name, [Change::Window(more_messages), bytes]);
-        }
-        if all.window > 1 && all.batch > 1 && self.writes_per_commit() > all.window.into() {
+
+        if is_full && all.window > 1 && all.batch > 1 {
             self.set(Subject::AdaptiveBatch, Subject::AdaptiveBatch.name().capital(), Change::AdaptiveBatch(true));
         }
+    }
+
+    fn add_message_window(&mut self, count: u32) {
+        let name = match count {
+            1 => text!("1 message in flight"),
+            _ => text!("{count} messages in flight", count = grouped(count.into())),
+        };
+        self.set(Subject::Window, name, Change::Window(count));
+    }
+
+    fn add_byte_window(&mut self, bytes: u32) {
+        let change = Change::WindowBytes(bytes);
+        self.set(Subject::Window, text!("{size} in flight", size = size(&change)), change);
+    }
+
+    fn add_both_windows(&mut self, count: u32, bytes: u32) {
+        let size = size(&Change::WindowBytes(bytes));
+        let name = text!("{count} messages and {size} in flight", count = grouped(count.into()), size);
+        let mut actions = set_everywhere(self.world, &|_| Change::Window(count));
+        actions.extend(set_everywhere(self.world, &|_| Change::WindowBytes(bytes)));
+        self.add(Subject::Window, name, actions);
     }
 
     fn add_switches(&mut self) {
@@ -216,9 +234,11 @@ impl List<'_> {
         let settings = self.world.settings();
         let timeout = self.timing.timeouts(settings).start;
         let heartbeat = settings.heartbeat(self.world.leader().unwrap_or(self.world.servers()[0].id));
+
+        // Try twice as many heartbeats, and at least the usual three per timeout.
         let usual = whole_milliseconds(Time(timeout.0 / 3));
-        let mut intervals = vec![whole_milliseconds(Time(heartbeat.0 / 2)).min(usual)];
-        // A heartbeat can repeat a whole batch.
+        let mut intervals = vec![whole_milliseconds(half(heartbeat)).min(usual)];
+        // On a narrow link, also try fewer, because a heartbeat can repeat a whole batch.
         if times(2, heartbeat) <= usual && self.has_narrow_link() {
             intervals.push(usual);
         }
@@ -243,6 +263,8 @@ impl List<'_> {
         let world = self.world;
         let settings = world.settings();
         let leader = world.leading().filter(|leader| leader.runs()).map(|leader| leader.id);
+
+        // Rank the other voters by the time that a commit would take under them.
         let can_lead = |id: &ServerId| {
             Some(*id) != leader && world.server(*id).is_some_and(Server::runs) && !settings.of_server(*id).never_leads
         };
@@ -250,59 +272,71 @@ impl List<'_> {
         let mut nearest: Vec<(Time, ServerId)> =
             voters.filter_map(|id| Some((trip_to_majority(world, id)? + settings.fsync(id), id))).collect();
         compact::sort(&mut nearest);
-        let are_alike = everywhere(world).all(|it| it == settings.all()) && world.network().cuts.is_empty();
-        for (_, id) in nearest.into_iter().take(if are_alike { 1 } else { MAX_LEADERS }) {
+
+        let are_alike = everywhere(world).all(|local| local == settings.all()) && world.network().cuts.is_empty();
+        let count = if are_alike { 1 } else { MAX_LEADERS };
+        // Multi-Paxos has no transfer, because any server can win an election.
+        let can_transfer = leader.is_some() && world.protocol() == Protocol::Raft;
+        for (_, id) in nearest.into_iter().take(count) {
             let to = Who::Server(id);
-            // Multi-Paxos has no transfer, because any server can win an election.
-            let can_transfer = leader.is_some() && world.protocol() == Protocol::Raft;
             let action = if can_transfer { Action::Transfer { to, via: None } } else { Action::Timeout(to) };
             let name = text!("{server} as the leader", server = id);
             self.remedies.push(Remedy { subject: Subject::Leader, name, actions: vec![action], new_leader: Some(id) });
         }
     }
 
-    fn add_surroundings(&mut self) {
-        let latency = self
-            .scaled(&[|it| Change::Latency(half_range(&it.latency)), |it| Change::LatencySlow(half(it.latency_slow))]);
+    fn add_environment(&mut self) {
+        let latency = self.scaled(&[
+            |link| Change::Latency(half_range(&link.latency)),
+            |link| Change::LatencySlow(half(link.latency_slow)),
+        ]);
         self.add(Subject::Latency, text!("Half the network latency"), latency);
+
         let disk = self.scaled(&[
-            |it| Change::Fsync(half(it.fsync)),
-            |it| Change::FsyncJitter(half(it.fsync_jitter)),
-            |it| Change::FsyncSlow(half(it.fsync_slow)),
+            |disk| Change::Fsync(half(disk.fsync)),
+            |disk| Change::FsyncJitter(half(disk.fsync_jitter)),
+            |disk| Change::FsyncSlow(half(disk.fsync_slow)),
         ]);
         self.add(Subject::Disk, text!("Half the disk time"), disk);
-        let bandwidth = self.scaled(&[|it| {
-            Change::Bandwidth(if it.bandwidth <= MAX_BANDWIDTH / 2 { 2 * it.bandwidth } else { it.bandwidth })
+
+        let bandwidth = self.scaled(&[|link| {
+            Change::Bandwidth(if link.bandwidth <= MAX_BANDWIDTH / 2 { 2 * link.bandwidth } else { link.bandwidth })
         }]);
         self.add(Subject::Bandwidth, text!("Twice the bandwidth"), bandwidth);
+
         self.set(Subject::Loss, text!("No lost messages"), Change::Loss(0));
     }
 
     fn add_repairs(&mut self, run: &Run) {
         let world = self.world;
-        let mut standing = faults::standing(world);
-        standing.retain(|fault| !matches!(fault, Fault::Crash(id) if may_have_lost_data(run, *id)));
-        let first = self.remedies.len();
-        for alike in standing.chunk_by(|one, other| one.is_like(*other)) {
-            let servers = Text::list(alike.iter().filter_map(|fault| fault.server()));
-            let name = match alike[0] {
+        let mut active = faults::active(world);
+        active.retain(|fault| !matches!(fault, Fault::Crash(id) if may_have_lost_data(run, *id)));
+
+        let first_repair = self.remedies.len();
+        for same_kind in active.chunk_by(|one, other| one.is_same_kind(*other)) {
+            let servers = Text::list(same_kind.iter().filter_map(|fault| fault.server()));
+            let name = match same_kind[0] {
                 Fault::Crash(_) => text!("Restart {servers}", servers),
                 Fault::Pause(_) => text!("Resume {servers}", servers),
                 Fault::Clock(_) => text!("Correct the clocks"),
                 Fault::Held => text!("Release all messages"),
                 Fault::Manual => text!("Automatic delivery"),
-                _ => text!("Heal all links"),
+                Fault::CutOff(_) | Fault::Deaf(_) | Fault::Link(..) | Fault::Links => text!("Heal all links"),
+                // These do not last, so they are never active.
+                Fault::LostData(_) | Fault::Election(_) | Fault::Dropped => continue,
             };
-            self.add(Subject::Faults, name, alike.iter().filter_map(|fault| fault.repair()).collect());
+            self.add(Subject::Faults, name, same_kind.iter().filter_map(|fault| fault.repair()).collect());
         }
 
         // A majority can need several repairs.
-        if let repairs @ [_, _, ..] = &self.remedies[first..] {
+        let repairs = &self.remedies[first_repair..];
+        if repairs.len() > 1 {
             let actions = repairs.iter().flat_map(|repair| repair.actions.clone()).collect();
             self.add(Subject::Faults, text!("Repair all faults"), actions);
         }
-        // The repaired cluster may be too slow to elect a leader.
-        if let Some(repair) = self.remedies[first..].last()
+
+        // The repaired cluster may be too slow to elect a leader. The last repair is the complete one.
+        if let Some(repair) = self.remedies[first_repair..].last()
             && self.timing.longest_silence() > self.timing.timeouts(world.settings()).start
         {
             let name = text!("{repair}, with a longer election timeout", repair = &repair.name);
@@ -325,11 +359,6 @@ impl List<'_> {
         self.add(subject, name, set_everywhere(self.world, &|_| change.clone()));
     }
 
-    fn set_both(&mut self, subject: Subject, name: Text, changes: [Change; 2]) {
-        let actions = changes.iter().flat_map(|change| set_everywhere(self.world, &|_| change.clone())).collect();
-        self.add(subject, name, actions);
-    }
-
     /// Returns the actions that derive new values from the present ones of each server and link.
     fn scaled(&self, changes: &[fn(&Settings) -> Change]) -> Vec<Action> {
         changes.iter().flat_map(|change| set_everywhere(self.world, change)).collect()
@@ -344,19 +373,24 @@ impl List<'_> {
     }
 }
 
-/// Returns the fewest actions that change a setting globally, and for the servers and links with a value of their own.
+/// Returns the fewest actions that change a setting for all servers and links, including those with their own value.
+/// `change` derives the new value from the old settings of each.
 pub(super) fn set_everywhere(world: &World, change: &dyn Fn(&Settings) -> Change) -> Vec<Action> {
     let old = world.settings();
     let mut new = old.clone();
     let links = old.special_links().map(|(from, to)| Scope::Link { from, to });
+    let scopes = [Scope::All].into_iter().chain(world.ids().map(Scope::Server)).chain(links);
+
     let mut actions = Vec::new();
-    for on in [Scope::All].into_iter().chain(world.ids().map(Scope::Server)).chain(links) {
+    for on in scopes {
         let [before, so_far] = [old, &new].map(|settings| match on {
             Scope::All => settings.all(),
             Scope::Server(id) => settings.of_server(id),
             Scope::Link { from, to } => settings.of_link(from, to),
         });
         let set = Set { change: change(before), on };
+
+        // A scope needs no action if it has the value already, or has inherited it from an earlier action.
         if so_far.current(set.change.name()).as_ref() != Some(&set.change) {
             new.apply(&set);
             actions.push(Action::Set(set));
@@ -377,7 +411,7 @@ fn may_have_lost_data(run: &Run, server: ServerId) -> bool {
     })
 }
 
-/// Returns a limit that is a step larger, and at least what the load needs.
+/// Returns a limit that is [`STEP`] times larger and at least `needed`, as far as `max` allows. It never shrinks.
 fn larger(present: u32, needed: u64, max: u32) -> u32 {
     let needed = u32::try_from(needed.next_power_of_two()).unwrap_or(max);
     present.saturating_mul(STEP).max(needed).min(max).max(present)

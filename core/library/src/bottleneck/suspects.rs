@@ -1,7 +1,8 @@
-//! The arithmetic that a factor must fit before it is replayed, and the disks and links that it is about.
+//! Checks by arithmetic whether a factor (a possible cause) can produce the symptom, and finds the disks and links in
+//! which it does.
 //!
-//! A replay alone is no proof, because a change has side effects: pipelining also resets election timers, and any change
-//! draws other elections.
+//! A replay alone is no proof, because a change has side effects: pipelining also resets election timers, and any
+//! change leads to other elections.
 
 use std::ops::Range;
 
@@ -9,7 +10,7 @@ use raft_core::{ServerId, Time, Timer};
 use raft_sim_engine::world::World;
 use raft_sim_scenario::Replication;
 
-use super::cluster::{entries_per_message, entry_bytes, times, trip_to_majority, windows, writes_in};
+use super::cluster::{WindowCapacity, entries_per_message, entry_bytes, times, trip_to_majority, writes_in};
 use super::experiment::Outcome;
 use super::factors::{Cause, Symptom};
 use super::figures::Latency;
@@ -34,14 +35,18 @@ pub(super) enum Limit {
     Entries,
     /// The window fills with messages that are not full.
     Messages,
+    /// The window allows too few bytes in flight.
     Bytes,
+    /// The window's limits of messages and of bytes are both too low.
     BothWindows,
+    /// Pipelined messages overtake each other.
     Reordering,
 }
 
 /// The reason why the election timers give no lasting leader.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum TimerFlaw {
+    /// No server that reaches a majority may start an election.
     NoCandidate,
     /// They were started under a longer setting.
     Stretched,
@@ -76,21 +81,25 @@ impl<'a> Suspects<'a> {
 
     /// Returns true if a factor is only in disks or links that no commit waits for.
     pub(super) fn is_spare(self, factor: Cause) -> bool {
-        let needed = self.needed();
-        !self.lacks_leader()
-            && match factor {
-                Cause::Disk => needed.slowest_write() == Time::ZERO,
-                Cause::Bandwidth => needed.bandwidth().is_none(),
-                Cause::Loss => needed.loss_percent() == 0,
-                _ => false,
-            }
+        if self.lacks_leader() {
+            return false;
+        }
+
+        let parts = self.commit_parts();
+        match factor {
+            Cause::Disk => parts.slowest_write() == Time::ZERO,
+            Cause::Bandwidth => parts.bandwidth().is_none(),
+            Cause::Loss => parts.loss_percent() == 0,
+            _ => false,
+        }
     }
 
     /// Returns true if most of the missing writes fail for lack of a leader.
     pub(super) fn lacks_leader(self) -> bool {
         let writes = self.actual.figures.writes;
         let failed = (writes.refused + writes.lost).saturating_sub(writes.over_limit);
-        self.symptom == Symptom::MissingWrites && 2 * failed > writes.offered.saturating_sub(writes.committed)
+        let missing = writes.offered.saturating_sub(writes.committed);
+        self.symptom == Symptom::MissingWrites && 2 * failed > missing
     }
 
     /// Returns the leader whose commits were measured, if it has lasted.
@@ -99,20 +108,23 @@ impl<'a> Suspects<'a> {
     }
 
     /// Returns the disks and links that commits wait for.
-    pub(super) fn needed(self) -> Parts<'a> {
+    pub(super) fn commit_parts(self) -> Parts<'a> {
         Parts::of_commits(self.world, self.leader())
     }
 
     /// Returns the disks and links in which a factor delays the commits, or deposes the leader.
     pub(super) fn parts(self, factor: Cause) -> Parts<'a> {
-        let Some(quorum) = Quorum::of(self.world, self.leader()) else { return self.needed() };
+        let Some(quorum) = Quorum::of(self.world, self.leader()) else { return self.commit_parts() };
         if !self.lacks_leader() {
             return quorum.harmed_by(factor).parts();
         }
-        let needed = quorum.parts();
-        if self.can_depose(factor, &needed) { needed } else { Parts::of_voters(self.world) }
+
+        let commit_parts = quorum.parts();
+        if self.can_depose(factor, &commit_parts) { commit_parts } else { Parts::of_voters(self.world) }
     }
 
+    /// Returns true if a factor in these parts is bad enough to let an election timer expire. Factors without a rule of
+    /// their own are judged by the network latency.
     fn can_depose(self, factor: Cause, parts: &Parts) -> bool {
         let all = self.world.settings().all();
         let timeout = self.timeouts().start;
@@ -120,11 +132,12 @@ impl<'a> Suspects<'a> {
             Cause::Disk => parts.has_overloaded_disk() || times(WRITES_PER_ELECTION, parts.slowest_write()) > timeout,
             Cause::Bandwidth => parts.bandwidth().is_some_and(|rate| {
                 let is_pipelined = all.replication == Replication::Pipelined;
-                let burst = if is_pipelined { windows(all)[0].min(windows(all)[1]) } else { entries_per_message(all) };
+                // A heartbeat can wait behind this many entries. That is a risk from half the timeout on.
+                let burst = if is_pipelined { WindowCapacity::of(all).entries() } else { entries_per_message(all) };
                 Time::seconds(2 * burst * entry_bytes(all)).0 / u64::from(rate) > timeout.0
             }),
             Cause::Loss => parts.loss_percent() >= DEPOSING_LOSS_PERCENT,
-            _ => parts.link_settings().any(|it| times(3, it.latency.end.max(it.latency_slow)) > timeout),
+            _ => parts.link_settings().any(|link| times(3, link.latency.end.max(link.latency_slow)) > timeout),
         }
     }
 
@@ -132,40 +145,50 @@ impl<'a> Suspects<'a> {
     pub(super) fn limit(self) -> Option<Limit> {
         let all = self.world.settings().all();
         let figures = self.actual.figures;
-        let parts = self.needed();
-        let misses_writes = self.symptom == Symptom::MissingWrites;
+        let parts = self.commit_parts();
+
+        // Estimate the entries that must be in flight. A backlog fills any window, and jitter needs a quarter more.
         let under_way = writes_in(Timing::commit_over(self.world, &parts), all);
-        // The estimate knows no jitter, and a backlog fills any window.
-        let needed = if figures.latency == Latency::Falls {
-            figures.writes.waiting.max(under_way)
-        } else {
-            under_way + under_way / 4
-        };
+        let has_backlog = figures.latency == Latency::Falls;
+        let needed = if has_backlog { figures.writes.waiting.max(under_way) } else { under_way + under_way / 4 };
+
         if all.replication == Replication::StopAndWait {
-            return if misses_writes {
-                (entries_per_message(all) < needed).then_some(Limit::Batch)
-            } else {
-                Some(Limit::Reply)
+            return match self.symptom {
+                Symptom::MissingWrites => (entries_per_message(all) < needed).then_some(Limit::Batch),
+                Symptom::Latency | Symptom::Tail => Some(Limit::Reply),
             };
         }
-        let [by_messages, by_bytes] = windows(all);
-        let is_reordered = parts.link_settings().any(|it| can_reorder_entries(it) && !it.ordered_links);
-        // Waiting for a free place only adds latency, until the simulator refuses writes.
-        let waiting_matters = !misses_writes || figures.writes.over_limit > 0;
+
+        let WindowCapacity { by_messages, by_bytes } = WindowCapacity::of(all);
         if by_messages.max(by_bytes) < under_way {
             Some(Limit::BothWindows)
         } else if by_messages.min(by_bytes) < needed {
             Some(if by_bytes < by_messages { Limit::Bytes } else { Limit::Entries })
-        } else if self.lacks_leader() {
-            None
-        } else if is_reordered {
-            Some(Limit::Reordering)
-        } else if waiting_matters && u64::from(all.window) < needed {
-            Some(Limit::Messages)
         } else {
-            // One message always leaves, so a window of few bytes holds back the next one.
-            (waiting_matters && u64::from(all.window_bytes) < needed * entry_bytes(all)).then_some(Limit::Bytes)
+            self.limit_despite_capacity(&parts, needed)
         }
+    }
+
+    /// Returns the limit that fits although a window of full messages would hold the `needed` entries.
+    fn limit_despite_capacity(self, parts: &Parts, needed: u64) -> Option<Limit> {
+        if self.lacks_leader() {
+            return None;
+        }
+        if parts.link_settings().any(|link| can_reorder_entries(link) && !link.ordered_links) {
+            return Some(Limit::Reordering);
+        }
+
+        // Waiting for room in the window only adds latency, until the simulator refuses writes.
+        if self.symptom == Symptom::MissingWrites && self.actual.figures.writes.over_limit == 0 {
+            return None;
+        }
+
+        let all = self.world.settings().all();
+        if u64::from(all.window) < needed {
+            return Some(Limit::Messages);
+        }
+        // One message always leaves, so a window of few bytes holds back the next one.
+        (u64::from(all.window_bytes) < needed * entry_bytes(all)).then_some(Limit::Bytes)
     }
 
     pub(super) fn timer_flaw(self) -> Option<TimerFlaw> {
@@ -176,20 +199,26 @@ impl<'a> Suspects<'a> {
         if world.leader().is_none() && has_stretched_timer(world) {
             return Some(TimerFlaw::Stretched);
         }
-        let timing = Timing::of(world);
+
         let timeouts = self.timeouts();
+        let shortest = timeouts.start;
+        let spread = timeouts.end.since(shortest);
         let voters = Parts::of_voters(world);
-        let heartbeat = voters.disk_settings().map(|it| it.heartbeat).max()?;
-        let election = self.needed().round_trip() + times(2, self.needed().disk_write());
-        if election >= timeouts.start && election > heartbeat {
+        let heartbeat = voters.disk_settings().map(|server| server.heartbeat).max()?;
+        // The candidate and then its voters write their votes to disk.
+        let majority = self.commit_parts();
+        let election = majority.round_trip() + times(2, majority.disk_write());
+
+        if election >= shortest && election > heartbeat {
             Some(TimerFlaw::BelowDelays)
-        } else if times(2, heartbeat) > timeouts.start {
+        } else if times(2, heartbeat) > shortest {
             Some(TimerFlaw::BelowHeartbeat(heartbeat))
-        } else if times(2, timeouts.end.since(timeouts.start)) < election {
+        } else if times(2, spread) < election {
             Some(TimerFlaw::TooAlike)
         } else {
+            let timing = Timing::of(world);
             let silence = heartbeat + timing.longest_silence() + timing.stall;
-            (silence > timeouts.start || voters.loss_percent() > 0).then_some(TimerFlaw::BelowDelays)
+            (silence > shortest || voters.loss_percent() > 0).then_some(TimerFlaw::BelowDelays)
         }
     }
 
@@ -217,6 +246,7 @@ pub(super) fn lacks_candidate(world: &World) -> bool {
 /// Returns true if an election timer runs for longer than its setting allows.
 pub(super) fn has_stretched_timer(world: &World) -> bool {
     // A disk write that blocks a server postpones its timer, too.
-    let mut idle = candidates(world).into_iter().filter(|id| world.server(*id).is_some_and(|it| !it.is_writing()));
-    idle.any(|id| world.stretched_timers(id).iter().any(|(timer, _)| *timer == Timer::Election))
+    let is_idle = |id: &ServerId| world.server(*id).is_some_and(|server| !server.is_writing());
+    let is_stretched = |id| world.stretched_timers(id).iter().any(|(timer, _)| *timer == Timer::Election);
+    candidates(world).into_iter().filter(is_idle).any(is_stretched)
 }

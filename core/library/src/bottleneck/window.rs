@@ -1,8 +1,12 @@
-//! The period that an answer explains, and its replay.
+//! The *window*, which is the period that an answer explains, and its replay from an earlier *origin*.
 //!
-//! It is the later half of the time since the load or a setting last changed. A young run first plays on. If a fault of
-//! the last second costs writes, it is the second after that fault. If writes are still missing when the cluster has had
-//! time to get over its last fault, it begins then.
+//! The usual window is the later half of the time since the load or a setting last changed. A *young* run, which has
+//! had too few writes, first plays ahead. There are two exceptions:
+//!
+//! - If a fault of the last second costs writes, the window is the second after that fault.
+//! - If writes are still missing when the cluster has had time to get over its last fault, the window begins then.
+//!
+//! Times are rounded to a [`TICK`]. `a.since(b)` also serves as `a - b` that stops at zero.
 
 use std::ops::Range;
 
@@ -15,7 +19,7 @@ use super::experiment::{Outcome, Plan};
 use super::faults::{Fault, is_repair};
 use super::lab::{Lab, Need};
 use super::quorum::Quorum;
-use super::timing::{TICK, Timing, complete_ticks, time_of_writes, whole_ticks};
+use super::timing::{TICK, Timing, ceil_to_tick, floor_to_tick, time_of_writes};
 use crate::throughput::has_outage;
 
 const SECOND: Time = Time::seconds(1);
@@ -51,96 +55,117 @@ pub(super) struct Window {
 /// The differences between a replay and the run.
 #[derive(Default)]
 pub(super) struct Edit {
-    /// The actions at the origin.
-    pub(super) first: Vec<Action>,
-    /// The names of the settings that no longer change after it.
+    /// The additional actions with which the replay begins.
+    pub(super) at_origin: Vec<Action>,
+    /// The names of the settings that no longer change after those.
     pub(super) frozen: Vec<&'static str>,
     /// The faults that no longer begin.
     pub(super) prevented: Vec<Fault>,
+    /// True if the replay runs without bugs and edited rules.
     pub(super) restores_rules: bool,
 }
 
 impl Edit {
     /// Returns the edit that makes these settings hold from the origin on.
-    pub(super) fn of_settings(first: Vec<Action>) -> Edit {
+    pub(super) fn of_settings(at_origin: Vec<Action>) -> Edit {
         let name = |action: &Action| if let Action::Set(set) = action { Some(set.change.name()) } else { None };
-        Edit { frozen: first.iter().filter_map(name).collect(), first, ..Edit::default() }
+        Edit { frozen: at_origin.iter().filter_map(name).collect(), at_origin, ..Edit::default() }
+    }
+
+    /// Returns true if the replay leaves an action out because it changes a frozen setting.
+    pub(super) fn freezes(&self, action: &Action) -> bool {
+        matches!(action, Action::Set(set) if self.frozen.contains(&set.change.name()))
     }
 }
 
 impl Window {
     pub(super) fn choose(lab: &Lab) -> Result<Window, Need> {
-        let since = whole_ticks(last_change(lab));
-        let usual = Window::over(lab, after_first_election(lab, later_half(lab, since))?)?;
-        let recently = lab.present().world().now().since(SECOND).max(since);
-        let shortfall = |window: &Window| match &window.actual {
-            Some(actual) if actual.figures.misses_writes(lab.load()) => actual.figures.shortfall(lab.load()),
-            _ => 0,
-        };
-        if let Some(fault) = lab.past.actions_since(recently).iter().rfind(|it| it.fault.is_some())
-            && !is_just_repaired(lab)
-            && has_committed(lab.present().world())
-        {
-            let start = whole_ticks(fault.time);
-            let fresh = Window::over(lab, start..start + SECOND)?;
-            // A fault costs writes if they fail or pile up. Fewer commits prove nothing, because a higher latency also
-            // moves some out of this second.
-            let costs_writes = fresh.actual.as_ref().is_some_and(|it| {
-                let writes = &it.figures.writes;
-                has_outage(writes) || it.figures.latency.median().is_none() || writes.committed < writes.waiting
-            });
-            // One fault of many says less than the longer window.
-            if costs_writes && shortfall(&fresh) > 2 * shortfall(&usual) {
+        let changed_at = ceil_to_tick(last_change(lab));
+        let usual = Window::over(lab, after_first_election(lab, later_half(lab, changed_at))?)?;
+
+        if let Some(period) = second_after_fresh_fault(lab, changed_at) {
+            let fresh = Window::over(lab, period)?;
+            // One fault of many says less than the longer window, so it must be more than twice as bad.
+            if fresh.writes_fail_or_pile_up() && fresh.shortfall(lab) > 2 * usual.shortfall(lab) {
                 return Ok(fresh);
             }
         }
-        if shortfall(&usual) > 0
+
+        if usual.shortfall(lab) > 0
             && let Some(period) = usual.after_failover(lab)
         {
             let later = Window::over(lab, period)?;
-            if 2 * shortfall(&later) > shortfall(&usual) {
+            let mostly_persists = 2 * later.shortfall(lab) > usual.shortfall(lab);
+            if mostly_persists {
                 return Ok(Window { origin: later.origin.min(usual.origin), ..later });
             }
         }
+
         Ok(usual)
+    }
+
+    /// Returns the missing writes per second in tenths, or 0 if they are too few to need an explanation.
+    fn shortfall(&self, lab: &Lab) -> u64 {
+        match &self.actual {
+            Some(actual) if actual.figures.misses_writes(lab.load()) => actual.figures.shortfall(lab.load()),
+            _ => 0,
+        }
+    }
+
+    /// Confirms a shortfall, which alone proves nothing: a higher latency also moves commits out of a short window.
+    fn writes_fail_or_pile_up(&self) -> bool {
+        let Some(Outcome { figures, .. }) = &self.actual else { return false };
+        let writes = &figures.writes;
+        has_outage(writes) || figures.latency.median().is_none() || writes.committed < writes.waiting
     }
 
     /// Returns a later period if this one has a failover that should be over by now.
     fn after_failover(&self, lab: &Lab) -> Option<Range<Time>> {
         let world = lab.present().world();
         let mut start = settled_at(lab);
-        if start == Time::ZERO || start > world.now() || Quorum::of(world, None).is_none() {
+        let had_fault = start > Time::ZERO;
+        if !had_fault || start > world.now() || Quorum::of(world, None).is_none() {
             return None;
         }
+
         if established_leader(world).is_none() {
             // The replay with other timers needs time for its election, too.
-            start = start + whole_ticks(Timing::of(world).generous_timeout(world.settings()).end);
+            start = start + ceil_to_tick(Timing::of(world).generous_timeout(world.settings()).end);
         }
-        (start > self.period.start).then(|| start..self.period.end.max(start + shortest(world).max(times(2, SECOND))))
+        if start <= self.period.start {
+            return None;
+        }
+
+        let min_length = shortest(world).max(times(2, SECOND));
+        Some(start..self.period.end.max(start + min_length))
     }
 
+    /// Measures a period, and chooses the origin of its replays.
     fn over(lab: &Lab, period: Range<Time>) -> Result<Window, Need> {
         let world = lab.present().world();
         let actual = lab.outcome(Plan::Actual, &period)?.cloned();
-        let mut origin = period.start.since(period.end.since(period.start));
+
+        let length = period.end.since(period.start);
+        let mut origin = period.start.since(length);
         if let Some(actual) = &actual
             && actual.figures.is_unstable()
         {
             // The replay must prevent the outage, or have time to elect a leader.
             let for_elections = time_for_elections(world).min(time_of_writes(MAX_WRITES_FOR_ELECTIONS, world));
-            origin = origin.since(for_elections).min(complete_ticks(actual.figures.writes.previous_commit));
+            origin = origin.since(for_elections).min(floor_to_tick(actual.figures.writes.previous_commit));
         }
-        // Rounding may have moved the origin behind the last change.
+
+        // Go back two more ticks, because rounding may have moved the origin past the last change.
         Ok(Window { origin: origin.since(times(2, TICK)).max(lab.past.horizon), period, actual })
     }
 
     /// Returns the outcome of an edited replay, or `None` if it was cut short.
-    pub(super) fn replay<'a>(&self, lab: &'a Lab, edit: Edit) -> Result<Option<&'a Outcome>, Need> {
-        let mut actions: Vec<(Time, Action)> = edit.first.into_iter().map(|action| (self.origin, action)).collect();
+    pub(super) fn replay<'a>(&self, lab: &'a Lab, mut edit: Edit) -> Result<Option<&'a Outcome>, Need> {
+        let at_origin = std::mem::take(&mut edit.at_origin);
+        let mut actions: Vec<(Time, Action)> = at_origin.into_iter().map(|action| (self.origin, action)).collect();
         for past in lab.past.actions_since(self.origin) {
-            let is_frozen = matches!(&past.action, Action::Set(set) if edit.frozen.contains(&set.change.name()));
             let is_prevented = past.fault.is_some_and(|fault| edit.prevented.contains(&fault));
-            if !is_frozen && !is_prevented {
+            if !edit.freezes(&past.action) && !is_prevented {
                 actions.push((past.time, past.action.clone()));
             }
         }
@@ -154,14 +179,15 @@ impl Window {
 
 /// Returns the earliest time that a window or its replay can need.
 pub(super) fn horizon(world: &World) -> Time {
-    complete_ticks(world.now().since(times(2, longest(world)) + time_for_elections(world) + SECOND))
+    floor_to_tick(world.now().since(times(2, longest(world)) + time_for_elections(world) + SECOND))
 }
 
 /// Returns the time by which an election after the last fault or repair should be over; zero without any.
 pub(super) fn settled_at(lab: &Lab) -> Time {
     let world = lab.present().world();
-    let last = lab.past.actions_since(lab.past.horizon).iter().rfind(|it| it.fault.is_some() || is_repair(&it.action));
-    last.map_or(Time::ZERO, |it| whole_ticks(it.time) + Timing::failover(world))
+    let actions = lab.past.actions_since(lab.past.horizon);
+    let last = actions.iter().rfind(|past| past.fault.is_some() || is_repair(&past.action));
+    last.map_or(Time::ZERO, |past| ceil_to_tick(past.time) + Timing::failover(world))
 }
 
 /// Returns the shortest period that gives lasting figures.
@@ -169,7 +195,7 @@ pub(super) fn shortest(world: &World) -> Time {
     let timing = Timing::of(world);
     let for_samples = times(MIN_SAMPLES, timing.commit).max(time_of_writes(MIN_SAMPLES, world));
     let for_stalls = if timing.stall > Time::ZERO { time_of_writes(WRITES_WITH_STALLS, world) } else { Time::ZERO };
-    whole_ticks(for_samples.min(MAX_TIME_FOR_SAMPLES).max(for_stalls).clamp(SECOND, Time(MAX_LENGTH.0 / 2)))
+    ceil_to_tick(for_samples.min(MAX_TIME_FOR_SAMPLES).max(for_stalls).clamp(SECOND, Time(MAX_LENGTH.0 / 2)))
 }
 
 fn longest(world: &World) -> Time {
@@ -183,35 +209,57 @@ fn time_for_elections(world: &World) -> Time {
 /// Returns the time since which the cluster has had its present load, settings and members.
 fn last_change(lab: &Lab) -> Time {
     let is_repaired = is_just_repaired(lab);
-    let change = lab.past.actions_since(lab.past.horizon).iter().rfind(|it| match &it.action {
+    let change = lab.past.actions_since(lab.past.horizon).iter().rfind(|past| match &past.action {
         Action::Set(set) => !matches!(set.change, Change::Speed(_)),
         Action::Transfer { .. } | Action::Reconfigure { .. } => true,
+        // A fresh repair is the latest action, and counts as a change.
         _ => is_repaired,
     });
-    change.map_or(Time::ZERO, |it| it.time).max(lab.present().world().load_since())
+    change.map_or(Time::ZERO, |past| past.time).max(lab.present().world().load_since())
 }
 
-/// Returns true if the question follows a cure that is no setting, and so asks about its result. One repair of many is
-/// a part of the trouble instead.
+/// Returns true if the latest action is a repair or a forced election within the last tick, so that the user asks about
+/// its result. An action that the run has repeated is a part of the trouble instead.
 fn is_just_repaired(lab: &Lab) -> bool {
     let actions = lab.past.actions_since(lab.past.horizon);
     let Some(last) = actions.last() else { return false };
     let is_cure = is_repair(&last.action) || matches!(last.action, Action::Timeout(_));
-    let is_repeated = actions.iter().any(|it| it.time > Time::ZERO && it.time < last.time && it.action == last.action);
+    let is_repeated =
+        actions.iter().any(|past| past.time > Time::ZERO && past.time < last.time && past.action == last.action);
     is_cure && !is_repeated && last.time + TICK > lab.present().world().now()
 }
 
-fn later_half(lab: &Lab, since: Time) -> Range<Time> {
+/// Returns the second after the latest fault, if that began within the last second and not before the last change.
+fn second_after_fresh_fault(lab: &Lab, changed_at: Time) -> Option<Range<Time>> {
     let world = lab.present().world();
-    let until = |end: Time| end.since(complete_ticks(Time(end.since(since).0 / 2)).min(longest(world)))..end;
-    let now = complete_ticks(world.now());
-    // Playing on would push these faults out of the window.
-    let has_faults = lab.past.actions_since(until(now).start).iter().any(|it| it.fault.is_some());
-    if has_faults && now >= since + times(2, SECOND) {
-        return until(now);
+    let recently = world.now().since(SECOND).max(changed_at);
+    let fault = lab.past.actions_since(recently).iter().rfind(|past| past.fault.is_some())?;
+    if is_just_repaired(lab) || !has_committed(world) {
+        return None;
     }
-    let grown_up = whole_ticks(world.load_since()) + time_of_writes(YOUNG_WRITES, world).min(MAX_YOUTH);
-    until(now.max(grown_up).max(since + times(2, shortest(world))))
+
+    let start = ceil_to_tick(fault.time);
+    Some(start..start + SECOND)
+}
+
+/// Returns the later half of the time since the last change. It ends in the future if that time is still too short.
+fn later_half(lab: &Lab, changed_at: Time) -> Range<Time> {
+    let world = lab.present().world();
+    let ending_at = |end: Time| {
+        let half = floor_to_tick(Time(end.since(changed_at).0 / 2));
+        end.since(half.min(longest(world)))..end
+    };
+    let now = floor_to_tick(world.now());
+
+    // Playing on would push these faults out of the window.
+    let has_faults = lab.past.actions_since(ending_at(now).start).iter().any(|past| past.fault.is_some());
+    if has_faults && now >= changed_at + times(2, SECOND) {
+        return ending_at(now);
+    }
+
+    let enough_writes_at = ceil_to_tick(world.load_since()) + time_of_writes(YOUNG_WRITES, world).min(MAX_YOUTH);
+    let long_enough_at = changed_at + times(2, shortest(world));
+    ending_at(now.max(enough_writes_at).max(long_enough_at))
 }
 
 /// Moves a period behind the first election, which every cluster needs.
@@ -221,6 +269,7 @@ fn after_first_election(lab: &Lab, period: Range<Time>) -> Result<Range<Time>, N
     if period.start >= elected || has_committed(lab.state(period.start)?.world()) {
         return Ok(period);
     }
+
     Ok(elected..elected + period.end.since(period.start))
 }
 

@@ -27,7 +27,7 @@ pub(super) fn diagnosis(world: &World, window: &Window, finding: Option<&Finding
     Diagnosis {
         load,
         period: window.period.clone(),
-        figures: wording.map(|it| it.actual.figures),
+        figures: wording.map(|wording| wording.actual.figures),
         keeps_up: wording.is_some_and(Wording::keeps_up),
         causes: finding.map_or(vec![Cause::Unknown], |finding| finding.causes.clone()),
         headline: wording.map_or(text!("The cluster sends too many messages to be measured."), Wording::headline),
@@ -58,11 +58,13 @@ impl Wording<'_> {
         }
     }
 
+    /// Returns the part of the headline before "because".
     fn symptom(&self) -> Text {
         let figures = self.actual.figures;
         let load = grouped(self.load);
         let is_healthy = self.finding.causes.is_empty();
         let misses_a_few = is_healthy && figures.shortfall(self.load) > 0;
+
         if figures.latency == Latency::NoCommits {
             text!("Nothing commits")
         } else if self.finding.symptom == Symptom::MissingWrites || misses_a_few {
@@ -85,16 +87,18 @@ impl Wording<'_> {
         } else if finding.causes == [Cause::Unknown] && !finding.is_aftermath {
             sentences.push(text!("None of the experiments explains this."));
         }
+
         sentences.extend(self.failures());
         if !finding.is_aftermath {
             sentences.extend(self.replays());
         }
+
         if let Some(p99) = figures.long_tail()
             && finding.symptom == Symptom::Latency
         {
             sentences.push(text!("The p99 latency of this run is {time}.", time = length(p99)));
         }
-        if figures.has_disk_backlog && self.reasons().suspects().needed().has_overloaded_disk() {
+        if figures.has_disk_backlog && self.reasons().suspects().commit_parts().has_overloaded_disk() {
             sentences.push(Warning::DiskBacklog.text());
         }
         if finding.is_incomplete {
@@ -109,6 +113,7 @@ impl Wording<'_> {
         if !has_outage(&writes) || self.actual.is_full {
             return None;
         }
+
         let failed = writes.refused + writes.lost - writes.over_limit;
         let percent = (failed * 100 + writes.offered / 2).checked_div(writes.offered)?.min(100);
         match writes.elections {
@@ -125,8 +130,9 @@ impl Wording<'_> {
     fn healthy_latency(&self) -> Text {
         let median = self.actual.figures.writes.median.unwrap_or_default();
         let time = length(median);
+        let is_within_a_tenth = |trip: Time| trip.0.abs_diff(median.0) <= median.0 / 10;
         match self.actual.round_trip {
-            Some(trip) if trip > Time::ZERO && trip.0.abs_diff(median.0) <= median.0 / 10 => {
+            Some(trip) if trip > Time::ZERO && is_within_a_tenth(trip) => {
                 text!("Its latency of {time} is the round trip to a majority.", time)
             }
             Some(trip) if trip < median => {
@@ -140,40 +146,46 @@ impl Wording<'_> {
         }
     }
 
+    /// Says what one replay has measured. `condition` names its change, such as "with instant disks".
+    fn replay(&self, condition: Text, figures: Figures) -> Text {
+        let sentence = match self.finding.symptom {
+            Symptom::MissingWrites if figures.shortfall(self.load) == 0 => {
+                text!("{condition}, all writes would commit.", condition)
+            }
+            Symptom::MissingWrites if figures.latency == Latency::NoCommits => {
+                text!("{condition}, still nothing would commit.", condition)
+            }
+            Symptom::MissingWrites => {
+                text!("{condition}, {rate} writes/s would commit.", condition, rate = figures.throughput())
+            }
+            Symptom::Latency => {
+                text!("{condition}, writes would take {time}.", condition, time = duration(figures.writes.median))
+            }
+            Symptom::Tail => {
+                text!("{condition}, p99 would be {time}.", condition, time = duration(figures.writes.p99))
+            }
+        };
+        sentence.capital()
+    }
+
     /// Says what the replays without the causes have measured.
     fn replays(&self) -> Vec<Text> {
-        let sentence = |condition: Text, figures: Figures| {
-            let sentence = match self.finding.symptom {
-                Symptom::MissingWrites if figures.shortfall(self.load) == 0 => {
-                    text!("{condition}, all writes would commit.", condition)
-                }
-                Symptom::MissingWrites if figures.latency == Latency::NoCommits => {
-                    text!("{condition}, still nothing would commit.", condition)
-                }
-                Symptom::MissingWrites => {
-                    text!("{condition}, {rate} writes/s would commit.", condition, rate = figures.throughput())
-                }
-                Symptom::Latency => {
-                    text!("{condition}, writes would take {time}.", condition, time = duration(figures.writes.median))
-                }
-                Symptom::Tail => {
-                    text!("{condition}, p99 would be {time}.", condition, time = duration(figures.writes.p99))
-                }
-            };
-            sentence.capital()
-        };
         let alone = &self.finding.alone;
-        let has_same_result = |one: &(Cause, Figures), other: &(Cause, Figures)| {
-            sentence(Text::default(), one.1) == sentence(Text::default(), other.1)
-        };
         let mut sentences = Vec::new();
-        for alike in alone.chunk_by(has_same_result) {
-            let conditions = alike.iter().map(|(cause, _)| self.reasons().without(*cause));
+
+        // Adjacent causes whose results read the same share a sentence: "Without faults or with instant disks, …".
+        let result = |figures: &Figures| self.replay(Text::default(), *figures);
+        for group in alone.chunk_by(|(_, one), (_, other)| result(one) == result(other)) {
+            let conditions = group.iter().map(|(cause, _)| self.reasons().without(*cause));
             let either = conditions.reduce(|condition, other| text!("{condition} or {other}", condition, other));
-            sentences.push(sentence(either.unwrap_or_default(), alike[0].1));
+            let (_, figures) = group[0];
+            sentences.push(self.replay(either.unwrap_or_default(), figures));
         }
-        let all = if alone.len() == 2 { text!("with both changes") } else { text!("with all these changes") };
-        sentences.extend(self.finding.together.map(|figures| sentence(all, figures)));
+
+        if let Some(figures) = self.finding.together {
+            let all = if alone.len() == 2 { text!("with both changes") } else { text!("with all these changes") };
+            sentences.push(self.replay(all, figures));
+        }
         sentences
     }
 
