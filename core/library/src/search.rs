@@ -1,11 +1,14 @@
 //! The search over the catalogue: a question, a name of the paper, a symptom or a pasted line of a log finds the
 //! scenario that shows it.
 //!
-//! A line of a log meets the exact phrases of known problems first. Only a text without such a phrase is compared by
-//! its words, in the [`Index`]. If nothing fits, there is no result.
+//! A text is first matched against the exact phrases of known problems. Only a text without such a phrase is compared
+//! by its words, in the [`Index`]. A result either *fits* the text or is only *near* it, and there can be none at all.
 
 mod complaints;
 mod index;
+mod vocabulary;
+mod query;
+mod overlap;
 
 use raft_sim_traces::problems::{LogDiagnosis, Phrases, Problem};
 
@@ -17,40 +20,41 @@ pub use index::Index;
 use index::Ranked;
 
 /// The maximum number of lines of a question. A longer text is a log.
-const QUESTION_LINES: usize = 3;
+const MAX_QUESTION_LINES: usize = 3;
 
-/// The most characters of a quoted line.
-const QUOTED: usize = 400;
+const MAX_QUOTED_CHARS: usize = 400;
 
-/// The marks of a line that a server wrote, in small letters.
+/// The marks of a line that a server wrote, in lowercase.
 const LOG_MARKS: [&str; 11] =
     ["[err", "[warn", "[wrn]", "[inf", "[ftl]", "level=", "\"level\":", "raft: ", " e | ", " w | ", " i | "];
 
 /// The products whose failures operators report.
-const SERVERS: [&str; 7] = ["etcd", "k3s", "consul", "nomad", "vault", "nats", "jetstream"];
+const PRODUCTS: [&str; 7] = ["etcd", "k3s", "consul", "nomad", "vault", "nats", "jetstream"];
 
 /// The words with which an operator reports a failure.
 const FAILURES: [&str; 6] = ["error", "fails", "failed", "loss", "lost", "stuck"];
 
 /// The first words of a question.
-const ASKING: &str = "why what when how who which where can could do does is are must may should will";
+const QUESTION_STARTS: &str = "why what when how who which where can could do does is are must may should will";
 
 /// The most words of a text that only names a subject.
-const SUBJECT_WORDS: usize = 4;
+const MAX_SUBJECT_WORDS: usize = 4;
 
-/// The conditions under which a scenario fits a kind of text, beside the words of this text.
+/// The closeness that a scenario needs to fit one kind of text, besides having enough of its words.
 #[derive(Clone, Copy)]
-struct Demand {
-    /// The least [`Ranked::sameness`].
+struct Threshold {
+    /// The minimum of [`Ranked::sameness`].
     sameness: f32,
-    /// The least [`Ranked::shared`].
-    shared: usize,
+    /// The minimum of [`Ranked::shared_words`].
+    shared_words: usize,
 }
 
-const QUESTION: Demand = Demand { sameness: 0.0, shared: 0 };
-const STATEMENT: Demand = Demand { sameness: 0.8, shared: 0 };
-/// A few words of a failure, such as "leader election fails", fit many causes.
-const REPORT: Demand = Demand { sameness: 0.92, shared: 4 };
+/// A question or a subject needs only its words.
+const QUESTION: Threshold = Threshold { sameness: 0.0, shared_words: 0 };
+/// A statement, such as the title of a bug report, often has the words of a scenario and means something else.
+const STATEMENT: Threshold = Threshold { sameness: 0.8, shared_words: 0 };
+/// A few words about a failure, such as "leader election fails", fit many causes.
+const REPORT: Threshold = Threshold { sameness: 0.92, shared_words: 4 };
 
 /// All scenarios and answers, ready for questions.
 pub struct Library {
@@ -101,9 +105,10 @@ impl Library {
         let problems = self.phrases.of_lines(text.lines());
         // A frequent question can quote a line of a log.
         let is_frequent = || crate::answers::answers().iter().any(|answer| answer.question == text.trim());
-        if (problems.is_empty() || is_frequent()) && text.trim().lines().count() <= QUESTION_LINES {
+        if (problems.is_empty() || is_frequent()) && text.trim().lines().count() <= MAX_QUESTION_LINES {
             return self.by_words(text.trim());
         }
+
         let hit = |diagnosis: LogDiagnosis| Hit {
             found: self.mechanism(diagnosis.problem),
             diagnosis: Some(diagnosis),
@@ -112,25 +117,48 @@ impl Library {
         problems.into_iter().map(hit).collect()
     }
 
-    /// Returns the scenarios with the words of a text. If none fits, the answer to its complaint comes first.
+    /// Returns the scenarios with the words of a text. Unless the best one fits, the answer to the text's complaint
+    /// comes first.
     fn by_words(&self, text: &str) -> Vec<Hit<'_>> {
-        // A scenario shows one cause of a failure, and shared words do not show that it is the reader's cause.
-        let small = text.to_lowercase();
-        let (is_log, is_report) = (has_any(&small, &LOG_MARKS), fails(&small) && has_any(&small, &SERVERS));
-        let demand = demand(&small);
-        let hit = |Ranked { place, answer, fits, sameness, shared }| {
-            let is_same = sameness >= demand.sameness && shared >= demand.shared;
-            let answer = answer.filter(|_| !is_log && is_same);
-            let fits = fits && is_same && (answer.is_some() || !is_log && !is_report);
-            Hit { diagnosis: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
-        };
-        let mut hits: Vec<Hit<'_>> = self.index.hits(text, |_| true).into_iter().map(hit).collect();
-        let is_open = !is_log && !hits.first().is_some_and(|hit| hit.fits);
-        if is_open && let Some(found) = complaints::answer_name(&small).and_then(|name| self.answer(name)) {
-            hits.retain(|hit| hit.found.is_none_or(|other| other.entry.shipped.name != found.entry.shipped.name));
-            hits.insert(0, Hit { diagnosis: None, found: Some(found), fits: true });
+        let lowercase = text.to_lowercase();
+        let ranking = self.index.rank(text, |_| true).into_iter();
+
+        // A scenario shows one cause of a failure, and shared words do not prove that it is the reader's cause. So no
+        // scenario fits a log, and the failure of a product needs one with an answer.
+        if has_any(&lowercase, &LOG_MARKS) {
+            return ranking.map(|ranked| self.near_hit(&ranked)).collect();
+        }
+        let needs_answer = mentions_failure(&lowercase) && has_any(&lowercase, &PRODUCTS);
+
+        let threshold = threshold(&lowercase);
+        let mut hits = Vec::new();
+        for ranked in ranking {
+            let is_close = ranked.sameness >= threshold.sameness && ranked.shared_words >= threshold.shared_words;
+            if ranked.fits && is_close && (ranked.answer.is_some() || !needs_answer) {
+                let found = Found { entry: &self.entries[ranked.scenario], answer: ranked.answer };
+                hits.push(Hit { diagnosis: None, found: Some(found), fits: true });
+            } else {
+                hits.push(self.near_hit(&ranked));
+            }
+        }
+
+        let best_fits = hits.first().is_some_and(|hit| hit.fits);
+        if !best_fits {
+            self.prepend_complaint(&lowercase, &mut hits);
         }
         hits
+    }
+
+    fn near_hit(&self, ranked: &Ranked) -> Hit<'_> {
+        let found = Found { entry: &self.entries[ranked.scenario], answer: None };
+        Hit { diagnosis: None, found: Some(found), fits: false }
+    }
+
+    /// Puts the answer to a text's complaint first, if it has one, in place of any other hit of the same scenario.
+    fn prepend_complaint<'a>(&'a self, lowercase: &str, hits: &mut Vec<Hit<'a>>) {
+        let Some(found) = complaints::answer_name(lowercase).and_then(|name| self.answer(name)) else { return };
+        hits.retain(|hit| hit.found.is_none_or(|other| other.entry.shipped.name != found.entry.shipped.name));
+        hits.insert(0, Hit { diagnosis: None, found: Some(found), fits: true });
     }
 
     /// Returns the scenario of a problem. It comes without an answer, because an answer assumes a known cause.
@@ -146,29 +174,32 @@ impl Library {
     }
 }
 
-/// Returns what a scenario needs to fit a text in small letters. A question or a subject needs only its words. A
-/// statement, such as the title of a bug report, often has the words of a scenario and means something else.
-fn demand(small: &str) -> Demand {
-    let first = small.split_whitespace().next().unwrap_or_default();
-    let asks = small.contains('?') || small.contains("how to ") || ASKING.split(' ').any(|word| word == first);
-    let count = small.split_whitespace().count();
-    let is_subject = count <= SUBJECT_WORDS;
-    match (asks, has_any(small, &SERVERS), fails(small)) {
-        (true, true, true) => STATEMENT,
-        (true, ..) => QUESTION,
+/// Decides which kind of text this is.
+fn threshold(lowercase: &str) -> Threshold {
+    let names_product = has_any(lowercase, &PRODUCTS);
+    let is_failure = mentions_failure(lowercase);
+
+    let first_word = lowercase.split_whitespace().next().unwrap_or_default();
+    let starts_as_question = QUESTION_STARTS.split(' ').any(|word| word == first_word);
+    if starts_as_question || lowercase.contains('?') || lowercase.contains("how to ") {
+        return if names_product && is_failure { STATEMENT } else { QUESTION };
+    }
+
+    let word_count = lowercase.split_whitespace().count();
+    let is_subject = word_count <= MAX_SUBJECT_WORDS;
+    match (names_product, is_failure) {
         // Two words name a subject, such as "packet loss", and report nothing.
-        (false, false, true) if count <= 2 => STATEMENT,
-        (false, _, true) => REPORT,
-        (false, true, false) if is_subject => STATEMENT,
-        (false, true, false) => REPORT,
-        (false, false, false) if is_subject => QUESTION,
-        (false, false, false) => STATEMENT,
+        (false, true) if word_count <= 2 => STATEMENT,
+        (_, true) => REPORT,
+        (true, false) if is_subject => STATEMENT,
+        (true, false) => REPORT,
+        (false, false) if is_subject => QUESTION,
+        (false, false) => STATEMENT,
     }
 }
 
-/// Returns true if a text in small letters tells of a failure.
-fn fails(small: &str) -> bool {
-    has_any(small, &FAILURES) || denies(small)
+fn mentions_failure(lowercase: &str) -> bool {
+    has_any(lowercase, &FAILURES) || denies(lowercase)
 }
 
 fn has_any(text: &str, words: &[&str]) -> bool {
@@ -183,15 +214,22 @@ impl Default for Library {
 
 impl Hit<'_> {
     /// Returns the line of a log that shows the problem, unless it is the only line. A long line loses its middle,
-    /// because the innermost error stands at its end.
+    /// because the innermost error is at its end.
     pub fn quoted_line(&self, log: &str) -> Option<String> {
-        log.trim().lines().nth(1)?;
+        let is_only_line = log.trim().lines().nth(1).is_none();
+        if is_only_line {
+            return None;
+        }
+
         let line = log.lines().nth(self.diagnosis.as_ref()?.line as usize - 1)?.trim();
         let line: Vec<char> = line.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
-        Some(match line.len() > QUOTED {
-            true => line[..QUOTED / 2].iter().chain(&['…']).chain(&line[line.len() - QUOTED / 2..]).collect(),
-            false => line.iter().collect(),
-        })
+        if line.len() <= MAX_QUOTED_CHARS {
+            return Some(line.iter().collect());
+        }
+
+        let start = &line[..MAX_QUOTED_CHARS / 2];
+        let end = &line[line.len() - MAX_QUOTED_CHARS / 2..];
+        Some(start.iter().chain(&['…']).chain(end).collect())
     }
 }
 

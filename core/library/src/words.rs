@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// Words that say nothing about the subject of a question, and the labels of log lines.
+/// Words that say nothing about the subject of a question, and the labels of log lines. Each needs a space on both
+/// sides.
 const STOP_WORDS: &str = " a about after all also am an and any are as at be because been but by can cannot could \
     did do does doing each either error even for from get gets getting give given go goes got had happen happens has \
     have having he help here how i if in info into is it its just know level like make makes may mean means \
@@ -67,40 +68,87 @@ static GROUPS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
 /// Chinese words of the field with their English meaning. Question words have none.
 const CHINESE: &str = include_str!("../chinese.txt");
 
+/// The most parts of a name that also count as one word.
+const MAX_JOINED_PARTS: usize = 3;
+
 /// Splits a text into words. A number also belongs to the word before it, as in `Figure 8`. A name such as `nextIndex`,
 /// `next_index` or `pre-vote` is one word, and each of its parts is another. Chinese words become English ones.
 pub fn words(text: &str) -> Vec<String> {
-    let mut all: Vec<String> = Vec::new();
-    let mut before: Option<String> = None;
-    for name in text.split(|c: char| !c.is_alphanumeric() && !"._-".contains(c)) {
-        let name = name.trim_matches(['.', '_', '-']);
+    let mut list = WordList { words: Vec::new(), previous: None };
+    for token in text.split(|c: char| !c.is_alphanumeric() && !"._-".contains(c)) {
+        let token = token.trim_matches(['.', '_', '-']);
+
         // A dot joins the numbers of a section and separates everything else.
-        if !name.is_empty() && name.bytes().all(|b| b.is_ascii_digit() || b == b'.') {
-            match before.take() {
-                Some(before) if !name.contains('.') => all.push([&before, name].concat()),
-                _ if name.contains('.') => all.push(name.to_owned()),
-                _ => {}
-            }
-            let small = name.parse().ok().and_then(|number: usize| NUMBERS.get(number.wrapping_sub(2)));
-            all.extend(small.map(|number| meaning(number)));
-            continue;
-        }
-        for name in name.split('.') {
-            let parts = parts(name);
-            if parts.len() > 1 && parts.len() < 4 {
-                all.extend(word(&parts.concat()));
-            }
-            for part in parts {
-                if part.chars().any(is_ideograph) {
-                    chinese(&part, &mut all);
-                } else if let Some(word) = word(&part) {
-                    all.push(word.clone());
-                    before = Some(word);
-                }
+        let is_number = !token.is_empty() && token.bytes().all(|b| b.is_ascii_digit() || b == b'.');
+        if is_number {
+            list.add_number(token);
+        } else {
+            for name in token.split('.') {
+                list.add_name(name);
             }
         }
     }
-    all
+    list.words
+}
+
+struct WordList {
+    words: Vec<String>,
+    /// The word to which the next number belongs.
+    previous: Option<String>,
+}
+
+impl WordList {
+    /// Adds a section such as `5.4.2` as it is. The number of `Figure 8` adds `figur8` and `eight`.
+    fn add_number(&mut self, number: &str) {
+        let previous = self.previous.take();
+        if number.contains('.') {
+            self.words.push(number.to_owned());
+        } else if let Some(previous) = previous {
+            self.words.push([&previous, number].concat());
+        }
+
+        if let Ok(value @ 2..=9) = number.parse::<usize>() {
+            self.words.push(meaning(TWO_TO_NINE[value - 2]));
+        }
+    }
+
+    /// Adds a plain word, or a compound name and then its parts.
+    fn add_name(&mut self, name: &str) {
+        let parts = parts(name);
+        if (2..=MAX_JOINED_PARTS).contains(&parts.len()) {
+            self.words.extend(normalise(&parts.concat()));
+        }
+
+        for part in parts {
+            if part.chars().any(is_ideograph) {
+                self.add_chinese(&part);
+            } else if let Some(word) = normalise(&part) {
+                self.words.push(word.clone());
+                self.previous = Some(word);
+            }
+        }
+    }
+
+    /// Adds the English meaning of a text without spaces. Unknown characters become pairs.
+    fn add_chinese(&mut self, mut text: &str) {
+        let mut unknown = Vec::new();
+        while let Some(first) = text.chars().next() {
+            if let Some((chinese, english)) = longest_chinese_prefix(text) {
+                self.add_pairs(&unknown);
+                unknown.clear();
+                self.words.extend(words(english));
+                text = &text[chinese.len()..];
+            } else {
+                unknown.push(first);
+                text = &text[first.len_utf8()..];
+            }
+        }
+        self.add_pairs(&unknown);
+    }
+
+    fn add_pairs(&mut self, characters: &[char]) {
+        self.words.extend(characters.windows(2).map(|pair| pair.iter().collect::<String>()));
+    }
 }
 
 /// Returns the set of the words that say what a text asks for, with a bit for each. They tell `why do we need a leader`
@@ -116,69 +164,53 @@ pub fn denies(text: &str) -> bool {
     // The last one is the end of `won't`.
     const DENIALS: [&str; 7] = ["no", "not", "never", "nobody", "cannot", "unable", "t"];
     let is_denial = |word: &str| DENIALS.iter().any(|denial| word.eq_ignore_ascii_case(denial));
-    // A no-op denies nothing.
+    // Hyphens do not split, because `no-op` denies nothing.
     text.split(|c: char| !c.is_alphanumeric() && c != '-').any(is_denial)
 }
 
-/// Returns each two and three words that stand together as one word: `next index` is `nextindex`.
-pub fn neighbours(text: &str) -> Vec<String> {
+/// Joins each two and each three adjacent words into one: `next index` becomes `nextindex`.
+pub fn joined_neighbours(text: &str) -> Vec<String> {
     let all: Vec<String> = text.split(|c: char| !c.is_alphanumeric()).flat_map(parts).collect();
-    [2, 3].iter().flat_map(|count| all.windows(*count)).filter_map(|parts| word(&parts.concat())).collect()
+    [2, 3].iter().flat_map(|count| all.windows(*count)).filter_map(|parts| normalise(&parts.concat())).collect()
 }
 
 /// The words for small numbers: `2 of 3 servers` is `two of three servers`.
-const NUMBERS: [&str; 8] = ["two", "three", "four", "five", "six", "seven", "eight", "nine"];
+const TWO_TO_NINE: [&str; 8] = ["two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
-/// Returns the word that the search compares, or `None` for a word without a subject.
-fn word(part: &str) -> Option<String> {
+/// Returns the word that the search compares, or `None` for a single letter, a stop word or a number.
+fn normalise(part: &str) -> Option<String> {
     let says_nothing = part.chars().count() < 2 || STOP_WORDS.contains(&[" ", part, " "].concat());
     let is_number = part.bytes().all(|b| b.is_ascii_digit());
     (!says_nothing && !is_number).then(|| meaning(part))
 }
 
-/// Splits `prevLogIndex`, `prev_log_index` or `pre-vote` into its parts, in small letters.
+/// Splits `prevLogIndex`, `prev_log_index` or `pre-vote` into its parts, in lowercase.
 fn parts(name: &str) -> Vec<String> {
     let mut parts = vec![String::new()];
-    let mut was_small = false;
+    let mut follows_lowercase = false;
     for c in name.chars() {
-        let is_start = c.is_uppercase() && was_small;
-        was_small = c.is_lowercase();
-        if is_start || "_-".contains(c) {
+        let is_separator = "_-".contains(c);
+        if is_separator || (c.is_uppercase() && follows_lowercase) {
             parts.push(String::new());
         }
-        if !"_-".contains(c) {
+        if !is_separator {
             parts.last_mut().expect("one part at least").extend(c.to_lowercase());
         }
+        follows_lowercase = c.is_lowercase();
     }
+
     parts.retain(|part| !part.is_empty());
     parts
 }
 
-/// Adds the English meaning of a text without spaces: the longest known word first. Unknown characters become pairs.
-fn chinese(text: &str, all: &mut Vec<String>) {
-    let mut rest = text;
-    let mut unknown = String::new();
-    let pairs = |unknown: &mut String, all: &mut Vec<String>| {
-        let letters: Vec<char> = std::mem::take(unknown).chars().collect();
-        all.extend(letters.windows(2).map(|pair| pair.iter().collect::<String>()));
-    };
-    while let Some(first) = rest.chars().next() {
-        let known = CHINESE.lines().filter_map(|line| line.split_once(' ').or(Some((line, ""))));
-        let longest =
-            known.filter(|(word, _)| rest.starts_with(word) && !word.is_empty()).max_by_key(|(word, _)| word.len());
-        if let Some((word, english)) = longest {
-            pairs(&mut unknown, all);
-            all.extend(words(english));
-            rest = &rest[word.len()..];
-        } else {
-            unknown.push(first);
-            rest = &rest[first.len_utf8()..];
-        }
-    }
-    pairs(&mut unknown, all);
+/// Returns the longest known Chinese word with which a text starts, and its English meaning.
+fn longest_chinese_prefix(text: &str) -> Option<(&'static str, &'static str)> {
+    let dictionary = CHINESE.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
+    let prefixes = dictionary.filter(|(word, _)| text.starts_with(word) && !word.is_empty());
+    prefixes.max_by_key(|(word, _)| word.len())
 }
 
-/// Returns true for a character of a writing without spaces.
+/// Returns true for a character of the CJK blocks, whose scripts have no spaces between words.
 fn is_ideograph(c: char) -> bool {
     ('\u{2e80}'..'\u{ac00}').contains(&c)
 }
@@ -189,7 +221,7 @@ fn meaning(word: &str) -> String {
     GROUPS.get(&stem).cloned().unwrap_or(stem)
 }
 
-/// Returns the words that stand for the synonyms with one different letter.
+/// Finds the synonyms that are at most one typing error from a word, and returns the words that stand for their groups.
 pub fn similar_synonyms(word: &str) -> impl Iterator<Item = &'static str> {
     let similar = GROUPS.iter().filter(|(other, _)| distance(word, other, 1).is_some());
     similar.map(|(_, first)| first.as_str())
@@ -197,46 +229,49 @@ pub fn similar_synonyms(word: &str) -> impl Iterator<Item = &'static str> {
 
 /// Removes the ending of an English word: `elections`, `elected` and `electing` become `elect`.
 fn stem(word: &str) -> String {
-    let mut stem = word;
-    let cut = |word: &mut &str, ending: &str, least: usize| {
-        let rest = word.strip_suffix(ending).filter(|rest| rest.len() >= least);
-        rest.map(|rest| *word = rest).is_some()
-    };
     if !word.is_ascii() || word.bytes().any(|b| b.is_ascii_digit()) {
         return word.to_owned();
     }
+
+    let mut stem = word;
+    // `loss`, `consensus`, `thesis` and `paxos` are no plurals.
     if !["ss", "us", "is", "os"].iter().any(|ending| stem.ends_with(ending)) {
-        cut(&mut stem, "s", 3);
+        stem = strip_ending(stem, "s", 3).unwrap_or(stem);
     }
-    cut(&mut stem, "ly", 4);
-    if cut(&mut stem, "ability", 5) || cut(&mut stem, "able", 5) {
-        return stem.to_owned();
+    stem = strip_ending(stem, "ly", 4).unwrap_or(stem);
+
+    if let Some(rest) = strip_ending(stem, "ability", 5).or(strip_ending(stem, "able", 5)) {
+        return rest.to_owned();
     }
-    if cut(&mut stem, "ing", 3) || cut(&mut stem, "ed", 3) {
-        // `stopped` becomes `stop`, but `missing` stays `miss`.
-        let last = stem.as_bytes()[stem.len() - 1];
-        if stem.as_bytes()[stem.len() - 2] == last && !b"slz".contains(&last) {
-            stem = &stem[..stem.len() - 1];
-        }
+    if let Some(rest) = strip_ending(stem, "ing", 3).or(strip_ending(stem, "ed", 3)) {
+        // `stopped` becomes `stop`, but `missing` becomes `miss`.
+        let is_doubled = matches!(rest.as_bytes(), [.., before, last] if before == last && !b"slz".contains(last));
+        stem = if is_doubled { &rest[..rest.len() - 1] } else { rest };
     }
-    cut(&mut stem, "ion", 4);
-    cut(&mut stem, "e", 3);
+    stem = strip_ending(stem, "ion", 4).unwrap_or(stem);
+    stem = strip_ending(stem, "e", 3).unwrap_or(stem);
+
+    // `prioritize`, `priority` and `priorities` all become `prioriti`.
     if stem.ends_with("iz") {
-        // `prioritize` becomes `priority`.
-        cut(&mut stem, "z", 4);
+        stem = strip_ending(stem, "z", 4).unwrap_or(stem);
     }
-    match stem.strip_suffix(['y', 'i']) {
-        Some(rest) if rest.len() >= 3 => [rest, "i"].concat(),
-        _ => stem.to_owned(),
+    match strip_ending(stem, "y", 3) {
+        Some(rest) => [rest, "i"].concat(),
+        None => stem.to_owned(),
     }
 }
 
-/// Returns the number of letters that differ, two swapped neighbours counted as one, if it is at most `most`.
-pub fn distance(one: &str, other: &str, most: usize) -> Option<usize> {
-    if one.len().abs_diff(other.len()) > most {
+/// Returns a word without an ending, if it has that ending and at least `min_length` letters remain.
+fn strip_ending<'a>(word: &'a str, ending: &str, min_length: usize) -> Option<&'a str> {
+    word.strip_suffix(ending).filter(|rest| rest.len() >= min_length)
+}
+
+/// Returns the edit distance of two words, if it is at most `max`. Two swapped neighbours count as one edit.
+pub fn distance(one: &str, other: &str, max: usize) -> Option<usize> {
+    if one.len().abs_diff(other.len()) > max {
         return None;
     }
-    Some(raft_sim_scenario::distance(one, other)).filter(|distance| *distance <= most)
+    Some(raft_sim_scenario::distance(one, other)).filter(|distance| *distance <= max)
 }
 
 #[cfg(test)]
@@ -296,7 +331,7 @@ mod tests {
         for name in ["prevLogIndex", "prev_log_index", "prev-log-index", "PrevLogIndex"] {
             assert_eq!(words(name), ["prevlogindex", "prev", "log", "index"], "{name}");
         }
-        assert!(neighbours("prev log index").contains(&"prevlogindex".to_owned()));
+        assert!(joined_neighbours("prev log index").contains(&"prevlogindex".to_owned()));
     }
 
     #[test]

@@ -4,15 +4,15 @@
 //! lists what to check, and claims no cause.
 
 /// The most words between two parts of a wording.
-const GAP: usize = 2;
+const MAX_GAP: usize = 2;
 
 /// The words that say that something does not succeed. `t` is the end of `won't`.
 const FAILS: &str = "no|not|never|cannot|cant|unable|t|fail*";
 const OFTEN: &str = "frequent*|constant*|continu*|repeated*|often|keep|keeps|flap*|unstable|instability";
 const SERVER: &str = "server*|node*|member*|master*|follower*|peer*|cluster|raft";
 
-/// The name of each answer, with its wordings. A wording is a sequence of parts, and a part has one of several words.
-/// `*` stands for any ending.
+/// The name of each answer, with its wordings. A wording is a sequence of parts, and a part matches any of its words.
+/// `*` stands for any ending, so `["leader*", "flap*|instability"]` matches "leadership is flapping".
 const COMPLAINTS: [(&str, &[&[&str]]); 4] = [
     (
         "leader-changes",
@@ -46,24 +46,30 @@ const SUBJECTS: &str = "raft|cluster|leader*|follower*|member*|node*";
 /// The words of elections and joins that are not those of Raft.
 const OTHER_SUBJECTS: &str = "agent*|client*|worker*|leaf*|lock*|session*|lease*|controller*|scheduler|wan";
 
-/// Returns the name of the answer to the complaint in a text with small letters.
-pub(super) fn answer_name(small: &str) -> Option<&'static str> {
-    let words: Vec<&str> = small.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let names = |subjects: &str| words.iter().any(|word| is_one_of(word, subjects));
-    if names(OTHER_SUBJECTS) || !names(SUBJECTS) && !super::SERVERS.into_iter().any(names) {
+/// Returns the name of the answer to the complaint in a lowercase text.
+pub(super) fn answer_name(lowercase: &str) -> Option<&'static str> {
+    let words: Vec<&str> = lowercase.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let mentions = |subjects: &str| words.iter().any(|word| is_one_of(word, subjects));
+    let is_about_cluster = mentions(SUBJECTS) || super::PRODUCTS.into_iter().any(mentions);
+    if !is_about_cluster || mentions(OTHER_SUBJECTS) {
         return None;
     }
-    let has = |wording: &&[&str]| has_wording(&words, wording, words.len());
-    COMPLAINTS.iter().find(|(_, wordings)| wordings.iter().any(has)).map(|(name, _)| *name)
+
+    let occurs_anywhere = |wording: &&[&str]| has_wording(&words, wording, words.len());
+    let (name, _) = COMPLAINTS.iter().find(|(_, wordings)| wordings.iter().any(occurs_anywhere))?;
+    Some(name)
 }
 
 /// Returns true if a wording starts after at most `gap` words.
 fn has_wording(words: &[&str], wording: &[&str], gap: usize) -> bool {
-    let Some((part, rest)) = wording.split_first() else { return true };
-    let starts = |(at, word): (usize, &&str)| is_one_of(word, part) && has_wording(&words[at + 1..], rest, GAP);
-    words.iter().enumerate().take(gap + 1).any(starts)
+    let Some((part, later_parts)) = wording.split_first() else { return true };
+    let mut starts = words.iter().enumerate().take(gap + 1);
+    starts.any(|(index, word)| is_one_of(word, part) && has_wording(&words[index + 1..], later_parts, MAX_GAP))
 }
 
 fn is_one_of(word: &str, part: &str) -> bool {
-    part.split('|').any(|other| other.strip_suffix('*').map_or(word == other, |start| word.starts_with(start)))
+    part.split('|').any(|pattern| match pattern.strip_suffix('*') {
+        Some(prefix) => word.starts_with(prefix),
+        None => word == pattern,
+    })
 }
