@@ -1,5 +1,5 @@
-//! The effect of the numbers of a real cluster: many simulated runs in which nothing fails, the leader crashes, or a site
-//! fails. Each run is a scenario, so that a reader can open it.
+//! A forecast for a real cluster, from its numbers: many simulated runs in which nothing fails, the leader crashes, or
+//! a site fails. Each run is a scenario, so that a reader can open it.
 
 mod etcd;
 
@@ -21,10 +21,17 @@ pub const CALM: Time = Time::seconds(20);
 pub const PATIENCE: Time = Time::seconds(60);
 
 /// The round trip between two servers of one site, if there are several sites.
-const NEAR: Time = Time(500);
+const TRIP_WITHIN_SITE: Time = Time(500);
 
 /// The most events of a run. A cluster with numbers that do not fit each other can be busy without end.
-const MOST_EVENTS: usize = 40_000;
+const MAX_EVENTS: usize = 40_000;
+
+/// The longest round trip, disk write or stall.
+const MAX_DELAY: Time = Time::seconds(10);
+
+/// The limits of the heartbeat interval and the election timeout.
+const MIN_TIMER: Time = Time::millis(1);
+const MAX_TIMER: Time = Time::seconds(60);
 
 /// The most servers and sites.
 pub const MOST: u64 = 9;
@@ -104,22 +111,21 @@ pub struct Summary {
     pub unsteady: u64,
     /// The number of runs without a leader in time.
     pub never: u64,
-    /// The seed of a run that shows the most frequent result.
+    /// The seed of a run with the median time without a leader.
     pub seed: u64,
 }
 
 impl Numbers {
     /// Returns the nearest numbers that a run can have.
     pub fn valid(self) -> Numbers {
-        let (least, most) = (Time::millis(1), Time::seconds(60));
         let servers = self.servers.clamp(1, MOST);
         Numbers {
             servers,
             sites: self.sites.clamp(1, servers),
-            round_trip: self.round_trip.min(Time::seconds(10)),
-            disk_write: self.disk_write.min(Time::seconds(10)),
-            heartbeat: self.heartbeat.clamp(least, most),
-            election_timeout: self.election_timeout.clamp(least, most),
+            round_trip: self.round_trip.min(MAX_DELAY),
+            disk_write: self.disk_write.min(MAX_DELAY),
+            heartbeat: self.heartbeat.clamp(MIN_TIMER, MAX_TIMER),
+            election_timeout: self.election_timeout.clamp(MIN_TIMER, MAX_TIMER),
         }
     }
 
@@ -131,8 +137,8 @@ impl Numbers {
 
     /// Returns the servers of a site, from the first to the last.
     pub fn servers_of(self, site: u64) -> std::ops::RangeInclusive<u64> {
-        let first = |site: u64| (site * self.servers).div_ceil(self.sites);
-        first(site) + 1..=first(site + 1)
+        let servers_before = |site: u64| (site * self.servers).div_ceil(self.sites);
+        servers_before(site) + 1..=servers_before(site + 1)
     }
 
     /// Returns the run with this fault and seed.
@@ -140,92 +146,109 @@ impl Numbers {
         Cluster { numbers: self, disk_stall: Time::ZERO }.scenario(fault, seed)
     }
 
-    fn text(self, fault: Fault, seed: u64) -> String {
+    /// Returns the first lines of a scenario: its title and the settings of all servers.
+    fn header(self, fault: Fault, seed: u64) -> String {
         let Numbers { servers, round_trip, disk_write, heartbeat, election_timeout, .. } = self;
         let title = match fault {
             Fault::None => "Your cluster without a fault",
             Fault::Leader => "Your cluster: the leader crashes",
             Fault::Site(_) => "Your cluster: a site fails",
         };
-        let half = |time: Time| Time(time.0 / 2);
-        let latency = half(if self.sites > 1 { NEAR } else { round_trip });
-        let mut text = format!(
+        let local_trip = if self.sites > 1 { TRIP_WITHIN_SITE } else { round_trip };
+        let latency = Time(local_trip.0 / 2);
+        format!(
             "raft 1\ntitle {title}\nservers {servers}\nseed {seed}\nset latency {latency}\nset fsync {disk_write}\n\
              set heartbeat {heartbeat}\nset election-timeout {election_timeout}..{}\nset pre-vote on\n\
              set check-quorum on\nset disk-blocks on\nset speed 1\n",
             Time(2 * election_timeout.0)
-        );
-        let mut add = |line: std::fmt::Arguments<'_>| _ = writeln!(text, "{line}");
-        if self.sites > 1 {
-            for site in 0..self.sites {
-                let servers: Vec<String> = self.servers_of(site).map(|server| format!("S{server}")).collect();
-                add(format_args!("site site{} {}", site + 1, servers.join(" ")));
-            }
-            for (one, other) in (1..=self.sites).flat_map(|one| (one + 1..=self.sites).map(move |other| (one, other))) {
-                add(format_args!("set latency {} on site{one}-site{other}", half(round_trip)));
+        )
+    }
+
+    /// Appends the servers of each site, and the latency between each two sites.
+    fn write_sites(self, text: &mut String) {
+        for site in 0..self.sites {
+            let servers: Vec<String> = self.servers_of(site).map(|server| format!("S{server}")).collect();
+            _ = writeln!(text, "site site{} {}", site + 1, servers.join(" "));
+        }
+
+        let latency = Time(self.round_trip.0 / 2);
+        for one in 1..=self.sites {
+            for other in one + 1..=self.sites {
+                _ = writeln!(text, "set latency {latency} on site{one}-site{other}");
             }
         }
-        let lost = match fault {
+    }
+
+    /// Appends the steps, whose number [`CurrentRun::step`] relies on.
+    fn write_steps(self, fault: Fault, text: &mut String) {
+        // The first of the servers that would crash becomes the leader.
+        let victims = match fault {
             Fault::None | Fault::Leader => 1..=1,
             Fault::Site(site) => self.servers_of(site),
         };
-        add(format_args!("at 0ms timeout S{0}\nwhen S{0} is leader within {PATIENCE}", lost.start()));
+        _ = writeln!(text, "at 0ms timeout S{0}\nwhen S{0} is leader within {PATIENCE}", victims.start());
+
         if fault == Fault::None {
-            add(format_args!("set load 10/s\nafter {CALM} mark the end"));
+            _ = writeln!(text, "set load 10/s\nafter {CALM} mark the end");
         } else {
-            add(format_args!("after {election_timeout}"));
-            lost.for_each(|server| add(format_args!("crash S{server}")));
-            add(format_args!("when leader within {PATIENCE}\nmark a leader again"));
+            _ = writeln!(text, "after {}", self.election_timeout);
+            for server in victims {
+                _ = writeln!(text, "crash S{server}");
+            }
+            _ = writeln!(text, "when leader within {PATIENCE}\nmark a leader again");
         }
-        text
     }
 }
 
 impl Cluster {
     /// Returns the nearest cluster that a run can have.
     pub fn valid(self) -> Cluster {
-        Cluster { numbers: self.numbers.valid(), disk_stall: self.disk_stall.min(Time::seconds(10)) }
+        Cluster { numbers: self.numbers.valid(), disk_stall: self.disk_stall.min(MAX_DELAY) }
     }
 
     /// Returns the run with this fault and seed.
     pub fn scenario(self, fault: Fault, seed: u64) -> Scenario {
-        let mut text = self.numbers.text(fault, seed);
-        if self.disk_stall > self.numbers.disk_write {
-            let stall = format!("set fsync-slow {}\nat 0ms timeout", self.disk_stall);
-            text = text.replacen("at 0ms timeout", &stall, 1);
+        let mut text = self.numbers.header(fault, seed);
+        if self.numbers.sites > 1 {
+            self.numbers.write_sites(&mut text);
         }
+        if self.disk_stall > self.numbers.disk_write {
+            _ = writeln!(text, "set fsync-slow {}", self.disk_stall);
+        }
+        self.numbers.write_steps(fault, &mut text);
+
         parse(&text).expect("the numbers are valid").scenario
     }
 }
 
-/// The runs, as far as they are carried out.
+/// All runs of a cluster, which [`Forecast::go`] simulates in slices.
 pub struct Forecast {
     cluster: Cluster,
     faults: Vec<Fault>,
+    /// The results so far: [`RUNS`] of them for each fault in turn, in the order of their seeds.
     outcomes: Vec<Outcome>,
-    present: Option<CurrentRun>,
+    current: Option<CurrentRun>,
     silent: Trace,
 }
 
-/// The run that is carried out.
 struct CurrentRun {
     run: Run,
     events: usize,
-    /// The time and the highest term when the first leader was lost, or when the calm began.
-    since: Option<(Time, u64)>,
+    /// The time and the highest term at the crash or, without a fault, when the first leader was elected.
+    baseline: Option<(Time, u64)>,
 }
 
 impl Forecast {
-    /// No run is carried out yet.
+    /// Prepares the runs, without simulating any.
     pub fn new(numbers: Numbers) -> Forecast {
         Forecast::of(Cluster { numbers, disk_stall: Time::ZERO })
     }
 
-    /// The same for a cluster whose disks can stall.
+    /// Does the same for a cluster whose disks can stall.
     pub fn of(cluster: Cluster) -> Forecast {
         let cluster = cluster.valid();
         let faults = cluster.numbers.faults();
-        Forecast { cluster, faults, outcomes: Vec::new(), present: None, silent: Trace::silent() }
+        Forecast { cluster, faults, outcomes: Vec::new(), current: None, silent: Trace::silent() }
     }
 
     /// Returns the numbers of the runs.
@@ -233,18 +256,19 @@ impl Forecast {
         self.cluster.numbers
     }
 
-    /// Carries out this many events. Returns true if all runs are finished.
+    /// Simulates at most this many events. Returns true if all runs are finished.
     pub fn go(&mut self, events: usize) -> bool {
         for _ in 0..events {
             let Some(fault) = self.faults.get(self.outcomes.len() / RUNS as usize).copied() else { return true };
             let seed = self.outcomes.len() as u64 % RUNS + 1;
-            let present = self.present.get_or_insert_with(|| {
+            let current = self.current.get_or_insert_with(|| {
                 let run = Run::new(Arc::new(self.cluster.scenario(fault, seed)), &mut self.silent);
-                CurrentRun { run, events: 0, since: None }
+                CurrentRun { run, events: 0, baseline: None }
             });
-            if let Some(outcome) = present.step(fault, &mut self.silent) {
+
+            if let Some(outcome) = current.step(fault, &mut self.silent) {
                 self.outcomes.push(outcome);
-                self.present = None;
+                self.current = None;
             }
         }
         self.outcomes.len() == self.faults.len() * RUNS as usize
@@ -263,46 +287,51 @@ impl Forecast {
 }
 
 impl CurrentRun {
-    /// Carries out an event. Returns the result at the end of the run.
+    /// Simulates one event. Returns the result at the end of the run.
     fn step(&mut self, fault: Fault, silent: &mut Trace) -> Option<Outcome> {
         let run = &mut self.run;
-        // Both kinds of runs have three steps: the first election, the fault or the calm, and the result.
-        let begun = if fault == Fault::None { 2 } else { 3 };
-        if run.steps_done() >= begun && self.since.is_none() {
-            self.since = Some((run.world().now(), term(run)));
+        // The measurement begins after the forced timeout, the wait for the leader, and the crash if there is one.
+        let setup_steps = if fault == Fault::None { 2 } else { 3 };
+        if run.steps_done() >= setup_steps && self.baseline.is_none() {
+            self.baseline = Some((run.world().now(), highest_term(run)));
         }
+
         self.events += 1;
-        if !run.is_over() && self.events < MOST_EVENTS && run.step(silent) {
+        if !run.is_over() && self.events < MAX_EVENTS && run.step(silent) {
             return None;
         }
-        let done = run.is_over() && !run.is_halted();
-        Some(match self.since {
-            Some((since, before)) => Outcome {
-                without_leader: done.then(|| run.world().now().since(since)),
-                terms: term(run).saturating_sub(before),
+
+        let is_complete = run.is_over() && !run.is_halted();
+        Some(match self.baseline {
+            Some((start, term_at_start)) => Outcome {
+                without_leader: is_complete.then(|| run.world().now().since(start)),
+                terms: highest_term(run).saturating_sub(term_at_start),
             },
-            None => Outcome { without_leader: None, terms: term(run) },
+            None => Outcome { without_leader: None, terms: highest_term(run) },
         })
     }
 }
 
-fn term(run: &Run) -> u64 {
+fn highest_term(run: &Run) -> u64 {
     run.world().servers().iter().map(|server| server.term().0).max().unwrap_or(0)
 }
 
 fn summary(fault: Fault, outcomes: &[Outcome]) -> Summary {
     let mut times: Vec<Time> = outcomes.iter().filter_map(|outcome| outcome.without_leader).collect();
     times.sort_unstable();
-    let half = outcomes.len().div_ceil(2) - 1;
     let never = outcomes.len() - times.len();
-    let necessary = u64::from(fault != Fault::None);
-    let typical = outcomes.iter().position(|outcome| outcome.without_leader == times.get(half).copied()).unwrap_or(0);
+
+    // Runs that never had a leader again count as the slowest, so there may be no median.
+    let median = times.get(outcomes.len().div_ceil(2) - 1).copied();
+    let typical = outcomes.iter().position(|outcome| outcome.without_leader == median).unwrap_or(0);
+
+    let necessary_terms = u64::from(fault != Fault::None);
     Summary {
         fault,
         runs: outcomes.len() as u64,
-        half: times.get(half).copied(),
-        longest: times.last().copied().filter(|_| never == 0),
-        unsteady: outcomes.iter().filter(|outcome| outcome.terms > necessary).count() as u64,
+        half: median,
+        longest: if never == 0 { times.last().copied() } else { None },
+        unsteady: outcomes.iter().filter(|outcome| outcome.terms > necessary_terms).count() as u64,
         never: never as u64,
         seed: typical as u64 + 1,
     }

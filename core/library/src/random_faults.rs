@@ -2,6 +2,8 @@
 //!
 //! Each is an ordinary step that the caller appends to the run, so a link replays them. A fault always leaves a
 //! majority, and counts as survived once the cluster commits an entry after its repair.
+//!
+//! The user can rewind and act in the past. That begins another *branch* of the run, which lacks the later steps.
 
 use raft_core::{Index, ServerId, Time};
 use raft_sim_engine::share_link::{MAX_LINK, deflated};
@@ -10,7 +12,7 @@ use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_engine::world::run::Run;
-use raft_sim_scenario::{Action, Heal, MAX_ACTIONS, MAX_BYTES, MAX_STEPS, Scenario, Trigger, Who, format};
+use raft_sim_scenario::{Action, Heal, MAX_ACTIONS, MAX_BYTES, MAX_STEPS, Scenario, Step, Trigger, Who, format};
 
 /// The steps that stay free for the last repair and for the user.
 const SPARE_STEPS: usize = 20;
@@ -21,13 +23,21 @@ pub struct RandomFaults {
     phase: Phase,
     /// The earliest time of the next step.
     due: Time,
-    /// The index and the time of the latest step, by which it notices another branch.
+    /// The index and the time of the latest step that it has returned. A run without that step is another branch.
     latest_step: Option<(usize, Time)>,
     survived: u32,
-    /// The faults of all branches, each with its time and the phase that it began.
-    started: Vec<(Time, Action, Phase)>,
+    /// The faults of all branches.
+    started: Vec<StartedFault>,
 }
 
+#[derive(Clone, Debug)]
+struct StartedFault {
+    time: Time,
+    action: Action,
+    phase: Phase,
+}
+
+/// The position in the cycle: healthy, one of the faults, repaired, and healthy again after a commit.
 #[derive(Clone, Copy, Debug, Default)]
 enum Phase {
     #[default]
@@ -84,20 +94,24 @@ impl RandomFaults {
         if !world.checker().violations().is_empty() {
             return Next::Violated;
         }
+
         self.follow_branch(run);
         // A new step would remove the scenario's later steps.
         if !run.is_over() || world.now() < self.due {
             return Next::Wait;
         }
+
         if let Phase::Repaired(commit) = self.phase
             && world.checker().committed() > commit
         {
             self.survived += 1;
             self.phase = Phase::Healthy;
         }
+
         // Two of the longest timeouts leave time for an election and for its first commit.
         let timeout = world.settings().all().election_timeout.end;
         self.due = world.now() + timeout + timeout;
+
         let mut actions = Vec::new();
         match self.phase {
             Phase::Crashed(_) | Phase::Paused(_) | Phase::Partitioned => actions.extend(self.repair(run)),
@@ -108,10 +122,11 @@ impl RandomFaults {
                 None => return Next::WaitForMajority,
             },
         }
-        actions.extend(write(world));
+        actions.extend(write_if_idle(world));
         if actions.is_empty() {
             return Next::Wait;
         }
+
         self.latest_step = Some((run.steps_done(), world.now()));
         Next::Step(actions)
     }
@@ -122,8 +137,10 @@ impl RandomFaults {
         if matches!(self.phase, Phase::Healthy | Phase::Repaired(_)) {
             return None;
         }
-        let world = run.world();
-        std::mem::replace(&mut self.phase, Phase::Repaired(world.checker().committed())).repair_in(world)
+
+        let repair = self.phase.repair_in(run.world());
+        self.phase = Phase::Repaired(run.world().checker().committed());
+        repair
     }
 
     /// Starts again if the run no longer has the latest step, because the user has acted before it. Such an action can
@@ -139,39 +156,47 @@ impl RandomFaults {
         }
     }
 
-    /// Returns the phase of the run's latest random fault, unless that is over. After a repair, the same fault is the
-    /// user's own.
+    /// Returns the phase of the run's latest random fault, unless that is over.
     fn unrepaired_fault(&self, run: &Run) -> Option<Phase> {
         let done = &run.scenario().steps[..run.steps_done()];
-        let (index, phase) = done.iter().enumerate().rev().find_map(|(index, step)| {
-            let mut started = self.started.iter().rev();
-            let own =
-                started.find(|(time, fault, _)| step.trigger == Trigger::At(*time) && step.actions.contains(fault));
-            own.map(|(.., phase)| (index, *phase))
-        })?;
-        let repair = phase.repair_in(run.world())?;
-        done[index + 1..].iter().all(|step| !step.actions.contains(&repair)).then_some(phase)
+        for (index, step) in done.iter().enumerate().rev() {
+            let Some(fault) = self.fault_of(step) else { continue };
+            let repair = fault.phase.repair_in(run.world())?;
+
+            // If the world has the fault although a step has repaired it, the user has caused it again.
+            let was_repaired = done[index + 1..].iter().any(|later| later.actions.contains(&repair));
+            return (!was_repaired).then_some(fault.phase);
+        }
+        None
     }
 
+    /// Returns the random fault that a step has started, if any.
+    fn fault_of(&self, step: &Step) -> Option<&StartedFault> {
+        let mut started = self.started.iter();
+        started.rfind(|fault| step.trigger == Trigger::At(fault.time) && step.actions.contains(&fault.action))
+    }
+
+    /// Draws the next fault, and enters its phase. Returns `None` without a leader, or if no server can be spared.
     fn start_fault(&mut self, run: &Run) -> Option<Action> {
         let world = run.world();
         let mut chance = Chance::new(run.scenario().seed.rotate_left(32) ^ run.steps_done() as u64);
         let minority = draw_minority(world, &mut chance);
         let victim = *minority.first()?;
-        // The repair of a partition would also heal the links that the user has cut.
+
+        // The third kind is a partition. It is left out if the user has cut links, which its repair would heal too.
         let kinds = if world.network().cuts.is_empty() { 3 } else { 2 };
         let (phase, fault) = match chance.below(kinds) {
             0 => (Phase::Crashed(victim), Action::Crash(Who::Server(victim))),
             1 => (Phase::Paused(victim), Action::Pause(Who::Server(victim))),
             _ => {
-                let side = |is_minority| {
-                    world.ids().filter(|id| minority.contains(id) == is_minority).map(Who::Server).collect()
-                };
-                (Phase::Partitioned, Action::Partition(vec![side(true), side(false)]))
+                let inside = world.ids().filter(|id| minority.contains(id)).map(Who::Server).collect();
+                let outside = world.ids().filter(|id| !minority.contains(id)).map(Who::Server).collect();
+                (Phase::Partitioned, Action::Partition(vec![inside, outside]))
             }
         };
+
         self.phase = phase;
-        self.started.push((world.now(), fault.clone(), phase));
+        self.started.push(StartedFault { time: world.now(), action: fault.clone(), phase });
         Some(fault)
     }
 }
@@ -180,26 +205,20 @@ impl RandomFaults {
 fn draw_minority(world: &World, chance: &mut Chance) -> Vec<ServerId> {
     let Some(leader) = world.leader() else { return Vec::new() };
     let members = world.cluster();
-    let mut candidates = members.all_voters();
-    candidates.retain(|id| *id != leader);
-    candidates.insert(0, leader);
-    let mut healthy: Vec<ServerId> = Vec::new();
-    for id in candidates {
-        let is_connected = healthy.iter().all(|other| !world.is_cut(id, *other) && !world.is_cut(*other, id));
-        if is_connected && world.server(id).map(Server::condition) == Some(Condition::Up) {
-            healthy.push(id);
-        }
-    }
+    let mut healthy = healthy_voters(world, leader);
+
     let mut minority = Vec::new();
     while !healthy.is_empty() {
-        // The leader is first, and its faults show the most.
+        // Favour the first server, which is the leader at first, because its faults show the most.
         let index = if chance.once_in(3) { 0 } else { chance.below(healthy.len() as u64) as usize };
         let victim = healthy.remove(index);
+
         let has_majority =
             |voters: &[ServerId]| 2 * voters.iter().filter(|id| healthy.contains(id)).count() > voters.len();
         if !has_majority(&members.voters) || (members.is_joint() && !has_majority(&members.outgoing)) {
             break;
         }
+
         minority.push(victim);
         if chance.once_in(2) {
             break;
@@ -208,13 +227,30 @@ fn draw_minority(world: &World, chance: &mut Chance) -> Vec<ServerId> {
     minority
 }
 
+/// Returns running voters that all reach each other. It picks them greedily, beginning with the leader.
+fn healthy_voters(world: &World, leader: ServerId) -> Vec<ServerId> {
+    let mut candidates = world.cluster().all_voters();
+    candidates.retain(|id| *id != leader);
+    candidates.insert(0, leader);
+
+    let mut healthy: Vec<ServerId> = Vec::new();
+    for id in candidates {
+        let is_connected = healthy.iter().all(|other| !world.is_cut(id, *other) && !world.is_cut(*other, id));
+        if is_connected && world.server(id).map(Server::condition) == Some(Condition::Up) {
+            healthy.push(id);
+        }
+    }
+    healthy
+}
+
 /// Returns a write for a cluster that would otherwise have nothing to commit.
-fn write(world: &World) -> Option<Action> {
+fn write_if_idle(world: &World) -> Option<Action> {
     let client = world.clients().first()?;
     let is_idle = client.waits_for().is_none() && client.wishes.is_empty() && !client.is_paused();
     if world.settings().all().load > 0 || !is_idle {
         return None;
     }
+
     let value = client.last_call().map_or(0, |call| call.serial) + 1;
     let operation = Operation::Set { key: "x".into(), value: value.to_string().as_str().into() };
     Some(Action::Request { operation, to: None, by: None })
@@ -226,10 +262,12 @@ pub fn fits_link(scenario: &Scenario, more_steps: usize) -> bool {
     const BYTES_PER_STEP: usize = 100;
     /// The room for the names of the servers, the moment and the digest.
     const OTHER_BYTES: usize = 500;
+
     let actions: usize = scenario.steps.iter().map(|step| step.actions.len()).sum();
     if scenario.steps.len() + more_steps > MAX_STEPS || actions + more_steps * ACTIONS_PER_STEP > MAX_ACTIONS {
         return false;
     }
+
     let text = format(scenario);
     let more_bytes = more_steps * BYTES_PER_STEP + OTHER_BYTES;
     // A short text fits even without compression, which takes time.

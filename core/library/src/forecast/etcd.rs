@@ -1,4 +1,6 @@
 //! The numbers in a log of etcd, and the settings of etcd that fit a cluster.
+//!
+//! Newer versions of etcd log JSON and older ones plain text, so each number has two labels.
 
 use std::collections::BTreeSet;
 
@@ -6,13 +8,21 @@ use raft_core::Time;
 
 use super::{Cluster, Numbers};
 
-/// The messages about a slow disk, each with the words before its duration, and the heartbeat intervals that this
-/// duration leaves out.
-const STALLS: [(&str, &str, u64); 4] = [
-    ("slow fdatasync", "took", 0),
-    ("sync duration of", "sync duration of", 0),
-    ("heartbeat on time", "exceeded-duration", 2),
-    ("heartbeat on time", "timeout for", 2),
+/// A log message about a slow disk.
+struct StallMessage {
+    /// The words that identify it.
+    phrase: &'static str,
+    /// The words before its duration.
+    label: &'static str,
+    /// The number of heartbeat intervals that this duration leaves out.
+    omitted_intervals: u64,
+}
+
+const STALL_MESSAGES: [StallMessage; 4] = [
+    StallMessage { phrase: "slow fdatasync", label: "took", omitted_intervals: 0 },
+    StallMessage { phrase: "sync duration of", label: "sync duration of", omitted_intervals: 0 },
+    StallMessage { phrase: "heartbeat on time", label: "exceeded-duration", omitted_intervals: 2 },
+    StallMessage { phrase: "heartbeat on time", label: "timeout for", omitted_intervals: 2 },
 ];
 
 /// The longest election timeout with which etcd starts.
@@ -22,61 +32,76 @@ impl Cluster {
     /// Returns the numbers that a log of etcd contains, and the defaults of etcd for the others. `None` if it contains
     /// none.
     pub fn from_log(log: &str) -> Option<Cluster> {
-        let after = |words: &str| log.match_indices(words).find_map(|(at, _)| time(&log[at + words.len()..]));
-        let setting = |name: &str, old: &str| after(name).or_else(|| after(old));
-        let heartbeat = setting("\"heartbeat-interval\":", "heartbeat = ");
-        let election_timeout = setting("\"election-timeout\":", "election = ");
-        let numbers = Numbers::default();
-        let interval = heartbeat.unwrap_or(numbers.heartbeat);
-        let stall = |line: &str| {
-            let of = |(message, words, intervals): &(&str, &str, u64)| {
-                let (_, after) = line.split_once(message).map(|_| line)?.split_once(words)?;
-                Some(Time(time(after)?.0.saturating_add(interval.0.saturating_mul(*intervals))))
-            };
-            STALLS.iter().find_map(of)
+        let defaults = Numbers::default();
+        let heartbeat = find_duration(log, ["\"heartbeat-interval\":", "heartbeat = "]);
+        let election_timeout = find_duration(log, ["\"election-timeout\":", "election = "]);
+        let interval = heartbeat.unwrap_or(defaults.heartbeat);
+        let disk_stall = log.lines().filter_map(|line| parse_stall(line, interval)).max();
+        let servers = count_members(log, "\"initial-cluster\":\"").or_else(|| count_members(log, "initial cluster = "));
+        if heartbeat.is_none() && election_timeout.is_none() && disk_stall.is_none() && servers.is_none() {
+            return None;
+        }
+
+        let numbers = Numbers {
+            servers: servers.unwrap_or(defaults.servers),
+            heartbeat: interval,
+            election_timeout: election_timeout.unwrap_or(defaults.election_timeout),
+            ..defaults
         };
-        let disk_stall = log.lines().filter_map(stall).max();
-        let members = ["\"initial-cluster\":\"", "initial cluster = "].iter().find_map(|words| {
-            let (_, after) = log.split_once(words)?;
-            let list = after.split(['"', '\n']).next()?;
-            let names: BTreeSet<&str> = list.split(',').filter_map(|member| Some(member.split_once('=')?.0)).collect();
-            (!names.is_empty()).then_some(names.len() as u64)
-        });
-        let is_empty = heartbeat.is_none() && election_timeout.is_none() && disk_stall.is_none() && members.is_none();
-        let cluster = Cluster {
-            numbers: Numbers {
-                servers: members.unwrap_or(numbers.servers),
-                heartbeat: interval,
-                election_timeout: election_timeout.unwrap_or(numbers.election_timeout),
-                ..numbers
-            },
-            disk_stall: disk_stall.unwrap_or_default(),
-        };
-        (!is_empty).then(|| cluster.valid())
+        Some(Cluster { numbers, disk_stall: disk_stall.unwrap_or_default() }.valid())
     }
 
-    /// Returns the cluster with a heartbeat interval and an election timeout for etcd that its network and its disks allow:
-    /// a heartbeat per round trip, and a timeout of ten round trips that is also longer than a stall of the disk.
+    /// Returns the cluster with a heartbeat interval and an election timeout for etcd that its network and its disks
+    /// allow: a heartbeat per round trip, and a timeout of at least ten round trips and five heartbeats that is also
+    /// longer than a stall of the disk. Neither is below the default of etcd.
     pub fn with_settings_for_etcd(self) -> Cluster {
-        let up = |time: u64, unit: u64| Time(time.div_ceil(unit) * unit);
+        let round_up = |micros: u64, unit: Time| Time(micros.div_ceil(unit.0) * unit.0);
+        let defaults = Numbers::default();
         let Numbers { round_trip, disk_write, .. } = self.numbers;
-        let heartbeat = up(round_trip.0, 10_000).max(Time::millis(100));
-        let silence = self.disk_stall.max(disk_write).0 + 2 * heartbeat.0 + round_trip.0;
-        let wanted = up(silence.max(10 * round_trip.0).max(5 * heartbeat.0), 100_000);
-        let election_timeout = wanted.clamp(Time::seconds(1), LONGEST_TIMEOUT);
+        let heartbeat = round_up(round_trip.0, Time::millis(10)).max(defaults.heartbeat);
+
+        let longest_silence = self.disk_stall.max(disk_write).0 + 2 * heartbeat.0 + round_trip.0;
+        let needed = longest_silence.max(10 * round_trip.0).max(5 * heartbeat.0);
+        let election_timeout = round_up(needed, Time::millis(100)).clamp(defaults.election_timeout, LONGEST_TIMEOUT);
+
         Cluster { numbers: Numbers { heartbeat, election_timeout, ..self.numbers }, ..self }
     }
 }
 
+/// Returns the first duration that follows the first label, or else the second.
+fn find_duration(log: &str, labels: [&str; 2]) -> Option<Time> {
+    let mut occurrences = labels.into_iter().flat_map(|label| log.match_indices(label));
+    occurrences.find_map(|(start, label)| parse_duration(&log[start + label.len()..]))
+}
+
+/// Returns the length of the stall that a line reports.
+fn parse_stall(line: &str, heartbeat: Time) -> Option<Time> {
+    STALL_MESSAGES.iter().filter(|message| line.contains(message.phrase)).find_map(|message| {
+        let (_, after_label) = line.split_once(message.label)?;
+        let omitted = heartbeat.0.saturating_mul(message.omitted_intervals);
+        Some(Time(parse_duration(after_label)?.0.saturating_add(omitted)))
+    })
+}
+
+/// Counts the different names in the list after a label, which has the form `a=URL,b=URL`.
+fn count_members(log: &str, label: &str) -> Option<u64> {
+    let (_, after_label) = log.split_once(label)?;
+    let list = after_label.split(['"', '\n']).next()?;
+    let names: BTreeSet<&str> = list.split(',').filter_map(|member| Some(member.split_once('=')?.0)).collect();
+    (!names.is_empty()).then_some(names.len() as u64)
+}
+
 /// Reads a duration as Go writes it, such as `1.25s`, `213.3ms` or `1m2.5s`, after quotes and spaces.
-fn time(text: &str) -> Option<Time> {
+fn parse_duration(text: &str) -> Option<Time> {
+    // Each unit in microseconds. `ms` must come before `m`.
+    let units = [("ms", 1e3), ("µs", 1.0), ("ns", 1e-3), ("s", 1e6), ("m", 60e6), ("h", 3600e6)];
+
     let mut rest = text.trim_start_matches(|c: char| " :=\"".contains(c));
     let mut sum = None;
-    while let Some(end) = rest.find(|c: char| !c.is_ascii_digit() && c != '.').filter(|end| *end > 0) {
-        let units = [("ms", 1e3), ("µs", 1.0), ("ns", 1e-3), ("s", 1e6), ("m", 60e6), ("h", 3600e6)];
-        let (number, after) = rest.split_at(end);
-        let (unit, size) = units.into_iter().find(|(unit, _)| after.starts_with(unit))?;
-        sum = Some(sum.unwrap_or(0.0) + number.parse::<f64>().ok()? * size);
+    while let Some(number_length @ 1..) = rest.find(|c: char| !c.is_ascii_digit() && c != '.') {
+        let (number, after) = rest.split_at(number_length);
+        let (unit, micros) = units.into_iter().find(|(unit, _)| after.starts_with(unit))?;
+        sum = Some(sum.unwrap_or(0.0) + number.parse::<f64>().ok()? * micros);
         rest = &after[unit.len()..];
     }
     sum.map(|micros| Time(micros as u64))
