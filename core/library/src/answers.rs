@@ -8,7 +8,7 @@ const TEXT: &str = include_str!("../answers.txt");
 /// The answer to a frequent question.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Answer {
-    /// Its name in the address of its page.
+    /// Its name in the URL of its page.
     pub name: &'static str,
     /// The question.
     pub question: &'static str,
@@ -60,21 +60,25 @@ pub fn first_sentence(text: &str) -> &str {
 pub fn answers() -> Vec<Answer> {
     let mut all: Vec<Answer> = Vec::new();
     for line in TEXT.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        let Some((word, rest)) = line.strip_prefix("  ").and_then(|line| line.split_once(' ')) else {
+        // An indented line has a keyword and its value. Any other line is the name of the next answer.
+        let Some((word, value)) = line.strip_prefix("  ").and_then(|line| line.split_once(' ')) else {
             all.push(Answer { name: line, ..Answer::default() });
             continue;
         };
         let Some(answer) = all.last_mut() else { continue };
+
+        // After a line `many`, `run` and `expect` describe the moment that refutes the belief.
         let moment = if answer.belief.is_empty() { &mut answer.moment } else { &mut answer.refuted };
         match word {
-            "ask" => answer.question = rest,
-            "say" => answer.text = rest,
-            "many" => answer.belief = rest,
-            "but" => answer.correction = rest,
-            "next" => answer.related = rest.split(' ').collect(),
-            "expect" => moment.claims.push(rest),
+            "ask" => answer.question = value,
+            "say" => answer.text = value,
+            "many" => answer.belief = value,
+            "but" => answer.correction = value,
+            "next" => answer.related = value.split(' ').collect(),
+            "expect" => moment.claims.push(value),
             "run" => {
-                let (scenario, at) = rest.split_once(" at ").unwrap_or((rest, ""));
+                // For example, `figure-8 at 438ms`.
+                let (scenario, at) = value.split_once(" at ").unwrap_or((value, ""));
                 let at = at.strip_suffix("ms").and_then(|at| at.parse().ok()).map_or(Time::ZERO, Time::millis);
                 *moment = Moment { scenario, at, claims: Vec::new() };
             }

@@ -150,16 +150,16 @@ const ROWS: &[(&str, &str, &str)] = &[
 
 /// Returns all scenarios in the order of the library.
 pub fn entries() -> Vec<Entry> {
-    let of = |list: &'static [Shipped], kind: Kind| list.iter().filter_map(move |shipped| entry(shipped, kind));
-    of(scenarios::SHIPPED, Kind::Shown)
-        .chain(of(scenarios::EXERCISES, Kind::Exercise))
-        .chain(of(scenarios::BROKEN, Kind::Broken))
+    let entries_of = |list: &'static [Shipped], kind: Kind| list.iter().filter_map(move |shipped| entry(shipped, kind));
+    entries_of(scenarios::SHIPPED, Kind::Shown)
+        .chain(entries_of(scenarios::EXERCISES, Kind::Exercise))
+        .chain(entries_of(scenarios::BROKEN, Kind::Broken))
         .collect()
 }
 
 fn entry(shipped: &'static Shipped, kind: Kind) -> Option<Entry> {
     let scenario = scenario::parse(shipped.text).ok()?.scenario;
-    let (topic, sections) = place(shipped.name)?;
+    let (topic, sections) = topic_and_sections(shipped.name)?;
     let questions = questions(&scenario);
     let texts = texts(&scenario);
     let about = scenario.about.into_iter().next().unwrap_or_default();
@@ -169,10 +169,12 @@ fn entry(shipped: &'static Shipped, kind: Kind) -> Option<Entry> {
 }
 
 /// Returns the topic and the sections of a scenario.
-pub(crate) fn place(name: &str) -> Option<(&'static str, &'static str)> {
-    if let Some((_, topic, sections)) = ROWS.iter().find(|(of, ..)| *of == name) {
+pub(crate) fn topic_and_sections(name: &str) -> Option<(&'static str, &'static str)> {
+    if let Some((_, topic, sections)) = ROWS.iter().find(|(scenario, ..)| *scenario == name) {
         return Some((topic, sections));
     }
+
+    // Any other scenario has the name of its bug.
     let (topic, _) = TOPICS.iter().find(|(_, names)| names.contains(&name))?;
     Some((topic, Bug::find(name)?.row().section))
 }
@@ -201,13 +203,15 @@ pub fn questions(scenario: &Scenario) -> usize {
 /// Returns the sections of all entries: those of the paper, those of the dissertation, and the figures.
 pub fn sections(entries: &[Entry]) -> Vec<&'static str> {
     let mut all: Vec<&str> = entries.iter().flat_map(|entry| entry.sections.iter().copied()).collect();
-    compact::sort_by_key(&mut all, |section| order(section));
+    compact::sort_by_key(&mut all, |section| sort_key(section));
     all.dedup();
     all
 }
 
-fn order(section: &str) -> (usize, Vec<u32>) {
-    let group = ["§", "thesis §", "Figure "].iter().position(|start| section.starts_with(start)).unwrap_or(3);
+/// Returns the rank of a section's source, and its numbers: `thesis §9.6` has `(1, [9, 6])`.
+fn sort_key(section: &str) -> (usize, Vec<u32>) {
+    let prefixes = ["§", "thesis §", "Figure "];
+    let group = prefixes.iter().position(|prefix| section.starts_with(prefix)).unwrap_or(prefixes.len());
     let numbers = section.split(|c: char| !c.is_ascii_digit()).filter_map(|number| number.parse().ok());
     (group, numbers.collect())
 }
@@ -223,7 +227,11 @@ mod tests {
         for entry in &all {
             assert!(ABOUT.contains(&entry.topic), "{}: {}", entry.shipped.name, entry.topic);
             for section in &entry.sections {
-                assert!(order(section).0 < 3 && !order(section).1.is_empty(), "{}: {section}", entry.shipped.name);
+                assert!(
+                    sort_key(section).0 < 3 && !sort_key(section).1.is_empty(),
+                    "{}: {section}",
+                    entry.shipped.name
+                );
             }
             assert_eq!(entry.questions > 0, entry.kind != Kind::Exercise, "{}", entry.shipped.name);
         }

@@ -1,7 +1,8 @@
-//! The settings that belong to a load. The page adds them when a load begins, and `raftlab` names the missing ones.
+//! The *companions* of a load: the settings that a cluster needs once writes arrive steadily. The page adds them when a
+//! load begins, and `raftlab` names the missing ones.
 //!
-//! The defaults follow the paper: they have no group commit and no snapshots, and they repair a log one entry at a time.
-//! A preset cannot change, so it also keeps defaults that its real system does not have:
+//! The defaults follow the paper: they have no group commit and no snapshots, and they repair a log one entry at a
+//! time. A preset cannot change, so it also keeps defaults that its real system does not have:
 //!
 //! | System | Stores waiting writes together | Limits on what is in flight |
 //! |---|---|---|
@@ -43,6 +44,7 @@ pub fn all(scenario: &Scenario) -> Vec<Companion> {
     if scenario.programs.are_needed() {
         return Vec::new();
     }
+
     let companion = |change, name, matters: fn(&Settings) -> bool| Companion { change, name, matters };
     let mut all = vec![
         companion(GROUP_COMMIT, text!("group commit"), has_disk_time),
@@ -51,6 +53,8 @@ pub fn all(scenario: &Scenario) -> Vec<Companion> {
         companion(SNAPSHOTS, text!("snapshots"), |_| false),
         companion(Change::SnapshotMargin(5_000), text!("a snapshot margin"), |_| false),
     ];
+
+    // Lift the limits that a preset's real system does not have, as in the table above.
     if scenario.preset.is_some() {
         let change = Change::WindowBytes(UNLIMITED_BYTES);
         all.push(companion(change, text!("unlimited bytes in flight"), can_fill_window_bytes));
@@ -63,6 +67,7 @@ pub fn all(scenario: &Scenario) -> Vec<Companion> {
         let change = Change::Window(MAX_UNCOMMITTED as u32);
         all.push(companion(change, text!("unlimited messages in flight"), can_fill_window));
     }
+
     all.retain(|companion| scenario.protocol.refuses_setting(&companion.change).is_none());
     all
 }
@@ -71,19 +76,23 @@ pub fn all(scenario: &Scenario) -> Vec<Companion> {
 pub fn unset(scenario: &Scenario, steps: &[Step]) -> Vec<Companion> {
     let sets = || scenario.settings.iter().chain(steps.iter().flat_map(sets_of));
     let mut unset = all(scenario);
-    unset.retain(|it| !sets().any(|set| set.on == Scope::All && set.change.name() == it.change.name()));
+    unset.retain(|companion| !sets().any(|set| set.on == Scope::All && set.change.name() == companion.change.name()));
     unset
 }
 
-/// Returns the companions whose absence can slow down the load of a scenario. A setting that has a value anywhere in the
-/// scenario is its author's choice.
+/// Returns the companions whose absence can slow down the load of a scenario. A setting that has a value anywhere in
+/// the scenario is its author's choice.
 pub fn missing(scenario: &Scenario) -> Vec<Companion> {
     let sets = || scenario.settings.iter().chain(scenario.steps.iter().flat_map(sets_of));
     if !sets().any(|set| matches!(set.change, Change::Load(1..))) {
         return Vec::new();
     }
+
     let mut missing = all(scenario);
-    missing.retain(|it| !sets().any(|set| set.change.name() == it.change.name()) && ever_holds(scenario, it.matters));
+    missing.retain(|companion| {
+        let is_chosen = sets().any(|set| set.change.name() == companion.change.name());
+        !is_chosen && ever_holds(scenario, companion.matters)
+    });
     missing
 }
 
@@ -93,6 +102,7 @@ pub fn group_commit_caveat(scenario: &Scenario) -> Option<Text> {
         // `heartbeat` in its `replication.go` has a goroutine of its own, which never waits for the disk.
         return Some(text!("Unlike in hashicorp/raft, group commit also delays heartbeats here."));
     }
+
     match scenario.preset? {
         // Its setting is `sync_interval`.
         "nats-2" => Some(text!("These disks are the simulator's: by default, NATS syncs only every two minutes.")),
@@ -117,12 +127,15 @@ fn ever_holds(scenario: &Scenario, condition: fn(&Settings) -> bool) -> bool {
         scenario.servers.iter().any(|id| condition(settings.of_server(*id)))
             || settings.special_links().any(|(from, to)| condition(settings.of_link(from, to)))
     };
+
     let mut settings = Scoped::new(&scenario.settings);
     for step in &scenario.steps {
         if holds(&settings) {
             return true;
         }
-        sets_of(step).for_each(|set| settings.apply(set));
+        for set in sets_of(step) {
+            settings.apply(set);
+        }
     }
     holds(&settings)
 }
@@ -134,6 +147,7 @@ pub(crate) fn has_disk_time(settings: &Settings) -> bool {
 
 /// Returns true if the messages of a link take different times.
 pub(crate) fn has_jitter(settings: &Settings) -> bool {
+    // A fixed latency is a range of one microsecond.
     settings.latency.end > settings.latency.start + Time(1) || settings.latency_slow > Time::ZERO
 }
 
@@ -151,6 +165,7 @@ fn can_fill_batch_bytes(settings: &Settings) -> bool {
     u64::from(settings.batch) * u64::from(settings.entry_size) > u64::from(settings.batch_bytes)
 }
 
+/// Returns true if more writes arrive in a round trip than the window has messages.
 fn can_fill_window(settings: &Settings) -> bool {
     let round_trip = 2 * (settings.latency.end + settings.fsync).0;
     settings.replication != Replication::StopAndWait

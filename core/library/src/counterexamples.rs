@@ -1,7 +1,7 @@
 //! Known runs for a wrong rule: those of the course "Write Raft", and those of the bugs that replace the same rule.
 //!
-//! A wrong rule mostly fails in one of these runs, which are short and made by people. A search is necessary only if it
-//! does not.
+//! A wrong rule mostly fails in one of these runs, which are short and scripted. A search is necessary only if it does
+//! not.
 
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_explore::Trials;
@@ -10,11 +10,11 @@ use raft_sim_scenario::{Action, Remark, Scenario, parse};
 
 use crate::scenarios::{BROKEN, RULES};
 
-/// The largest cluster that is partitioned into two halves, for another size of the majority.
-const MOST_SERVERS: usize = 9;
+/// The largest cluster that is split into two halves to test the rule `majority`.
+const MAX_SERVERS: usize = 9;
 
-/// Other runs: the name of a rule, and a text.
-const OTHERS: &[(&str, &str)] = &[
+/// Runs for mistakes that neither the course nor a bug covers: the name of a rule, and the text of a scenario.
+const EXTRA_RUNS: &[(&str, &str)] = &[
     // (e) of Figure 8: the new leader S1 replaces an entry of a later term than its own one.
     (
         "conflicts",
@@ -84,44 +84,58 @@ pub fn known_runs(rules: &[EditedRule]) -> Trials {
 /// Returns the search for a run without a violation in which the cluster does worse than with the paper's rules: first
 /// the runs of the bugs that replace the same rules, then simple runs.
 pub fn worse_runs(rules: &[EditedRule]) -> Trials {
-    let known = rules.iter().flat_map(|edited| bugs_of(edited.rule));
-    let known = known.filter(|(bug, _)| bug.row().breaks.is_none());
-    Trials::for_stall(rules).after_effects(known.map(|(bug, text)| with_rules(text, bug.row().as_rule(), rules)))
+    let bugs = rules.iter().flat_map(|edited| bugs_of(edited.rule));
+    let without_violation = bugs.filter(|(bug, _)| bug.row().breaks.is_none());
+    let runs = without_violation.map(|(bug, text)| with_rules(text, bug.row().as_rule(), rules));
+    Trials::for_stall(rules).after_effects(runs)
 }
 
 /// Returns the known runs of one rule, with all edited rules.
 fn runs_of(edited: &EditedRule, rules: &[EditedRule]) -> Vec<Scenario> {
     let name = edited.rule.name();
-    let course = RULES.iter().filter(|shipped| shipped.name == name).map(|shipped| shipped.text.to_owned());
-    let others = OTHERS.iter().filter(|(rule, _)| *rule == name).map(|(_, text)| (*text).to_owned());
-    let halves = (2..=MOST_SERVERS).filter(|_| name == "majority").map(two_halves);
-    let bugs = bugs_of(edited.rule).map(|(bug, text)| with_rules(text, bug.row().as_rule(), rules));
-    let made = |text: String| with_rules(&text, None, rules);
-    let runs = course.map(made).chain(bugs).chain(others.map(made)).chain(halves.map(made));
-    runs.map(without_expectations).collect()
+    let mut runs = Vec::new();
+    let mut add = |text: &str, bug_rule| runs.push(without_expectations(with_rules(text, bug_rule, rules)));
+
+    for exercise in RULES.iter().filter(|exercise| exercise.name == name) {
+        add(exercise.text, None);
+    }
+    for (bug, text) in bugs_of(edited.rule) {
+        add(text, bug.row().as_rule());
+    }
+    for (_, text) in EXTRA_RUNS.iter().filter(|(rule, _)| *rule == name) {
+        add(text, None);
+    }
+    if name == "majority" {
+        for servers in 2..=MAX_SERVERS {
+            add(&two_halves(servers), None);
+        }
+    }
+    runs
 }
 
 /// Returns the bugs that replace a rule, each with the text of its run.
 fn bugs_of(rule: Rule) -> impl Iterator<Item = (Bug, &'static str)> {
-    let with_bug = BROKEN.iter().filter_map(|shipped| Some((Bug::find(shipped.name)?, shipped.text)));
-    with_bug
-        .filter(move |(bug, _)| bug.row().as_rule().is_some_and(|line| line.split(" = ").next() == Some(rule.name())))
+    // The rule of a bug is a line such as `may-vote-for = true`.
+    let defines_rule = move |line: &str| line.split(" = ").next() == Some(rule.name());
+    let bugs = BROKEN.iter().filter_map(|shipped| Some((Bug::find(shipped.name)?, shipped.text)));
+    bugs.filter(move |(bug, _)| bug.row().as_rule().is_some_and(defines_rule))
 }
 
 /// Returns the text of a run with a partition into two halves, and an election in each half.
 fn two_halves(servers: usize) -> String {
     let names = |part: std::ops::RangeInclusive<usize>| part.map(|n| format!(" S{n}")).collect::<String>();
-    let (first, second) = (names(1..=servers / 2), names(servers / 2 + 1..=servers));
     let next = servers / 2 + 1;
+    let first = names(1..=servers / 2);
+    let second = names(next..=servers);
     format!(
         "raft 1\nservers {servers}\nset latency 10ms\nset election-timeout 5s..6s\n\
          at 0ms\npartition{first} |{second}\ntimeout S1\ntimeout S{next}\nafter 100ms note Both elections are over.\n"
     )
 }
 
-/// Returns a run with these rules instead of its own rule or bug. Its questions belong to its own rule, and so do the
-/// notes of a run that was made for a bug. They stay only if this is the only rule here, too.
-fn with_rules(text: &str, own: Option<&str>, rules: &[EditedRule]) -> Scenario {
+/// Returns a run with these rules instead of its own rule or bug. For the run of a bug, `bug_rule` is that bug written
+/// as a rule.
+fn with_rules(text: &str, bug_rule: Option<&str>, rules: &[EditedRule]) -> Scenario {
     let names: Vec<&str> = rules.iter().map(|edited| edited.rule.name()).collect();
     let run = parse(text).expect("the runs are valid").scenario;
     let mut run = Scenario {
@@ -132,11 +146,13 @@ fn with_rules(text: &str, own: Option<&str>, rules: &[EditedRule]) -> Scenario {
         rules_to_write: Vec::new(),
         ..run
     };
-    let is_same = own.is_none_or(|own| matches!(rules, [only] if only.to_string() == own));
+
+    // Questions are about the run's own rule, and go. The notes of a bug are true only with exactly its rule.
+    let keeps_notes = bug_rule.is_none_or(|bug_rule| matches!(rules, [only] if only.to_string() == bug_rule));
     for step in &mut run.steps {
         step.actions.retain(|action| match action.remark() {
             None | Some(Remark::Mark(_) | Remark::Expectation(..)) => true,
-            Some(Remark::Note(_)) => is_same,
+            Some(Remark::Note(_)) => keeps_notes,
             Some(_) => false,
         });
     }
@@ -145,7 +161,9 @@ fn with_rules(text: &str, own: Option<&str>, rules: &[EditedRule]) -> Scenario {
 
 /// Returns the run without its expectations, which can differ with another rule.
 fn without_expectations(mut run: Scenario) -> Scenario {
-    run.steps.iter_mut().for_each(|step| step.actions.retain(|action| !matches!(action, Action::Expect { .. })));
+    for step in &mut run.steps {
+        step.actions.retain(|action| !matches!(action, Action::Expect { .. }));
+    }
     run
 }
 

@@ -3,6 +3,7 @@
 //! A new level needs its name here, its group in `web/src/game/text.rs`, a solution in its file and in
 //! `tests/levels/best.txt`, and a row in `docs/game.md`.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use raft_sim_classroom::class_list::Homework;
@@ -14,7 +15,7 @@ macro_rules! levels {
     ($($name:literal)*) => {
         /// The names of the levels in their order, as in `#level=NAME`.
         pub const NAMES: &[&str] = &[$($name),*];
-        // Apart from the names, so that a player loads only the text of one level.
+        // A separate table, so that a program that needs only the names contains no text.
         const TEXTS: &[&str] = &[$(include_str!(concat!("../levels/", $name, ".raft"))),*];
     };
 }
@@ -27,7 +28,7 @@ levels! {
     "figure-8" "raft"
 }
 
-/// Returns the number of a level, from 1. A link has its name, or this number.
+/// Returns the number of a level, from 1, given its name or this number. A link can have either.
 pub fn number(name: &str) -> Option<usize> {
     let numbered = name.parse().ok().filter(|number| (1..=NAMES.len()).contains(number));
     numbered.or_else(|| Some(NAMES.iter().position(|known| *known == name)? + 1))
@@ -47,17 +48,30 @@ pub fn all() -> Vec<Arc<Level>> {
 pub fn homework(list: &str) -> Result<Homework, Text> {
     let mut numbers = Vec::new();
     for part in list.split(',').map(str::trim) {
-        let (first, last) = part.split_once(['-', '–']).filter(|_| number(part).is_none()).unwrap_or((part, part));
-        let range = number(first.trim()).zip(number(last.trim())).filter(|(first, last)| first <= last);
-        let (first, last) = range.ok_or_else(|| {
-            let (found, all) = (Text::verbatim(raft_sim_scenario::characters::shown(part)), NAMES.len());
+        let range = parse_range(part).ok_or_else(|| {
+            let found = Text::verbatim(raft_sim_scenario::characters::shown(part));
+            let all = NAMES.len();
             text!("\"{found}\" names no levels: write numbers from 1 to {all}, such as \"1-6,9\"", found, all)
         })?;
-        numbers.extend(first..=last);
+        numbers.extend(range);
     }
+
     let mut homework = Homework::of_game(NAMES);
     for (level, number) in all().into_iter().zip(1..).filter(|(_, number)| numbers.contains(number)) {
         homework.add(format!("{number} {}", level.title()), level);
     }
     Ok(homework)
+}
+
+/// Returns the numbers of one level, or of a range such as `1-6`.
+fn parse_range(text: &str) -> Option<RangeInclusive<usize>> {
+    // A name such as `two-votes` has a hyphen too, so it is tried first.
+    if let Some(only) = number(text) {
+        return Some(only..=only);
+    }
+
+    let (first, last) = text.split_once(['-', '–'])?;
+    let first = number(first.trim())?;
+    let last = number(last.trim())?;
+    (first <= last).then_some(first..=last)
 }

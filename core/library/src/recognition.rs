@@ -40,7 +40,7 @@ pub struct Recognised {
     pub has_earlier_wording: bool,
 }
 
-/// Returns the story from which a scenario comes. It adds all stories and their wordings to a program.
+/// Returns the story from which a scenario comes. Calling it links all stories and their wordings into a program.
 pub fn recognise(scenario: &Scenario) -> Option<Recognised> {
     compare(scenario, *scenarios::find(name_by_title(scenario)?)?, WORDINGS)
 }
@@ -50,28 +50,36 @@ pub fn recognise_as(scenario: &Scenario, story: Shipped) -> Option<Recognised> {
     compare(scenario, story, "")
 }
 
+/// Recognises a scenario if each of its texts is in the story now, or in one of the story's lines in `wordings`.
 fn compare(scenario: &Scenario, story: Shipped, wordings: &str) -> Option<Recognised> {
     let original = parse(story.text).ok()?.scenario;
     // The text of a scenario says nothing about the programs that replace its servers.
     if scenario.programs != original.programs {
         return None;
     }
+
     let present = wording(&original);
-    let mut others = wording(scenario);
-    others.retain(|part| !present.contains(part));
+    let mut differing = wording(scenario);
+    differing.retain(|hash| !present.contains(hash));
+
+    // A line has the name of a story, and then hashes in hexadecimal.
     let lines = wordings.lines().filter_map(|line| line.strip_prefix(story.name)?.strip_prefix(' '));
     let earlier = lines.flat_map(|line| line.split(' ')).filter_map(|word| u32::from_str_radix(word, 16).ok());
-    if !others.iter().all(|part| earlier.clone().any(|known| known == *part)) {
+    let was_in_story = |hash: &u32| earlier.clone().any(|known| known == *hash);
+    if !differing.iter().all(was_in_story) {
         return None;
     }
+
     let likeness = if *scenario == original { Likeness::Identical } else { Likeness::Derived };
-    Some(Recognised { name: story.name, original, likeness, has_earlier_wording: !others.is_empty() })
+    Some(Recognised { name: story.name, original, likeness, has_earlier_wording: !differing.is_empty() })
 }
 
 /// Returns the hashes of all that a derived scenario keeps: the title first, then the header and each remark.
 pub fn wording(scenario: &Scenario) -> Vec<u32> {
+    // Reset the fields in which a derived scenario may differ.
     let Scenario { seed, servers, clients, steps, .. } = Scenario::default();
     let header = format(&Scenario { seed, servers, clients, steps, ..scenario.clone() });
+
     let actions = scenario.steps.iter().flat_map(|step| &step.actions);
     let remarks = actions.filter(|action| action.is_remark() && !action.chooses_messages()).map(format_action);
     [scenario.title.clone(), header].into_iter().chain(remarks).map(|text| hash(text.as_bytes())).collect()

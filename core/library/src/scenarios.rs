@@ -163,8 +163,8 @@ pub const EXERCISES: &[Shipped] = &[
     shipped("figure-7-f", include_str!("../scenarios/exercises/figure-7-f.raft")),
 ];
 
-/// The exercises of the course "Write Raft". Each has the name of its rule, and a run in which its wrong rule violates a
-/// safety property.
+/// The exercises of the course "Write Raft". Each has the name of its rule, and a run in which its wrong rule violates
+/// a safety property.
 pub const RULES: &[Shipped] = &[
     shipped("majority", include_str!("../scenarios/write/majority.raft")),
     shipped("may-vote-for", include_str!("../scenarios/write/may-vote-for.raft")),
@@ -180,7 +180,7 @@ pub const RULES: &[Shipped] = &[
     shipped("may-change-in-term", include_str!("../scenarios/write/may-change-in-term.raft")),
 ];
 
-/// The same runs as some scenarios, with the fault repaired or avoided. Each has the name of its scenario, and `-fixed`.
+/// The same runs as some scenarios, with the fault repaired or avoided. Each has its scenario's name and `-fixed`.
 pub const FIXES: &[Shipped] = &[
     shipped("slow-disk-leader-fixed", include_str!("../scenarios/fixes/slow-disk-leader-fixed.raft")),
     shipped("two-data-centres-fixed", include_str!("../scenarios/fixes/two-data-centres-fixed.raft")),
@@ -211,13 +211,16 @@ pub fn find(name: &str) -> Option<&'static Shipped> {
 static NAMES: [&str; SHIPPED.len() + BROKEN.len() + EXERCISES.len() + FIXES.len() + RULES.len()] =
     names(&[SHIPPED, BROKEN, EXERCISES, FIXES, RULES]);
 
+/// Builds [`NAMES`] at compile time, where `for` loops are not available.
 const fn names<const COUNT: usize>(mut lists: &[&[Shipped]]) -> [&'static str; COUNT] {
-    let (mut names, mut place) = ([""; COUNT], 0);
+    let mut names = [""; COUNT];
+    let mut index = 0;
     while let [list, other_lists @ ..] = lists {
         let mut list = *list;
         while let [shipped, others @ ..] = list {
-            names[place] = shipped.name;
-            (list, place) = (others, place + 1);
+            names[index] = shipped.name;
+            index += 1;
+            list = others;
         }
         lists = other_lists;
     }

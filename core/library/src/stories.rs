@@ -1,6 +1,7 @@
 //! The stories by topic, each with its key stop and its related items, from `core/library/stories.txt`.
 //!
-//! The end of every story runs this code, so it uses no table with the texts of scenarios.
+//! The page runs this code at the end of every story. It uses no table with the texts of scenarios, so that the page
+//! need not download them.
 
 use crate::{catalogue, scenarios};
 
@@ -43,7 +44,8 @@ pub const TOPICS: [Topic; 11] = [
 impl Topic {
     /// Returns the topic of a story or an exercise.
     pub fn of(scenario: &str) -> Option<Topic> {
-        let (title, _) = catalogue::place(scenario).or_else(|| catalogue::place(scenario.strip_suffix("-fixed")?))?;
+        let (title, _) = catalogue::topic_and_sections(scenario)
+            .or_else(|| catalogue::topic_and_sections(scenario.strip_suffix("-fixed")?))?;
         TOPICS.into_iter().find(|topic| topic.title == title)
     }
 
@@ -120,7 +122,7 @@ impl Story {
         self.line.split(' ').filter_map(move |item| item.strip_prefix(prefix))
     }
 
-    /// Returns its counterpart with the name. Of several bugs, that is the first one.
+    /// Returns the kind and the name of the story to compare this one with. Of several bugs, that is the first one.
     pub fn counterpart(self) -> Option<(Counterpart, &'static str)> {
         let bug = all().find(|other| other.related(Related::Breaks).any(|name| name == self.name));
         let candidates = [
@@ -135,6 +137,7 @@ impl Story {
 
 /// Returns all stories in the order of the library.
 pub fn all() -> impl Iterator<Item = Story> {
+    // A line has the name, the key stop and the related items: `split-vote 4 lesson=split-vote exercise=even-votes`.
     TABLE.lines().filter(|line| !line.starts_with('#')).filter_map(|line| {
         let mut words = line.split(' ');
         Some(Story { name: words.next()?, key_stop: words.next()?.parse().ok()?, line })

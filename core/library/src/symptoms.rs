@@ -6,8 +6,9 @@ const TEXT: &str = include_str!("../symptoms.txt");
 /// Returns the symptoms of a scenario. A scenario without a symptom is found by its own texts only.
 pub fn symptoms(name: &str) -> Vec<&'static str> {
     let lines = TEXT.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#'));
-    let of_name = lines.skip_while(|line| *line != name).skip(1);
-    of_name.take_while(|line| line.starts_with(' ')).map(str::trim).collect()
+    // The symptoms are the indented lines below the name.
+    let below_name = lines.skip_while(|line| *line != name).skip(1);
+    below_name.take_while(|line| line.starts_with(' ')).map(str::trim).collect()
 }
 
 #[cfg(test)]

@@ -194,7 +194,8 @@ impl Trial {
         latest.is_some_and(|action| self.controls.iter().any(|control| control.covers(action)))
     }
 
-    /// Describes the elections between two measurements, if the trial is not about any. Its reason then does not apply.
+    /// Describes the elections between two measurements, unless the trial expects some. After unexpected ones,
+    /// [`why`](Trial::why) does not explain the figures.
     pub fn unexpected_elections(&self, before: &Measurement, after: &Measurement) -> Option<Text> {
         let expects_elections =
             self.figures.contains(&Figure::Elections) || self.controls.contains(&Control::MoveLeader);
@@ -202,6 +203,7 @@ impl Trial {
         if expects_elections || count == 0 {
             return None;
         }
+
         let elections = match count {
             1 => text!("An election has started since the change."),
             _ => text!("{count} elections have started since the change.", count),
@@ -228,6 +230,7 @@ pub fn search(query: &str) -> Vec<&'static Trial> {
         if asked.len() <= MAX_QUESTION_WORDS && asked.windows(name.len()).any(|adjacent| adjacent == name) {
             return true;
         }
+
         let known = words(&[trial.title, trial.about, trial.keywords, COMMON_KEYWORDS].join(" "));
         let shared = asked.iter().filter(|word| known.contains(word)).count();
         shared > 0 && shared * 4 >= asked.len() * 3

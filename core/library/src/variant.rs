@@ -28,8 +28,8 @@ pub struct Variant {
 }
 
 impl Variant {
-    /// Decides what opens when `given`, which comes from `story`, gets the seed and the servers of `changed`. With
-    /// `None`, `changed` keeps its texts.
+    /// Returns the run to open instead of `changed`, or `None` if its captions still apply. `given` is the scenario
+    /// that was recognised as `story`, and `changed` is that scenario with the seed and servers that the user wants.
     pub fn of(
         given: &Scenario,
         changed: &Scenario,
@@ -38,10 +38,11 @@ impl Variant {
     ) -> Option<Variant> {
         let Recognised { name, original, has_earlier_wording, .. } = story;
         let is_same_run = |other: &Scenario| other.seed == changed.seed && other.servers == changed.servers;
-        // An earlier release can have told the story with another seed or size.
+        // Captions of an earlier release may belong to another seed or size than the story has now.
         if is_same_run(given) || (is_same_run(&original) && !has_earlier_wording) {
             return None;
         }
+
         let mut plain = changed.clone();
         plain.forget_texts();
         // A title such as "Split vote" is a claim, too.
@@ -56,11 +57,13 @@ impl Variant {
     }
 }
 
-/// Gives the actions of a story the smaller cluster that [`View::apply`] has refused. The missing servers may occur in
-/// its expectations, or in a wait for any of several servers. Returns `None` if a step needs one of them.
+/// Applies a view with fewer servers that [`View::apply`] has refused for a story. It removes the story's texts and
+/// expectations, and drops the missing servers from conditions such as `when S1 is leader or S5 is leader`. Returns
+/// `None` if a step still needs one of them.
 pub fn shrink(story: &Scenario, view: &View) -> Option<Scenario> {
     let servers = Scenario::first_servers(view.servers?);
     let is_missing = |option: &Predicate| matches!(option, Predicate::Is(Who::Server(id), _) if !servers.contains(id));
+
     let mut plain = story.clone();
     plain.forget_texts();
     for step in &mut plain.steps {
@@ -74,7 +77,7 @@ pub fn shrink(story: &Scenario, view: &View) -> Option<Scenario> {
 }
 
 /// Removes the failed expectations from runs with many seeds, and returns true, if their scenario is a story of the
-/// library. It adds all stories to a program.
+/// library. Calling it links the texts of all stories into a program.
 pub fn ignore_story_expectations(scenario: &Scenario, samples: &mut [Sample]) -> bool {
     let is_story = recognise(scenario).is_some();
     if is_story {
@@ -85,11 +88,12 @@ pub fn ignore_story_expectations(scenario: &Scenario, samples: &mut [Sample]) ->
     is_story
 }
 
-/// Ends a script where the engine would halt it, such as at `restart S3` after another server has crashed. The servers
-/// behave the same, but the run does not count as failed. Returns true if there is such a place.
+/// Ends a scenario where the engine would halt it, such as at `restart S3` after another server has crashed. The
+/// servers behave the same, but the run does not count as failed. Returns true if there is such a step.
 fn cut_at_impossible_step(scenario: &mut Scenario) -> bool {
     let (run, _) = Run::played(scenario.clone(), MAX_EVENTS);
     let Some(failure) = run.failures().first() else { return false };
+
     match failure.action {
         Some(action) => {
             scenario.steps.truncate(failure.step + 1);

@@ -36,6 +36,7 @@ const fn sum_of_captions(mut text: &[u8]) -> u32 {
                 sum = sum.wrapping_add(hash_of_line(caption));
                 after(b'\n', caption)
             }
+            // A caption can follow a time on the same line: `at 10ms note …`.
             [b'a', b't', b' ', time @ ..] | [b'a', b'f', b't', b'e', b'r', b' ', time @ ..] => after(b' ', time),
             [b' ', rest @ ..] => rest,
             [] => return sum,

@@ -18,6 +18,7 @@ pub fn name_by_title_hash(wanted: u32) -> Option<&'static str> {
 /// The hash of each story's title, with its name.
 static TITLES: [(u32, &str); SHIPPED.len() + BROKEN.len() + FIXES.len()] = titles(&[SHIPPED, BROKEN, FIXES]);
 
+/// Builds [`TITLES`] at compile time, where `for` loops and the parser are not available.
 const fn titles<const COUNT: usize>(mut lists: &[&[Shipped]]) -> [(u32, &'static str); COUNT] {
     let mut titles = [(0, ""); COUNT];
     let mut index = 0;
@@ -43,6 +44,7 @@ const fn hash_of_title(mut text: &[u8]) -> u32 {
     }
 }
 
+/// Hashes a text up to the end of its first line.
 pub(super) const fn hash_of_line(text: &[u8]) -> u32 {
     let mut end = 0;
     while end < text.len() && !matches!(text[end], b'\r' | b'\n') {

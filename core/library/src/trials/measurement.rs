@@ -43,11 +43,14 @@ impl Periods {
                 changes.push(time);
             }
         }
+
         let last_change = changes[changes.len() - 1];
         let latest = period(last_change, run.world().now());
         if last_change == Time::ZERO {
             return Periods { before: latest, after: None, has_change: false };
         }
+
+        // Go back to the latest gap between two changes that is long enough to be measured.
         let before = changes.windows(2).rev().find_map(|pair| period(pair[0], pair[1]));
         Periods { before, after: latest, has_change: true }
     }
@@ -75,12 +78,15 @@ pub struct Measurement {
 impl Measurement {
     /// Measures a period of the past. Returns `None` if its replay would take too long.
     pub fn of(timeline: &Timeline, period: &Range<Time>) -> Option<Measurement> {
-        // The present series may have merged this period with the time after the change.
+        // Replay to the end of the period. The engine merges old columns of its series, so by now it may have mixed
+        // this period with the time after the change.
         let at_end = timeline.glance(period.end, MAX_EVENTS)?;
         let world = at_end.world();
         if let Some(measurement) = Measurement::of_load(world, period) {
             return Some(measurement);
         }
+
+        // A run without a load has no series, so compare its counts of elections at both ends.
         let at_start = timeline.glance(period.start, MAX_EVENTS)?;
         let elections_so_far = world.metrics().campaigns();
         let elections = elections_so_far - at_start.world().metrics().campaigns();
