@@ -168,7 +168,7 @@ fn the_tables_name_every_part_and_control() {
         assert!(!answer.is_err_and(|why| why.starts_with("unknown")), "{} is read", command[0]);
     }
     let said: Vec<&str> = MESSAGES.iter().map(|row| row[0]).collect();
-    assert_eq!(said, commands::OURS, "what goes out is no question");
+    assert_eq!(said, commands::OUTGOING_TYPES, "what goes out is no question");
     let options = |name: &str| OPTIONS.iter().find(|row| row[0] == name).expect("an option")[1];
     assert!(PARTS.iter().all(|(name, _)| options("view").contains(&format!("`{name}`"))));
     assert!(CONTROLS.iter().all(|(name, _)| options("controls").contains(&format!("`{name}`"))));
