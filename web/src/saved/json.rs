@@ -45,23 +45,23 @@ impl SavedRunList {
     }
 
     /// Parses the text form. Every link in it must be valid.
-    pub fn read(text: &str) -> Result<SavedRunList, BookError> {
+    pub fn read(text: &str) -> Result<SavedRunList, ReadError> {
         if text.len() > MAX_FILE_BYTES {
-            return Err(BookError::TooLarge);
+            return Err(ReadError::TooLarge);
         }
 
-        let json = Value::read(text).map_err(BookError::NotJson)?;
+        let json = Value::read(text).map_err(ReadError::NotJson)?;
         let version = json.field("raftPlayground").and_then(Value::count);
         let (Some(1), Some(Value::List(items))) = (version, json.field("runs")) else {
-            return Err(BookError::NotOurs);
+            return Err(ReadError::NotOurs);
         };
         if items.len() > MAX_RUNS {
-            return Err(BookError::TooMany(items.len()));
+            return Err(ReadError::TooMany(items.len()));
         }
 
         let mut runs = Vec::new();
         for (index, item) in items.iter().enumerate() {
-            runs.push(read_run(item).map_err(|error| BookError::Run(index + 1, error))?);
+            runs.push(read_run(item).map_err(|error| ReadError::Run(index + 1, error))?);
         }
         Ok(SavedRunList { runs, done: read_done(json.field("done"))? })
     }
@@ -126,13 +126,13 @@ fn read_run(item: &Value<'_>) -> Result<SavedRun, SavedRunError> {
 }
 
 /// Reads the completed scenarios and chapters of a file. It omits unknown names.
-fn read_done(field: Option<&Value<'_>>) -> Result<Done, BookError> {
+fn read_done(field: Option<&Value<'_>>) -> Result<Done, ReadError> {
     let Some(field) = field else { return Ok(Done::default()) };
-    let Value::List(names) = field else { return Err(BookError::Done) };
+    let Value::List(names) = field else { return Err(ReadError::Done) };
 
     let mut done = Done::default();
     for name in names {
-        let name = read_string(name).ok_or(BookError::Done)?;
+        let name = read_string(name).ok_or(ReadError::Done)?;
         done.join(&Done::read(name));
     }
     Ok(done)
@@ -145,9 +145,9 @@ pub(super) fn read_string<'a>(value: &'a Value<'_>) -> Option<&'a str> {
     }
 }
 
-/// The reason why a file is refused.
+/// The reason why a file or the stored text is refused.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum BookError {
+pub enum ReadError {
     /// The file is too large.
     TooLarge,
     /// The file is not valid JSON from this byte on.
@@ -177,39 +177,39 @@ pub enum SavedRunError {
     Story,
 }
 
-impl BookError {
+impl ReadError {
     /// Returns the reason as a clause.
     pub fn text(&self) -> Text {
         match self {
-            BookError::TooLarge => {
+            ReadError::TooLarge => {
                 raft_sim_scenario::text!("the file is larger than {n} MiB", n = MAX_FILE_BYTES / 1024 / 1024)
             }
-            BookError::NotJson(at) => raft_sim_scenario::text!("the file is not valid JSON at byte {n}", n = at),
-            BookError::NotOurs => "the file contains no saved work of this playground".into(),
-            BookError::TooMany(count) => {
+            ReadError::NotJson(at) => raft_sim_scenario::text!("the file is not valid JSON at byte {n}", n = at),
+            ReadError::NotOurs => "the file contains no saved work of this playground".into(),
+            ReadError::TooMany(count) => {
                 raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MAX_RUNS)
             }
-            BookError::Done => "the list of finished scenarios is not a list of names".into(),
-            BookError::Run(n, SavedRunError::Name) => {
+            ReadError::Done => "the list of finished scenarios is not a list of names".into(),
+            ReadError::Run(n, SavedRunError::Name) => {
                 raft_sim_scenario::text!("run {n} needs a name of at most {most} characters", n, most = LONGEST_NAME)
             }
-            BookError::Run(n, SavedRunError::Story) => {
+            ReadError::Run(n, SavedRunError::Story) => {
                 raft_sim_scenario::text!("the id or the draft of run {n} is damaged", n)
             }
-            BookError::Run(n, SavedRunError::Time) => {
+            ReadError::Run(n, SavedRunError::Time) => {
                 raft_sim_scenario::text!("run {n} needs the time at which it was saved", n)
             }
-            BookError::Run(n, SavedRunError::Link(why)) => {
+            ReadError::Run(n, SavedRunError::Link(why)) => {
                 raft_sim_scenario::text!("the link of run {n} cannot be opened: {why}", n, why)
             }
-            BookError::Run(n, SavedRunError::Futures(why)) => {
+            ReadError::Run(n, SavedRunError::Futures(why)) => {
                 raft_sim_scenario::text!("the other branches of run {n} cannot be read: {why}", n, why = why.clone())
             }
         }
     }
 }
 
-impl fmt::Display for BookError {
+impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.text())
     }

@@ -1,5 +1,4 @@
-//! The saved runs as plain data. Their list is a [`SavedRunList`]: `json` has its text form, and `store` keeps it in the
-//! browser.
+//! The saved runs as plain data. `json` has the text form of a [`SavedRunList`], and `store` keeps it in the browser.
 
 mod json;
 pub(crate) mod saved_branch;
@@ -23,7 +22,7 @@ use raft_sim_engine::share_link::MAX_LINK;
 
 use crate::state::progress::Done;
 
-pub use self::json::{BookError, SavedRunError};
+pub use self::json::{ReadError, SavedRunError};
 pub use self::saved_branch::{SavedBranch, fitting};
 
 /// The maximum number of saved runs.
@@ -163,7 +162,7 @@ mod tests {
         assert!(run.name.ends_with("a… (copy)"), "{}", run.name);
     }
 
-    fn book(names: &[&str]) -> SavedRunList {
+    fn list(names: &[&str]) -> SavedRunList {
         SavedRunList {
             runs: names.iter().zip(1..).map(|(name, at)| saved_run(name, at)).collect(),
             ..SavedRunList::default()
@@ -173,8 +172,8 @@ mod tests {
     #[test]
     fn saved_runs_are_read_as_they_were_written() {
         for names in [&[][..], &["one"], &["a \"quoted\" \\ name", "二", "<b>bold</b>", "emoji 🗳️"]] {
-            let book = book(names);
-            assert_eq!(SavedRunList::read(&book.text()), Ok(book));
+            let list = list(names);
+            assert_eq!(SavedRunList::read(&list.text()), Ok(list));
         }
     }
 
@@ -182,27 +181,27 @@ mod tests {
     fn the_other_branches_are_saved_with_a_run() {
         for names in [&["what \"if\""][..], &["", "b"]] {
             let branches = names.iter().zip(1..).map(|(name, server)| branch(name, server)).collect();
-            let mut book = book(&["a", "b"]);
-            book.runs[1] = SavedRun { branch: "the first".into(), branches, ..book.runs[1].clone() };
-            assert_eq!(SavedRunList::read(&book.text()), Ok(book));
+            let mut list = list(&["a", "b"]);
+            list.runs[1] = SavedRun { branch: "the first".into(), branches, ..list.runs[1].clone() };
+            assert_eq!(SavedRunList::read(&list.text()), Ok(list));
         }
     }
 
     #[test]
     fn the_latest_run_comes_first_and_equal_runs_are_stored_once() {
-        let mut book = SavedRunList::default();
+        let mut list = SavedRunList::default();
         for (name, at) in [("a", 1), ("b", 2), ("a", 3)] {
-            book.save(saved_run(name, at)).expect("there is room");
+            list.save(saved_run(name, at)).expect("there is room");
         }
-        assert_eq!(book.runs, [saved_run("a", 3), saved_run("b", 2)]);
+        assert_eq!(list.runs, [saved_run("a", 3), saved_run("b", 2)]);
         let merged =
-            book.merge(SavedRunList { runs: vec![saved_run("b", 9), saved_run("c", 2)], ..SavedRunList::default() });
-        assert_eq!((merged, book.runs.len()), (Merged { new: 1, known: 1, left: 0 }, 3));
+            list.merge(SavedRunList { runs: vec![saved_run("b", 9), saved_run("c", 2)], ..SavedRunList::default() });
+        assert_eq!((merged, list.runs.len()), (Merged { new: 1, known: 1, left: 0 }, 3));
     }
 
     #[test]
     fn completed_scenarios_are_exported_and_merged() {
-        let done = |names: &str| SavedRunList { done: Done::read(names), ..book(&["one"]) };
+        let done = |names: &str| SavedRunList { done: Done::read(names), ..list(&["one"]) };
         assert_eq!(SavedRunList::read(&done("terms one-vote").text()), Ok(done("terms one-vote")));
         let file = r#"{"raftPlayground": 1, "runs": [], "done": ["figure-8", "nothing", "a b"]}"#;
         let file = SavedRunList::read(file).expect("a file");
@@ -222,17 +221,17 @@ mod tests {
 
     #[test]
     fn the_number_of_saved_runs_is_limited() {
-        let mut book = SavedRunList::default();
+        let mut list = SavedRunList::default();
         for n in 0..MAX_RUNS as u64 {
-            assert_eq!(book.save(saved_run(&n.to_string(), n)), Ok(()));
+            assert_eq!(list.save(saved_run(&n.to_string(), n)), Ok(()));
         }
-        assert_eq!(book.save(saved_run("one more", 0)), Err(Full));
-        assert_eq!(book.save(saved_run("7", 1_000)), Ok(()), "it was there");
-        assert_eq!(book.restore(0, &saved_run("one more", 0)), Err(Full));
-        assert_eq!((book.restore(0, &saved_run("7", 7)), book.runs.len()), (Ok(()), MAX_RUNS), "it is there");
-        let merged = book.merge(SavedRunList { runs: vec![saved_run("one more", 0)], ..SavedRunList::default() });
+        assert_eq!(list.save(saved_run("one more", 0)), Err(Full));
+        assert_eq!(list.save(saved_run("7", 1_000)), Ok(()), "it was there");
+        assert_eq!(list.restore(0, &saved_run("one more", 0)), Err(Full));
+        assert_eq!((list.restore(0, &saved_run("7", 7)), list.runs.len()), (Ok(()), MAX_RUNS), "it is there");
+        let merged = list.merge(SavedRunList { runs: vec![saved_run("one more", 0)], ..SavedRunList::default() });
         assert_eq!(merged, Merged { new: 0, known: 0, left: 1 });
-        assert!(book.text().len() < MAX_FILE_BYTES);
+        assert!(list.text().len() < MAX_FILE_BYTES);
     }
 
     #[test]
@@ -250,7 +249,7 @@ mod tests {
     fn a_wrong_file_is_refused_completely_with_the_place_of_the_error() {
         let file = |runs: &str| format!("{{\"raftPlayground\": 1, \"runs\": [{runs}]}}");
         let good = r##"{"name": "a", "at": 1, "link": "#demo=figure-8"}"##;
-        assert_eq!(SavedRunList::read(&file(good)).map(|book| book.runs.len()), Ok(1));
+        assert_eq!(SavedRunList::read(&file(good)).map(|list| list.runs.len()), Ok(1));
         check_refused("", "the file is not valid JSON at byte 0");
         check_refused("{\"raftPlayground\": 1, \"runs\": [", "the file is not valid JSON at byte 31");
         check_refused(&"[".repeat(100_000), "the file is not valid JSON at byte 17");

@@ -265,14 +265,14 @@ impl Author {
             draft: stored.draft,
             ..SavedRun::default()
         };
-        let book = SavedRunList::read(&SavedRunList { runs: vec![run, story], ..SavedRunList::default() }.text())
+        let list = SavedRunList::read(&SavedRunList { runs: vec![run, story], ..SavedRunList::default() }.text())
             .expect("the saved work");
 
-        self.check_link(&book.runs[0].link, "a saved run");
-        let branches = book.runs[0].branches.iter().filter_map(SavedBranch::branch).map(|it| (it.scenario, it.end));
+        self.check_link(&list.runs[0].link, "a saved run");
+        let branches = list.runs[0].branches.iter().filter_map(SavedBranch::branch).map(|it| (it.scenario, it.end));
         assert!(branches.eq(self.playback.branches().iter().map(|it| (it.scenario.clone(), it.end))));
 
-        let editor = Editor::reopen(&book.runs[1].story().expect("a story"), String::from).expect("a readable story");
+        let editor = Editor::reopen(&list.runs[1].story().expect("a story"), String::from).expect("a readable story");
         let mut opened = Playback::new(editor.story().clone());
         opened.show_version((*editor.story().scenario).clone(), editor.cursor().now, editor.cursor().event);
         self.check_opened(&opened, "a saved story");

@@ -32,24 +32,24 @@ pub(super) fn set_aside_unreadable() -> bool {
 #[derive(Default)]
 struct Cache {
     text: String,
-    book: SavedRunList,
+    list: SavedRunList,
 }
 
 /// Returns the runs that are saved at this moment; `None` if they cannot be read.
-pub(super) fn book(page: Page) -> Option<SavedRunList> {
+pub(super) fn load_list(page: Page) -> Option<SavedRunList> {
     let text = storage::read(SAVED_KEY).text;
 
     let mut cache = page.state::<RefCell<Cache>>().borrow_mut();
     if cache.text != text {
-        cache.book = if text.is_empty() { SavedRunList::default() } else { SavedRunList::read(&text).ok()? };
+        cache.list = if text.is_empty() { SavedRunList::default() } else { SavedRunList::read(&text).ok()? };
         cache.text = text;
     }
-    Some(cache.book.clone())
+    Some(cache.list.clone())
 }
 
 /// Returns a saved story.
 pub fn load_story(page: Page, id: &str) -> Option<StoredStory> {
-    book(page)?.story(id)?.story()
+    load_list(page)?.story(id)?.story()
 }
 
 /// Saves a story, or says why not. A refused version does not wait for room: the whiteboard has it, and tries again.
@@ -63,13 +63,13 @@ pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Resu
         return Err(text!("It is too long for a link."));
     }
 
-    if book(page).is_none() && set_aside_unreadable() {
+    if load_list(page).is_none() && set_aside_unreadable() {
         page.inform(texts::TITLE, texts::UNREADABLE);
     }
-    let mut book = book(page).ok_or_else(no_room)?;
-    book.save_story(run).map_err(|_| texts::full())?;
+    let mut list = load_list(page).ok_or_else(no_room)?;
+    list.save_story(run).map_err(|_| texts::full())?;
 
-    let text = book.text();
+    let text = list.text();
     if text.len() > MAX_FILE_BYTES {
         return Err(no_room());
     }
@@ -78,6 +78,6 @@ pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Resu
         Refusal::Forbidden => text!("This browser does not let the page store data."),
     })?;
 
-    page.state::<RefCell<Cache>>().replace(Cache { text, book });
+    page.state::<RefCell<Cache>>().replace(Cache { text, list });
     Ok(())
 }

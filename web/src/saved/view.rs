@@ -15,7 +15,7 @@ use super::autosave::fragment;
 use super::store::{SAVED_KEY, set_aside_unreadable};
 use super::stories_view::time_of;
 use super::text as texts;
-use super::{BookError, Full, MAX_FILE_BYTES, SavedBranch, SavedRun, SavedRunList, clean, fitting};
+use super::{Full, MAX_FILE_BYTES, ReadError, SavedBranch, SavedRun, SavedRunList, clean, fitting};
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::fields::{Labelled, on_file};
@@ -55,7 +55,7 @@ impl Status {
 #[derive(Clone, Copy)]
 struct DialogState {
     page: Page,
-    book: RwSignal<SavedRunList>,
+    list: RwSignal<SavedRunList>,
     /// The completed scenarios, which the exported file contains.
     done: RwSignal<Done>,
     status: RwSignal<Status>,
@@ -77,9 +77,9 @@ impl DialogState {
         }
 
         let value = storage::change(SAVED_KEY, move |stored| {
-            let mut book = parse_or_empty(stored);
-            change(&mut book);
-            book.text()
+            let mut list = parse_or_empty(stored);
+            change(&mut list);
+            list.text()
         });
         if let Some(why) = storage_warning(&value) {
             status.text = why.into();
@@ -88,7 +88,7 @@ impl DialogState {
         // The dialog can be closed while a file is read.
         self.renaming.try_set(None);
         self.status.try_set(status);
-        self.book.try_set(parse_or_empty(&value.text));
+        self.list.try_set(parse_or_empty(&value.text));
         self.done.set_if_new(progress::done());
     }
 
@@ -96,9 +96,9 @@ impl DialogState {
     fn reload(self) {
         self.done.set_if_new(progress::done());
 
-        let book = parse_or_empty(&storage::read(SAVED_KEY).text);
-        if self.renaming.get_untracked().is_none() && self.book.with_untracked(|shown| *shown != book) {
-            self.book.set(book);
+        let list = parse_or_empty(&storage::read(SAVED_KEY).text);
+        if self.renaming.get_untracked().is_none() && self.list.with_untracked(|shown| *shown != list) {
+            self.list.set(list);
             self.status.update(|status| {
                 let deleted = status.undo.as_ref().map(|(_, run)| common::deleted(&run.name));
                 status.text = Text::sentences([texts::FOLLOWS.into(), deleted.unwrap_or_default()]);
@@ -126,7 +126,7 @@ impl DialogState {
 
         storage::ask_to_persist();
         let run = SavedRun { name, at: Date::now() as u64, link, branch, branches, ..SavedRun::default() };
-        self.change(move |book| match book.save(run.clone()) {
+        self.change(move |list| match list.save(run.clone()) {
             Ok(()) => Status::of(texts::saved(dropped_branches)),
             Err(Full) => Status::of(texts::full()),
         });
@@ -136,15 +136,15 @@ impl DialogState {
         let mut copy = SavedRun { at: Date::now() as u64, ..run.clone() };
         copy.rename(&t(texts::copy_of(&run.name)));
 
-        self.change(move |book| match book.add(copy.clone()) {
+        self.change(move |list| match list.add(copy.clone()) {
             Ok(()) => Status::of(texts::saved(0)),
             Err(Full) => Status::of(texts::full()),
         });
     }
 
     fn rename(self, run: SavedRun, name: String) {
-        self.change(move |book| {
-            let Some(stored) = book.runs.iter_mut().find(|stored| **stored == run) else {
+        self.change(move |list| {
+            let Some(stored) = list.runs.iter_mut().find(|stored| **stored == run) else {
                 return Status::of(texts::GONE);
             };
             if !name.is_empty() {
@@ -155,14 +155,14 @@ impl DialogState {
     }
 
     fn delete(self, run: SavedRun) {
-        self.change(move |book| match book.runs.iter().position(|stored| *stored == run) {
-            Some(index) => Status { text: common::deleted(&run.name), undo: Some((index, book.runs.remove(index))) },
+        self.change(move |list| match list.runs.iter().position(|stored| *stored == run) {
+            Some(index) => Status { text: common::deleted(&run.name), undo: Some((index, list.runs.remove(index))) },
             None => Status::of(texts::GONE),
         });
     }
 
     fn restore(self, index: usize, run: SavedRun) {
-        self.change(move |book| match book.restore(index, &run) {
+        self.change(move |list| match list.restore(index, &run) {
             Ok(()) => Status::default(),
             Err(Full) => Status::of(texts::full()),
         });
@@ -170,7 +170,7 @@ impl DialogState {
 
     fn import(self, file: leptos::web_sys::File) {
         if file.size() > MAX_FILE_BYTES as f64 {
-            return self.show_error(texts::refused(BookError::TooLarge.text()));
+            return self.show_error(texts::refused(ReadError::TooLarge.text()));
         }
 
         leptos::task::spawn_local(async move {
@@ -180,7 +180,7 @@ impl DialogState {
                 Ok(mut imported) => {
                     storage::ask_to_persist();
                     let has_new_progress = progress::import(&std::mem::take(&mut imported.done));
-                    self.change(move |book| Status::of(texts::merged(book.merge(imported.clone()), has_new_progress)));
+                    self.change(move |list| Status::of(texts::merged(list.merge(imported.clone()), has_new_progress)));
                 }
                 Err(error) => self.show_error(texts::refused(error.text())),
             }
@@ -208,7 +208,7 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
     let first_message = storage_warning(&value).or(has_unreadable.then_some(texts::UNREADABLE)).unwrap_or_default();
     let state = DialogState {
         page,
-        book: RwSignal::new(parse_or_empty(&value.text)),
+        list: RwSignal::new(parse_or_empty(&value.text)),
         done: RwSignal::new(progress::done()),
         status: RwSignal::new(Status::of(first_message)),
         renaming: RwSignal::new(None),
@@ -230,7 +230,7 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
             </div>
         </When>
         <SavedWorkStatus state />
-        <SavedRunList state />
+        <SavedRunItems state />
         <SavedRunFiles state />
     }
 }
@@ -294,11 +294,11 @@ fn SavedWorkStatus(state: DialogState) -> impl IntoView {
 
 /// The list of the saved runs.
 #[component]
-fn SavedRunList(state: DialogState) -> impl IntoView {
+fn SavedRunItems(state: DialogState) -> impl IntoView {
     let items = move || {
         let renaming = state.renaming.get();
-        let book = state.book.get();
-        if book.runs.is_empty() {
+        let list = state.list.get();
+        if list.runs.is_empty() {
             return view! { <p>{t(texts::NONE)}</p> }.into_any();
         }
 
@@ -311,7 +311,7 @@ fn SavedRunList(state: DialogState) -> impl IntoView {
             .into_any(),
             false => view! { <SavedRunItem state index run /> }.into_any(),
         };
-        view! { <ul class="kept">{book.runs.into_iter().enumerate().map(item).collect_view()}</ul> }.into_any()
+        view! { <ul class="kept">{list.runs.into_iter().enumerate().map(item).collect_view()}</ul> }.into_any()
     };
 
     view! {
@@ -415,9 +415,9 @@ fn RenameRunForm(state: DialogState, run: SavedRun) -> impl IntoView {
 #[component]
 fn SavedRunFiles(state: DialogState) -> impl IntoView {
     let export = move || {
-        let book = SavedRunList { done: state.done.get(), ..state.book.get() };
-        (book != SavedRunList::default()).then(|| {
-            let url = format!("data:application/json,{}", js_sys::encode_uri_component(&book.text()));
+        let list = SavedRunList { done: state.done.get(), ..state.list.get() };
+        (list != SavedRunList::default()).then(|| {
+            let url = format!("data:application/json,{}", js_sys::encode_uri_component(&list.text()));
             view! {
                 <a class="button" href=url download="raft-playground-runs.json">
                     {t(texts::EXPORT)}
@@ -427,7 +427,7 @@ fn SavedRunFiles(state: DialogState) -> impl IntoView {
     };
 
     view! {
-        <When holds=move || state.book.with(|book| !book.runs.is_empty())>
+        <When holds=move || state.list.with(|list| !list.runs.is_empty())>
             <p>{t(texts::MAY_BE_CLEARED)}</p>
         </When>
         <div class="with kept-files">
