@@ -303,7 +303,7 @@ pub fn replay(page: Page) {
     if state(page).is_busy.get() {
         return scheduler::later(POLL_MILLIS, move || replay(page));
     }
-    // The run has nothing to compare yet, and asks by itself.
+    // A run that waits for its first answers has nothing to compare, and `request_answers` fetches them anyway.
     if start_time(page).is_some() {
         return;
     }

@@ -90,7 +90,7 @@ fn handle_event(page: Page, event: &Event) {
 
 /// Continues a wall, or else emphasizes what is under the pointer.
 fn move_pointer(page: Page, target: &Element, event: &PointerEvent) {
-    // A hand that chases a message still moves during its click, and means no wall.
+    // The pointer often moves a little during a click on a flying message. That must not draw a wall.
     if stays_on_pressed_message(page, target, event) {
         return;
     }

@@ -72,12 +72,12 @@ fn name_of_key(event: &KeyboardEvent) -> String {
     [modifiers, &event.key().to_ascii_lowercase()].concat()
 }
 
-/// Closes an open card after a click outside it.
+/// Closes an open popover after a click outside it.
 pub fn close_outside(page: Page, target: Option<Element>) {
     offer_view::follow(page);
     let Some(element) = target else { return };
-    let is_on_card_or_button = browser::closest(&element, ".pops, .fault[aria-haspopup]").is_some();
-    if !is_on_card_or_button {
+    let is_on_popover_or_button = browser::closest(&element, ".pops, .fault[aria-haspopup]").is_some();
+    if !is_on_popover_or_button {
         page.popover.set_if_new(None);
     }
 }

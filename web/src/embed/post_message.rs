@@ -40,7 +40,7 @@ struct Conversation {
     /// The name of the channel in the last command that had one. Until then, the URL names it.
     channel: RefCell<Option<String>>,
     sent_state: Cell<Option<StateKey>>,
-    /// The number of records of the run at the last update. Later ones are news.
+    /// The number of records of the run at the last update.
     sent_records: Cell<usize>,
     sent_height: Cell<i32>,
     next_update_micros: Cell<u64>,
@@ -146,7 +146,7 @@ fn play(page: Page) {
         if page.dispatch(Task::Command(Command::Play)) {
             return;
         }
-        // A story stays as it was drawn. Another run is here because the reader has stopped its messages.
+        // A drawn story keeps its steps. Any other run was switched to By hand, and returns to Auto.
         if page.labelled().is_drawn() { page.show_tools() } else { page.go_auto() }
     }
 

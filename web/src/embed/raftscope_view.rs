@@ -48,7 +48,7 @@ pub fn command(page: Page, command: Command) -> bool {
     }
 }
 
-/// Expires the next `count` election timers now. Returns false if there are none, as under a leader.
+/// Expires the next `count` election timers now. Returns false if there is a leader, or no timer runs.
 fn start_elections(page: Page, count: usize) -> bool {
     let candidates = page.world(|world| raftscope::next_candidates(world, count));
     for id in &candidates {

@@ -49,6 +49,7 @@ pub fn save(deck: &Deck, title: &str, name: &str, extension: &'static str, savin
                 copy_and_save::download(&file, &field("url"));
                 Saving::Saved(file.clone())
             }
+            // The only other type is "failed".
             _ => Saving::Failed(field("what")),
         };
 

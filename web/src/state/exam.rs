@@ -7,6 +7,7 @@ use crate::dom::signal::SetIfNew as _;
 use crate::dom::versions::Versions;
 
 const MAX_RANDOM_SEED: u32 = 999_999;
+const DEFAULT_QUESTION_COUNT: u32 = 10;
 
 /// The chosen exam: `page.state::<ChosenExam>()`.
 pub struct ChosenExam {
@@ -30,8 +31,7 @@ impl Default for ChosenExam {
             }
             _ => {
                 let seed = 1 + getrandom::u32().unwrap_or_default() % MAX_RANDOM_SEED;
-                let question_count = 10;
-                ExamPlan::new(QuestionKind::Mixed, Level::Medium, question_count, seed)
+                ExamPlan::new(QuestionKind::Mixed, Level::Medium, DEFAULT_QUESTION_COUNT, seed)
             }
         };
         ChosenExam { exam: RwSignal::new(exam), stored }

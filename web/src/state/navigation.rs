@@ -218,7 +218,7 @@ impl Page {
         let layout = self.layout.get_untracked();
         let has_own_texts = matches!(layout, Layout::Lesson | Layout::Level | Layout::Answer) || self.has_lesson();
         let has_caption = !has_own_texts && self.embed_options.has_caption;
-        // The command `play` of an embed plays on.
+        // In an embed, the command `play` must continue past the end of the script.
         let pauses_at_end = layout == Layout::Tools && !self.is_embed;
 
         self.update(|model| {

@@ -138,6 +138,7 @@ impl Suite {
         Some(match verdict {
             Verdict::Failed(failure) => tested(Some(false), failure.explanation, failure.recording),
             Verdict::Skipped { reason } => tested(None, reason, None),
+            // `Verdict::Passed`, but the enum is non-exhaustive.
             _ => tested(Some(true), String::new(), None),
         })
     }

@@ -67,6 +67,7 @@ fn report_error(page: Page, message: Option<String>) {
 }
 
 /// Polls `raftlab play` for the version of the program's files, and replays the run after each change.
+/// `known_version` is empty for the first request.
 pub(super) fn watch_files(page: Page, known_version: String) {
     spawn_local(async move {
         let Some(version) = fetch(page, "GET", &format!("changed?{known_version}"), None).await else {

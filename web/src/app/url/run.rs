@@ -41,7 +41,7 @@ const FIX_BRANCH_LENGTH: Time = Time::seconds(5);
 pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let AdaptedRun { scenario, variant } = apply_seed_and_size(page, &run.scenario, &route.view)?;
     if variant.is_some() {
-        // Both belong to the original run.
+        // The link's answer and stop refer to the original story, and not to its variant.
         route.answer = None;
         route.stop = None;
     }
@@ -211,9 +211,9 @@ enum Opening {
     FirstRun,
     /// A trial, at `trials::OPENING_TIME`.
     Trial,
-    /// A template of the whiteboard, at its start.
+    /// A template of the whiteboard, at its first stop.
     Template,
-    /// Any other run, at its start.
+    /// Any other run: at its start, unless [`go_to_event`] skips to its first stop.
     Start,
 }
 

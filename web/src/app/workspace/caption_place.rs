@@ -53,7 +53,7 @@ pub fn CaptionPlace(is_violation_new: RwSignal<bool>) -> impl IntoView {
     let content = move || match shown.get() {
         Content::HowToDraw => view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any(),
         Content::Halt => view! { <HaltCard /> }.into_any(),
-        // The caption still stresses the things that it names.
+        // The hidden caption still emphasizes the things that it names in the picture.
         Content::Field => view! {
             <div hidden>
                 <CaptionLine />

@@ -34,8 +34,8 @@ pub fn follow(page: Page) -> RwSignal<bool> {
 fn offer_card(page: Page) {
     let is_tab_in_use = browser::find("#pane:focus-within").is_some();
     page.arrange(|workspace| {
-        let has_room = workspace.shows_tab(workspace.tab) && !workspace.tab.is_tool();
-        if has_room && !is_tab_in_use {
+        let shows_inspect_or_events = workspace.shows_tab(workspace.tab) && !workspace.tab.is_tool();
+        if shows_inspect_or_events && !is_tab_in_use {
             workspace.card = Some(Card::Violation);
         }
     });

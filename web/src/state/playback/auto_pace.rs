@@ -132,6 +132,7 @@ fn pace_of_news(world: &World, flight_pace: f64) -> Option<f64> {
 /// Returns a pace that is constant from one step of the scenario to the next: a load leaves no quiet time to skip.
 fn pace_under_load(run: &Run, flight_pace: f64) -> f64 {
     let step_interval = run.between_steps().map_or(Time::ZERO, |(from, to)| to.since(from));
+    // After the last step, a message of mean latency is on the screen for half its usual time.
     let min_pace = if run.is_over() { 2.0 * flight_pace } else { IDLE_PACE };
     (step_interval.0 as f64 / LOADED_WAIT_MICROS).max(min_pace)
 }

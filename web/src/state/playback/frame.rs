@@ -1,8 +1,13 @@
 //! One animation frame of a playing run: converts its real time to simulated time, and processes the events in it.
 //!
-//! The speed comes from a *glide* to one event, from a *steady* pace, or else from the automatic pace. The events run
-//! in batches, between which the frame checks its CPU time. The *shortfall* is the simulated time that a frame under a
-//! heavy load did not reach.
+//! The speed comes from the first of these that applies:
+//!
+//! 1. a *glide*, which plays up to one event and pauses there;
+//! 2. a *steady* pace, which is the chosen speed, or real time under a heavy load;
+//! 3. the automatic pace, which follows what happens.
+//!
+//! The events run in batches, between which the frame checks its CPU time. The *shortfall* is the simulated time that a
+//! frame under a heavy load did not reach.
 
 use raft_core::Time;
 

@@ -388,7 +388,7 @@ impl Reader {
     }
 }
 
-/// Returns true if a message is still held at a position, which is not about it.
+/// Returns true if a message is still held at a position, and is not among the causes of its stop.
 fn is_left_over(id: u64, position: &Walk) -> bool {
     let is_held = position.world().network().held.binary_search_by_key(&id, |flight| flight.id).is_ok();
     is_held && !position.cause().is_some_and(|cause| cause.has(id))

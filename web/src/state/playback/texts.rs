@@ -100,7 +100,7 @@ impl Playback {
         if let Some(followed) = &followed {
             actions.push(Action::point_messages(followed));
         }
-        // With nothing in flight, this would add `point messages none`, and seem to contradict the line above.
+        // With nothing in flight, this would add `point messages none`, although the stop points at a message.
         if followed.is_none() || !self.world().flights().is_empty() {
             actions.extend(point_at_flights(self.world()));
         }
