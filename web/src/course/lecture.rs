@@ -13,7 +13,7 @@ use crate::state::lesson_text as texts;
 pub fn add_chapter(deck: &mut Deck, number: usize, page_url: &str) {
     let course = Course::first();
     let Some(chapter) = course.chapter(number) else { return };
-    // A test reads each lesson.
+    // A test makes sure that each shipped script can be read.
     let Ok(script) = chapter.script(&|name| lesson_files::text(name).map(String::from)) else { return };
 
     let label = texts::title(&course, number);

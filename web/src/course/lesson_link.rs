@@ -40,7 +40,7 @@ pub fn former_scenario(route: &Route, is_embed: bool) -> Option<&'static str> {
     (is_embed_without_stop || number(old).is_none()).then_some(old)
 }
 
-/// Returns the URL fragment of a stop. It counts stops from 1, and leaves out the first.
+/// Returns the URL fragment of a stop: index 2 becomes `stop=3`, and index 0 has no `stop`.
 pub fn address(name: &str, stop_index: usize) -> String {
     let stop = (stop_index > 0).then(|| (stop_index + 1).to_string());
     Route { stop, ..Place::Lesson(name.into()).into() }.to_string()

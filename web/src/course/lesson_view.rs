@@ -255,7 +255,7 @@ fn ContinueButton() -> impl IntoView {
         (!page.is_between_stops.get()).then_some(button)
     };
 
-    // In a detour, a switch brings another fault and no rule.
+    // A switch opens another run. Outside a detour, that run has a new rule, and inside one only another fault.
     let adds_rule =
         move || matches!(button(), Some(Button::Switch(_))) && page.lesson.with_some(|lesson| lesson.detour.is_none());
     let words = move || match button() {

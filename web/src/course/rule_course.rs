@@ -26,7 +26,7 @@ pub struct Work {
     pub shows_other: bool,
 }
 
-/// Returns the runs of a question in alphabetical order, so that their place tells nothing.
+/// Returns the runs of a question in alphabetical order, so that the order does not reveal the answer.
 pub fn choices(nearly: &Nearly) -> Vec<String> {
     let mut runs = nearly.runs.clone();
     compact::sort(&mut runs);

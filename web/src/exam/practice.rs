@@ -83,7 +83,7 @@ impl Round {
         }
         round.review(position);
 
-        // The steps above ignore or correct what does not fit, so a damaged text differs from that of the result.
+        // The steps above ignore or correct what does not fit, so only an intact text is written back unchanged.
         (round.write() == text).then_some(round)
     }
 

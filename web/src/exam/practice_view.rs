@@ -43,7 +43,7 @@ impl Practice {
         browser::store(STORAGE_KEY, &self.round.with_untracked(Round::write));
     }
 
-    /// Does the same for a button that leaves the screen with the change.
+    /// Changes the round for a button that disappears with the change, and moves its focus to the heading.
     fn change_and_refocus(&self, change: impl FnOnce(&mut Round)) {
         self.change(change);
         browser::focus(HEADING);

@@ -114,7 +114,7 @@ fn OwnQuestionRow(position: usize) -> impl IntoView {
     let error = RwSignal::new(Text::default());
     let asked = move || chosen.get().own.get(position).map(|own| own.question().clone());
     let selected = Signal::derive(move || {
-        // A refused choice sets the list back.
+        // After a refused choice, this selects the previous option again.
         error.track();
         let Some(asked) = asked() else { return 0 };
         OwnQuestion::KINDS.iter().position(|kind| *kind == asked.kind).unwrap_or_default()

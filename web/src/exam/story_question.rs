@@ -18,7 +18,7 @@ pub const COUNT: usize = 5;
 /// The number of stops whose captions set the scene.
 const SCENE_STOPS: usize = 3;
 
-/// The number of moves that one call of [`Walk::advance`] simulates.
+/// The maximum number of moves that one call of [`Walk::advance`] simulates.
 const MOVES_PER_CALL: usize = 1_000;
 
 /// The chapters with their stories. A stored round has only its seed, so a change here changes its questions.

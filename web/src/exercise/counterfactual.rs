@@ -158,7 +158,8 @@ fn start_branch(page: Page, claim: &Counterfactual, event: u64, way: Vec<Step>) 
     schedule_step(page, way, 0, is_never);
 }
 
-/// Executes the steps from `index` on, each after a delay, until the reader changes the run.
+/// Executes the steps from `index` on, each after a delay, until the reader changes the run. `is_never` is true
+/// for the steps of a [`Counterfactual::Never`].
 fn schedule_step(page: Page, way: Vec<Step>, index: usize, is_never: bool) {
     let version = page.read(|playback| playback.version());
     scheduler::later(STEP_DELAY, move || {

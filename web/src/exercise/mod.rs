@@ -97,7 +97,7 @@ impl Attempt {
     }
 
     /// Grades the run after another action. Returns false if the run belongs to another exercise.
-    pub fn look(&mut self, run: &Scenario) -> bool {
+    pub fn regrade(&mut self, run: &Scenario) -> bool {
         if run.title != self.exercise.scenario().title {
             return false;
         }
@@ -204,7 +204,7 @@ mod tests {
         let others = playback.world().servers().iter().map(|server| server.id).filter(|id| *id != led);
         let others: Vec<Who> = others.map(Who::Server).collect();
         playback.act(Action::Partition(vec![vec![Who::Server(led)], others])).expect("an action");
-        assert!(attempt.look(playback.scenario()));
+        assert!(attempt.regrade(playback.scenario()));
         assert_eq!(attempt.at(playback.now()), None, "not yet");
         let end = Time::seconds(4);
         let Some(Standing::Reached(at)) = attempt.at(end) else { panic!("{attempt:?}") };
@@ -219,7 +219,7 @@ mod tests {
         assert!(playback.seek(Time::seconds(1)));
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
-        assert!(attempt.look(playback.scenario()));
+        assert!(attempt.regrade(playback.scenario()));
         let said = attempt.at(playback.now()).expect("a word").says();
         assert_eq!(said, "“crash S1” is not allowed. This exercise allows only: 0 crashes.");
     }
@@ -229,7 +229,7 @@ mod tests {
         let mut playback = Playback::plain(shipped("two-leaders"));
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
-        assert!(attempt.look(playback.scenario()));
+        assert!(attempt.regrade(playback.scenario()));
         assert_eq!(attempt.at(playback.now()), Some(Standing::Beyond(texts::OTHER.into())));
     }
 
@@ -256,6 +256,6 @@ mod tests {
     #[test]
     fn another_run_does_not_belong_to_this_exercise() {
         let mut attempt = Attempt::of(&shipped("two-leaders")).expect("an exercise");
-        assert!(!attempt.look(&shipped("even-votes")));
+        assert!(!attempt.regrade(&shipped("even-votes")));
     }
 }

@@ -87,7 +87,7 @@ fn update_attempt(page: Page) -> Option<Status> {
         let mut attempt = attempt.borrow_mut();
         let is_same_exercise = match attempt.as_mut() {
             Some(attempt) if attempt.is_of(run) => true,
-            Some(attempt) => attempt.look(run),
+            Some(attempt) => attempt.regrade(run),
             None => false,
         };
         if !is_same_exercise {

@@ -15,7 +15,7 @@ use crate::state::app_state::use_page;
 use crate::state::link_base;
 use crate::text::language::t;
 
-/// Both tables; nothing if the class has an exercise.
+/// Both tables; nothing unless the class has an exam.
 #[component]
 pub fn ExamResults() -> impl IntoView {
     with_class(use_page(), |class| {

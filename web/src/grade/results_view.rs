@@ -17,7 +17,7 @@ use crate::text::language::t;
 /// The most events of a run with a report.
 const MAX_EVENTS: usize = 300_000;
 
-/// The table of the students, and the comparison of their texts; nothing if the class has an exam.
+/// The table of the students, and the comparison of their texts; nothing unless the class has an exercise.
 #[component]
 pub fn ExerciseResults() -> impl IntoView {
     let (heads, count) = with_class(use_page(), |class| {

@@ -396,7 +396,7 @@ fn ask_for_exam(page: Page, chosen: &ExamPlan, sheets: Roster) {
     error.set(if is_stored { texts::OTHER_EXAM } else { texts::NO_EXAM }.into());
 }
 
-/// Judges some submissions after every frame. Returns true at the end.
+/// Judges as many submissions as fit into one slice of time. Returns true at the end.
 fn judge_slice(class: RwSignal<Option<Class>>) -> bool {
     let mut is_over = true;
     class.update(|class| {

@@ -85,7 +85,10 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
                 };
                 view! { <Anew view=picture /> }.into_any()
             }
-            _ => view! { <EmbedFields is_component=form == Form::Component has_logs is_story /> }.into_any(),
+            Form::Frame | Form::Component => {
+                let is_component = form == Form::Component;
+                view! { <EmbedFields is_component has_logs is_story /> }.into_any()
+            }
         })
     };
 

@@ -35,7 +35,8 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
         choices.insert(0, texts::STOPS.into());
     }
 
-    // At the start of a run, a picture has nothing to show. The list then lacks the present moment with its digest.
+    // Only the present moment has a digest, and the list lacks that moment at the start of a run. A picture of the
+    // start shows nothing, so the last moment is the default then.
     let is_at_start = moments[0].digest.is_none();
     let chosen = RwSignal::new(if is_at_start && !has_stops { moments.len() - 1 } else { 0 });
     let moment_index = move || chosen.get().checked_sub(usize::from(has_stops));

@@ -28,7 +28,7 @@ impl Preview {
         self.excerpt.world()
     }
 
-    /// Draws it.
+    /// Draws the position, without the verdicts that would answer an open question.
     pub fn picture(&self, width: f64, translate: fn(Text) -> String) -> Picture {
         let position = self.excerpt.end();
         let stop = position.stop_picture(self.arrangement, translate);
