@@ -9,12 +9,15 @@ use super::text as texts;
 use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, Selection};
 
+/// An index beyond every log, which stands for the latest entries.
+const LOG_END: u64 = u64::MAX;
+
 /// Handles a key: the arrow keys go from entry to entry, Home and End to the first and the last, and Enter opens the
 /// entry's card.
 pub fn walk(page: Page, event: &KeyboardEvent) {
     let entry = match event.key().as_str() {
         "Home" => go_to(page, 1),
-        "End" => go_to(page, u64::MAX),
+        "End" => go_to(page, LOG_END),
         "ArrowLeft" => entry_at(page, -1, 0),
         "ArrowRight" => entry_at(page, 1, 0),
         "ArrowUp" => entry_at(page, 0, -1),
@@ -50,7 +53,7 @@ fn distinct_entries(world: &World, index: u64) -> Vec<Position> {
 /// Returns the entry beside the emphasized one; without one, the last entry of a log. Left and right move along a
 /// log, and up and down to another entry at this index.
 pub fn entry_at(page: Page, right: i64, down: i64) -> Option<Fact> {
-    let Some(current) = page.focus.get_untracked().entry() else { return go_to(page, u64::MAX) };
+    let Some(current) = page.focus.get_untracked().entry() else { return go_to(page, LOG_END) };
     let index = current.index.0.saturating_add_signed(right);
 
     let neighbour = page.world(|world| {
@@ -99,6 +102,6 @@ pub(super) fn show_logs_from(page: Page, first: u64) {
     let shows_latest = first >= last_page_start;
 
     // `None` would return to the entries that the caption names.
-    page.logs_from.set(Some(if shows_latest { u64::MAX } else { first }));
+    page.logs_from.set(Some(if shows_latest { LOG_END } else { first }));
     page.refresh();
 }

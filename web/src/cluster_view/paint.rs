@@ -78,7 +78,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     }
 }
 
-/// Sets the size of the view, and the scale of the screen. Returns the seating, if that has needed it.
+/// Sets the size of the view, and the scale of the screen. Returns the seating if shrinking has computed it.
 fn fit_to_screen(
     view: &mut View<'_>,
     screen: &mut Screen,
@@ -131,7 +131,7 @@ fn shrinks_to_fit(page: Page, playback: &Playback) -> bool {
     has_fixed_area || playback.reader().is_some() || untrack(|| page.card()).is_some()
 }
 
-/// Returns the things that the last sentence with any mentions names. The viewer does not use them.
+/// Returns the mentions of the last registered sentence that has any. The viewer does not use them.
 fn leading_mentions(page: Page, playback: &Playback) -> Vec<Mention> {
     let leading = page.sentences.with_untracked(|all| all.iter().rfind(|(_, named)| !named.is_empty()).cloned());
     let Some((_, mut mentions)) = leading else { return Vec::new() };
@@ -158,7 +158,7 @@ fn add_choices(view: &mut View<'_>, page: Page, playback: &Playback) {
         view.mentions = &[];
     }
 
-    // A pause on the way to a stop freezes the frame, because a still would put the messages elsewhere.
+    // A pause on the way to a stop freezes the frame, because a still picture puts the messages elsewhere.
     view.is_moving = playback.reader().map_or(playback.is_playing(), |reader| !reader.has_arrived());
     view.is_slow_motion = playback.is_slow_motion();
 }
@@ -204,7 +204,7 @@ fn choose_details(view: &mut View<'_>, page: Page, playback: &Playback, moment: 
     let is_plain_whiteboard = playback.is_by_hand() && !moment.has_lost_entry();
     view.has_facts = !could_reveal_answer && observer.is_none() && !playback.is_won_level() && !is_plain_whiteboard;
 
-    // An embed with rows is as calm as a lesson, unless it asks for the logs by name.
+    // Like a lesson, an embed with rows leaves out the progress, unless its options ask for the logs.
     let is_calm = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
     let has_tools = page.layout.get_untracked() == Layout::Tools && !is_calm;
     let wants_progress = has_tools || playback.is_by_hand();

@@ -56,6 +56,7 @@ pub fn Choices() -> impl IntoView {
     };
 
     let details = move || {
+        // Subscribe to the kind, but not to its details.
         kind.get();
         match chosen.get_untracked()? {
             Pairing::Contrast(contrast) => Some(view! { <ContrastChoices contrast /> }.into_any()),

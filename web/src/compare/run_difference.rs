@@ -83,7 +83,7 @@ pub fn of_servers(comparison: &Comparison) -> Option<Vec<Difference>> {
     Some(found)
 }
 
-/// Returns a value without its fillers: the writes in drawn entries, of which the author has given only the term.
+/// Returns a value without its fillers. A filler is the write `_=_` in an entry whose author has given only its term.
 fn without_fillers(aspect: Aspect, value: &str) -> String {
     let filler = Operation::filler().to_string();
     let shown = match aspect {

@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
-use super::player::Player;
 use super::figures_view::FigureTable;
+use super::player::Player;
 use super::protocols::SeedRuns;
 use super::text as texts;
 use crate::dom::flow::Anew;

@@ -132,7 +132,8 @@ impl Figure {
         }
 
         // Only the best run gets a whole clause: "Streaming commits 2 writes/s, stop-and-wait 0, and pipelined 0."
-        let short_clause = |score: &Score<'_>| text!("{run} {value}", run = score.run, value = self.format(score.value));
+        let short_clause =
+            |score: &Score<'_>| text!("{run} {value}", run = score.run, value = self.format(score.value));
         let mut clauses = self.clause(best.run, best.value);
         for score in middle {
             clauses = text!("{list}, {s}", list = clauses, s = short_clause(score));

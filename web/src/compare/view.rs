@@ -10,9 +10,9 @@ use raft_sim_scenario::Protocol;
 
 use super::choices_view::Choices;
 use super::comparison::{Comparison, Pairing};
-use super::player::Player;
 use super::figures_view::{FirstDifference, MoreFigures};
 use super::link_view::ComparisonLink;
+use super::player::Player;
 use super::runs_view::{Charts, Pictures};
 use super::{text as texts, verdict};
 use crate::components::modal::Modal;

@@ -45,7 +45,7 @@ pub fn is_reported(difference: &Difference) -> bool {
 /// The search for the first difference between the servers that lasts, or is still there at the end.
 #[derive(Clone, PartialEq, Default)]
 pub struct ServerSearch {
-    /// The time at which the search took up the differences in `found`, or up to which there are none.
+    /// The time of the sample from which `found` was taken. While `found` is empty, that is the latest sample.
     pub same_until: Time,
     /// The differences that each sample since then has had.
     pub found: Vec<Difference>,

@@ -122,9 +122,8 @@ struct InboxPile {
 pub fn BoardRows(actions: PileActions, buttons: fn(ServerId) -> AnyView) -> impl IntoView {
     let page = use_page();
     let piles = Memo::new(move |_| page.watch(|playback| WaitingPile::all(playback.world())));
-    let sent = Memo::new(move |previous| {
-        SentCount::updated(previous, page.watch(|playback| playback.world().flights_sent()))
-    });
+    let sent =
+        Memo::new(move |previous| SentCount::updated(previous, page.watch(|playback| playback.world().flights_sent())));
     // A memo is lazy, but its first count must be that of this moment.
     sent.get_untracked();
 

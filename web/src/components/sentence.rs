@@ -24,7 +24,7 @@ use crate::text::common;
 use crate::text::glossary::TermMark;
 use crate::text::language::{Say, t};
 
-/// A sentence whose words look like their things, and which leaves the picture as it is.
+/// A sentence with styled mentions that does not lead the picture.
 #[component]
 pub fn Sentence<T: Say>(text: impl Fn() -> T + Send + Sync + 'static) -> impl IntoView {
     let said = Memo::new(move |_| t(text()));
@@ -105,7 +105,7 @@ struct Piece {
     term: Option<usize>,
 }
 
-/// A translated sentence whose words look like their things.
+/// A translated sentence with styled mentions.
 #[component]
 pub fn Words(said: Memo<String>, #[prop(optional)] terms: Option<Memo<Vec<TermMark>>>) -> impl IntoView {
     let page = use_page();
@@ -199,14 +199,15 @@ fn mark_term(pieces: &mut Vec<Piece>, mark: &TermMark) {
     pieces.insert(index + 2, Piece { words: after, ..Piece::default() });
 }
 
-/// Returns the classes with which a word looks like its thing.
+/// Returns the classes that style a mention.
 pub fn chip_class(look: Look) -> Option<String> {
     appearance(look, ShownParts::default()).map(|(class, _)| class)
 }
 
 /// Returns the classes of a word, and the fact that pointing at it emphasizes.
 fn appearance(look: Look, parts: ShownParts) -> Option<(String, Option<Fact>)> {
-    let classes = |kind: &str, state: &str, term: Term| format!("word word-{kind} is-{state} hue{}", hue_of_eight(term));
+    let classes =
+        |kind: &str, state: &str, term: Term| format!("word word-{kind} is-{state} hue{}", hue_of_eight(term));
 
     Some(match look {
         Look::Server(id, term, role, condition) => {

@@ -13,7 +13,8 @@ use crate::text::language::t;
 #[component]
 pub fn SlowWritesLink() -> impl IntoView {
     let page = use_page();
-    let has_answer = move || page.embed_options.allows(Command::Why) && !page.watch(|playback| playback.world().has_programs());
+    let has_answer =
+        move || page.embed_options.allows(Command::Why) && !page.watch(|playback| playback.world().has_programs());
 
     view! {
         <When holds=has_answer>

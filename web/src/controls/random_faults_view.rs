@@ -70,6 +70,7 @@ fn start(page: Page) {
     let state = page.state::<State>();
     state.faults.borrow_mut().start_again();
     state.run_id.set(open_run_id(page));
+    // The first fault is due at once.
     state.played_micros.set(GAP_MICROS);
     state.has_begun.set(false);
 

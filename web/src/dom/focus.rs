@@ -89,7 +89,7 @@ impl Keeper {
     /// Records the element that has the focus now, and starts to watch it.
     fn remember(&self, element: Option<Element>) {
         let path: Vec<_> = successors(element.clone(), |part| part.parent_element()).collect();
-        // Without their subtrees, so that drawing the picture causes no calls.
+        // Their subtrees are not observed, so that drawing the picture does not wake the observer.
         self.observe(&path, &MutationObserverInit::new());
 
         self.is_on_substitute.set(false);

@@ -60,7 +60,7 @@ pub fn later(milliseconds: u64, callback: impl FnOnce() + 'static) {
     leptos::prelude::set_timeout(callback, Duration::from_millis(milliseconds));
 }
 
-/// Calls a function after the page has been drawn with the current changes.
+/// Calls a function in the next animation frame, by which time the views have applied the current changes.
 pub fn soon(callback: impl FnOnce() + 'static) {
     leptos::prelude::request_animation_frame(callback);
 }

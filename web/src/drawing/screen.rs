@@ -133,7 +133,8 @@ impl Screen {
         self.shrink_steps = 0;
     }
 
-    /// Shows a moment. `fitted` is the result of [`Screen::shrink_to_fit`], if the caller has used it.
+    /// Shows a moment. `fitted` is the result of [`Screen::shrink_to_fit`], if the caller has used it. Since then,
+    /// only the view's `motion` may have changed, on which a seating does not depend.
     pub fn show(&mut self, moment: &Moment<'_>, view: &View<'_>, fitted: Option<Seating>, mut pass: Pass) {
         let was_sliding = self.slide.is_some();
 

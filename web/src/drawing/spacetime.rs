@@ -117,6 +117,7 @@ impl Drawing {
     }
 
     /// Returns the paths that have the colour of a term, in drawing order: each with its class and its colour.
+    /// There must be at most 64, because the diagram keeps one bit of a `u64` for each.
     pub fn tinted(&self) -> impl Iterator<Item = (&'static str, usize, &str)> {
         let arrows = Stroke::ALL.iter().map(|stroke| stroke.class()).zip(&self.arrows);
         let classes = [("leads-line", &self.leads)].into_iter().chain(arrows).chain([("spot", &self.ends)]);

@@ -169,7 +169,7 @@ fn copies(world: &World, columns: Columns) -> Vec<(u64, String)> {
     indexes_in(columns).filter_map(note).collect()
 }
 
-/// Marks each element with a fact according to the highlight.
+/// Writes the shade to each element with a fact. [`draw_highlight`] must have prepared it.
 pub fn shade(page: Page) {
     let shade = page.state::<HighlightShade>().0.borrow();
     for element in browser::all("[data-fact]") {

@@ -140,7 +140,7 @@ pub fn safety(safety: &Safety) -> Text {
     text!("{line} · commit known to {who}", line, who = list(&safety.known_to))
 }
 
-/// Returns the durability in short form, for the head of a column: `3/5 ✓`.
+/// Returns the durability in short form, for the head of a column: `3/5✓`.
 pub fn safety_short(safety: &Safety) -> String {
     let counts: Vec<String> = safety.halves.iter().map(|half| format!("{}/{}", half.have, half.of)).collect();
     let is_safe = matches!(safety.standing, Standing::Safe | Standing::Committed);

@@ -27,7 +27,7 @@ struct DiagramGesture {
 #[derive(Clone, Copy)]
 struct Pointer {
     id: i32,
-    /// Its last horizontal position in the window.
+    /// Its last horizontal position in the browser's viewport.
     x: f64,
 }
 
@@ -67,6 +67,7 @@ pub fn handle_event(page: Page, event: &Event) {
         // The button was released outside the diagram, or was never down.
         "pointermove" if event.buttons() == 0 => pointers.borrow_mut().clear(),
         "pointermove" => move_pointer(page, &svg, pointer),
+        // `pointerup` or `pointercancel`.
         _ => pointers.borrow_mut().retain(|other| other.id != pointer.id),
     }
 }

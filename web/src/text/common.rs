@@ -318,7 +318,7 @@ pub fn link(a: ServerId, b: ServerId) -> Text {
     text!("Link {a} – {b}", a, b)
 }
 
-/// Returns a question, in other words if its assumption no longer holds.
+/// Returns the wording of a question, which changes once its assumption no longer holds.
 pub fn question(question: Question, assumption_holds: bool) -> Text {
     match (question, assumption_holds) {
         (Question::NotLeader(server), false) => text!("Why is {server} the leader?", server),

@@ -70,7 +70,7 @@ impl Default for GoToState {
 /// Shows the state of the search.
 fn show_status(page: Page, find: Find) {
     page.state::<GoToState>().find.replace(find);
-    // The elements listen to this signal.
+    // `find` is not a signal, so `SearchStatus` follows this one instead.
     page.moment.update(|_| ());
 }
 

@@ -184,7 +184,7 @@ pub fn ScrubBar() -> impl IntoView {
     }
 }
 
-/// The pointer on the bar. A mouse drags from its press on. A finger may want to scroll the page, so it seeks only once
+/// The pointer on the bar. A mouse seeks as soon as it is pressed. A finger may scroll the page, so it seeks only once
 /// it moves sideways, or ends as a tap.
 #[derive(Clone, Copy)]
 struct Gesture {

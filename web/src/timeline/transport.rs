@@ -109,7 +109,7 @@ pub fn ForwardButton() -> impl IntoView {
 /// The choice without a fixed pace.
 const AUTOMATIC: Option<Pace> = None;
 
-/// The choice of a speed. Under a heavy load, the chosen option also shows the actual speed if that differs.
+/// The choice of a speed. Under a heavy load, the chosen option also shows the actual speed, unless that is its name.
 #[component]
 pub fn SpeedChoice() -> impl IntoView {
     let page = use_page();

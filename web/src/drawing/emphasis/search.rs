@@ -47,6 +47,8 @@ impl Emphasis {
             Fact::Call(client, serial) => search.add_call(client, serial),
             Fact::Message(_) | Fact::Event(_) => {}
         }
+
+        // The order matters: the scans use `request` and `waits` from above, and set `own_trip` for the last step.
         if !matches!(fact, Fact::Server(_)) {
             search.scan_flights();
             search.scan_records();
@@ -113,6 +115,7 @@ impl Search<'_> {
             self.request = Some(ClientRequest { client: id, serial, operation: first.operation.clone() });
         }
         for attempt in client.calls(serial).take(MAX_RESULTS) {
+            // A wait without a result has no end yet.
             let end = attempt.result.as_ref().map_or(Time(u64::MAX), |(at, _)| *at);
             self.waits.push((attempt.invoked, end));
         }
@@ -148,7 +151,7 @@ impl Search<'_> {
             {
                 self.scan_ended_message(record, trip);
                 latest_message = Some((record.event, *trip));
-                // Only a loss is also treated like the other records.
+                // Of these records, only a loss can get a mark of its own.
                 if !matches!(record.what, What::Lost(..)) {
                     continue;
                 }
@@ -169,7 +172,7 @@ impl Search<'_> {
             Fact::Call(client, _) => {
                 self.is_within_wait(trip.sent, record.at) && client_among(trip.from, trip.to) == Some(client)
             }
-            _ => self.is_related_message(trip),
+            Fact::Message(_) | Fact::Entry(_) | Fact::Client(_) | Fact::Server(_) => self.is_related_message(trip),
         };
         if is_related && self.has_happened(record) {
             let lost = matches!(record.what, What::Lost(..));

@@ -22,7 +22,7 @@ pub struct Span {
 type CommitIndexes = SortedMap<ServerId, Index>;
 
 impl Span {
-    /// Returns the entries of a record, whose event the message `cause` has caused. Call it for the records in order,
+    /// Returns the entries of a record. `cause` is the message behind its event. Call it for the records in order,
     /// because a commit covers all entries since the previous one.
     pub fn of(record: &Record, cause: Option<Trip>, commits: &mut CommitIndexes) -> Option<Span> {
         match &record.what {
