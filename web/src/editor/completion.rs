@@ -63,7 +63,6 @@ pub enum Cause {
     Shortcut,
 }
 
-/// Closes the list.
 pub fn close(list: RwSignal<Completions>) {
     // The field also loses the focus when its panel is removed.
     if list.try_with_untracked(Completions::is_shown) == Some(true) {

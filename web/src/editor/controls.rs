@@ -90,7 +90,7 @@ fn format_text(editor: Editor) {
 }
 
 fn open_file(editor: Editor, file: File) {
-    // A character can have two bytes.
+    // A file in UTF-16 has twice as many bytes.
     if file.size() > 2.0 * MAX_BYTES as f64 {
         return editor.message.set(texts::NO_FILE);
     }

@@ -114,7 +114,7 @@ impl Draft {
     }
 }
 
-/// Parses the text of a run. No text says that the servers are programs, so this comes from the run.
+/// Parses the text of a run. A text cannot express `Scenario::programs`, so that field is copied from the run.
 pub(super) fn parse_for(run: &Scenario, text: &str) -> Content {
     let document = match Document::read(text) {
         Ok(document) => document,

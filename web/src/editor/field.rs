@@ -77,7 +77,6 @@ impl Field {
         self.lines().children().item(line.checked_sub(1)?)
     }
 
-    /// Returns the text of the field.
     pub fn text(&self) -> String {
         self.area().value()
     }

@@ -61,8 +61,10 @@ impl EditorTexts {
         draft.follow(&run.scenario, self.source(run).as_deref())
     }
 
-    /// Returns the text that the run came from. A scenario has no labels, so if the run or that text has some and the
-    /// two no longer agree, it returns the run formatted with its labels.
+    /// Returns the text from which a draft starts, which is normally the text that the run was opened from.
+    ///
+    /// A draft compares only scenarios, so it would miss a change of the labels, such as a server's name. If there are
+    /// labels and the opened text no longer matches the run, the source is the run formatted with its labels.
     fn source(&self, run: &Labelled) -> Option<String> {
         let opened_text = self.opened_text.borrow().clone();
         let involves_labels = !run.labels.is_empty() || opened_text.as_deref().is_some_and(has_labels);

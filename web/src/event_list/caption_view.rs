@@ -34,8 +34,8 @@ pub fn CaptionLine() -> impl IntoView {
     let page = use_page();
     let caption = present(page);
 
-    // The caption emphasizes nothing where another card takes its place, or where the rest of the picture would stay
-    // pale for good.
+    // A caption that *leads* dims everything in the picture that it does not name. The caption of a steady cluster
+    // would dim the picture forever.
     let is_steady = move || caption.with(|caption| matches!(caption.situation, Situation::Calm | Situation::Measured));
     let leads = Memo::new(move |_| !is_steady() && !is_replaced_by_card(page));
     let is_note = move || caption.with(|caption| caption.situation == Situation::Note);

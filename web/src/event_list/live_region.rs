@@ -70,7 +70,7 @@ fn describe_last_event(playback: &Playback) -> Text {
     let records = &records[first_of_event..];
     let mut lines: Vec<_> = (0..records.len()).filter_map(|index| line_at(records, index)).collect();
 
-    // The lesser lines go without saying, such as the arrival of the request that a server answers.
+    // Only the most important lines are announced: a server's answer, but not the arrival of the request.
     let Some(max_weight) = lines.iter().map(|line| line.weight).max() else { return common::quiet(playback.now()) };
     lines.retain(|line| line.weight == max_weight);
 
@@ -114,7 +114,7 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real_micros: u64) {
     if is_new_run {
         return;
     }
-    // In an exam, a lesson, a level and the viewer, the description of the picture has to do.
+    // An exam, a lesson, a level and the viewer announce no events, and only describe the picture.
     if page.embed_options.exam || playback.is_staged() || playback.reader().is_some() {
         return;
     }

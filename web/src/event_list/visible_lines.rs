@@ -112,8 +112,8 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real_micros: u64) {
 
     // A drag along the time bar and a heavy load replace all lines in each update.
     let may_replace_all = !page.playing.get_untracked() || inputs.plays_under_load;
-    let follows_closely = real_micros < updates.due.get() + UPDATE_INTERVAL / 2;
-    let is_brief = may_replace_all && follows_closely;
+    let was_just_updated = real_micros < updates.due.get() + UPDATE_INTERVAL / 2;
+    let is_brief = may_replace_all && was_just_updated;
     updates.is_brief.set(is_brief);
     updates.due.set(real_micros + UPDATE_INTERVAL);
 

@@ -13,7 +13,7 @@ use raft_sim_engine::world::kv_store::{ClientId, Outcome};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::intervals::End;
 
-pub use self::proof::{Answer, MAX_WORK, Placement, Proof, SLICE, Step, prove};
+pub use self::proof::{Answer, MAX_WORK, Placement, Proof, Step, WORK_PER_PIECE, prove};
 pub use self::signs::{Signs, diamonds, signs};
 pub use self::store::{Contents, Pending, Stage, contents};
 

@@ -9,7 +9,7 @@ use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_scenario::text::Text;
 
 use super::clients;
-use super::clients::{Answer, MAX_WORK, Placement, Proof, SLICE, Step};
+use super::clients::{Answer, MAX_WORK, Placement, Proof, Step, WORK_PER_PIECE};
 use super::text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler::Job;
@@ -61,7 +61,7 @@ pub fn LinearizabilityCheck() -> impl IntoView {
 
     let picture = move || match state.get() {
         CheckState::Done(proof) => Some(view! { <ProofPicture proof /> }),
-        _ => None,
+        CheckState::Idle | CheckState::Running { .. } => None,
     };
 
     view! {
@@ -111,8 +111,8 @@ fn start_check(page: Page, state: RwSignal<CheckState>) {
 
     let mut run_slice = move || {
         let advance = || {
-            work_done += SLICE;
-            check.go(SLICE)
+            work_done += WORK_PER_PIECE;
+            check.go(WORK_PER_PIECE)
         };
         let verdict = scheduler::work(advance, Option::is_none);
 

@@ -100,7 +100,7 @@ pub struct Test {
     pub recording: Option<String>,
 }
 
-/// Returns the result of a stage with these tests: one failure counts, and a test that was not possible does not.
+/// Returns the `data-result` attribute of a stage. One failed test fails it, and a test without a result is ignored.
 pub fn stage_result(tests: &[Test]) -> &'static str {
     let is_over = tests.iter().any(|test| test.is_last);
     let all_passed = tests.iter().filter_map(|test| test.passed).reduce(|so_far, passed| so_far && passed);

@@ -53,7 +53,7 @@ pub fn initial_code(page: Page) -> Option<String> {
     if code.trim().is_empty() { None } else { Some(code) }
 }
 
-/// Stores a changed code. It must be called before [`set_shown`].
+/// Stores a changed code. Call it before [`set_shown`], which clears `awaits_editor`.
 pub fn save(page: Page, code: &str) {
     let &StoredCode { versions, awaits_editor, own_code, .. } = page.state();
     versions.write(code);
@@ -90,7 +90,7 @@ fn follow_other_tabs(page: Page) {
         }
         let Some(code) = newer_code else { return };
 
-        // Only the first of several changes replaces this tab's own code.
+        // After several changes, `own_code` still has the code from before the first one.
         own_code.set_if_new(own_code.get_untracked().or(shown.get_untracked()));
         versions.edit(&code);
         awaits_editor.set(true);

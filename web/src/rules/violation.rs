@@ -24,7 +24,7 @@ pub struct ViolationFacts {
     pub lemmas: Vec<Side>,
 }
 
-/// One of two conflicting facts.
+/// One of two conflicting facts, or a broken lemma.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Side {
     /// The fact, in words.

@@ -37,7 +37,7 @@ pub fn RulesOffBanner() -> impl IntoView {
             return None;
         }
 
-        // The text about an edited rule has the paper's rule, which a reader who must write it does not see.
+        // The text about an edited rule quotes the paper's rule, which would give away the solution of an exercise.
         let (bugs, edited) = changes.get();
         if bugs.is_empty() && is_exercise.get() {
             return None;

@@ -40,7 +40,9 @@ pub struct TraceDesk {
     generation: StoredValue<u32>,
     /// The reason why a real cluster lost its leader or has none, with the line that shows it.
     pub cause: StoredValue<Option<(Text, String)>>,
+    /// Notifies when the number of done steps changes.
     pub position_changed: RwSignal<()>,
+    /// Notifies in each frame of a playing recording, whose messages also move between two steps.
     pub frame_played: RwSignal<()>,
     pub log_changed: RwSignal<()>,
     /// The progress while a log is read, in thousandths.

@@ -75,6 +75,7 @@ impl Walk {
                 draw(arrows, &[("M", x), (" ", y), ("V", candidate_y)], "");
                 draw_dot(ends, x, candidate_y);
             }
+            // `ends` has one path per tint, and tint 0 belongs to no term.
             Change::Stores(..) | Change::Snapshot(_) => draw_dot(&mut drawing.ends[0], x, y),
             Change::Truncates(_) => draw_cross(&mut drawing.lost, x, y),
             _ => {}

@@ -288,7 +288,7 @@ impl Walk {
         self.servers.iter().map(traced).collect()
     }
 
-    /// Infers a role. A server counts as a candidate from its vote for itself until its term has a leader.
+    /// Infers a role. A server that has voted for itself is a candidate until it restarts or its term has a leader.
     fn role_of(&self, id: ServerId, server: &Server) -> RoleName {
         let term_has_leader = || self.servers.values().any(|other| other.leads == Some(server.term));
         if server.is_leader() {

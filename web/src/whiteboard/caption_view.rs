@@ -64,7 +64,7 @@ impl CaptionState {
     }
 }
 
-/// Returns true sentences about the way to the present moment.
+/// Returns a generated caption that describes how the run reached the present moment.
 fn proposal(page: Page, playback: &Playback) -> String {
     // The sandbox describes each moment already, and the field takes the place of that caption.
     if !playback.is_by_hand() {

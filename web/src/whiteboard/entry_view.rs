@@ -152,6 +152,7 @@ impl FieldState {
             "ArrowRight" => focus(page, (row, index + 1)),
             "ArrowUp" => focus(page, (row.saturating_sub(1), index)),
             "ArrowDown" => focus(page, (row + 1, index)),
+            // `focus` limits the index, so this goes to the empty field after the next log.
             "Enter" => focus(page, (row + 1, usize::MAX)),
             "c" if !is_empty && !event.ctrl_key() && !event.meta_key() => toggle_commit(page, (row, index)),
             _ => return,

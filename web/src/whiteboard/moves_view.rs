@@ -42,11 +42,11 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
         Some(match condition {
             Condition::Down => vec![button("Restart", handler_for(Action::Restart(who)))],
             Condition::Paused => vec![button("Resume", handler_for(Action::Resume(who)))],
-            _ if is_leader => vec![
+            Condition::Up if is_leader => vec![
                 button("Write", Box::new(move || page.write_next(Some(id)))),
                 button("Heartbeat", handler_for(Action::Heartbeat(who))),
             ],
-            _ => vec![button("Time out", handler_for(Action::Timeout(who)))],
+            Condition::Up => vec![button("Time out", handler_for(Action::Timeout(who)))],
         })
     };
 

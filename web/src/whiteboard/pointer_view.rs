@@ -20,6 +20,7 @@ use crate::text::language::t;
 /// The signals from which the selection follows, at one time.
 #[derive(Clone, Copy)]
 struct Inputs {
+    /// The version of the run and its number of events.
     position: (u64, u64),
     selection: Option<Selection>,
     pinned: Option<Fact>,
@@ -44,10 +45,11 @@ pub(super) fn selection(page: Page) -> RwSignal<Option<Pointer>> {
         let old = std::mem::replace(&mut latest, new);
 
         if new.position != old.position {
-            // A server stays selected after a move from its menu, which does not mean to point at it.
+            // Each moment begins without a pointer, even if a server is still selected after a move from its menu.
             if new.pinned.is_some() {
                 untrack(|| page.pin(None));
             }
+            // The next run of this effect must not mistake the removed pin for a click.
             latest.pinned = None;
             selected.set_if_new(None);
         } else if new.card != old.card || new.pinned != old.pinned {

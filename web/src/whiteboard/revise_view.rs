@@ -166,7 +166,7 @@ pub(super) fn ReviseRow() -> impl IntoView {
     }
 }
 
-/// Takes the focus from a field of the story, so that its text counts. Returns the field.
+/// Blurs the focused field of the story, so that its `change` event applies the typed text. Returns the field.
 pub(super) fn leave_field() -> Option<HtmlElement> {
     let field = browser::closest(&browser::document().active_element()?, STORY_FIELDS)?;
     let field = field.dyn_into::<HtmlElement>().ok()?;

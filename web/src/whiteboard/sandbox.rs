@@ -14,8 +14,10 @@ use crate::state::playback::undo::Travel;
 use crate::state::undo;
 use crate::state::workspace::STOPS;
 
-/// Undoes or redoes the last change of the sandbox. The session notices any other change by itself, but would take a
-/// missing caption for a loss, and could not bring its draft back.
+/// Undoes or redoes the last change of the sandbox.
+///
+/// The session follows most changes by itself. The edit of a caption also needs its story restored: otherwise the
+/// session would treat the undone caption as lost (see [`loses_captions`]), and its draft would not come back.
 pub fn travel(page: Page, travel: Travel) {
     let story_to_restore = page.read(|playback| playback.undo.next(travel)?.story.clone());
     match story_to_restore {

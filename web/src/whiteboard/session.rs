@@ -327,6 +327,7 @@ fn show(page: Page, mut session: Session) {
     sessions(page).open.set(Some(session));
 }
 
+/// Changes the open session and shows the result. During `change`, [`read`] finds no session and returns its default.
 fn update(page: Page, change: &mut dyn FnMut(&mut Session)) {
     let Some(mut session) = sessions(page).open.try_update_untracked(Option::take).flatten() else { return };
     change(&mut session);
@@ -357,7 +358,9 @@ fn apply(page: Page, kind: EditKind, change: &mut dyn FnMut(&mut Editor)) {
     });
 }
 
-/// Tells the editor where the author looks, or what a card such as that of the rules has changed.
+/// Brings the editor up to date with the run: its moment, and changes from elsewhere, such as a switched-off rule.
+///
+/// Call it before an edit. Otherwise [`show`] would reset the run to the editor's older story.
 pub(super) fn follow_run(page: Page) {
     if !is_current(page) {
         return;
@@ -434,13 +437,13 @@ pub(super) fn follow(page: Page) {
     // The dialog *Saved work* can rename or delete the story.
     let mut last_dialog = None;
     react(move || {
-        let closed_dialog = std::mem::replace(&mut last_dialog, page.dialog.get());
-        if closed_dialog == Some(Dialog::SavedWork) {
+        let previous_dialog = std::mem::replace(&mut last_dialog, page.dialog.get());
+        if previous_dialog == Some(Dialog::SavedWork) {
             untrack(|| sync_with_store(page, Session::catch_up));
         }
     });
 
-    // Another tab's edits must not change the story under its author's hands. The next save keeps both versions.
+    // Another tab's edits are not loaded while the author works here. The next save keeps both versions.
     storage::watch(move || sync_with_store(page, Session::check_store));
 }
 

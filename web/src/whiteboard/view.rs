@@ -79,11 +79,10 @@ pub fn Whiteboard(
 
 /// Gives the focus to the card or to the first row, when a move has removed the button that had it.
 fn keep_focus(page: Page) {
-    let mut is_first = true;
+    let mut is_first_run = true;
     react(move || {
         page.version.track();
-        let is_first_run = std::mem::take(&mut is_first);
-        if !is_first_run {
+        if !std::mem::take(&mut is_first_run) {
             focus::suggest(|| {
                 browser::find(".message-panel .first").or_else(|| browser::find(".board-row, .setup-row"))
             });

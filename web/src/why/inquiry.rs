@@ -131,7 +131,7 @@ pub(super) fn reveal() {
 
 /// Shows why writes are slow. That is about the cluster and not about a moment, so the run goes on.
 pub(super) fn show_speed(page: Page) {
-    // Once the question is open, `forget` asks it again.
+    // `Some` opens the question. `forget` then increments the count, which starts a new analysis.
     asked_about_speed(page).update(|count| *count = count.or(Some(0)));
     forget(page);
     page.state::<Inquiry>().card.set(Some(Subject::Cluster));

@@ -104,7 +104,7 @@ pub fn first_question(subject: Subject, world: &World) -> Question {
 /// Returns the subject whose card answers a question.
 pub fn card_of(question: Question, world: &World) -> Subject {
     match Subject::of(question, world) {
-        // In Multi-Paxos, a question about an index means no certain term, and so no certain entry.
+        // Term 0 stands for any term: in Multi-Paxos, a question about an index identifies no single entry.
         Subject::Entry(entry) if entry.term.0 == 0 => Subject::Cluster,
         subject => subject,
     }

@@ -107,7 +107,7 @@ enum MenuItem {
 struct Menu {
     items: Vec<MenuItem>,
     chosen: MenuItem,
-    /// The other questions are listed only if their premise holds.
+    /// False if the chosen question's goal is reached, which changes its wording. The others' premises always hold.
     chosen_premise_holds: bool,
 }
 
@@ -176,7 +176,8 @@ fn QuestionChoice(reply: Memo<Option<Reply>>, subject: Subject) -> impl IntoView
     }
 }
 
-/// Returns the questions of the present moment. While the run plays, an entry is committed before anyone can choose it.
+/// Returns the questions of the present moment. A playing run omits those about entries, which would be committed
+/// before anyone could choose them.
 fn lasting_questions(page: Page) -> Vec<Question> {
     if !page.playing.get() {
         return page.watch(|playback| questions(playback.world()));

@@ -11,7 +11,7 @@ use raft_sim_engine::world::kv_store::{ClientId, Outcome};
 pub const MAX_WORK: usize = 200_000;
 
 /// The amount of work between two looks at the clock.
-pub const SLICE: usize = 500;
+pub const WORK_PER_PIECE: usize = 500;
 
 /// The maximum number of visible operations.
 const MAX_STEPS: usize = 40;

@@ -103,7 +103,7 @@ fn draw_bar_ends(signs: &mut Signs, frame: &Frame, client: &Client, y: f64, now:
         match end(call) {
             End::Ok => CHECK_MARK.draw(&mut signs.ok, end_x, y),
             End::Failed => CROSS.draw(&mut signs.failed, end_x, y),
-            _ => QUESTION_MARK.draw(&mut signs.unknown, end_x, y),
+            End::Unknown | End::Waits => QUESTION_MARK.draw(&mut signs.unknown, end_x, y),
         }
     }
 }

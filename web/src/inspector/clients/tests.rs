@@ -19,7 +19,7 @@ fn at(text: &str, at: u64) -> Playback {
 fn proof(world: &World) -> Proof {
     let mut check = Check::new(world.history(), MAX_WORK);
     let verdict = loop {
-        if let Some(verdict) = check.go(SLICE) {
+        if let Some(verdict) = check.go(WORK_PER_PIECE) {
             break verdict;
         }
     };
