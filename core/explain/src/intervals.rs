@@ -18,9 +18,6 @@ use raft_sim_engine::world::node_host::Condition;
 /// The maximum length of each list.
 const MAX_INTERVALS: usize = 8_192;
 
-/// The number of latest states in which a server's open intervals are closed.
-const SEARCH_DEPTH: usize = 512;
-
 /// A time interval with its content.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stretch<T> {
@@ -186,10 +183,15 @@ impl Intervals {
     }
 
     fn end_states(&mut self, id: ServerId, at: Time, should_end: impl Fn(State) -> bool) {
-        for interval in self.states.iter_mut().rev().take(SEARCH_DEPTH) {
-            let (server, state) = interval.what;
-            if server == id && interval.to.is_none() && should_end(state) {
+        for interval in self.states.iter_mut().rev().filter(|interval| interval.what.0 == id) {
+            let (_, state) = interval.what;
+            if interval.to.is_none() && should_end(state) {
                 interval.to = Some(at);
+            }
+
+            // Every state but a pause begins in `set_state`, which has ended the earlier ones.
+            if state != State::Paused {
+                break;
             }
         }
     }
@@ -292,5 +294,12 @@ mod tests {
         };
         let both = stretch(&[(S1, S2), (S2, S1)], 10, Some(20));
         assert_eq!(lanes.parted, [both, stretch(&[(S2, S1)], 20, Some(30)), stretch(&[(S1, S2)], 40, None)]);
+    }
+
+    #[test]
+    fn a_downtime_ends_after_many_states_of_another_server() {
+        let pauses = (1..=600).flat_map(|at| [(at, What::Paused(S2)), (at, What::Resumed(S2))]);
+        let lanes = read([(0, What::Crashed(S1, 0))].into_iter().chain(pauses).chain([(700, What::Restarted(S1))]));
+        assert_eq!(lanes.states[0].to, Some(Time::millis(700)));
     }
 }
