@@ -490,7 +490,7 @@ fn split_text(mut rest: &str) -> (String, String) {
     let mut view = String::new();
     let mut others = String::new();
     while let Some((before, part)) = rest.rsplit_once('&')
-        && let Some((name, value)) = part.split_once('=')
+        && let Some((name, value)) = part.strip_prefix("amp;").unwrap_or(part).split_once('=')
     {
         let group = if super::is_view_part(name) {
             &mut view

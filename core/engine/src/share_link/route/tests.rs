@@ -182,3 +182,12 @@ fn words_and_file_names_are_not_links() {
         assert!(Route::is_link(text), "{text}");
     }
 }
+
+#[test]
+fn the_parts_after_a_text_can_have_escaped_ampersands() {
+    for link in ["#text=raft%201&stop=3", "#text=raft%201&at=1s&stop=3", "#text=raft%201&stop=3&at=1s"] {
+        let route = Route::parse(&link.replace('&', "&amp;")).expect("a route");
+        assert_eq!(route.stop.as_deref(), Some("3"));
+        assert_eq!(route, Route::parse(link).expect("a route"));
+    }
+}
