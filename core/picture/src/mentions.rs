@@ -239,4 +239,9 @@ mod tests {
     fn a_part_of_a_word_names_nothing() {
         check_mentions("AWS3, S3x, EC2, leadership, cheerleader, a pre-candidate, x = 1, 5 servers, §5.4", &[]);
     }
+
+    #[test]
+    fn an_id_that_is_too_large_names_nothing() {
+        check_mentions("S4294967297 and C4294967297", &[]);
+    }
 }

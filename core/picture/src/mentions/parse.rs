@@ -68,10 +68,10 @@ fn value(text: &str) -> Option<(Mention, &str)> {
 /// Parses `S3` or `C1`.
 fn server_or_client(text: &str) -> Option<(Mention, &str)> {
     if let Some((id, rest)) = text.strip_prefix('S').and_then(number) {
-        return Some((Mention::Server(ServerId(id as u32)), rest));
+        return Some((Mention::Server(ServerId(u32::try_from(id).ok()?)), rest));
     }
     let (id, rest) = number(text.strip_prefix('C')?)?;
-    Some((Mention::Client(ClientId(id as u32)), rest))
+    Some((Mention::Client(ClientId(u32::try_from(id).ok()?)), rest))
 }
 
 /// Parses `entry 3`, `entries 3 to 5`, `entry 3 of term 2`, `任期 2 的条目 3`, `entry 3@2` or `3@2`.
