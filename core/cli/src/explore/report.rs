@@ -75,7 +75,7 @@ impl Report {
              at most {ways} decision sequences and {states} states from one start state",
             seconds(self.millis),
             self.cpu_seconds(),
-            events * 1_000 / self.busy_millis.max(1)
+            u128::from(*events) * 1_000 / u128::from(self.busy_millis.max(1))
         );
 
         let Some(Finding { seed, promise, found_ops, ops, servers, tests, scenario }) = &self.found else {
@@ -127,4 +127,18 @@ pub fn merge(files: &[String]) -> Result<Report, String> {
 
     let merged = reports.into_iter().reduce(Report::merged_with);
     merged.ok_or_else(|| "--merge needs files: write the results of `raftlab explore --json`".to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_largest_event_count_does_not_overflow() {
+        let json = r#"{"first_seed": 0, "seeds": 1, "runs": 1, "events": 18446744073709551615, "worlds": 1, "ways": 1,
+            "states": 1, "millis": 500, "busy_millis": 500, "cpu_millis": 500, "found": null}"#;
+        let report = || serde_json::from_str::<Report>(json).expect("a report");
+        let text = report().merged_with(report()).text();
+        assert!(text.contains("18446744073709551615 events/s"), "{text}");
+    }
 }
