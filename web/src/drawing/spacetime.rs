@@ -228,6 +228,11 @@ impl Drawing {
             // The last line is usually a client's, which has the fewest marks.
             let on_last_line = frame.lines.last().map_or(0.0, |(_, y)| *y) + BASELINE_OFFSET;
             let words = text!("only some messages are drawn");
+
+            // The note takes the place of the oldest caption, because no more than the maximum are painted.
+            if self.gaps.len() == MAX_CAPTIONS {
+                self.gaps.remove(0);
+            }
             self.gaps.insert(0, Caption { at: Point { x: middle, y: on_last_line }, words });
         }
 
@@ -420,5 +425,17 @@ mod tests {
         assert_eq!(drawing.arrows[Stroke::Client as usize][0].matches('M').count(), 2, "a client has no term");
         assert_eq!(drawing.asked[0].words, "x=1 ✓");
         assert!(frame.lines.len() == 4 && !drawing.calls[End::Ok as usize].is_empty());
+    }
+
+    #[test]
+    fn the_note_about_missing_messages_replaces_the_oldest_caption() {
+        let playback = Playback::plain(parse("raft 1\nservers 3\nset load 10/s\n").expect("a scenario").scenario);
+        let frame = Frame::new(Time::ZERO..Time::seconds(1), &[ServerId(1)], &[], 1_018.0, 120.0);
+        let caption = |n: usize| Caption { at: Point { x: 0.0, y: 0.0 }, words: Text::verbatim(n.to_string()) };
+        let mut drawing = Drawing { gaps: (0..MAX_CAPTIONS).map(caption).collect(), ..Drawing::default() };
+
+        drawing.draw_messages(&frame, playback.world(), &[]);
+        let words: Vec<_> = drawing.gaps.iter().map(|caption| caption.words.as_str()).collect();
+        assert_eq!(words, ["only some messages are drawn", "1", "2", "3"]);
     }
 }
