@@ -73,3 +73,16 @@ test("in a sandbox that submits no form: writes and conditions, by button and by
   await condition.press("Enter");
   await frame.getByText(/^At .*: commit >= 3 on all\.$/).waitFor();
 });
+
+test("a valid read clears the error of the write card", async (t) => {
+  const page = await openPage(t, { hash: "#demo=leader-crash&at=300ms&in=tools" });
+  await openAction(page, "Write or read …");
+  const card = page.getByRole("dialog", { name: "Write" });
+  const field = card.getByRole("textbox", { name: "Key and value" });
+  await field.fill("x");
+  await field.press("Enter");
+  await card.getByRole("alert").waitFor();
+
+  await card.getByRole("button", { name: "Read", exact: true }).click();
+  await card.getByRole("alert").waitFor({ state: "detached" });
+});

@@ -42,9 +42,10 @@ pub fn WriteCard() -> impl IntoView {
             input.set(next_write());
         }
     };
-    let read = move |_| match parse_read(&input.get_untracked()) {
-        Some(operation) => _ = page.request(operation, server()),
-        None => is_invalid.set(true),
+    let read = move |_| {
+        let Some(operation) = parse_read(&input.get_untracked()) else { return is_invalid.set(true) };
+        is_invalid.set(false);
+        _ = page.request(operation, server());
     };
     let retry = move |_| _ = page.act(Action::Retry(page.world(latest_client)));
     let set_sessions = move |event| {
