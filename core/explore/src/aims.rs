@@ -79,6 +79,7 @@ impl Walk<'_> {
         let candidate = world.server(id).filter(|server| may_campaign(world, server))?;
         let voters = self.pick_voters(candidate, world)?;
 
+        // With PreVote, the first round trip carries the pre-votes, and the second one the votes.
         let rounds = if world.settings().all().pre_vote { 2 } else { 1 };
         for _ in 0..rounds {
             for voter in voters.iter().rev() {

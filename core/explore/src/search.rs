@@ -31,17 +31,17 @@ const MAX_MOMENTS: usize = 256;
 /// The search stores one in this number of new states, because there are many and copies are expensive.
 const ONE_STATE_IN: u64 = 12;
 
-/// The minimum number of further operations that the budget must allow at a stored moment.
+/// A moment is stored only if its budget allows more than this number of further operations.
 const MIN_STEPS_LEFT: u16 = 20;
 
 /// The number of random moments that are compared to choose one.
 const TOURNAMENT_SIZE: usize = 3;
 
-/// The range of the number of operations that a walk draws. A planned sequence can go on after them.
+/// The number of operations that a walk draws, with an exclusive maximum. A planned sequence can go on after them.
 const MIN_WALK_LENGTH: u64 = 10;
 const MAX_WALK_LENGTH: u64 = 60;
 
-/// The maximum number of operations in a walk of a blind search, which always begins at the start.
+/// The same maximum for a blind search, whose walks always begin at the start.
 const MAX_BLIND_WALK_LENGTH: u64 = 120;
 
 /// The initial capacity for the operations between two stored moments.

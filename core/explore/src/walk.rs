@@ -29,7 +29,6 @@ const DRAWN_DRIFT_PERCENT: u32 = 75;
 /// The number of messages that count as the newest ones.
 const NEWEST_MESSAGES: u64 = 4;
 
-/// A random walk.
 pub(crate) struct Walk<'a> {
     pub(crate) chance: &'a mut Chance,
     pub(crate) aims: VecDeque<Aim>,
@@ -102,7 +101,6 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Draws an operation for a manual network.
     fn draw_for_manual_network(&mut self, world: &World, budget: &Budget) -> Option<Action> {
         // The numbers from 45 on are only for guided walks, and mostly select planned sequences.
         match self.chance.below(if self.is_guided { 66 } else { 45 }) {

@@ -155,7 +155,7 @@ impl FactCollector<'_> {
 
     fn add_message(&mut self, flight: &Flight) {
         let Parcel::Raft(Envelope { term, message, .. }) = &flight.parcel else { return };
-        // Two numbers tell messages of the same kind apart. For the remaining kinds, any constant will do.
+        // Two numbers tell messages of the same kind apart. The content of the remaining kinds is ignored.
         let content = match message {
             Message::AppendEntries { previous, entries, .. } => (previous.index.0, entries.len()),
             Message::AppendAccepted { matched, .. } => (matched.0, 0),

@@ -60,7 +60,6 @@ impl Stage {
     }
 }
 
-/// The result of a step.
 pub(super) enum Step {
     Open,
     /// All moves of a win, from the start of the level.

@@ -1,6 +1,6 @@
 //! The link with all wins of a player: `#solved=NAME.MOVES.NAME.MOVES.end`.
 //!
-//! It stores moves and no results, so it cannot be faked: whoever opens it plays the moves again.
+//! It stores moves and no results: whoever opens it plays the moves again, and so checks each win.
 
 use alloc::format;
 use alloc::string::String;

@@ -275,7 +275,7 @@ impl ElectionSearch<'_> {
         if !moment.is_free(server) {
             return None;
         }
-        // Entries that a log already has do not shorten it.
+        // The log must later end at `next_end`, but a leader that sends a prefix of it removes nothing (§5.3).
         let (until, next_end) = moment.next_copy[server]?;
         if end != next_end && self.contains(end, next_end) {
             return None;

@@ -44,7 +44,7 @@ struct Fact {
 }
 
 impl Logs {
-    /// Returns a history with the fewest elections, or the reason why there is none.
+    /// Returns the shortest history for the first choice of commits that works, or the reason why there is none.
     pub(super) fn history(&self) -> Result<History, Box<Refutation>> {
         if let Some(reason) = self.static_contradiction() {
             return Err(Box::new(Refutation { reason, unelected: None }));

@@ -182,7 +182,8 @@ impl ScenarioWriter<'_> {
         self.line("after 10ms");
     }
 
-    /// Lets each candidate with a known vote lose its election, in all terms up to that of the next winner.
+    /// Lets each candidate with a known vote lose its election, except for the winner of `next`. This covers the terms
+    /// up to and including that of `next`, or all remaining terms for `None`.
     fn lose_elections_before(&mut self, next: Option<&Election>) {
         let mut terms: Vec<Term> =
             self.logs.servers.iter().filter(|row| row.vote.is_some()).filter_map(|row| row.term).collect();

@@ -373,7 +373,7 @@ impl Editor {
         let keeps_strip = self.drawing.stops == before.stops && only_adds_unplayed_steps(&before.story, self.story());
         if !keeps_strip {
             if self.story().scenario != before.story.scenario {
-                // A stop can point at a message that the edit has taken away.
+                // The `in-flight` and `followed` lines of a stop can name messages that the edit has taken away.
                 let scenario = without_stale_choices(Scenario::clone(&self.story().scenario));
                 if scenario != *self.story().scenario {
                     self.drawing.story = self.story().with_scenario(scenario);

@@ -43,7 +43,6 @@ struct Broadcast {
     term: Term,
 }
 
-/// Draws a question.
 pub fn question(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     let logs = aim.logs(chance, SERVERS)?;
 

@@ -55,7 +55,7 @@ pub fn logs_after(chance: &mut Chance, level: Level, count: usize, leaders: Lead
     let row = |n| ServerLog { server: ServerId(n), log: log.clone(), term: None, vote: None, commit: Index(0) };
     let mut servers: Vec<ServerLog> = (1..=count as u32).map(row).collect();
 
-    // An easy run has three or four terms, and adds about four entries. Each further level has one more of both.
+    // An easy run has three or four terms. Each further level adds a term, and allows one more entry in a log.
     let last_term = 3 + level as u64 + chance.below(2);
     let max_length = 4 + level as usize + shared.max(1);
     for term in (1..=last_term).map(Term) {

@@ -36,7 +36,6 @@ struct ExamRequest {
     receiver_term: Term,
 }
 
-/// Draws a question.
 pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
     let logs = draw::logs(chance, level, 3, Leaders::Elected);
 
