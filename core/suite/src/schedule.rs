@@ -50,7 +50,7 @@ const FINAL_CLIENT: ClientId = ClientId(3);
 pub struct Schedule {
     chance: Chance,
     faults: Faults,
-    /// The time of the last fault.
+    /// The time from which `Wait` leads to `Repair`, and no longer to another fault.
     until: Time,
     phase: SchedulePhase,
     /// A counter that gives each write a value of its own.

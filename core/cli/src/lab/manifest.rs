@@ -46,7 +46,8 @@ impl Manifest {
         Some(self.folder.join("vendor")).filter(|vendor| vendor.join("modules.txt").is_file())
     }
 
-    /// Returns the lines about other modules, for a `go.mod` in another folder. Relative paths become absolute.
+    /// Returns the lines about other modules, for a `go.mod` in another folder. Without `vendor`, relative paths become
+    /// absolute.
     pub fn dependencies(&self) -> String {
         let is_kept = |line: &&str| !matches!(line.split_whitespace().next(), Some("module" | "go" | "toolchain"));
         let lines = self.text.lines().filter(is_kept);

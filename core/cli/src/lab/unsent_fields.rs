@@ -6,7 +6,6 @@ use super::source::GoFile;
 
 /// A field that never reaches the receiver.
 pub struct UnsentField {
-    /// Its name.
     pub name: String,
     /// The file, the line and the struct.
     pub location: String,

@@ -78,7 +78,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn reuse_or_spawn(&self) -> Result<ProgramProcess, Fault> {
-        // The oldest process often ran another server, which exposes a program that keeps state in memory.
+        // The longest-idle process often ran another server, which exposes a program that keeps state in memory.
         let idle = self.pool.and_then(|pool| pool.0.lock().unwrap_or_else(PoisonError::into_inner).pop_front());
         match idle {
             Some(program) => Ok(program),

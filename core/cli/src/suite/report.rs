@@ -20,7 +20,7 @@ pub struct Report {
     pub passed: usize,
     /// The number of tests that failed.
     pub failed: usize,
-    /// The number of tests that need an optional input which the program does not handle.
+    /// The number of tests without a verdict, such as those that need an input which the program does not handle.
     pub skipped: usize,
     /// The stages, in their order.
     pub stages: Vec<StageResult>,
@@ -29,7 +29,6 @@ pub struct Report {
 /// The results of one stage.
 #[derive(Serialize)]
 pub struct StageResult {
-    /// Its name.
     pub name: &'static str,
     /// The part of Raft that it tests.
     pub about: &'static str,
@@ -42,11 +41,9 @@ pub struct StageResult {
 /// The result of one test.
 #[derive(Serialize)]
 pub struct TestResult {
-    /// The title.
     pub title: String,
     /// The real time in milliseconds, from the start of its first run to the end of the last one.
     pub ms: u128,
-    /// The result.
     #[serde(flatten)]
     pub result: Verdict<Failure>,
 }
@@ -54,7 +51,6 @@ pub struct TestResult {
 /// A failed run.
 #[derive(Clone, Default, Serialize)]
 pub struct Failure {
-    /// The problem.
     pub problem: String,
     /// The behaviour of Raft in the same situation, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -18,7 +18,7 @@ pub struct Stall<'a> {
     found: &'a str,
     /// The highest index that any server has applied.
     highest: Index,
-    /// The first server in `found` that has applied less.
+    /// The server with the lowest ID among those in `found` that have applied less.
     lagging: Option<(ServerId, Progress)>,
 }
 

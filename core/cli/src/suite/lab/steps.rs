@@ -1,7 +1,7 @@
 //! The steps of a lab's run: what each one changed in the student's `Raft`, and by which line.
 //!
 //! Only an *inspected* run has these facts (`Program::inspect`). The adapter then reports each field as text: a list
-//! like `len 3: […]`, and a time like `Make + 1.5s`.
+//! like `[1 2]`, or `len 3: […]` if it is long or has structs, and a time like `Make + 1.5s`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,9 +27,7 @@ pub struct LabStep<'a> {
     pub record: usize,
     /// The simulated time.
     pub at: Time,
-    /// The server.
     pub server: ServerId,
-    /// The input.
     pub input: &'a Input,
     /// The answer, also if it broke the lab's contract. It is empty if the program failed.
     pub extended: ExtendedAnswer,
