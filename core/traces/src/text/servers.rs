@@ -139,10 +139,8 @@ impl LineWords<'_> {
         } else {
             return None;
         };
+        // `S3.5` is no server, because the digits of a decimal, a time or an address do not count as numbers.
         let number = self.get(index)?.small_number()?;
-        if self.has_fraction(index) {
-            return None;
-        }
 
         let prefix = if label.is(&["s", "n"]) { label.text } else { "S" };
         Some(NamedServer { name: format!("{prefix}{number}"), start, end: index + 1 })
@@ -160,12 +158,6 @@ impl LineWords<'_> {
         let is_separator =
             |word: &&Word| (word.is_sign() || word.is(&["id"])) && !word.is(&[".", "/", ",", ";", ">", "<"]);
         label + 1 + self.all[label + 1..].iter().take(MAX_SEPARATORS).take_while(is_separator).count()
-    }
-
-    /// Returns true if the number at `index` goes on, as in `S3.5`.
-    fn has_fraction(&self, index: usize) -> bool {
-        let [point, digits, ..] = &self.all[index + 1..] else { return false };
-        point.is_attached && point.text == "." && digits.is_attached && digits.number().is_some()
     }
 
     /// Reads `node=alpha`, `node_id:10.0.0.1` and `candidate="kv-0"`.
