@@ -34,7 +34,7 @@ struct ClusterHistory(BTreeMap<ServerId, ServerHistory>);
 #[derive(Default)]
 struct Guess {
     border: usize,
-    /// True if the first new server returned to an earlier term.
+    /// True if the fact at the border has a lower term than its server had. An entry counts as term 0.
     term_went_back: bool,
     /// The facts since the border.
     history: ClusterHistory,

@@ -23,7 +23,6 @@ pub(crate) struct InteractionTest {
 }
 
 impl InteractionTest {
-    /// Reads a line.
     pub(crate) fn read(&mut self, line: &str, reader: &mut LogReader) -> Result<(), TraceError> {
         let line = line.trim();
         if line.contains("log-level none") || line.contains("log-level=none") {

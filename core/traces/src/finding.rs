@@ -122,12 +122,12 @@ impl Clash {
         }
     }
 
-    /// Returns the rule and the server at fault. Unclear findings with the same topic are reported once.
+    /// Returns the rule and the server of the later fact. Unclear findings with the same topic are reported once.
     pub(crate) fn topic(&self) -> (Rule, ServerId) {
         (self.rule(), self.servers()[0])
     }
 
-    /// Returns the servers that the finding mentions, the one at fault first. The last one repeats to fill the array.
+    /// Returns the servers of the finding, that of the later fact first. The last one repeats to fill the array.
     pub(crate) fn servers(&self) -> [ServerId; 3] {
         match *self {
             Clash::Votes { voter, first, second, .. } => [voter, first, second],

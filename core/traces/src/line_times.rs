@@ -3,8 +3,8 @@
 //! The lines of one program keep their order, even if its clock was set back. The logs of several servers are merged by
 //! time, also if they follow one another in one file, as `kubectl logs --prefix` prints them.
 //!
-//! So the time of a file never goes back. A line with an earlier time stamp either begins the log of another server, or
-//! is a *setback*, and gets the time of the line before it.
+//! So the time of a file goes back only where the log of another server begins. Any other line with an earlier time
+//! stamp gets the time of the line before it. A real server's fact that moves by more than [`JITTER`] is a *setback*.
 
 use alloc::vec::Vec;
 

@@ -15,7 +15,7 @@ const MAX_SPELLINGS: usize = 8 * MOST_SERVERS;
 const MAX_DISPLAYED_CHARS: usize = 40;
 /// A lower id is the number in the server's name. The other servers get ids from here on.
 const FIRST_SPARE_ID: u32 = 1_000;
-/// A hexadecimal name of this length is a generated id.
+/// A hexadecimal name of at least this length is a generated id.
 pub(crate) const MIN_ID_LENGTH: usize = 9;
 
 /// The servers of a log with their names.

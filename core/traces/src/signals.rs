@@ -93,7 +93,7 @@ pub(crate) fn read(text: &str, reader: &mut LogReader) {
         && reader.server_log.timers.read(text)
         && let Some(writer) = reader.writers.get_mut(reader.writer)
     {
-        // The timers count only before the writer's first fact, which sets its time.
+        // A writer without a time has no fact yet.
         writer.has_timers |= writer.now.is_none();
     }
 

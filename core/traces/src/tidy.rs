@@ -53,7 +53,7 @@ fn plain(line: &str) -> String {
     out
 }
 
-/// Returns the delimiter of a row: the first of these characters outside quotes.
+/// Returns the delimiter of a row: the first comma, semicolon or tab outside quotes.
 pub(crate) fn separator(row: &str) -> char {
     let mut quoted = false;
     for c in row.chars() {

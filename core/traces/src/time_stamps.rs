@@ -58,7 +58,6 @@ impl Moment {
         OffsetDateTime::from_unix_timestamp(self.0.div_euclid(SECOND)).ok()
     }
 
-    /// Returns the known part of the date.
     fn known(self) -> KnownPart {
         match self.0 {
             ..NO_YEAR => KnownPart::Time,
