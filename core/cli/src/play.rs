@@ -6,7 +6,7 @@
 //! | Request | Response |
 //! |---|---|
 //! | `GET /` | the page, with a random key that all other requests need |
-//! | `POST /run?MICROSECONDS` | the recording of the scenario in the body up to this time, or an error message |
+//! | `POST /run?MICROSECONDS` | the recording of the scenario in the body, at least up to this time, or an error message |
 //! | `GET /changed?FINGERPRINT` | the fingerprint of the program's files, once it differs or after a while |
 
 mod watch;

@@ -4,7 +4,7 @@
 //!
 //! 1. Replay the known counterexamples, unless the comparison shows that the rules are safe.
 //! 2. Under the same condition, let the explorer search for a violation.
-//! 3. Look for a run that stalls, unless the rules equal those of the paper.
+//! 3. Look for a *stalled* run, which is safe but goes worse than with the paper's rules, unless the rules equal those.
 
 use std::io::{self, Write};
 use std::process::ExitCode;

@@ -1,6 +1,6 @@
 //! The messages and entries of raft-core as JSON.
 //!
-//! Each `read_…` function reverses the function of the same name, and returns `None` for invalid JSON. Some messages
+//! Each `read_…` function returns `None` if a field that it needs is missing or has the wrong type. Some messages
 //! share a `type`, and differ in the fields that they have.
 
 use std::sync::Arc;

@@ -3,8 +3,8 @@
 //! A command line consists of *options*, each with its value, and *words*. The first word names the command.
 //!
 //! - An option of the command may come before it: `raftlab --until 50ms run FILE`.
-//! - An option of another command is removed, and is no error. The *strict* commands are an exception: their options
-//!   are never removed, and neither is any option that comes after their name.
+//! - An option of another command is removed, and is no error. The *strict* commands are an exception: an option
+//!   that only they have is never removed, and neither is any option that comes after their name.
 
 use std::ffi::OsString;
 

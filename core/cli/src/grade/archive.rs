@@ -58,8 +58,8 @@ pub fn read_folder(folder: &Path) -> io::Result<Vec<File>> {
     Ok(files)
 }
 
-/// Reads the files in a ZIP file, in the same order. Returns `None` for other files, and for office documents, which
-/// use ZIP as their container.
+/// Reads the files in a ZIP file, in the order of their names. Returns `None` for other files, and for office
+/// documents, which use ZIP as their container.
 pub fn read_zip(name: &str, bytes: &[u8]) -> Option<Result<Vec<File>, String>> {
     const OFFICE_FILES: [&str; 3] = ["[Content_Types].xml", "mimetype", "content.xml"];
 

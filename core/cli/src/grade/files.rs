@@ -50,7 +50,7 @@ fn is_missing_path(argument: &str) -> bool {
 }
 
 /// Reads a file or standard input. An empty file or a wrong format is an error only in a sole argument, so that one
-/// student's file does not stop the grading of the others.
+/// student's file does not stop the grading of the others. Empty standard input is always an error.
 fn read_file_argument(
     argument: &str,
     is_sole_argument: bool,

@@ -23,7 +23,6 @@ const BINARY_FORMATS: [(&[u8], &str); 7] = [
     (b"Rar!", "a packed file: unpack it first"),
 ];
 
-/// The content of a file.
 pub(super) struct Content {
     pub(super) students: Vec<Student>,
     /// True for mails, which name their students by their senders.

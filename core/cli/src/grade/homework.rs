@@ -38,7 +38,7 @@ pub fn read(argument: &str) -> Result<Option<Homework>, String> {
     of(&documents).map(Some)
 }
 
-/// Reads a file of a folder. A level with mistakes is an error, and any other file is skipped with a note.
+/// Reads a file of a folder. A level with mistakes is an error, and a file that is no level is skipped with a note.
 fn read_level(file: &str) -> Result<Option<OpenDocument>, String> {
     // Opening a named pipe would block.
     let is_regular_file = Path::new(file).is_file();

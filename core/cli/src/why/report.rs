@@ -38,7 +38,7 @@ impl Report {
     /// Answers a question such as "why is entry 3 committed?".
     pub fn why(asked: Asked, timeline: &Timeline) -> Report {
         let world = timeline.run().world();
-        // Term 0 means that neither the question nor a log gives the entry's term.
+        // Term 0 means that the question has no term, and that no log has the entry or the protocol is Multi-Paxos.
         let name = |entry: Position| if entry.term.0 == 0 { entry.index.to_string() } else { entry.to_string() };
         let (question, premise_holds) = match asked {
             Asked::Leader(server) => (format!("Why is {server} the leader?"), Goal::Leads(server).is_reached(world)),
