@@ -251,7 +251,8 @@ impl Exercise {
         None
     }
 
-    /// Runs the solution until the goals are reached, one after another.
+    /// Runs the solution until the goals are reached, one after another. A goal without `within` has `PATIENCE` as its
+    /// time limit.
     fn play(&self, solution: &Scenario) -> Verdict {
         let mut trace = Trace::silent();
         let mut run = Run::new(Arc::new(solution.clone()), &mut trace);
@@ -385,6 +386,7 @@ fn spend(left: &mut Budget, allowed: Option<Budget>, action: &Action) -> Result<
     if left.spend(action) {
         return Ok(());
     }
+    // If the action's own kind of fault has some budget left, the limit of steps was the exceeded one.
     let kind = Fault::of(action).filter(|kind| left.left(*kind) == 0).unwrap_or(Fault::Step);
     Err(kind.counted(allowed.map_or(0, |budget| budget.left(kind))))
 }

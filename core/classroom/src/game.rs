@@ -110,7 +110,7 @@ impl Game {
         self.play_into(next, Trace::new())
     }
 
-    /// Makes a move whose events go to a trace.
+    /// Makes a move whose events go to a trace. The search passes a silent one, which leaves the turn without records.
     fn play_into(&mut self, next: Move, mut trace: Trace) -> bool {
         if !self.allows(next) {
             return false;

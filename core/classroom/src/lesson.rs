@@ -110,7 +110,7 @@ pub struct LessonRun {
     mechanisms: MechanismSet,
     /// The scripted `timeout` actions.
     timeouts: Vec<(Time, ServerId)>,
-    /// The event from which the clients' history is not linearizable.
+    /// The first event at which a check found the clients' history not linearizable. The picture then marks the harm.
     broken_at: Option<u64>,
     pictures: StopPictures,
 }
@@ -152,6 +152,7 @@ impl LessonScript {
             return Err(error_at(name.line, text!("a lesson has no line \"level\"")));
         }
 
+        // A document lists its main runs first, and then those of its detours.
         let count = document.runs().iter().take_while(|run| run.extras.detour.is_none()).count();
         let (main, detours) = document.runs().split_at(count);
 
@@ -203,6 +204,7 @@ impl LessonScript {
         });
 
         let first_stop = self.stops.len();
+        // The buttons are in the order of their steps. One that no stop takes is left over, and is refused below.
         let mut buttons = extras.buttons.iter().peekable();
         for step in 0..scenario.steps.len() {
             let line = lines.trigger(step);

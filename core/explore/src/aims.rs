@@ -6,6 +6,7 @@
 //!
 //! Each sequence is a method that returns its first action, and queues the later steps as [`Aim`]s. An aim becomes an
 //! action only when its turn comes, because it may refer to a message that does not exist yet.
+//! The order of the draws determines the schedule of each seed, even where a drawn value is not used.
 
 use alloc::vec::Vec;
 
@@ -36,9 +37,9 @@ pub(crate) enum Aim {
     Elect(ServerId),
     /// The leader sends heartbeats.
     Heartbeat(ServerId),
-    /// The newest message on a link arrives.
+    /// The newest message from the first server to the second arrives.
     Newest(ServerId, ServerId),
-    /// The oldest message on a link arrives.
+    /// The oldest message from the first server to the second arrives.
     Oldest(ServerId, ServerId),
     /// Delivers the messages between a leader and a follower in order, until the follower has the leader's log and the
     /// leader knows it, or until this many messages.

@@ -33,6 +33,7 @@ pub struct Minimiser {
     /// The world in which the schedule starts, if it is not the start of the scenario. It fixes servers and header.
     from: Option<Box<World>>,
     goal: Goal,
+    /// The property that each candidate must violate; `None` if the goal is a condition.
     promise: Option<SafetyProperty>,
     current: Schedule,
     /// The original schedule. If servers were removed first, a second attempt starts from it, because it can lead to a
@@ -41,7 +42,7 @@ pub struct Minimiser {
     /// The result of the first attempt.
     first_result: Option<Schedule>,
     stage: Stage,
-    /// True if this round has changed the schedule.
+    /// True if this round has changed the schedule. `try_schedule` sets it, and `next_round` clears it.
     changed: bool,
     tests: u64,
     events: u64,
@@ -281,6 +282,7 @@ impl Minimiser {
         if let Some(scenario) = part.removed_from(scenario, ops) {
             let smaller = Schedule { scenario: Arc::new(scenario), ops: ops.clone(), tail: *tail };
             if self.try_schedule(smaller) {
+                // The same position now has the next setting or bug, or the next client to remove.
                 return Stage::Header { nth };
             }
         }

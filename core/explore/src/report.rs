@@ -25,6 +25,7 @@ const MAX_NOTES: usize = 8;
 /// Returns the scenario of a schedule that starts in this world. It ends with the violation or the condition, which
 /// comes `tail` after the last operation.
 pub(crate) fn scenario(setup: &Scenario, start: &World, ops: &[Op], tail: Time, goal: &Goal) -> Scenario {
+    // The goal can depend on the written values, so the numbered ones count only if the run still reaches it.
     let numbered = scenario_of(setup, start, &numbered(ops), tail, goal);
     if passes(&numbered) { numbered } else { scenario_of(setup, start, ops, tail, goal) }
 }

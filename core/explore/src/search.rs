@@ -3,6 +3,9 @@
 //! A *walk* continues from a stored moment with a few dozen random operations. If one of them reaches new coverage, the
 //! search stores that moment, too, so later walks get deeper. A *phase* is a series of walks with the same starting
 //! world, and the next phase forgets its moments and its coverage.
+//!
+//! *Coverage* is the set of abstract states, and of transitions between decisions, that a phase has seen. The trace
+//! collects the decisions as *marks*, and recording a moment clears them.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -259,6 +262,7 @@ impl Explorer {
                 phase.store_if_new(&mut attempt, &mut self.trace.marks, walk.chance);
             }
         }
+        // Marks that were not recorded must not count for the next walk.
         self.trace.marks.made.clear();
 
         let (transitions, states) = phase.coverage.counts();

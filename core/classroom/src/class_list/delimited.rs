@@ -33,6 +33,7 @@ fn declared_delimiter(text: &str) -> Option<(u8, &str)> {
 fn guess_delimiter(text: &str) -> Option<u8> {
     let end = text.char_indices().map(|(at, _)| at).find(|at| *at > SAMPLE).unwrap_or(text.len());
 
+    // Of equal scores, the earlier delimiter wins. With the score (0, 0) for all, the text is no table.
     let mut best = None;
     let mut best_score = (0, 0);
     for delimiter in [b'\t', b';', b',', b'|'] {

@@ -26,7 +26,8 @@ pub struct Identity {
     pub(super) login: String,
     /// True if no heading says that the number belongs to a student. It then never joins different names.
     pub(super) is_number_guessed: bool,
-    /// The key that is shown after the name if another student has the same name.
+    /// The key that is shown after the name if another student has the same name. `set` takes the first one that is
+    /// no guessed or rounded number.
     pub(super) label: String,
     /// The values of other columns that could be student numbers.
     pub(super) possible_numbers: Vec<String>,

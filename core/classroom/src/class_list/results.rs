@@ -144,7 +144,7 @@ impl Results {
         self.push(submission, None, row);
     }
 
-    /// Sets the identity of the student in the row that was added last.
+    /// Sets the identity of the student in the row that was added last. Call it right after adding the row.
     pub fn identify(&mut self, identity: &Identity) {
         if let Some(row) = self.rows.last_mut() {
             row.identity.clone_from(identity);
@@ -254,7 +254,7 @@ impl Row {
         self.levels.as_ref().map_or(&[], |(marks, _)| marks)
     }
 
-    /// Returns one word for the result.
+    /// Returns one word for the result. The CSV has this word, and [`Results::solved`] counts `solved`.
     pub fn word(&self) -> &'static str {
         if let Some(verdict) = &self.verdict {
             verdict.word()

@@ -129,6 +129,7 @@ impl Roster {
     /// Returns the entries of a file or mail that seems to come from one student: they get this name and
     /// account, unless the file is a list of several students.
     pub fn of_owner(self, name: &str, account: &str) -> Vec<Student> {
+        // `of_student` joins all submissions into one, unless they have several names and several solutions.
         if of_student(ClassList::from(self.clone()).submissions, name).len() > 1 {
             return self.students;
         }

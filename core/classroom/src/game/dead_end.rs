@@ -66,6 +66,7 @@ impl Game {
         needs_lost_write && bugs.chain(rules).all(|name| KEEP_ENTRIES.contains(&name))
     }
 
+    /// Returns true if a card or a queued request can still add an entry, which the proof does not cover.
     fn has_unsent_requests(&self) -> bool {
         let given_cards = self.made().iter().filter(|played| matches!(played, Move::Give { .. })).count();
         let has_queued_request = self.world().clients().iter().any(|client| !client.wishes.is_empty());

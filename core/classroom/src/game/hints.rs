@@ -37,6 +37,7 @@ pub struct Hints {
 /// The searches for one hint. They are valid only while the game has these moves.
 struct Work {
     moves: Vec<Move>,
+    /// `start_search` sets it, and `Hints::advance` clears it after a win or a failure.
     search: Option<Search>,
     /// The positions that are still to be searched, by their number of moves, the latest one last.
     left: Vec<usize>,
@@ -89,6 +90,7 @@ impl Hints {
             return Some(Hint::Move(*next, rest.len()));
         }
 
+        // A known win is also a win from each position that it shares with the game.
         let shared_moves = |win: &Vec<Move>| win.iter().zip(&moves).take_while(|(a, b)| a == b).count();
         let winnable = self.wins.iter().map(shared_moves).max();
 

@@ -71,6 +71,7 @@ impl Landmarks {
 
     /// Returns an estimate of the effort to win from a position with these facts; 0 without a solution.
     pub(super) fn distance(&self, facts: &[Fact]) -> u32 {
+        // Two facts in the same bucket count as equal, so a collision can only make the estimate too low.
         let mut holds = [false; 1 << BUCKET_BITS];
         for fact in facts {
             holds[fact.bucket()] = true;

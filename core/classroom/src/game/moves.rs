@@ -1,4 +1,6 @@
 //! The moves of a player: as letters in a link, and as actions of a scenario.
+//!
+//! Shared links and the `solution` lines of levels contain these letters, so their meaning must not change.
 
 use alloc::string::String;
 use alloc::vec::Vec;

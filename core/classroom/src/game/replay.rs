@@ -1,4 +1,6 @@
 //! The moves of a win against correct Raft, up to the move at which the rule makes a difference.
+//!
+//! In this file, `right` belongs to the game against correct Raft, and `wrong` to the player's game.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;

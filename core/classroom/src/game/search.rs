@@ -5,6 +5,9 @@
 //! if one of its [`Fact`]s, or a pair of them, is new at this distance. Finally, it shortens the win.
 //!
 //! This finds many wins, but a failure proves nothing.
+//!
+//! A *fact* is something that holds in a position, such as "S2 is a candidate". The *distance* is the estimate of
+//! [`Landmarks`] for the effort to win. An *opening* is the first two moves from the start of the search.
 
 use alloc::vec::Vec;
 
@@ -30,7 +33,7 @@ pub(super) struct Search {
     open: Vec<(u32, Game)>,
     /// A bit set with the hashes of the facts and pairs so far.
     seen: Vec<u64>,
-    /// The number of moves that it may still try.
+    /// The number of moves that the best-first stage may still try. The other stages do not count theirs.
     budget: usize,
 }
 

@@ -113,6 +113,7 @@ impl LessonScript {
 
         let mut script = LessonScript::default();
         for (index, run) in rule_runs.iter().enumerate() {
+            // `runs` includes the control run, so the run before it also needs a switch.
             script.add_run(run, RunEnd::of(index, runs.len()), error_at)?;
         }
         let stops_of_rule = script.stops.len();

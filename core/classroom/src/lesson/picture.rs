@@ -26,6 +26,7 @@ impl LessonRun {
         if self.broken_at.is_some_and(|event| event <= world.events()) {
             show_harm(&mut moment, world);
         }
+        // This must follow `show_harm`, because it keeps the reads of wronged clients.
         hide_overtaken_reads(&mut moment, world);
 
         self.run_timers_down(&mut moment, world.now());

@@ -173,6 +173,7 @@ impl Level {
         let is_numbered_from_one = start.servers.iter().copied().eq((1..).map(ServerId).take(start.servers.len()));
         let all_vote = start.learners.is_empty() && start.spares.is_empty();
         let is_plain = is_numbered_from_one && all_vote && start.protocol == Protocol::Raft;
+        // One client must stay free for the witness, which `read_header` adds after this check.
         if !is_plain || start.servers.len() > MAX_SERVERS || start.clients == MAX_CLIENTS {
             return Err(text!(
                 "a level has at most {n} servers of Raft from S1 on, all of them voters, and at most {n} clients",

@@ -20,6 +20,7 @@
 //! - A server is *free* while it needs no log, and *active* in all terms up to its current one.
 //! - To *undo* a term is to compute the [`Moment`] before it. `None` is a dead end, after which the search backtracks.
 //!   A function that has a choice takes the rest of the search as `then`, and calls it for each option.
+//! - Where a function has both, `moment` is the moment after a term, and `earlier` the one before it, in the making.
 
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
@@ -89,7 +90,7 @@ pub(super) struct Election {
     pub start: Position,
     /// The end of its log after its own entries. An empty entry that another leader replaces does not count.
     pub end: Position,
-    /// The servers that can vote for the leader, and the leader.
+    /// The servers that can vote for the leader, and the leader. `elect` fills it, and `withdraw_votes` shrinks it.
     pub voters: ServerSet,
     /// The servers that get entries, and the last entry that each of them gets.
     pub copies: Vec<(usize, Position)>,
@@ -109,7 +110,8 @@ struct Moment {
     needs: [Position; MOST_SERVERS],
     /// For a free server: the term in which it gets entries next, and the last one of them.
     next_copy: [Option<(Term, Position)>; MOST_SERVERS],
-    /// The known votes of this term and of all later ones are checked.
+    /// The known votes of this term and of all later ones are checked. It starts at the highest possible term, and only
+    /// `check_votes` lowers it.
     votes_checked_from: Term,
     /// The undone elections, the newest first. The one that is being undone is therefore the last.
     elections: Vec<Election>,

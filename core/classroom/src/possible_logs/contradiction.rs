@@ -3,6 +3,8 @@
 //! A *static* contradiction shows in one or two logs. Any other reason is found by repeating the failed search with
 //! fewer demands, until it is clear which one cannot be met: a commit, a vote, or the majority of one or two leaders.
 //! A [`Chain`] is the entries of one term.
+//!
+//! `input.has_run(terms)` ignores commits, and demands a majority only of the leaders of `terms`, or of all for `&[]`.
 
 use alloc::vec::Vec;
 
@@ -124,7 +126,8 @@ fn two_leaders(one: &ServerLog, other: &ServerLog) -> Option<Contradiction> {
 }
 
 impl Logs {
-    /// Returns a contradiction that needs no search.
+    /// Returns a contradiction that needs no search. Exams tell the three kinds apart by their cells: the same server,
+    /// the same index, or neither. Another order of the checks would change the exam of a seed.
     pub(super) fn static_contradiction(&self) -> Option<Contradiction> {
         let in_one_log = self.servers.iter().find_map(decreasing_terms);
         in_one_log.or_else(|| self.find_in_pairs(log_mismatch)).or_else(|| self.find_in_pairs(two_leaders))

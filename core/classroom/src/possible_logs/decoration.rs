@@ -37,6 +37,7 @@ pub(super) fn normalise(texts: &[&str]) -> Result<Vec<String>, ReadError> {
             return Err(error(position, "", NO_LOG.into()));
         }
 
+        // A single text is a whole table, so a list in it can hold all logs.
         if texts.len() == 1 {
             fields::split_collection(&mut lines)?;
         }

@@ -100,6 +100,7 @@ impl LogTable {
 /// Returns the names in a link, if the whiteboard accepts them.
 fn names_of(list: &str) -> Option<Vec<String>> {
     let mut names = Vec::new();
+    // One name too many is enough for the caller to refuse a list that is too long.
     for encoded in list.split(',').take(MOST_SERVERS + 1) {
         let name = whole_clean_text(&percent_decode(encoded)?, MAX_NAME).ok()?;
         if name.is_empty() || names.contains(&name) {

@@ -67,6 +67,7 @@ mod backwards;
 #[cfg(test)]
 mod tests;
 
+// A `ServerSet` has a bit for each server in a `u8`, and Moodle's `SHARES` has a value for each number of servers.
 /// The maximum number of servers.
 pub const MOST_SERVERS: usize = 7;
 /// The maximum number of entries in a log.

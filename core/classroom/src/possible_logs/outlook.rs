@@ -146,6 +146,7 @@ impl Logs {
         Candidate { server, can_win: voters.len() > self.servers.len() / 2, voters }
     }
 
+    /// Searches for one history that commits an entry, and for one that does not.
     pub(super) fn committed(&self, input: &SearchInput, entry: Position) -> Committed {
         let has_history = |constraint| self.find_history(input, constraint).is_some();
         if input.commits_of(entry).is_empty() || !has_history(Constraint::Committed(entry)) {

@@ -82,6 +82,7 @@ impl LogTable {
         }
         check_prefixes(&rows)?;
 
+        // Until here, an entry with an index, such as `(5,2)`, has term 0. The steps below need the real terms.
         let first = pairs::resolve(&mut rows, given_first)?;
         number_followers(&mut rows, &lines);
         for (position, row) in rows.iter().enumerate() {

@@ -166,6 +166,7 @@ impl PrintedRow {
         let mut name_words: Vec<&str> = Vec::new();
         let mut rest = all.iter().copied();
         while let Some(word) = rest.next() {
+            // A fact needs a name before it and a value after it. In `Term:` and `S1 term:`, it is a part of the name.
             let is_first_or_last = rest.len() + 1 == all.len() || rest.len() == 0;
             match Keyword::of(word) {
                 // `Follower 1` and `Old leader` are names.

@@ -33,7 +33,7 @@ struct ScenarioWriter<'a> {
     writes: u32,
     /// The `partition` line that is in effect; empty if none describes the network.
     links: String,
-    /// The servers to which the first messages of a new leader travel.
+    /// The servers to which a new leader's first messages travel. `elect` sets it, and the next `send` clears it.
     reached: Vec<usize>,
     /// No step is written yet.
     is_first: bool,
@@ -178,6 +178,7 @@ impl ScenarioWriter<'_> {
         if core::mem::take(&mut self.is_first) {
             return self.line("at 0ms");
         }
+        // A server without partners leaves everyone alone, and 10ms is the latency in `CALM`.
         self.link(0, &[]);
         self.line("after 10ms");
     }

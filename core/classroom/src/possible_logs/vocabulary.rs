@@ -46,7 +46,7 @@ impl Keyword {
         matches!(self, Keyword::Leader | Keyword::Down | Keyword::OtherRole)
     }
 
-    /// Returns true for a word that a value follows.
+    /// Returns true for a word that a value follows. `Fact` in `row.rs` must have the same cases.
     pub fn is_fact(self) -> bool {
         matches!(self, Keyword::Term | Keyword::Vote | Keyword::Commit)
     }

@@ -82,9 +82,9 @@ struct RunSlides<'a> {
     has_chosen_moments: bool,
     /// The records since the last slide.
     records: Vec<Record>,
-    /// The answer to the question of the last slide.
+    /// The answer to the question of the last slide; empty without one. `add_slide` shows and replaces it.
     answer: String,
-    /// The sentence about the first violation, until a slide says it.
+    /// The sentence about the first violation. `play_until` sets it, and the next slide without a question takes it.
     violation: Option<Text>,
 }
 

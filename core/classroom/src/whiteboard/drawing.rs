@@ -48,7 +48,8 @@ pub struct Drawing {
     pub refusal: Option<Text>,
     /// The half-typed caption of the next new stop. It follows the author from move to move.
     pub(super) typed: Option<String>,
-    /// In the order of their steps.
+    /// In the order of their steps. `set_story` moves or drops states, and each replay adds the missing ones. So
+    /// removing a state makes the next replay accept that stop's caption as fitting.
     pub(super) stops: Vec<StopState>,
     /// The half-typed replacements of notes. The key is the digest of the note's text, because edits move its step.
     pub(super) typed_notes: Vec<(u64, String)>,

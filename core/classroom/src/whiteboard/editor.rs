@@ -4,6 +4,9 @@
 //! append. The editor takes the resulting scenario, and restores the steps that followed the cursor.
 //!
 //! The history stores whole versions. Apart from typing, each edit goes through `Editor::edit`.
+//!
+//! The *cursor* is the moment at which the author works, and the *strip* lists the stops. A start is *refused* if no
+//! scenario can begin with it.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -32,7 +35,8 @@ pub struct Editor {
     cursor: Cursor,
     undo_stack: Vec<(Drawing, Cursor)>,
     redo_stack: Vec<(Drawing, Cursor)>,
-    /// True if the last edit was a key in the caption at the cursor. The next key joins it in the history.
+    /// True if the last edit was a key in the caption at the cursor. The next key joins it in the history. Any other
+    /// edit, Undo, Redo and a move of the cursor clear it.
     is_typing: bool,
     translate: fn(Text) -> String,
 }
@@ -128,6 +132,7 @@ impl Editor {
     /// whose caption the author has just saved or removed.
     pub fn record_run(&mut self, run: Labelled, cursor: Cursor, reworded: Option<usize>) {
         self.edit(cursor, |drawing| {
+            // The replay gives this stop a new state, in which its caption fits its picture.
             drawing.stops.retain(|state| Some(state.step) != reworded);
             drawing.set_story(run.clone(), reworded);
             // `set_story` has carried the old pointers over, but those of the run count.

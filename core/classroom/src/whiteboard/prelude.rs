@@ -85,6 +85,7 @@ fn end_before_election(setup: &Setup, row: &SetupRow) -> Position {
 }
 
 /// Returns the state of a server before the election, which will raise the term of the leader's followers by one.
+/// `check_election` must have passed, so that this term is above 0.
 fn start_of(setup: &Setup, row: &SetupRow) -> Start {
     let term = setup.term_of(row);
     let count = earlier_entries(setup, row);

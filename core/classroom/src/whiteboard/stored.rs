@@ -8,6 +8,9 @@
 //! | `note DIGEST TEXT` | a half-typed replacement of the note whose text has this digest |
 //! | `start no-op`, or `plain` | a refused start |
 //! | `server ID ROLE TERM VOTE COMMIT ENTRY…` | a row of this start, with `-` for a value that was not typed |
+//!
+//! The order matters: a `caption` follows the `stop` of its step, and each `server` follows `start`. An unknown line
+//! makes the whole story unreadable.
 
 use alloc::format;
 use alloc::string::{String, ToString};

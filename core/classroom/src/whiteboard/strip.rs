@@ -170,6 +170,7 @@ pub(super) fn only_adds_unplayed_steps(before: &Labelled, after: &Labelled) -> b
 }
 
 /// Unlike the digest of a world, it leaves out what the whiteboard does not show, such as timers and event numbers.
+/// Saved stories contain it, so a change of its parts would flag all their typed captions.
 fn picture_digest(walk: &Walk, caption: &str) -> u64 {
     let world = walk.world();
     let mut parts = Vec::new();

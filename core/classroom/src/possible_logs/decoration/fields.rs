@@ -68,6 +68,7 @@ fn items(text: &str) -> Option<Vec<&str>> {
 pub(super) fn plain(line: &str) -> String {
     // Chinese has no space before a number.
     let mut line = line.replace("任期", "任期 ").replace("任期  ", "任期 ").replace("<nil>", "nil");
+    // A quote before a colon ends a key of JSON or Python. Such a line loses all quotes of that kind.
     for (quoted_key, quote) in [("\":", '"'), ("':", '\'')] {
         if line.contains(quoted_key) {
             line.retain(|c| c != quote);
@@ -170,6 +171,7 @@ fn remove_type_name(before: &mut String) {
 }
 
 /// Rewrites a record with a term as `(INDEX@TERM,COMMAND)`. Returns `None` if the record is not a single entry.
+/// `expects_entry` is true in braces and inside a list, where a term alone is enough: `{Term:1}`.
 fn entry(tokens: &[&str], expects_entry: bool) -> Option<String> {
     let number = |key| units::number(tokens_after(tokens, key)?.first()?);
     let term = number(Keyword::Term)?;

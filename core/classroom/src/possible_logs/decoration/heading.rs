@@ -200,6 +200,8 @@ fn cells(line: &str) -> Vec<&str> {
 fn columns(line: &str, next: &str) -> Result<Option<Vec<Column>>, ReadError> {
     let cells = cells(line);
     if !line.contains('|') {
+        // Without bars, the line may be a sentence or a log. It goes on to the strict reading below, which refuses
+        // unknown columns, only if skipping it would misread the rows.
         let read =
             |(position, cell): (usize, &&str)| if position == 0 { Column::first(cell) } else { Column::later(cell) };
         let known: Vec<Column> = cells.iter().enumerate().filter_map(read).collect();

@@ -136,6 +136,7 @@ impl Broadcast {
         let from = self.from.server;
         let term = self.term;
         let previous = end(&self.from.log);
+        // The sender must have won: with its own vote, half of the servers, rounded down, make a majority.
         let other_votes = self.in_same_term().filter(|row| end(&row.log) <= previous).count();
         if other_votes < SERVERS / 2 {
             return None;

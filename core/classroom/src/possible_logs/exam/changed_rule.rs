@@ -31,7 +31,7 @@ const OUTCOMES: [(Option<SafetyProperty>, &str); 7] = [
 /// The bugs whose questions need membership changes.
 const WITH_CHANGES: [&str; 3] = ["campaign-with-unapplied-conf", "removed-leader-stays", "learner-never-votes"];
 
-/// The bugs of each level, each with the reason for its answer.
+/// The bugs of each level, each with the reason for its answer. Their number and order determine the exam of a seed.
 #[rustfmt::skip]
 const RULES: [[(&str, &str); 12]; 3] = [
     [

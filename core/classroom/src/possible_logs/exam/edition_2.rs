@@ -174,6 +174,7 @@ fn history(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     } else {
         !possible::skips(&logs) && possible::conflicts(&logs) > 0
     };
+    // Logs that were drawn without a shared entry must differ at index 1, and all others must still agree there.
     let differs_at_first = logs.servers.iter().any(|row| row.log[0] != logs.servers[0].log[0]);
     if !has_look || differs_at_first != (shared == 0) {
         return None;

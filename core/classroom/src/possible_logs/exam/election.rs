@@ -268,6 +268,7 @@ impl Electorate {
                 true => ("leader", "wins. Its first messages are lost, so the logs stay the same.\ndrop all"),
                 false => ("candidate", "does not win."),
             };
+            // A message takes 10ms, so after 25ms the votes have arrived, and the winner's first messages have not.
             steps += &format!(
                 "timeout {server}\nafter 25ms\nexpect {server} is {role}\n\
                  note {server} gets {votes} of {count} votes and {result}\nafter 75ms\n"

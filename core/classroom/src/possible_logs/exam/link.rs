@@ -52,6 +52,7 @@ impl AnswerSheet {
     /// Reads a link, also one that a mail filter has percent-encoded.
     pub fn read(link: &str) -> Result<AnswerSheet, String> {
         let SheetLink { form, student, answers, code } = read_sheet(link)?;
+        // A sheet does not know the exam's seed, because `code` determines its questions.
         Ok(AnswerSheet { plan: ExamPlan::of(form, 0)?, student, code, answers })
     }
 

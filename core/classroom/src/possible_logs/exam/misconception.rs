@@ -1,4 +1,7 @@
 //! The typical misconceptions from which wrong answers come.
+//!
+//! Each row has the variant, its name and the belief. A variant's number is its position in [`Misconception::ALL`],
+//! which also indexes the counts of a graded sheet.
 
 macro_rules! misconceptions {
     ($($variant:ident $name:literal $belief:literal,)*) => {

@@ -1,4 +1,7 @@
 //! An exam of any edition, and the sheet of each student.
+//!
+//! The numbers of the variants of [`Edition`], [`QuestionKind`] and [`Level`] go into the seed of each sheet, so they
+//! must not change. [`QuestionKind`] has the order of `KINDS_OF_EDITION_2`, and starts with the variants of [`Kind`].
 
 use alloc::string::String;
 use alloc::vec::Vec;
