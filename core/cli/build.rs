@@ -42,6 +42,7 @@ fn main() {
 }
 
 /// Returns the file with the page, or the reason why there is none.
+/// `src/page/missing.rs` matches on the text of the reason.
 fn source(out_dir: &Path) -> Result<PathBuf, &'static str> {
     println!("cargo::rerun-if-env-changed=RAFTLAB_PAGE");
     if let Some(named) = env::var_os("RAFTLAB_PAGE") {

@@ -1,4 +1,7 @@
 //! `raftlab check`: runs scenarios to their last step and prints the expectations that failed.
+//!
+//! In a lesson, a *stop* is a moment with a caption, its *claims* are the conditions that are checked there, and a
+//! *detour* is a side branch in which the reader tries another rule.
 
 mod header;
 mod unmatchable;

@@ -89,6 +89,7 @@ pub fn base_url(given: String) -> Result<String, String> {
 }
 
 /// Returns the URL of the playground without a fragment. `given` is the value of `--url`, and may be empty.
+/// An empty value falls back on `PLAYGROUND_URL`, first at run time and then as it was at build time.
 pub fn configured_url(given: String) -> Result<Option<String>, String> {
     let from_environment = env::var("PLAYGROUND_URL").unwrap_or_default();
     let from_build = option_env!("PLAYGROUND_URL").unwrap_or_default().to_owned();

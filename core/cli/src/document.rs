@@ -118,6 +118,7 @@ impl OpenDocument {
 
         let scenario = match &self.variant {
             Some(variant) => variant.scenario.clone(),
+            // A stop can point to messages that the changed run no longer has at that moment.
             None => without_stale_choices(applied?),
         };
         self.document = parse_strictly(&labels.format(&scenario))?;
@@ -154,7 +155,8 @@ impl OpenDocument {
                 let Some((_, detour)) = script.detours().find(|(_, detour)| detour.name == *name) else {
                     return Err(format!("link: `&try={name}`: the lesson has no such detour"));
                 };
-                // A detour's own stops come first, then those of its control run. The default is the last of its own.
+                // A detour's own stops come first, and the last of them is the default. Those of its control run
+                // follow, in which the right rule survives the same faults.
                 (detour.stops(), detour.script.stops().len())
             }
         };
@@ -170,6 +172,7 @@ impl OpenDocument {
     }
 
     /// Returns the moment of a story that the link shows. A stop becomes the event that ends its step.
+    /// Stops count from 1: `&stop=0` is the beginning, and `&stop=end` the end.
     pub fn view_of(&self, story: &Labelled) -> Result<View, String> {
         let Some(stop) = &self.stop else { return Ok(self.view) };
 

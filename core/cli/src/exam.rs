@@ -165,6 +165,7 @@ fn question_text(number: usize, question: &SheetQuestion) -> String {
     let answer_field: String = match question.field {
         AnswerField::OneOf(_) => boxes.map(|words| format!("   {words}\n")).collect(),
         AnswerField::Index(_) => "   Up to index ____\n".into(),
+        // `Servers`: a checkbox for each server, and one for none.
         _ => boxes.map(|words| format!("   [ ] {words}")).collect::<String>() + "\n",
     };
     format!("\n{number}. {}\n{}{answer_field}", question.text, logs_text(question))

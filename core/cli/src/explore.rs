@@ -198,6 +198,7 @@ fn protocol(name: &str) -> Result<Protocol, String> {
 
 /// Shortens the schedule that a seed has found, however long that takes.
 fn minimise(seed: u64, mut minimiser: Minimiser) -> Finding {
+    // `run` adds this to the events so far, so `u64::MAX` could overflow.
     const UNLIMITED: u64 = u64::MAX / 2;
 
     let found_ops = minimiser.ops().len() as u64;

@@ -144,6 +144,7 @@ impl Export {
         let from = self.from.unwrap_or_default();
         let raw_excerpt = || self.checked(Excerpt::of(story.scenario.clone(), from, to, MAX_EVENTS));
 
+        // `has_effect` in command_line.rs lists the options that each format uses.
         let text = match format {
             Format::Mermaid => export::mermaid(&story_excerpt()?, self.all),
             Format::Plantuml => export::plantuml(&story_excerpt()?, self.all),

@@ -106,6 +106,7 @@ impl Results<'_> {
             paragraphs.push(diagnosis_text(hit, self.question) + &scenario);
         }
 
+        // A hit does not fit if its scenario has only some words of the question.
         let has_answer = self.hits.first().is_some_and(|hit| hit.fits);
         if !has_answer && let Some(first) = paragraphs.first_mut() {
             first.insert_str(0, "Related scenarios:\n\n");

@@ -133,6 +133,7 @@ impl Grade {
         let mut results = Results::default();
         for student in &submissions {
             add(&mut results, &student.submission);
+            // This sets the identity in the last row, so it must follow `add`.
             results.identify(&student.identity);
         }
 

@@ -141,6 +141,7 @@ fn print_table(table: &LogTable, out: &mut Output) -> std::io::Result<()> {
     let indexes = (first_index..=last_index).map(|index| index.to_string());
     writeln!(out, "{}", line("index", indexes.collect(), ""))?;
     for ServerLog { server, log, .. } in rows {
+        // `log` starts at index 1, even if the table starts later.
         let terms = (first_index..=last_index).map(|index| log.get(index - 1).map(Term::to_string).unwrap_or_default());
         writeln!(out, "{}", line(&label(*server), terms.collect(), &table.facts(*server)))?;
     }
@@ -170,6 +171,7 @@ fn print_entries(table: &LogTable, answer: &LogAnswer, out: &mut Output) -> std:
     const MIN_RISK_WIDTH: usize = 16;
 
     // The user's table can start after index 1, and the entries before its start are left out.
+    // `risks` has one element for each entry, in the same order.
     let risks = answer.risks.iter().map(|risk| table.with_names(&risk.text));
     let entries: Vec<_> =
         answer.outlook.entries.iter().zip(risks).filter(|(fate, _)| fate.at.index >= table.first()).collect();

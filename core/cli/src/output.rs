@@ -23,6 +23,7 @@ const SNIFFED_BYTES: u64 = 64;
 
 /// The output of a command. The file of `--out` changes only in [`Output::finish`].
 pub struct Output {
+    /// `None` stands for standard output. `finish` and `take_folder` clear it.
     path: Option<PathBuf>,
     /// The output so far. Unless the path is a stream, this file has no name, so Ctrl+C leaves nothing behind.
     file: Option<File>,

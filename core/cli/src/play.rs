@@ -6,7 +6,7 @@
 //! | Request | Response |
 //! |---|---|
 //! | `GET /` | the page, with a random key that all other requests need |
-//! | `POST /run?MICROSECONDS` | the recording of the scenario in the body, at least up to this time, or an error message |
+//! | `POST /run?MICROSECONDS` | the recording of the scenario in the body, at least up to this time, or an error |
 //! | `GET /changed?FINGERPRINT` | the fingerprint of the program's files, once it differs or after a while |
 
 mod watch;
@@ -59,6 +59,7 @@ impl Play {
         self.program.build()?;
 
         // A program that cannot start fails the command here, before a page opens.
+        // `Until` only extends a run, so all steps of the scenario are played.
         let played = play_until(&self.program, &labelled.scenario, &mut Until(Time::ZERO))?.played;
         let view = if self.program.lab.is_some() { view_of_failure(&played) } else { View::default() };
 
@@ -89,6 +90,7 @@ impl Play {
 
     /// Returns the page with the key and the first scenario in it.
     fn prepare_page(&self, key: &str, link: &Route) -> Result<Vec<u8>, String> {
+        // The page reads both attributes, and sends the key back in `KEY_HEADER`.
         let element = format!("<script data-play=\"{key}\" data-scenario=\"{link}\"></script>");
         let page = with_element(&self.page.read()?, &element)?;
         // The content security policy must allow requests to this command.
@@ -158,7 +160,7 @@ fn view_of_failure(played: &Played) -> View {
 /// A program that is built again when its files have changed.
 struct WatchedProgram {
     program: Program,
-    /// The fingerprint of the files before the last successful build.
+    /// The fingerprint of the files before the last successful build; `None` makes the first run build again.
     built: Option<String>,
 }
 

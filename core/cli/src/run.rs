@@ -104,6 +104,7 @@ impl Run {
             return self.run_seeds(loaded, seeds, out);
         }
 
+        // `--until-true` only finds the time at which to stop. The output comes from a second run.
         let mut until = self.until;
         if let Some(predicate) = &self.until_true {
             let mut timeline = Timeline::new(loaded.scenario());
@@ -115,6 +116,7 @@ impl Run {
         }
 
         let from = self.from.unwrap_or_default();
+        // `has_effect` in command_line.rs repeats this precedence, to name the options that are ignored.
         if self.metrics {
             self.print_metrics(&loaded, from, until, out)
         } else if self.writes {

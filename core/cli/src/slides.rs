@@ -16,6 +16,7 @@ use crate::output::note;
 
 /// Returns the slides of a scenario or a lesson. The run of a scenario lasts at least until `until`.
 pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, String> {
+    // The argument translates texts, and `String::from` leaves them in English.
     let mut deck = Deck::new(String::from);
     let open = input.open()?;
 

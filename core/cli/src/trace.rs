@@ -90,6 +90,7 @@ fn check(files: Vec<(String, String)>, format: Option<Format>) -> (Result<Report
         Err(error) => return (Err(error), Vec::new()),
     };
 
+    // One call is not enough even without a limit: the lines are read first, and checked in a later call.
     let mut is_complete = Ok(false);
     while is_complete == Ok(false) {
         is_complete = reading.go_on(u64::MAX);

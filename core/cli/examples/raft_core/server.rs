@@ -42,6 +42,7 @@ pub struct Server {
 const WITHOUT_NO_OP: [&str; 3] = ["commit-clamped-to-own-last", "commit-old-term", "read-before-current-term-commit"];
 
 /// Changes the settings that a bug needs to have an effect.
+/// It recognises a bug by a part of its name.
 fn enable_settings_for(bugs: &[Bug], config: &mut Config) {
     let has = |part: &str| bugs.iter().any(|bug| bug.name().contains(part));
     if has("prevote") {
@@ -194,6 +195,7 @@ impl Server {
             Effect::Disarm(timer) => self.effects.push(json!({"type": "stop_timer", "timer": timer_name(timer)})),
             Effect::Persist(token, write) => {
                 let data = self.write(&write);
+                // With such a bug, the core hears that the write is complete before the disk has it.
                 if (self.rules.habits.acks_early)(&write, self.node.role() == RoleName::Leader) {
                     self.node.step(Input::Persisted(token), &self.rules.rules, &mut self.outbox);
                 }
@@ -266,6 +268,7 @@ impl Server {
             }
         }
 
+        // Delete the entries that a conflict or a snapshot has removed from the log.
         let after = self.disk.log.indexes();
         for index in Index::all(before).filter(|index| !after.contains(index)) {
             data.insert(entry_key(index.0), Value::Null);

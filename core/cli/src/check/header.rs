@@ -33,6 +33,7 @@ pub fn warnings(document: &Document, run: &Labelled) -> Vec<Warning> {
 fn name_warning(run: &Labelled, server: ServerId) -> Option<String> {
     let Labelled { scenario, labels, .. } = run;
     let name = labels.own_name(server)?;
+    // All servers of the run, including those that join later.
     let mut servers = [&scenario.servers[..], &scenario.learners, &scenario.spares].concat();
     servers.extend(scenario.steps.iter().flat_map(|step| &step.actions).flat_map(Action::joining_servers));
 
@@ -53,7 +54,7 @@ fn has_comment(name: &str) -> bool {
     after_hashes.any(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()))
 }
 
-/// Returns the number of the line that starts with these two words.
+/// Returns the number of the line that starts with these two words, such as `name S1`.
 fn line_of(document: &Document, statement: &str, subject: &str) -> Option<u32> {
     // In a lesson, the first such line can belong to another run.
     if document.runs().len() > 1 {

@@ -100,6 +100,7 @@ fn is_base_url(word: &str) -> bool {
 }
 
 /// Returns the first option of this name in the program or any command, if it takes a value.
+/// The command is not known yet, so options with the same name must agree on whether they take one.
 fn find_option_with_value<'a>(program: &'a Command, option: &str) -> Option<&'a Arg> {
     let mut commands = std::iter::once(program).chain(program.get_subcommands());
     let arg = commands.find_map(|command| find_option(command, option))?;

@@ -89,6 +89,7 @@ impl SharedSearch<'_> {
         let max_events = self.options.each;
         let mut events = 0;
         loop {
+            // `run` can exceed its slice, and returns the progress since the start of this seed.
             let progress = explorer.run(EVENTS_PER_SLICE.min(max_events - events));
             self.total_events.fetch_add(progress.events - events, Ordering::Relaxed);
             events = progress.events;

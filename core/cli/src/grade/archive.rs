@@ -86,6 +86,7 @@ fn unpack(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<Fil
 
         // Too much data fails the whole archive, whereas damaged data fails only this file.
         let mut bytes = Vec::new();
+        // Reading one byte more than the limit shows whether the limit is exceeded.
         let read = file.by_ref().take(bytes_left + 1).read_to_end(&mut bytes);
         bytes_left = bytes_left.checked_sub(bytes.len() as u64).ok_or_else(|| {
             format!("more than {} MiB when it is unpacked: unpack it, and give the folder", MAX_BYTES / 1024 / 1024)

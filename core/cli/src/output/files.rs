@@ -22,6 +22,7 @@ pub fn write_pictures(folder: &Path, first: usize, pictures: impl Iterator<Item 
 
     let mut paths = (first..).map(|number| folder.join(picture_name(number)));
     let mut staged = Vec::new();
+    // `pictures` must come first in `zip`, or its end would use up one more path.
     for (picture, path) in pictures.zip(&mut paths) {
         refuse_input(&path)?;
         refuse_foreign(&path, is_our_picture(&path))?;

@@ -25,6 +25,7 @@ pub(super) fn compare(
 
     let mut all_extras = Vec::new();
     let mut measure = |mut protocol_plan: Plan| {
+        // A step can be impossible with this protocol, and would end the run unless it is changed.
         let changed_lines = protocol_plan.adapt_to(plan);
         note_changed_steps(protocol_plan.scenario().protocol, &changed_lines);
 

@@ -2,6 +2,9 @@
 //!
 //! Each seed is one run. The runs are sorted by seed before anything is counted, so the output does not depend on the
 //! number of threads.
+//!
+//! A run gives a `Sample` with the main metrics, and `ExtraMetrics` with further ones, such as the write latencies of a
+//! load. Their lists have the same order. A `Spread` is the distribution of one metric over all runs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{IsTerminal, Write, stderr};

@@ -1,4 +1,6 @@
 //! The default output of `raftlab run`: a line for each event, with warnings at the time at which they arise.
+//!
+//! The first 12 columns of a line are for its time, as in the lines of `transcript_line_at`.
 
 use std::io::{self, BufWriter, Write};
 

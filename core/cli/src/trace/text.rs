@@ -70,6 +70,7 @@ fn print_finding(report: &Report, finding: &Finding, out: &mut impl Write) -> io
 }
 
 fn print_summary(report: &Report, sightings: &[Sighting], out: &mut impl Write) -> io::Result<()> {
+    // `findings` are certain violations, whereas a correct program can have written the `unclear` ones.
     let more = if report.more { " or more" } else { "" };
     let verdict = match (report.findings.len(), report.unclear.len()) {
         (0, 0) if report.failure.is_some() => "1 problem".to_owned(),

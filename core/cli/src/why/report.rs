@@ -63,7 +63,8 @@ impl Report {
         Report { question, premise_holds, explanation, facts, found: None }
     }
 
-    /// Returns the reason, the history, and for an open wait its facts and the steps that end it.
+    /// Returns the reason and the history. A "why not" question with a true premise also gets the facts, and the steps
+    /// that would end the wait.
     pub fn as_text(&self, world: &World) -> String {
         let Explanation { reason, history, gap, .. } = &self.explanation;
         let mut rows = vec![format!("{} (at {})", self.question, millis(world.now()))];
@@ -72,6 +73,7 @@ impl Report {
             None => rows.extend(self.fact_rows()),
         }
 
+        // `gap` is a sentence about what the history lacks.
         if !history.is_empty() || gap.is_some() {
             rows.push("History".into());
             rows.extend(gap.iter().map(|gap| format!("  {gap}")));

@@ -83,6 +83,7 @@ impl Calls {
 
     /// Makes the new puts the batch `number`, and returns their commands.
     pub fn take_puts(&mut self, number: u64) -> io::Result<Vec<Command>> {
+        // A command is the JSON `[key, value]`, which server.rs and trace.rs decode.
         let encode = |call: &Call| Ok(serde_json::to_vec(&(&call.key, &call.value))?.into());
         let commands = self.new_puts.iter().map(encode).collect();
         if !self.new_puts.is_empty() {
@@ -122,6 +123,7 @@ impl Calls {
     /// Answers the calls whose index is applied.
     pub fn answer(&mut self, applied: Index, log: &Log, values: &HashMap<String, String>) {
         for Waiting { call, index, term } in self.waiting.extract_if(.., |waiting| waiting.index <= applied) {
+            // The same index and term mean the same entry (§5.3).
             if term.is_some() && term != log.term(index) {
                 self.replies.push(call.refusal("a later leader has replaced the entry"));
             } else {

@@ -88,6 +88,7 @@ impl Inbox {
         }
 
         let mut requests = Vec::new();
+        // `WAKER` has no connection and is skipped: it only ends the wait.
         for number in mem::take(&mut self.ready) {
             let Some(connection) = self.connections.get_mut(&number) else { continue };
             match connection.read_requests(self.id, |request| requests.push((number, request))) {
@@ -136,6 +137,7 @@ struct Incoming {
     /// The part of the next line that has arrived.
     line: Vec<u8>,
     unsent: Vec<u8>,
+    /// Set by a put or a get, and cleared by [`Inbox::reply`].
     awaits_reply: bool,
 }
 
