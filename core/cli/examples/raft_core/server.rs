@@ -79,8 +79,9 @@ impl Server {
         (rules.habits.after_crash)(&mut disk, Index(input["disk"]["commit"].as_u64().unwrap_or_default()));
 
         let mut outbox = Outbox::without_notes();
-        let applied = Index(0);
-        let node = Node::start(id, config, disk.clone(), applied, &mut outbox);
+        // The server learns the commit index anew after each start.
+        let commit = Index(0);
+        let node = Node::start(id, config, disk.clone(), commit, &mut outbox);
         let mut server = Server {
             id,
             node,

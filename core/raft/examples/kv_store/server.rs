@@ -66,12 +66,12 @@ pub fn serve(folder: &Path, id: ServerId, has_trace: bool) -> io::Result<()> {
     let (disk, stored) = Disk::open(folder, id, Inbox::waker(&poll)?)?;
     let trace = if has_trace { Trace::open(folder, id, &stored)? } else { Trace::off(id) };
 
-    // The state machine is only in memory, so the whole log is applied again.
-    let applied = Index(0);
+    // The disk has neither the commit index nor the state machine, so the server learns anew what to apply.
+    let commit = Index(0);
     let mut effects = Outbox::default();
     let mut server = Server {
         id,
-        node: Node::start(id, config(), stored, applied, &mut effects),
+        node: Node::start(id, config(), stored, commit, &mut effects),
         effects,
         disk,
         trace,
@@ -83,7 +83,7 @@ pub fn serve(folder: &Path, id: ServerId, has_trace: bool) -> io::Result<()> {
         // 48 random bits, which leaves room to count up.
         last_number: random() >> 16,
         values: HashMap::new(),
-        applied,
+        applied: Index(0),
     };
     server.execute_effects()?;
 
