@@ -2,6 +2,8 @@
 //!
 //! The student's folder is only read. A copy of its packages is built in a cache, together with the adapter (the folder
 //! `adapter` of this crate), and with an overlay that makes Go's runtime deterministic.
+//!
+//! The *tester* is the course's own test harness. The *adapter* takes its place, and speaks the test protocol.
 
 mod source;
 mod hooks;
@@ -137,6 +139,7 @@ fn tester_arguments(tester_files: &[GoFile]) -> Vec<OsString> {
     if asks_before_install || tester_files.is_empty() {
         arguments.push("ask-before-install".into());
     }
+    // A tester with `CondInstallSnapshot` but without `ingestSnap` ignores entries that arrive after their snapshot.
     if asks_before_install && !has("ingestSnap") {
         arguments.push("ignore-old-entries".into());
     }

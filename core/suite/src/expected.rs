@@ -40,6 +40,7 @@ pub fn expected(problem: &Problem) -> Option<Text> {
             let state = after_restart(server, HardState { term: from, voted_for: None });
             Some(text!("{server} is still in term {term}.", server, term = state.term))
         }
+        // The entry before `index` has the term `found` on this server, but `wanted` in another log.
         Problem::LogsDiffer { server, index, before: (found, wanted), leader: Some((leader, term)), .. } => {
             let previous_in = |term| Position { term, index: index.previous() };
             let entries = [Entry { term, payload: Payload::Noop }].into_iter().collect::<Entries>();

@@ -22,7 +22,8 @@ const MAX_RUNS: usize = 400;
 /// The most characters that are shown of each of two answers that differ.
 const MAX_SHOWN_ANSWER: usize = 600;
 
-/// The kinds of problems whose runs take long, and show nothing new when they are repeated.
+/// The kinds of problems whose runs take long, and show nothing new when they are repeated. These texts must match
+/// [`Problem::kind`] and the faults in `core/cli/src/suite/process.rs`.
 const SLOW_KINDS: [&str; 5] = ["no answer", "too much memory", "too much output", "no rest", "too many inputs"];
 
 /// A run that is over, with the lines of all answers.
@@ -30,7 +31,7 @@ const SLOW_KINDS: [&str; 5] = ["no answer", "too much memory", "too much output"
 pub struct Answered {
     /// The run.
     pub played: Played,
-    /// The answers of the programs, in their order.
+    /// The line that each [`What::Step`] got as its answer, in their order. A failed step may have none.
     pub answers: Vec<String>,
 }
 

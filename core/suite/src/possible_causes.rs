@@ -36,7 +36,7 @@ pub fn cause_sentence(found: &str) -> Option<&str> {
 pub(crate) fn possible_cause(condition: &Predicate, world: &World, records: &[Record]) -> Option<String> {
     let steps = program_steps(records);
     match condition {
-        // Something happens that must not.
+        // The scenario forbids something that has happened, as in `expect not C1 got ok`.
         Predicate::Not(forbidden) => match **forbidden {
             Predicate::Is(Who::Server(server), State::Candidate) => elections::ignored_leader(&steps, server),
             Predicate::Is(_, State::Leader) => disks::early_reply(&steps, world),

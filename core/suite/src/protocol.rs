@@ -118,6 +118,7 @@ pub(crate) fn extended_answer(line: &str, to_start: bool) -> Result<ExtendedAnsw
     let mut fields = Fields::of(None, &value, "an object such as {\"effects\":[]}")?;
     let mut extended = ExtendedAnswer::default();
 
+    // The order of these reads decides which mistake is reported first, and how an error lists the valid fields.
     let effects = fields.required("effects", "a list of effects", Value::as_array)?;
     let effects = effects.iter().enumerate().map(|(position, value)| effect(position, value));
     extended.answer.effects = effects.collect::<Result<_, _>>()?;
@@ -221,6 +222,7 @@ pub fn with_printed(line: String, more: Vec<String>) -> String {
     if more.is_empty() {
         return line;
     }
+    // Only a line that may have the field already needs to be parsed.
     if !line.contains(PRINTED) {
         return with_fields(&line, format_args!("\"{PRINTED}\":{}", Value::from(more)));
     }

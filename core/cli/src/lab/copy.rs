@@ -2,6 +2,9 @@
 //!
 //! The module is named `lab`, so the imports among its packages are rewritten. The student's files are also
 //! *instrumented*: they use the adapter's `sync`, and call the adapter in loops and before some statements.
+//!
+//! A package belongs to the student, unless it is one of the course's libraries (`labrpc`, `labgob`) or its *tester*.
+//! The tester is the test harness, and declares the Persister, which is the lab's disk.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -100,6 +103,7 @@ impl LabCopy {
     fn add_package(&mut self, lab: &LabFolder, package: &str, extent: Extent, go: &Toolchain) -> Result<(), String> {
         let mut files = lab.package(package)?;
         let name = files.first().map_or("", GoFile::package).to_owned();
+        // The tester is either a package of its own, or some files in the Raft's package.
         let is_tester = package != lab.raft && files.iter().any(GoFile::has_persister);
         let is_of_student = !is_tester && !["labrpc", "labgob"].contains(&package);
         if extent == Extent::WithoutTester {
@@ -121,6 +125,8 @@ impl LabCopy {
             self.files.insert(format!("{package}/{}", file.name), edited(&file.text, edits));
         }
 
+        // One more file declares the new `Call`, the inserted hooks, or substitutes for the tester's `Annotate`
+        // functions.
         let (_, added) = match package {
             "labrpc" => adapter!("added/call.go"),
             _ if is_of_student => adapter!("added/hooks.go"),
@@ -154,6 +160,7 @@ impl LabCopy {
         let sync_imports = file.imports().into_iter().filter(|range| &file.text[range.clone()] == "sync");
         let mut edits: Vec<Edit> = sync_imports.map(|range| (range, "lab/raftlab/sync".into())).collect();
 
+        // `raftlabLoop` lets simulated time pass in a loop that never blocks.
         for body in file.open_loops() {
             edits.push((body..body, format!("raftlabLoop({});", self.loops)));
             self.loops += 1;
@@ -166,7 +173,7 @@ impl LabCopy {
         self.add(format!("raftlab/{path}"), text);
     }
 
-    /// Adds a file of ours, whose language is newer than that of most labs.
+    /// Adds a file of the adapter. Its build tag lets it use a newer Go than the lab's `go.mod` declares.
     fn add(&mut self, path: String, text: &str) {
         self.files.insert(path, format!("//go:build go1.{OLDEST}\n\n{text}"));
     }

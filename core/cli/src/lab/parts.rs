@@ -89,6 +89,7 @@ impl LabParts {
 
     /// Returns true if a stage tests something that the lab asks for.
     pub fn covers(&self, stage: &Stage) -> bool {
+        // Snapshots are the only optional input that a lab can handle.
         let supports = |feature: &Feature| *feature == Feature::Snapshot && self.asks_for(LabPart::Snapshots);
         let lacks_persister = stage.name == "persistence" && !self.asks_for(LabPart::Persistence);
         stage.needs.iter().all(supports) && !lacks_persister

@@ -32,6 +32,7 @@ impl GoFile {
             } else {
                 code.push(first);
             }
+            // Each branch must add exactly as many bytes to `code` as it has read.
             rest = &text[code.len()..];
         }
         GoFile { name, text, code }

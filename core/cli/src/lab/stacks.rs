@@ -46,7 +46,8 @@ fn running_calls(dump: &[&str]) -> Option<Vec<String>> {
     (!calls.is_empty()).then_some(calls)
 }
 
-/// Describes a call in the student's code, such as `raft/raft.go:80: in (*Raft).Start`.
+/// Describes a call in the student's code, such as `raft/raft.go:80: in (*Raft).Start`. `first_location` in
+/// `suite/lab/suspects.rs` parses this form.
 fn call(function_line: &str, file_line: &str) -> Option<String> {
     // The copy is the module `lab`, in which the adapter's files have `raftlab` in their paths.
     let in_module = file_line.strip_prefix("\tlab/").filter(|path| !path.contains("raftlab"))?;

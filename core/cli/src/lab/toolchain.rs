@@ -26,7 +26,8 @@ struct Replacement {
     new: &'static str,
 }
 
-/// The replacements without which the adapter does not work.
+/// The replacements without which the adapter does not work. `raftlabIdle` here and `raftlabRandom` below are declared
+/// in `adapter/runtime/time_fake.go`.
 const REQUIRED: [Replacement; 6] = [
     // One processor, and no thread that preempts goroutines by the real clock.
     Replacement { path: "runtime/proc.go", old: "if procresize(procs) != nil {", new: "procs = 1; @" },

@@ -1,6 +1,7 @@
 //! The fields of requests and replies that gob leaves out, because their names begin in lower case.
 //!
-//! A lab can work without such a field, so it is never a failure: it only explains one.
+//! Gob is the encoding of the lab's RPCs. A lab can work without such a field, so it is never a failure: it only
+//! explains one.
 
 use super::source::GoFile;
 

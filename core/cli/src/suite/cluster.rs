@@ -44,7 +44,8 @@ struct AnswerCache(HashMap<String, ExtendedAnswer>);
 impl AnswerCache {
     /// Reads the answer to an input, unless it was read before.
     fn read(&mut self, input: &Input, context: InputContext, text: &str) -> ExtendedReply {
-        // The answers of a program with a clock differ in their times.
+        // Only the answer to a start may have `supports`, so the same line can be malformed after another input. The
+        // answers of a program with a clock rarely repeat, because they contain times.
         if matches!(input, Input::Start(_)) || context.extensions.clock || text.len() > MAX_CACHED_BYTES {
             return protocol::extended_answer_to(input, context, text);
         }

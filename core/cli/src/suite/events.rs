@@ -1,4 +1,7 @@
 //! The events of a program's run as lines of a story, such as `S1: timer "election" → is candidate, term 2`.
+//!
+//! `story` condenses these lines. It drops the *quiet* ones, and folds those with the same *shape*, which is the text
+//! without its numbers and lists.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -45,6 +48,7 @@ struct Outcome {
     text: String,
     /// True if the answer at most sends messages and changes timers.
     is_routine: bool,
+    /// True if the server applies a command for the first time.
     is_progress: bool,
 }
 
@@ -129,6 +133,7 @@ fn names(servers: &[ServerId]) -> String {
 fn describe_changes(before: &Report, report: &Report) -> Vec<String> {
     let mut parts = describe_role_and_term(before, report);
     let is_new_term = report.term.is_some() && before.term != report.term;
+    // `None` is a vote that is not reported, and `Some(None)` is no vote, which is normal in a new term.
     match report.vote {
         Some(Some(vote)) if is_new_term || before.vote != report.vote => parts.push(format!("votes for {vote}")),
         Some(None) if !is_new_term && before.vote.flatten().is_some() => parts.push("has no vote".into()),

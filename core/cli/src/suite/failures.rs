@@ -25,12 +25,12 @@ use crate::output::note;
 
 const MAX_SHORTENING_TIME: Duration = Duration::from_secs(20);
 
-/// The limit for a lab instead of the time. Its speed is known, and a count gives the same run on each machine.
+/// The budget for a lab, which counts answers and not time, so that each machine finds the same shortened run.
 const MAX_SHORTENING_ANSWERS: usize = 20_000;
 
 impl TestSuite {
     pub(super) fn shorten(&self, test: &Test, run: &Answered, problem: &Problem) -> ShortenedRun {
-        // A brief output shows only one run of a problem.
+        // The brief output of a lab shows one run for each problem, so later runs of the same kind stay long.
         let is_first_of_kind = self.shortened.lock().unwrap_or_else(PoisonError::into_inner).insert(problem.kind());
         let is_worthwhile = is_first_of_kind || !self.is_brief() || self.junit.is_some();
 
@@ -48,7 +48,8 @@ impl TestSuite {
         run.shortened(problem, test.is_search(), &mut play, &has_budget)
     }
 
-    /// Describes a failed run, and saves it if `save_as` names it.
+    /// Describes a failed run, and saves it if `save_as` names it. `difference` describes an answer that changed when
+    /// the run was repeated.
     pub(super) fn failure(
         &self,
         run: &Answered,
@@ -89,7 +90,8 @@ impl TestSuite {
         }
     }
 
-    /// Repeats the failed run of a lab, and records the fields of its Raft. A hang would only cost its time again.
+    /// Repeats the failed run of a lab, and records the fields of its Raft. Returns `None` if the problem changes, and
+    /// for a hang, whose repetition would wait for the time limit again.
     fn inspected(&self, run: &Answered, problem: &Problem) -> Option<Answered> {
         if self.program.lab.is_none() || problem.kind() == process::LATE {
             return None;

@@ -2,6 +2,8 @@
 //!
 //! A *job* is a thread that plays one run after another from a shared queue. The main thread judges the finished runs
 //! in the order of this queue, so the result does not depend on the number of jobs.
+//!
+//! A test is a fixed scenario with one run, or a *search* with one run of random faults for each seed.
 
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal, Write, stderr};
@@ -60,6 +62,7 @@ impl TestSuite {
             }
             drop(sender);
 
+            // Each test takes only its own runs from this iterator, and leaves the rest to the next one.
             let mut finished = in_order(receiver);
             for test in &tests {
                 add(match test {
@@ -149,7 +152,7 @@ impl TestSuite {
 struct RunQueue<'a> {
     /// The runs that no job has taken yet. They are not collected, because `--seeds` can name billions.
     runs: Mutex<Box<dyn Iterator<Item = PlannedRun<'a>> + Send + 'a>>,
-    /// The index after which the queue ends early.
+    /// The index after which the queue ends early. `work` lowers it to the first failed run of the search.
     last_needed: AtomicUsize,
     finished: AtomicUsize,
     shows_progress: bool,

@@ -2,6 +2,9 @@
 //!
 //! This file chooses the stages and prints their results. `jobs` plays their runs, each on a `cluster` of processes,
 //! and `failures` shortens and describes those that fail.
+//!
+//! A *lab* is a student's Raft in Go (`--lab`). It gets one more stage, the *contract*, with the rules that the
+//! course's own tests add to Raft.
 
 #[cfg(test)]
 mod both_ways;
@@ -188,6 +191,7 @@ impl TestSuite {
         self.program.lab.as_ref().map(|lab| &lab.parts)
     }
 
+    /// Plays a scenario on new processes. `Until(Time::ZERO)` adds no steps to it.
     fn play(&self, scenario: &Scenario) -> Answered {
         self.program.play(scenario, &mut Until(Time::ZERO), None)
     }

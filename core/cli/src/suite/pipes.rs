@@ -35,7 +35,8 @@ pub struct Pipes {
     /// The inputs for the thread; `None` for one that is written already.
     inputs: Sender<Option<String>>,
     answers: Receiver<OutputLine>,
-    /// True while the thread works on an input.
+    /// True from the `send` that hands work to the thread until the `wait` that gets its answer. The thread may block
+    /// while it holds `ends`, so nobody else may lock them in this time.
     is_busy: bool,
 }
 
@@ -75,7 +76,7 @@ impl Pipes {
         Pipes { ends, inputs, answers, is_busy: false }
     }
 
-    /// Sends an input, and returns a quick answer. [`Pipes::wait`] returns any other.
+    /// Sends an input, and returns a quick answer. After `None`, call [`Pipes::wait`] until it returns the answer.
     pub fn send(&mut self, input: String) -> Option<OutputLine> {
         let mut unwritten = Some(input);
         if !self.is_busy

@@ -50,7 +50,8 @@ pub struct ProgramProcess {
     /// The memory of processes, where the operating system tells it.
     system: Option<System>,
     input_count: u64,
-    /// True if it handles another start.
+    /// True if it can be reused for another start. `Cluster` sets this from the answer to a start, and clears it when a
+    /// step fails.
     pub can_restart: bool,
 }
 
@@ -105,6 +106,8 @@ impl ProgramProcess {
     }
 
     /// Gives an input to the program and waits for the answer.
+    ///
+    /// `SLOW_KINDS` in `core/suite/src/failure.rs` repeats the kinds of the faults for time, memory and output.
     pub fn ask(&mut self, line: &str, limits: Limits) -> Result<String, Fault> {
         self.input_count += 1;
         if self.input_count.is_multiple_of(INPUTS_PER_MEMORY_CHECK) {

@@ -111,12 +111,13 @@ impl Program {
         Limits { answer: self.answer_time, memory: self.memory.saturating_mul(1024 * 1024) }
     }
 
-    /// Returns the arguments of the adapter that depend on the scenario.
+    /// Returns the arguments of the adapter that depend on the scenario. They are read in `adapter/host/start.go`.
     fn lab_arguments(&self, lab: &Lab, scenario: &Scenario) -> Vec<&'static str> {
         if !log_layout::has_snapshots(scenario) {
             return Vec::new();
         }
 
+        // The first scenario with snapshots after each build causes one extra run, which measures the layout.
         let layout = self.log_layout.get_or_init(|| {
             let arguments = ["snapshots", log_layout::MEASURE];
             let measurement = self.play_lab(lab, &arguments, &log_layout::scenario(), &mut Until(Time::ZERO));

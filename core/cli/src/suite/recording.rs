@@ -170,6 +170,7 @@ impl Recording {
             return;
         };
 
+        // An `append` replaces all entries from its index on, so no `truncate` is needed here.
         for index in first_changed..end(log) {
             let Some(term) = log.term(Index(index)) else { continue };
             let value = self.commands.get(&(Index(index), term)).map_or(NO_COMMAND, String::as_str).to_owned();

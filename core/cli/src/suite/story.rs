@@ -111,6 +111,7 @@ fn condense(lines: &mut Vec<StoryLine>) {
         line.is_quiet = false;
     }
 
+    // Folding counts quiet lines and changes `is_quiet`, so it must precede their removal.
     fold_stall(lines);
     lines.retain(|line| !line.is_quiet);
     if lines.len() > MAX_LINES {

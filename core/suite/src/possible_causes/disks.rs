@@ -54,6 +54,7 @@ fn unfinished_write<'s>(
     world: &World,
     server: ServerId,
 ) -> Option<(&'s ProgramStep<'s>, usize)> {
+    // `first_unfinished_write` counts the writes since the server's last start, from 0.
     let start = steps.iter().rposition(|step| step.server == server && matches!(step.input, Input::Start(_)))?;
     let since_start = steps[start..].iter().filter(|step| step.server == server);
     since_start

@@ -16,6 +16,7 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         after 1s expect one leader",
     ),
     (
+        // This title selects an extra check for labs, and must match `IdleTerm::TITLE` in the CLI.
         "a leader without faults stays leader",
         "servers 3
         at 0ms timeout S1

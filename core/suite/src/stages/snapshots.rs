@@ -93,6 +93,7 @@ pub(super) const SCENARIOS: FixedScenarios = &[
     ),
     // The new leader has applied nothing of its own term. It needs the older term for both kinds of follower.
     (
+        // This title selects an extra check for labs, and must match `SnapshotTerm::TITLE` in the CLI.
         "a snapshot keeps the term of its last entry",
         "servers 5
         at 0ms timeout S1

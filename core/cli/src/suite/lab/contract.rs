@@ -99,6 +99,7 @@ impl Rule {
                 write x=3
                 when C1 got ok within 10s"
             }
+            // The load must last for `BURST_COMMANDS` commands, or `check_burst` never stops counting.
             Rule::BurstRpcs => {
                 "set latency 0.1ms
                 when leader within 5s

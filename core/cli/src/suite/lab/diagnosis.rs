@@ -57,7 +57,7 @@ pub struct Diagnosis {
 }
 
 impl Diagnosis {
-    /// Explains the problem of an inspected run.
+    /// Explains the problem of a run. Only a run of `Program::inspect` has the lines that changed each field.
     pub fn of(lab: &Lab, run: &Answered, problem: &Problem) -> Diagnosis {
         let steps = steps(run);
         let evidence = Evidence { lab, steps: &steps };
@@ -205,6 +205,7 @@ fn classify(problem: &Problem) -> (Category, &'static str) {
 fn panic_text(server: ServerId, text: &str) -> Option<String> {
     let is_reason = |line: &&str| ["panic: ", "fatal error: "].iter().any(|start| line.trim_start().starts_with(start));
     let reason = text.lines().find(is_reason)?.trim_start();
+    // `explain` in `suite/cluster.rs` writes a heading, the input, and then the program's output.
     let rest = text.lines().skip(1).filter(|line| !is_reason(line) && !line.trim_start().starts_with("input: "));
 
     let rest: String = rest.map(|line| format!("\n{line}")).collect();

@@ -114,7 +114,7 @@ impl Suspect {
         Suspect::of_step(step, field.source.as_deref(), &format!("changes {}{values}", field.name))
     }
 
-    /// Returns the location without its caller.
+    /// Returns the location without its caller, which `adapter/host/sources.go` appends.
     pub fn line(&self) -> &str {
         self.location.split(", called at ").next().unwrap_or_default()
     }

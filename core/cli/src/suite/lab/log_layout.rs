@@ -24,7 +24,7 @@ pub fn scenario() -> Scenario {
     parse(text).expect("a valid scenario").scenario
 }
 
-/// Returns the argument for later runs, if all servers have always measured the same usual layout.
+/// Returns the argument for later runs, unless the notes disagree or have another value, such as `kept=unknown`.
 pub fn argument(measured: &Played) -> Option<&'static str> {
     let notes = measured.records.iter().filter_map(|record| match &record.what {
         What::Step { answer, .. } => answer.as_ref()?.note.as_deref().filter(|note| note.starts_with("kept=")),

@@ -38,6 +38,7 @@ impl<'a> Stall<'a> {
         }
 
         let highest = steps.iter().flat_map(|step| applied_indexes(&step.extended.answer)).max().unwrap_or_default();
+        // This relies on the wording in the engine's `checks/predicates.rs`.
         let is_awaited = |server: ServerId| found.contains(&format!("{server} has "));
         let lagging = servers.into_iter().find(|(server, progress)| progress.applied < highest && is_awaited(*server));
         Stall { condition, found, highest, lagging }

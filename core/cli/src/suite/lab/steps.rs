@@ -39,6 +39,7 @@ pub struct LabStep<'a> {
 
 /// Returns the steps of a run.
 pub fn steps(run: &Answered) -> Vec<LabStep<'_>> {
+    // There is one line for each step, unless the program failed before it answered.
     let mut lines = run.answers.iter();
     let mut servers: BTreeMap<ServerId, ServerState> = BTreeMap::new();
     let mut steps = Vec::new();
@@ -92,6 +93,7 @@ impl ServerState {
 impl LabStep<'_> {
     /// Returns true if the step saves, unless it is known to do so only before it changes a field.
     pub fn saves_after(&self, field: &str) -> bool {
+        // `sources` has only the latest line for each field and effect, in the order of their execution.
         let position = |name: &str| self.extended.sources.iter().position(|(of, _)| &**of == name);
         match position(WRITE) {
             Some(save) => position(field).is_none_or(|change| change < save),

@@ -17,7 +17,8 @@ use super::steps::{LabStep, Variable, brief, is_time, with_me};
 use crate::suite::events::describe_role_and_term;
 use crate::suite::story::{StoryLine, shape};
 
-/// Returns a line for each event. `key_steps` are the records of the steps that a report names.
+/// Returns a line for each event. `steps` has one item for each `What::Step` of the run, and `key_steps` has the record
+/// indexes of those that a report names.
 pub fn events(run: &Answered, steps: &[LabStep], key_steps: &BTreeSet<usize>) -> Vec<StoryLine> {
     let mut narrator = Narrator::default();
     let mut steps = steps.iter();
@@ -141,6 +142,7 @@ impl Narrator {
                         parts.push(self.reply(step, *to, &message));
                     }
                 }
+                // The adapter always writes the state, and adds the snapshot only if it has changed.
                 Effect::Write { data, .. } if data.len() > 1 => parts.push("saves state and snapshot".into()),
                 Effect::Write { .. } => parts.push("saves".into()),
                 Effect::Apply { index, command } => parts.push(format!("applies {index} \"{command}\"")),

@@ -1,4 +1,7 @@
 //! The output for a lab: a line for each stage, one short run for each problem, and what to do next.
+//!
+//! One mistake fails many tests, so a *problem* is a group of failures. Their *cause* is the line or mistake that a run
+//! shows. A *family*, such as `votes`, is the coarser guess for failures without a cause.
 
 use std::cmp::Reverse;
 use std::io::{self, Write};
