@@ -168,7 +168,6 @@ fn entry(shipped: &'static Shipped, kind: Kind) -> Option<Entry> {
     Some(Entry { shipped, kind, title: scenario.title, about, topic, sections, questions, texts, symptoms })
 }
 
-/// Returns the topic and the sections of a scenario.
 pub(crate) fn topic_and_sections(name: &str) -> Option<(&'static str, &'static str)> {
     if let Some((_, topic, sections)) = ROWS.iter().find(|(scenario, ..)| *scenario == name) {
         return Some((topic, sections));

@@ -227,7 +227,7 @@ fn draw_minority(world: &World, chance: &mut Chance) -> Vec<ServerId> {
     minority
 }
 
-/// Returns running voters that all reach each other. It picks them greedily, beginning with the leader.
+/// Returns running servers that all reach each other, picked greedily: first the leader, then the other voters.
 fn healthy_voters(world: &World, leader: ServerId) -> Vec<ServerId> {
     let mut candidates = world.cluster().all_voters();
     candidates.retain(|id| *id != leader);

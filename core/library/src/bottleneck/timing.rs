@@ -108,7 +108,7 @@ pub(super) fn time_of_writes(count: u64, world: &World) -> Time {
 }
 
 fn longest_round_trip(settings: &Scoped, from: ServerId, to: ServerId) -> Time {
-    // Each of the two ranges excludes its end, which makes two microseconds.
+    // A range excludes its end, so subtract one microsecond for each direction.
     (settings.latency(from, to).end + settings.latency(to, from).end).since(Time(2))
 }
 

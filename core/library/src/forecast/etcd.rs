@@ -53,7 +53,7 @@ impl Cluster {
 
     /// Returns the cluster with a heartbeat interval and an election timeout for etcd that its network and its disks
     /// allow: a heartbeat per round trip, and a timeout of at least ten round trips and five heartbeats that is also
-    /// longer than a stall of the disk. Neither is below the default of etcd.
+    /// longer than a stall of the disk. Neither is below the default of etcd, and the timeout is capped at 50 s.
     pub fn with_settings_for_etcd(self) -> Cluster {
         let round_up = |micros: u64, unit: Time| Time(micros.div_ceil(unit.0) * unit.0);
         let defaults = Numbers::default();

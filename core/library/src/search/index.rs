@@ -80,7 +80,7 @@ pub(super) struct Ranked<'a> {
     pub answer: Option<&'a Answer>,
     /// False if it is only near the question.
     pub fits: bool,
-    /// The likeness of its nearest line to the question: 1 if neither has a further word.
+    /// The weighted similarity of its nearest line to the question: 1 for a title with exactly the same words.
     pub sameness: f32,
     /// The number of the question's words that it has, without the names of products.
     pub shared_words: usize,
@@ -243,7 +243,7 @@ impl LineReader<'_> {
             self.add_text(source, if index == 0 { ABOUT_WEIGHT } else { NOTE_WEIGHT }, section);
         }
 
-        // The first two texts are the title and the description again.
+        // The first two texts repeat the title and `about`, which is the first paragraph of the description.
         for text in entry.texts.iter().skip(2) {
             self.add_text(source, NOTE_WEIGHT, text);
         }

@@ -90,7 +90,7 @@ impl<'a> Overlap<'a> {
     pub(super) fn add(&mut self, line: &Line) {
         let query = self.query;
 
-        // Sum up the line's part of the query's three values of the same names.
+        // Sum up how much of `query.terms_value`, `query.typed_value` and `query.subject_value` this line has.
         let mut terms_value = 0.0;
         let mut typed_value = 0.0;
         let mut subject_value = 0.0;
