@@ -1,7 +1,7 @@
 //! Node.js, its packages and Chromium: what the Code tab, the browser tests and the release need besides Rust.
 //!
-//! A missing Node.js or Chromium is installed only for root on a system with apt-get. Anyone else gets an error with
-//! the command to type.
+//! For root, apt-get installs a missing Node.js and, on Debian, Chromium. Anyone else gets an error with the command
+//! to type. If Node.js is only too old, npm installs a newer one into `target/tools` for any user.
 
 use std::env;
 use std::fs;

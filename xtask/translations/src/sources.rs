@@ -27,7 +27,7 @@ const SOURCES: [&str; 17] = [
     "www/course",
 ];
 
-/// The number of letters from which a word needs a translation, unlike the unit `ms`.
+/// A shorter word, such as the unit `ms`, needs no translation.
 const MIN_WORD_LENGTH: usize = 3;
 
 /// A string in a source file.
