@@ -22,6 +22,8 @@ const PROBLEMS: &[(&str, &[&str])] = &[
 ];
 const CLUES: &[(&str, &[&str])] = &[("clue", &["clues"]), ("clue", SYSTEMS)];
 
+// The accepted words must match `Subject`, `Kind`, `Sign` and `LineContext` in `src/problems.rs`, and the guides in
+// `src/problems/advice.rs`.
 const SUBJECTS: &[&str] = &["writer", "peer", "either", "named", "client", "cluster"];
 const GUIDES: &[&str] = &["any", "etcd", "k3s", "consul", "nomad", "vault", "nats"];
 const KINDS: &[&str] = &["outside", "trouble", "routine", "harmless"];
@@ -116,6 +118,7 @@ impl Table {
         Ok(code)
     }
 
+    /// Returns a literal of `Problem`, whose fields have the names of the TOML keys.
     fn row(&mut self, file: &File, row: &Value<'_>, is_clue: bool) -> Outcome<String> {
         let fields = row.get_ref().as_table().ok_or_else(|| file.error(row, "expected a table"))?;
         let name = file.string(fields.get("name").ok_or_else(|| file.error(row, "a row needs a name"))?)?;

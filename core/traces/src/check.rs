@@ -6,7 +6,7 @@
 //!
 //! [`events`] replays each fact on its server and reports contradictions. It leaves the properties between servers to
 //! the simulator's [`Checker`], which gets line numbers as its times. After the last fact, [`certainty`] rates each
-//! finding.
+//! finding. A *writer* is the program that printed a line, as an index into the reader's list.
 
 mod events;
 mod certainty;
@@ -33,6 +33,7 @@ const MAX_SKIPPED_ENTRIES: u64 = 1_000_000;
 pub(crate) struct ClusterCheck {
     pub(crate) servers: BTreeMap<ServerId, Server>,
     checker: Checker,
+    /// The number of the checker's violations that `copy_violations` has seen.
     copied_violations: usize,
     pending: Vec<PendingFinding>,
     /// The writer of the current line.
@@ -43,7 +44,7 @@ pub(crate) struct ClusterCheck {
     votes: BTreeMap<(ServerId, Term), ChosenServer>,
     /// The first leader of each term.
     leaders: BTreeMap<Term, ChosenServer>,
-    /// The doubt about the last line with a new leader.
+    /// The doubt about the last line with a new leader. `lead` sets it for the violations that this line causes.
     last_leader_doubt: Option<Doubt>,
 
     // Entries.
@@ -62,6 +63,7 @@ pub(crate) struct ClusterCheck {
     starts_midway: bool,
     /// The remaining number of entries that can be skipped without a line. Each of them needs memory.
     skip_budget: u64,
+    /// True from [`Event::EntriesHidden`] to the end of the cluster.
     ignores_entries: bool,
 
     // The signs that lines are missing, out of order, or from several clusters.

@@ -71,6 +71,7 @@ impl Skews<'_> {
     }
 
     /// A server's own line about a landmark comes before the lines about its messages.
+    /// A fact that is not "in order" comes from a message, or is only implied.
     fn limit_by_messages(&mut self, facts: &[Fact]) {
         let mut own_lines: BTreeMap<Landmark, &Fact> = BTreeMap::new();
         for fact in facts.iter().filter(|fact| fact.basis.is_in_order()) {
@@ -99,6 +100,7 @@ impl Skews<'_> {
 
         for fact in facts {
             let learned_term = if !fact.basis.is_in_order() {
+                // A message does not show when its writer learned of a term. Term 0 stands for none.
                 Term(0)
             } else if fact.is_own_vote() {
                 // A candidate starts its term itself, and has only learned of the previous one.
@@ -117,6 +119,7 @@ impl Skews<'_> {
     fn require_order(&mut self, cause: &Fact, effect: &Fact) {
         if cause.file != effect.file && cause.at != Moment::UNKNOWN && effect.at != Moment::UNKNOWN {
             let limit = &mut self.limits[cause.file][effect.file];
+            // A time stamp is rounded down, so the effect can be up to one unit later.
             *limit = (*limit).min(effect.at.0 - cause.at.0 + self.precisions[effect.file]);
         }
     }
@@ -151,6 +154,7 @@ impl Skews<'_> {
 
         let (min, max) = (-self.limits[0][file], self.limits[file][0]);
         let has_both_limits = -UNLIMITED < min && max < UNLIMITED;
+        // A clock changes only if a limit requires it: to the middle between two limits, or else to the only one.
         let correction = if (min..=max).contains(&0) {
             0
         } else if has_both_limits {

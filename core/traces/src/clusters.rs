@@ -67,6 +67,7 @@ pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usi
     search.possible
 }
 
+/// A pass over the facts. `history` starts at the last known or confirmed border, and goes on during a guess.
 #[derive(Default)]
 struct BorderSearch {
     history: ClusterHistory,

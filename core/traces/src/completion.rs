@@ -26,6 +26,7 @@ impl LogReader {
         if self.files.len() > 1 || self.files.iter().any(|file| file.is_concatenated) {
             self.merge();
         }
+        // The search for the end of a leadership needs the signals in the order of time.
         self.server_log.signals.sort_by_key(|signal| signal.at);
         if !self.groups.is_empty() {
             self.sort_by_group();
@@ -44,6 +45,7 @@ impl LogReader {
         let last_lines = self.files.iter().skip(1).map(|next| next.lines_before).chain([self.line_number]);
         let mut cut_lines = BTreeSet::new();
         for (file, last_line) in self.files.iter().zip(last_lines) {
+            // The first line has lost its start if it lacks the time stamp that later lines have.
             if !file.first_line_has_stamp && file.later_stamps > 1 {
                 cut_lines.insert(file.lines_before + 1);
             }

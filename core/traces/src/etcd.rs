@@ -70,7 +70,7 @@ impl InteractionTest {
         Ok(())
     }
 
-    /// Applies the leadership and the commit index after the entries.
+    /// Applies the leadership and the commit index after the entries. It must also be called after the last line.
     pub(crate) fn flush(&mut self, reader: &mut LogReader) {
         self.in_entries = false;
         let leads = core::mem::take(&mut self.leads);

@@ -90,7 +90,7 @@ impl Rule {
     }
 }
 
-/// The two contradicting facts.
+/// The two contradicting facts. [`Clash::text`] has a sentence for each variant, which explains its fields.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Clash {
     Votes { voter: ServerId, term: Term, first: ServerId, second: ServerId },

@@ -12,7 +12,7 @@ use core::ops::Range;
 
 use super::tidy::is_number;
 
-/// Words before the name of a group. A group with an id of its own needs no other words.
+/// Labels whose value identifies a group. If a line has one, the other labels are left out of the name.
 const ID_LABELS: [&str; 6] = ["group", "gid", "region", "range", "tablet", "vgid"];
 /// Words that make up the name of a group together, such as a topic and a partition.
 const PART_LABELS: [&str; 16] = [
@@ -74,6 +74,7 @@ pub(crate) fn find(line: &str) -> Option<GroupedLine> {
         return in_notation.or_else(|| partition_path(line));
     }
 
+    // Spaces of the same length keep the ranges of the other fields valid.
     for field in &fields {
         rest.replace_range(field.range.clone(), &" ".repeat(field.range.len()));
     }

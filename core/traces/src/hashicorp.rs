@@ -1,6 +1,6 @@
 //! The log of hashicorp/raft in Consul, Nomad, Vault and rqlite: `entering leader state: leader="Node at 10.0.1.2:8300
 //! [Leader]"`, and in older versions `Node at 10.0.1.2:8300 [Leader] entering Leader state`. As JSON, the lines do not
-//! contain the server.
+//! contain the server, and belong to their *writer*: the program that printed them.
 
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -22,7 +22,7 @@ pub(crate) struct HashicorpState {
 #[derive(Default)]
 pub(crate) struct OwnAddress {
     last: String,
-    /// The members that it has loaded since then, at a start.
+    /// The list of members that it has logged at a start. Its next line about a role consumes the list.
     stored_members: String,
 }
 
@@ -35,6 +35,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
 
     if let Some((_, configuration)) = line.split_once("[{Suffrage:") {
         name_servers(configuration, reader);
+        // The first letter can have either case.
         if line.contains("nitial configuration") {
             let address = reader.hashicorp.addresses.entry((reader.writer, reader.group)).or_default();
             address.stored_members = configuration.into();
@@ -78,6 +79,7 @@ fn read_role(line: &str, reader: &mut LogReader) -> bool {
             reader.try_record_unsynced(node, Event::Campaigns(term))
         }
         "leader" | "Leader" => {
+            // This line has no term.
             let term = reader.candidacy_term(node);
             reader.try_record_unsynced(node, Event::Leads(term))
         }

@@ -1,4 +1,6 @@
 //! The leaders of a real cluster over time, according to the logs of its servers.
+//!
+//! A *reign* is one leadership, and a *signal* a line that names a known problem.
 
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
@@ -137,6 +139,7 @@ impl Leaders {
 
         let undated = reader.server_log.signals.partition_point(|signal| signal.at == Moment::UNKNOWN);
         let signals = &reader.server_log.signals[undated..];
+        // The program that printed each server's own lines. Facts from messages are not "in order".
         let mut writers: BTreeMap<ServerId, usize> = BTreeMap::new();
         for fact in facts.iter().filter(|fact| fact.basis.is_in_order()) {
             writers.entry(fact.server).or_insert(fact.writer);

@@ -17,6 +17,7 @@ const JITTER: i64 = 200_000;
 
 impl LogReader {
     /// Gives the time of the current line to the facts and signals from these indexes on.
+    /// A file must have begun, so that there is a current file and a current writer.
     pub(crate) fn stamp(&mut self, line: &str, first_fact: usize, first_signal: usize) {
         let has_facts = self.facts.len() > first_fact;
         if let Some(stamp) = time_stamps::better(time_stamps::stamp(&tidy(line)), self.object_stamp) {
@@ -50,12 +51,14 @@ impl LogReader {
         let goes_back_from = |now: Moment| self.server_log.is_server && at.0 + stamp.precision + JITTER < now.0;
 
         // The time goes back for the file but not for the writer, so the log of another server begins.
+        // `run` is 0 as long as no line has marked the start of a test or a CI job.
         let is_named = writer.prefix.is_some() || writer.name.is_some();
         if is_named && self.run == 0 && goes_back_from(file.now) && !goes_back_from(writer_now) {
             file.now = writer_now;
             file.is_concatenated = true;
         }
         file.now = file.now.max(writer_now);
+        // The slack says how much later than `file.now` the line can be, because its time stamp is rounded down.
         let latest_possible = at.0 + stamp.precision - 1;
         file.slack = (latest_possible - file.now.0).max(0);
 
@@ -101,6 +104,7 @@ impl LogReader {
     }
 
     /// Numbers the lines of the facts in their new order from 1, and then those of the signals.
+    /// All other line numbers in the reader stay as they were.
     fn renumber_lines(&mut self) {
         let facts = self.facts.iter_mut().map(|fact| (fact.file, &mut fact.line));
         let signals = self.server_log.signals.iter_mut().map(|signal| (signal.file, &mut signal.line));

@@ -83,6 +83,7 @@ impl EventObject<'_, '_> {
     /// Returns `None` for an event that the check does not use.
     fn event(&mut self) -> Result<Option<Event>, TraceError> {
         let name = self.name;
+        // `alike` ignores case and separators, so `becomeleader` also matches `Become_Leader`.
         let is = |names: &[&str]| names.iter().any(|known| alike(name, known));
         let event = match () {
             () if is(&["term", "follower", "candidate", "becomefollower", "becomecandidate"]) => {

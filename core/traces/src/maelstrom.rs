@@ -9,7 +9,7 @@ use raft_sim_scenario::value::{Value, alike};
 
 use super::{Basis, Event, LogReader};
 
-// The accepted types of each message.
+// The accepted types of each message, in lowercase and without separators.
 const VOTE_REQUEST: &[&str] = &["requestvote", "voterequest"];
 const VOTE_REPLY: &[&str] =
     &["requestvoteres", "requestvoteresponse", "requestvotereply", "requestvoteok", "voteresponse", "voteres"];
@@ -40,7 +40,7 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> b
     let text = |name: &str| message.field(name).and_then(Value::text);
     let (Some(from), Some(to), Some(body)) = (text("src"), text("dest"), message.field("body")) else { return false };
 
-    // The same message is logged when it is sent and when it arrives.
+    // The same message is logged when it is sent and when it arrives. `eceived` matches either first letter.
     let is_arrival = value.field("type").and_then(Value::text).is_some_and(|kind| kind == "recv")
         || before.contains(":recv")
         || before.contains("eceived");

@@ -21,7 +21,9 @@ pub(crate) const MIN_ID_LENGTH: usize = 9;
 /// The servers of a log with their names.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ServerNames {
+    /// All spellings, including those of servers that `keep` has removed.
     by_name: BTreeMap<String, ServerId>,
+    /// The displayed names.
     by_id: BTreeMap<ServerId, String>,
 }
 

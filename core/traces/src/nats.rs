@@ -1,5 +1,7 @@
 //! The log of a NATS server. With debug output it contains each Raft group: `RAFT [S1Nunr6R - _meta_] Switching to
 //! leader`. Otherwise it names only the leader of the metadata group, without a term.
+//!
+//! A *writer* is the process that printed a line, and its *prefix* the container or host that a log collector adds.
 
 use alloc::string::{String, ToString};
 
@@ -23,6 +25,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
                 None => reader.set_own_server(id),
             }
         }
+        // Every cluster has a metadata group, so only another group shows that two servers belong together.
         match group {
             META => reader.set_program(META),
             group => reader.set_group(group),

@@ -40,6 +40,7 @@ impl LogReader {
                     }
                     rest = after;
                 }
+                // An error at the end of the text means that the object is unfinished.
                 Err(error_offset) if error_offset >= object.len() && can_continue(before, object) => {
                     if object.len() < MOST_LINE {
                         self.open_object = Some(OpenObject { first_line: self.line_number, text: object.to_string() });

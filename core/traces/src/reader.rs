@@ -34,7 +34,9 @@ pub(crate) struct LogReader {
 
     // The current line.
     pub line_number: u64,
+    /// Each line starts with [`NO_GROUP`]. Its format must set the group before it records a fact.
     pub group: u32,
+    /// The number of calls of `begin_cluster` so far.
     pub run: u32,
     /// An index into `writers`.
     pub writer: usize,
@@ -50,7 +52,7 @@ pub(crate) struct LogReader {
     pub servers_with_entries: BTreeSet<ServerId>,
     /// The numbers of the Raft groups, from 1.
     pub groups: BTreeMap<String, u32>,
-    /// The groups that are all servers of a program, such as Consul.
+    /// The groups that are only named after a program, such as Consul. Unrelated clusters can share such a name.
     pub programs: BTreeSet<u32>,
     pub files: Vec<LogFile>,
     pub writers: Vec<LogWriter>,
@@ -93,6 +95,7 @@ impl LogReader {
             return Err(self.error(format!("a log has at most {MOST_LINES} lines")));
         }
 
+        // A signal is a line that names a known problem. Only lines with a fact or a signal get a time.
         let first_fact = self.facts.len();
         // A stop without a time stamp on the previous line gets the time of this line.
         let first_signal = self.server_log.signals.len() - usize::from(self.server_log.has_undated_stop);
@@ -277,7 +280,7 @@ impl LogReader {
         }
     }
 
-    /// Sets the program that writes the line as its Raft group.
+    /// Sets the Raft group of the line to one that is named after its program.
     pub(crate) fn set_program(&mut self, name: &str) {
         self.set_group(name);
         self.programs.insert(self.group);

@@ -94,6 +94,7 @@ impl<'a> LibraryMessage<'a> {
                 subject = subject.or(self.replica);
             }
 
+            // The guards consume the word after `is` and `received`, even if they fail.
             return match (subject, word) {
                 (Some(server), "became") => self.read_role(server, words.next(), reader),
                 (_, "cast") => matches!(words.next(), Some("MsgVote" | "vote")) && self.read_vote(words, reader),
@@ -104,6 +105,7 @@ impl<'a> LibraryMessage<'a> {
                     self.term.is_some_and(|term| reader.try_record_unsynced(server, Event::Campaigns(term.next())))
                 }
                 (Some(server), "received") if matches!(words.next(), Some("MsgVoteResp" | "vote")) => {
+                    // The voter follows the word `from`.
                     self.read_vote_reply(server, words.nth(1), reader)
                 }
                 // `newRaft 8e9e… [peers: [], term: 2, commit: 4, …]`

@@ -100,6 +100,7 @@ impl<'a> Reign<'a> {
     fn winning_candidacy(&self) -> Option<&'a Fact> {
         let next = self.next?;
         let is_its_candidacy = |fact: &&Fact| {
+            // If another server's line names the winner, the order of the two lines proves nothing.
             let is_before_win = fact.line < next.line || !next.basis.is_in_order();
             fact.server == next.server && fact.is_candidacy() && is_before_win
         };

@@ -131,10 +131,12 @@ impl LogCheck {
     }
 
     fn check_fact(&mut self, fact: &Fact, reader: &LogReader) {
+        // The replay ends before the cluster does, so that it gets no `Change::Begins` for another group.
         let starts_other_group = self.next_fact > 0 && fact.group != self.group;
         if starts_other_group && let Some(replay) = self.replay.take() {
             self.finished_replay = Some(replay);
         }
+        // A border is the first fact of a cluster. A cluster with nothing to check becomes a part of the next one.
         if reader.borders.get(self.next_border) == Some(&self.next_fact) {
             self.next_border += 1;
             if self.has_substantial_fact {

@@ -21,6 +21,7 @@ const MIN_REIGN_MS: u64 = 500;
 const MAX_REIGN_MS: u64 = 3_000;
 /// A log can lack some servers of its cluster.
 const MIN_SERVERS: usize = 3;
+/// The limit of a scenario: [`raft_sim_scenario::MAX_SERVERS`].
 const MAX_SERVERS: usize = 15;
 
 /// Returns the settings for the timers of a system.
@@ -98,6 +99,7 @@ fn steps(leadership: &Leadership, servers: usize, reason: &dyn Fn(&LeaderInterva
         if index == 0 {
             lines.push(format!("at 0ms timeout {leader}"));
         }
+        // `scenario` finds these lines by their start, `when S`.
         lines.push(format!("when {leader} is leader within 60s"));
         let term = reign.term.map(|term| format!(" term {term}")).unwrap_or_default();
         lines.push(format!("note {} {} leads{term}.", reign.from, reign.leader));

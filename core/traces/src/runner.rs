@@ -1,6 +1,7 @@
 //! The lines of test runners. Each test has its own cluster, whose servers have the same names as the previous ones.
 //!
 //! A *border* is a line on which a known runner begins or ends a test. A *heading* only looks like the start of a run.
+//! A border starts another cluster, but a heading only makes a finding across it unclear.
 
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -22,7 +22,7 @@ pub struct Server {
     /// The lines that set its term and its commit index; 0 if none has since its start.
     pub(crate) since: u64,
     pub(crate) commit_since: u64,
-    /// True if it restarted, and its next lines describe the content of its disk.
+    /// True from a start or a crash until the next [`Change::Term`], which may have a lower term from its disk.
     pub(crate) anew: bool,
     /// The term of the newest entry that it received. Its own term is not lower.
     newest: Term,
@@ -87,6 +87,7 @@ impl Server {
     }
 
     /// Returns true if it is the leader of its current term.
+    /// An entry of a later term shows that it has stepped down without a line.
     pub fn is_leader(&self) -> bool {
         self.leads == Some(self.term) && self.newest <= self.term
     }

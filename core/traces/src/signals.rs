@@ -20,6 +20,7 @@ pub(crate) struct ServerLogState {
     pub signals: Vec<Signal>,
     pub phrases: Phrases,
     pub evidence: LogEvidence,
+    /// The problems of the whole log, which `LogReader::end` sets.
     pub sightings: Vec<Sighting>,
     pub timers: LoggedTimers,
     /// True if the previous line announces a stop without a time stamp. Its signal gets the time of the current line.
@@ -47,6 +48,7 @@ pub(crate) struct Signal {
 }
 
 impl Signal {
+    /// Returns its key in [`LogEvidence`]. It is valid only until a merge renumbers the lines.
     pub(crate) fn file_line(&self) -> FileLine {
         (self.file, self.line)
     }

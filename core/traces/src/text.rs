@@ -100,6 +100,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // The Raft events of a real server have their own readers, so its other lines count only if they name a server.
     let own_server = if reader.server_log.is_server { None } else { reader.own_server().map(String::from) };
     let own_server = own_server.as_deref();
+    // If all servers are in term 0 again, `clusters` can find a new cluster here.
     if words.is_follower_in_term_zero() {
         record_mention(&words, Term(0), own_server, reader);
     }
@@ -119,6 +120,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     record_act(&words, act, &subject, reader)
 }
 
+/// Records a term that the line only mentions. A later act of the server in a lower term is then doubtful.
 fn record_mention(words: &LineWords, term: Term, own_server: Option<&str>, reader: &mut LogReader) {
     // Without an act, the subject can be anywhere before the end of the line.
     let end = words.all.len();
@@ -130,6 +132,7 @@ fn record_mention(words: &LineWords, term: Term, own_server: Option<&str>, reade
 /// Returns true if it has recorded a fact.
 fn record_act(words: &LineWords, act: Act, subject: &Subject, reader: &mut LogReader) -> bool {
     let name = &subject.name;
+    // The basis says how reliable the fact is. `Implied` and `Guessed` make a vote or a leader doubtful.
     let mut basis = if subject.end.is_some() { Basis::Printed } else { Basis::Unnamed };
     if basis == Basis::Unnamed && usual_name(name) != *name {
         // Other lines name the server of `node-1.log` as S1.

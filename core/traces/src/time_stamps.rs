@@ -175,6 +175,7 @@ struct StampScanner<'a> {
 impl StampScanner<'_> {
     fn any(self) -> Option<(TimeStamp, usize)> {
         match self.peek()? {
+            // A time without a date gets the day of `NO_DATE`.
             b'0'..=b'9' => self.dated().or_else(|| self.epoch()).or_else(|| self.time_of_day(1_970, 1, 2)),
             b'A'..=b'Z' => self.syslog().or_else(|| self.klog()),
             _ => None,

@@ -12,7 +12,7 @@ pub(crate) struct Zones {
     first_has_zone: Option<bool>,
     /// The offset of the latest zone in microseconds.
     offset: i64,
-    /// The latest time on the file's clock that needed no decision.
+    /// The latest time of the logger that wrote the first line.
     anchor: Moment,
     /// The smallest distance between lines of the two loggers.
     closest: Option<u64>,

@@ -179,6 +179,7 @@ impl LogReader {
         if self.peers.are_joined(group, first.id, second.id) {
             return true;
         }
+        // Names prove nothing if servers reject each other as members of another cluster.
         if self.server_log.evidence.has_several_clusters() {
             return false;
         }
@@ -189,6 +190,7 @@ impl LogReader {
             && !self.server_log.is_server
             && has_plain_name(first)
             && has_plain_name(second);
+        // `kv-0` and `kv-1` are alike. `kv-100-1` and `kv-101-1` are alike too, but apart: they can be two groups.
         let have_related_names =
             (is_one_test || self.names.are_alike(first.id, second.id)) && !self.names.are_apart(first.id, second.id);
 

@@ -2,7 +2,7 @@
 //!
 //! A [`Review`] looks for an *excuse*: a way in which a correct program can have written the two lines. The first
 //! excuse makes the finding unclear, and is shown to the reader. A [`Doubt`] is an excuse that was already known when
-//! the line was checked.
+//! the line was checked. A *writer* is the program that printed a line, and a *border* the start of another cluster.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
@@ -186,6 +186,7 @@ impl Review<'_> {
 
     /// Returns true if the lines need not name their servers, because each program writes as one server.
     fn writers_identify_servers(&self) -> bool {
+        // A line without a name belongs to a server that is named after its writer.
         let is_writer = |id: &ServerId| self.check.unnamed.contains(id);
         match self.finding.clash {
             Clash::Leaders { term, first, second } => {

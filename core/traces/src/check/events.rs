@@ -2,6 +2,9 @@
 //!
 //! The replay goes on after a contradiction. It also notes *gaps* (lines of the server must be missing) and
 //! *regressions* (the server is in an earlier state again), because they make other findings unclear.
+//!
+//! The *basis* of a line says how reliable it is. The *checker* is that of the simulator, with line numbers as its
+//! times. The caller copies its violations after each event.
 
 use raft_core::{Index, Log, Payload, Position, ServerId, Term, Time};
 
@@ -210,6 +213,7 @@ impl ServerAtLine<'_> {
         let is_invalid = at.index == Index(0);
 
         if !self.server().has_log() && self.can_start_midway_at(at.index) {
+            // The earlier entries count as committed. The checker ignores this if it already has a start.
             self.check.checker.begin_after(at.index.previous());
             self.check.starts_midway = true;
         } else if at.index > last_index.next() || is_invalid {
@@ -226,6 +230,7 @@ impl ServerAtLine<'_> {
             self.compare_payload(at, payload);
             return;
         } else if at.index <= last_index {
+            // The entry replaces one of another term.
             self.truncate(at.index);
         }
 
@@ -361,6 +366,7 @@ impl ServerAtLine<'_> {
         }
 
         let before = self.server().applied;
+        // The first applied entry can have any index.
         if before > Index(0) && index > before.next() {
             self.report(None, Clash::Skips { server: id, before, index }, Some(Doubt::Gap(id)));
         }

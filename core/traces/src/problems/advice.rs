@@ -132,6 +132,7 @@ impl Subject {
     pub(super) fn sentence(self, line: &LineDetails, name: impl Fn(&str) -> Text) -> Text {
         let writer = line.writer.as_deref().map(&name);
         let peer = line.peers.first().map(|peer| name(peer));
+        // The writer may only quote the error of another server.
         let subject = if self == Subject::Writer && line.is_relayed { Subject::Either } else { self };
 
         match (subject, writer, peer) {

@@ -15,6 +15,7 @@ const LARGE_SNAPSHOT_BYTES: u64 = 1_000_000_000;
 /// The duration of a long compaction or defragmentation.
 const LONG_MAINTENANCE: i64 = 5 * SECOND;
 const LONG_SILENCE: i64 = 3_600 * SECOND;
+/// The largest number of entries that counts as few.
 const FEW_ENTRIES: u64 = 100;
 /// The number of terms without a new entry that counts as many.
 const MANY_TERMS: u64 = 10;
@@ -48,6 +49,7 @@ pub(super) struct ClueReader {
 
 impl ClueReader {
     /// Returns the clue that is derived from a line of this row. It must get the lines in their order.
+    /// A derived clue needs a row without phrases in `problems/clues.toml`, so that other rows can refer to it.
     pub(super) fn derive(&mut self, row: &str, writer: Option<&str>, line: &str) -> Option<&'static str> {
         let after = |label| text_after(line, label);
         let word = |label| word_after(line, label);
@@ -103,6 +105,7 @@ impl ClueReader {
                 self.has_started.then_some("trouble-after-start")
             }
             "own-name" | "own-store" | "server-stops" => self.names.read(row, line).then_some("other-name"),
+            // `C` is the level "critical" in the text logs of etcd.
             "part-of-etcd" => line.contains(" C | ").then_some("fatal"),
 
             // Indexes, sizes and durations.

@@ -62,6 +62,7 @@ pub(crate) struct LogEvidence {
     /// The lines of each problem and clue, in their order.
     lines: Vec<(&'static str, Vec<FileLine>)>,
     details: BTreeMap<FileLine, LineDetails>,
+    /// The lines whose trouble is over or whose peer is back. Any later line can add to them.
     news: NewsByLine,
     /// The guides of the systems that the lines name.
     systems: Vec<&'static RecoveryGuide>,
@@ -96,6 +97,7 @@ impl LogEvidence {
             self.file = FileState { index: file_index, ..FileState::default() };
         }
 
+        // Go can print the stacks of all goroutines. The frames of those that were not running show no problem.
         self.file.in_idle_trace = stack_traces::is_idle(line).unwrap_or(self.file.in_idle_trace);
         if self.file.in_idle_trace && stack_traces::function(line).is_some() {
             return None;
@@ -149,6 +151,7 @@ impl LogEvidence {
         (self.has_ended(line), self.news.contains_key(&line))
     }
 
+    /// Panics unless the line has matched a row.
     pub(super) fn details(&self, line: FileLine) -> &LineDetails {
         &self.details[&line]
     }

@@ -101,7 +101,8 @@ impl Phrases {
 /// The problems in the lines of a single file.
 struct Scan {
     evidence: LogEvidence,
-    /// Each line that names a problem, and then the best anchor of each problem.
+    /// Each line that names a problem, and then the best anchor of each problem. An *anchor* is a line that shows the
+    /// problem together with the lines around it.
     hits: Vec<(&'static Problem, FileLine)>,
     /// False if the answer "this is normal" could hide what unknown lines say.
     may_be_harmless: bool,
@@ -171,6 +172,7 @@ fn key_of(text: &[u8]) -> Option<[u8; 3]> {
 
 /// Returns true if a text starts with a phrase, in any case. `*` skips to the first occurrence of the phrase's next
 /// part, and `$` requires the end of the text.
+/// No part may be empty, which `build.rs` checks.
 fn begins_with(mut text: &[u8], phrase: &str) -> bool {
     for (index, part) in phrase.strip_suffix('$').unwrap_or(phrase).split('*').enumerate() {
         let max_tries = if index == 0 { 1 } else { usize::MAX };

@@ -60,6 +60,7 @@ pub(super) type NewsByLine = BTreeMap<FileLine, LaterNews>;
 /// The trouble of one server that has not ended yet.
 #[derive(Default)]
 pub(super) struct OpenTrouble {
+    /// The open lines of each wait, in the order of [`WAITS`].
     waits: [Vec<FileLine>; WAITS.len()],
     absences: BTreeMap<String, PeerAbsence>,
     /// The peers that were removed. A request that was in flight can still fail afterwards.
@@ -127,6 +128,7 @@ impl OpenTrouble {
         }
         let Some(peer) = peer_names::of(line) else { return };
 
+        // A follower that is behind has answered.
         let is_unanswered =
             !has_row(rows, "follower-behind") && rows.iter().all(|row| is_transient(row) || has_name(SLOW, row.name));
         if is_unanswered && self.removed.contains(peer) {

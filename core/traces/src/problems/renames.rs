@@ -35,6 +35,7 @@ impl NameReader {
         false
     }
 
+    /// Completes a start, because a server logs its name first and then the directory of its store.
     fn read_store(&mut self, line: &str, now: Moment) -> bool {
         let Some(store_directory) = last_value(line) else { return false };
         let Some(name) = self.name.take() else { return false };

@@ -2,6 +2,9 @@
 //!
 //! Unless a line shows exactly when the leader was lost, the result is the larger of two lower bounds: the time between
 //! the lines minus its possible error, and the time for which the voters' timers must have run. Times are microseconds.
+//!
+//! The *slack* of a time says how much later the true time can be. A *setback* is a time stamp that goes back. A fact
+//! is *in order* if it is neither taken from a message nor only implied.
 
 use alloc::collections::BTreeSet;
 

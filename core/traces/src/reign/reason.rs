@@ -2,7 +2,8 @@
 //!
 //! The *evidence* is the first fact that shows the end, such as the next election. Each possible reason has a method
 //! that looks for its *signals* (lines that name a known problem) around the time of the evidence, and [`explain`]
-//! takes the first reason that it finds. Times are microseconds.
+//! takes the first reason that it finds. Times are microseconds, and the *slack* of a time says how much later the true
+//! time can be. A *writer* is the program that printed a line.
 
 use alloc::collections::BTreeMap;
 
@@ -117,6 +118,7 @@ impl<'a> Search<'a> {
         let stall = self.reign.leader_signals(Sign::Stall, self.end, self.end + MAX_HANG).find(spans_end)?;
 
         let lost = LossTime {
+            // The start of the stall, but within the leadership. If the start moves back, the slack grows by as much.
             at: Moment(stall.began().min(self.end)).max(self.reign.start.at),
             slack: stall.slack + (stall.began() - self.end).max(0),
             file: stall.file,
@@ -235,6 +237,7 @@ impl<'a> Search<'a> {
         let next = reign.next.filter(|next| next.server != reign.start.server && next.at != Moment::UNKNOWN)?;
         let step_down = reign.step_down(next.at.0 + MAX_HANG).filter(|fact| !fact.is_stop())?;
 
+        // An old leader that names a leader before it steps down was neither hung nor cut off all the time.
         let mut meanwhile =
             reign.facts_until(step_down.at.0).filter(|fact| (next.line..step_down.line).contains(&fact.line));
         let knew_leader =

@@ -2,6 +2,8 @@
 //!
 //! Each act has a keyword such as `vote` or `leader`, and a method that gets the index of this keyword and checks the
 //! words around it. An act that its clause denies, as in `will not vote for S1`, does not count.
+//!
+//! A number or a *sign* such as `=` is a word of its own, and is *attached* if no space precedes it.
 
 use alloc::string::String;
 

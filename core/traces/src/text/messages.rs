@@ -30,6 +30,7 @@ impl<'a> LineWords<'a> {
 
         // The candidate prints `receives … from {Node 2}`. Otherwise the voter prints the line, and comes first in it.
         let from = self.all.iter().position(|word| word.is(&["from"]));
+        // The name starts in one of the next two words, because a brace is a word too.
         let voter = match from.and_then(|from| self.first_server(from + 1..from + 3)) {
             Some(sender) if sender.name != candidate => sender,
             _ => self.first_server(0..self.all.len())?,

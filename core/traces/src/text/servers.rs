@@ -1,7 +1,9 @@
 //! Finds the servers in a line of debug output, and among them the *subject*: the server that acts.
 //!
 //! A name is *numbered* (`S1`, `node 1`), *labelled* (`node=alpha`) or *hyphenated* (`kv-0`). Most numbered names
-//! become `S1`, so that different spellings mean one server.
+//! become `S1`, so that different spellings mean one server. The other two kinds are *free* names.
+//!
+//! Letters, digits and each *sign* are separate words: `S1` has two. A word is *attached* if no space precedes it.
 
 use alloc::format;
 use alloc::string::String;

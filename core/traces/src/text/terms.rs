@@ -1,4 +1,6 @@
 //! Finds the term in a line of debug output. It follows a *label* such as `term` or `T`, or else is guessed.
+//!
+//! Each sign is a word, so `->` has two. A word is *attached* if no space precedes it, as `Term` in `LastLogTerm`.
 
 use raft_core::Term;
 
