@@ -67,7 +67,8 @@ pub fn answers() -> Vec<Answer> {
         };
         let Some(answer) = all.last_mut() else { continue };
 
-        // After a line `many`, `run` and `expect` describe the moment that refutes the belief.
+        // After a line `many`, `run` and `expect` describe the moment that refutes the belief. A `run` resets the
+        // claims of its moment, so it must come before its `expect` lines.
         let moment = if answer.belief.is_empty() { &mut answer.moment } else { &mut answer.refuted };
         match word {
             "ask" => answer.question = value,

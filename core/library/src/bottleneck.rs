@@ -130,6 +130,7 @@ impl Analysis {
 
     /// Simulates at most this many events. Returns the report once it is complete.
     pub fn advance(&mut self, events: usize) -> Option<Report> {
+        // The steps below need an idle lab: it runs one experiment at a time, and first collects the past actions.
         if self.lab.is_busy() {
             self.lab.advance(events);
             return None;

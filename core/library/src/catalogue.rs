@@ -43,6 +43,7 @@ pub struct Entry {
     pub symptoms: Vec<&'static str>,
 }
 
+// `rule_topics.rs` repeats some of these titles, and must spell them in the same way.
 pub(crate) const VOTES: &str = "Elections";
 pub(crate) const LOGS: &str = "Log consistency";
 pub(crate) const COMMIT: &str = "Commitment";
@@ -178,7 +179,8 @@ pub(crate) fn topic_and_sections(name: &str) -> Option<(&'static str, &'static s
     Some((topic, Bug::find(name)?.row().section))
 }
 
-/// Returns all texts of a scenario for its reader.
+/// Returns all texts of a scenario for its reader. The search index relies on the title and the description coming
+/// first.
 fn texts(scenario: &Scenario) -> Vec<String> {
     let mut texts = vec![scenario.title.clone()];
     texts.extend(scenario.about.iter().cloned());

@@ -86,6 +86,7 @@ pub fn known_runs(rules: &[EditedRule]) -> Trials {
 pub fn worse_runs(rules: &[EditedRule]) -> Trials {
     let bugs = rules.iter().flat_map(|edited| bugs_of(edited.rule));
     let without_violation = bugs.filter(|(bug, _)| bug.row().breaks.is_none());
+    // These runs keep their expectations, which describe the harm that the search looks for.
     let runs = without_violation.map(|(bug, text)| with_rules(text, bug.row().as_rule(), rules));
     Trials::for_stall(rules).after_effects(runs)
 }

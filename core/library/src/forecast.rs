@@ -90,7 +90,8 @@ pub enum Fault {
 /// The result of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Outcome {
-    /// The time from the fault to the next leader, if there was one in time.
+    /// The time from the fault to the next leader, if there was one in time. A complete run without a fault has
+    /// [`CALM`] here.
     pub without_leader: Option<Time>,
     /// The number of terms that began after the fault, or without one.
     pub terms: u64,
@@ -179,7 +180,7 @@ impl Numbers {
         }
     }
 
-    /// Appends the steps, whose number [`CurrentRun::step`] relies on.
+    /// Appends the steps, whose number [`CurrentRun::step`] relies on. Each `at`, `when` or `after` begins one.
     fn write_steps(self, fault: Fault, text: &mut String) {
         // The first of the servers that would crash becomes the leader.
         let victims = match fault {

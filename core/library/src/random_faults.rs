@@ -88,7 +88,8 @@ impl RandomFaults {
         *self = RandomFaults { started: std::mem::take(&mut self.started), ..RandomFaults::default() };
     }
 
-    /// Decides what happens at the latest moment of a run. Call it as often as convenient.
+    /// Decides what happens at the latest moment of a run. Call it as often as convenient. The caller must append a
+    /// [`Next::Step`] at the present time, or the next call takes the run for another branch.
     pub fn next(&mut self, run: &Run) -> Next {
         let world = run.world();
         if !world.checker().violations().is_empty() {
@@ -116,6 +117,7 @@ impl RandomFaults {
         match self.phase {
             Phase::Crashed(_) | Phase::Paused(_) | Phase::Partitioned => actions.extend(self.repair(run)),
             _ if !fits_link(run.scenario(), SPARE_STEPS) => return Next::LinkFull,
+            // No new fault begins until the cluster has committed again.
             Phase::Repaired(_) => {}
             Phase::Healthy => match self.start_fault(run) {
                 Some(fault) => actions.push(fault),
@@ -246,6 +248,7 @@ fn healthy_voters(world: &World, leader: ServerId) -> Vec<ServerId> {
 /// Returns a write for a cluster that would otherwise have nothing to commit.
 fn write_if_idle(world: &World) -> Option<Action> {
     let client = world.clients().first()?;
+    // `wishes` is the client's queue of operations that it has not sent yet.
     let is_idle = client.waits_for().is_none() && client.wishes.is_empty() && !client.is_paused();
     if world.settings().all().load > 0 || !is_idle {
         return None;

@@ -75,6 +75,8 @@ fn compare(scenario: &Scenario, story: Shipped, wordings: &str) -> Option<Recogn
 }
 
 /// Returns the hashes of all that a derived scenario keeps: the title first, then the header and each remark.
+///
+/// `wordings.txt` stores these hashes. A change to the output of `format` or `format_action` makes them stale.
 pub fn wording(scenario: &Scenario) -> Vec<u32> {
     // Reset the fields in which a derived scenario may differ.
     let Scenario { seed, servers, clients, steps, .. } = Scenario::default();

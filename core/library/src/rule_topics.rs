@@ -1,6 +1,6 @@
 //! The topics of the rules that a scenario can switch off.
 
-/// A topic, and the names of its rules.
+/// A topic, spelled as in [`ABOUT`](crate::catalogue::ABOUT), and the names of the bugs that switch its rules off.
 pub type Topic = (&'static str, &'static [&'static str]);
 
 /// All rules by topic. The rules of a topic are in the order of the paper.

@@ -117,8 +117,8 @@ impl Library {
         problems.into_iter().map(hit).collect()
     }
 
-    /// Returns the scenarios with the words of a text. Unless the best one fits, the answer to the text's complaint
-    /// comes first.
+    /// Returns the scenarios with the words of a text. If the best one does not fit, and the text is a known complaint
+    /// such as "the cluster has no leader", the answer to that comes first.
     fn by_words(&self, text: &str) -> Vec<Hit<'_>> {
         let lowercase = text.to_lowercase();
         let ranking = self.index.rank(text, |_| true).into_iter();
@@ -174,7 +174,8 @@ impl Library {
     }
 }
 
-/// Decides which kind of text this is.
+/// Decides which kind of text this is. The more it resembles an operator's report of a failure, the stricter its
+/// threshold is: [`QUESTION`], then [`STATEMENT`], then [`REPORT`].
 fn threshold(lowercase: &str) -> Threshold {
     let names_product = has_any(lowercase, &PRODUCTS);
     let is_failure = mentions_failure(lowercase);

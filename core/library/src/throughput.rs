@@ -40,6 +40,7 @@ pub(crate) fn latency_grows(early: &WriteFigures, late: &WriteFigures) -> bool {
     if late.over_limit > 0 {
         // The backlog is at the simulator's limit, so the latency levels off at the time that it takes to commit all of
         // it. It still grows if less than 90 % of the backlog commits within the p99 latency.
+        // The rate is in tenths, so it is the number of commits in ten seconds.
         let committed_within_p99 = commit_rate(late) * late.p99.unwrap_or_default().0 / Time::seconds(10).0;
         let has_slowed = medians.is_some_and(|(before, after)| after.0 > before.0 + noise(before));
         return has_slowed || committed_within_p99 * 10 < late.waiting * 9;
@@ -56,7 +57,8 @@ pub(crate) fn latency_grows(early: &WriteFigures, late: &WriteFigures) -> bool {
     gains_backlog(early) && gains_backlog(late) && has_slowed
 }
 
-/// Returns true if writes were lost or refused for lack of a leader.
+/// Returns true if writes were lost or refused for lack of a leader. `over_limit` counts the refusals that are due to
+/// the simulator's limit of uncommitted entries instead.
 pub(crate) fn has_outage(span: &WriteFigures) -> bool {
     span.refused + span.lost > span.over_limit
 }

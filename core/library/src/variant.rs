@@ -99,6 +99,7 @@ fn cut_at_impossible_step(scenario: &mut Scenario) -> bool {
             scenario.steps.truncate(failure.step + 1);
             scenario.steps[failure.step].actions.truncate(action);
         }
+        // The trigger has failed, such as a `when` that did not come true in time.
         None => scenario.steps.truncate(failure.step),
     }
     true

@@ -228,6 +228,8 @@ pub fn similar_synonyms(word: &str) -> impl Iterator<Item = &'static str> {
 }
 
 /// Removes the ending of an English word: `elections`, `elected` and `electing` become `elect`.
+///
+/// `PRODUCTS` in `search/vocabulary.rs` lists stems, and must follow a change here.
 fn stem(word: &str) -> String {
     if !word.is_ascii() || word.bytes().any(|b| b.is_ascii_digit()) {
         return word.to_owned();

@@ -4,6 +4,9 @@
 //! disk of the next leader. A replay without the fault cures both, and so hides the obstacle. Raft should survive a
 //! fault that leaves a connected majority, so once that majority has had time to elect a leader, a second search runs
 //! with the faults left in.
+//!
+//! The *window* is the measured period, and its *origin* is the earlier time at which replays branch off the run. An
+//! *incident* is one fault with all the times at which it began. `?` passes on a replay that has not run yet.
 
 use raft_core::Time;
 
@@ -34,6 +37,7 @@ impl Search<'_> {
         if !finding.incidents.is_empty() {
             finding.causes.insert(0, Cause::Faults);
             finding.is_aftermath = false;
+            // `together`, if any, stands for all causes in `alone`, but was measured with the faults left in.
             if finding.together.is_none() {
                 let without_faults = trigger.alone.into_iter().filter(|(cause, _)| *cause == Cause::Faults);
                 finding.alone.splice(..0, without_faults);
@@ -55,6 +59,7 @@ impl Search<'_> {
             Fault::Deaf(_) | Fault::Link(..) | Fault::Clock(_) => figures.is_unstable(),
             _ => false,
         };
+        // While the latency falls, the cluster is still recovering. Without a quorum, it cannot recover.
         settled <= deadline
             && figures.latency != Latency::Falls
             && Quorum::of(self.present(), None).is_some()
@@ -73,6 +78,7 @@ impl Search<'_> {
 
         let mut causes = search.causes()?;
         causes.retain(|cause| *cause != Cause::Unknown);
+        // The search accepts a latency of a few round trips as healthy, even if the faults have made those longer.
         if !causes.contains(&Cause::Latency)
             && self.has_farther_majority()?
             && self.is_cured(search.replay_without(&[Cause::Latency])?)

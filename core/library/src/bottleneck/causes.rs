@@ -4,6 +4,8 @@
 //! take no time. The *effect* of a replay is the share of the symptom that it removes, and a large enough effect
 //! *cures* the symptom. The causes are the factors whose removal does that, alone or else together.
 //!
+//! All replays branch off the run at the same time, the *origin*, and measure the same period, the *window*.
+//!
 //! Each replay is costly, so conditions test it last. One that has not run yet ends the search with a [`Need`].
 
 use raft_core::Time;
@@ -115,7 +117,7 @@ impl Search<'_> {
         }
     }
 
-    /// Returns the factors that each remove the symptom alone, except those with under half the best effect.
+    /// Returns the factors whose removal alone cures the symptom, except those with under half the best effect.
     fn single_causes(&self) -> Result<Vec<Cause>, Need> {
         let mut effects = Vec::new();
         for factor in self.flawed_factors() {
@@ -224,6 +226,7 @@ impl Search<'_> {
     /// Returns the factors that were not ideal all along, and that can have produced the symptom.
     fn flawed_factors(&self) -> Vec<Cause> {
         let actions = self.lab.past.actions_since(self.window.origin);
+        // A factor was ideal all along if the replay without it would change nothing.
         let is_flawed = |factor: &Cause| {
             let edit = self.edit_without(&[*factor]);
             let changes_later = actions.iter().any(|past| edit.freezes(&past.action));
@@ -275,7 +278,7 @@ impl Search<'_> {
         self.effect(outcome) >= enough
     }
 
-    /// Returns the share of the symptom that a replay removes, in percent.
+    /// Returns the share of the symptom that a replay removes, in percent; 0 for one that was cut short.
     pub(super) fn effect(&self, outcome: Option<&Outcome>) -> u64 {
         let load = self.lab.load();
         let severity = |outcome: &Outcome| match self.symptom {

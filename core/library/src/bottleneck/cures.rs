@@ -158,6 +158,7 @@ impl Ranking<'_> {
         useless.retain(|subject| !unmeasured.contains(subject) && !not_in_effect.contains(subject));
         let names = |mut subjects: Vec<Subject>| {
             subjects.retain(|subject| candidates.iter().all(|candidate| candidate.remedy.subject != *subject));
+            // This removes only adjacent duplicates, and `remedies::all` lists the remedies of a subject together.
             subjects.dedup();
             subjects.into_iter().map(Subject::name).collect()
         };
@@ -183,6 +184,7 @@ impl Ranking<'_> {
         }
     }
 
+    /// Returns `None` if the remedy's experiment was cut short by a limit of events.
     fn outcome(&self, remedy: &Remedy) -> Result<Option<&Outcome>, Need> {
         if self.is_replayed {
             self.window.replay(self.lab, Edit::of_settings(remedy.actions.clone()))
@@ -229,6 +231,7 @@ impl Ranking<'_> {
 
         let present = self.lab.present().world();
         let changed = with_actions(present, &remedy.actions);
+        // Writes are also refused when the logs fill the simulator's memory, which is no sign of elections.
         if has_outage(&outcome.figures.writes) && !outcome.is_full {
             warnings.push(Warning::Elections);
         } else if is_erratic(&changed, outcome.figures) || risks_elections(&changed) {

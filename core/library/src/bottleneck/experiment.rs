@@ -63,7 +63,8 @@ pub(super) struct Running {
 }
 
 impl Running {
-    /// Begins an experiment at the state from which its plan starts.
+    /// Begins an experiment. `run` must be at the start of the period for [`Plan::Actual`], at the origin for
+    /// [`Plan::Replay`], and at the present for [`Plan::Continue`].
     pub(super) fn new(experiment: Experiment, mut run: Run) -> Running {
         let mut scenario = run.scenario_until_now();
         match &experiment.plan {

@@ -93,7 +93,7 @@ pub(super) fn is_repair(action: &Action) -> bool {
         || matches!(action, Action::Clock(_, pace) if *pace == Pace::TRUE)
 }
 
-/// Returns the faults that a world has, ordered by kind.
+/// Returns the faults that a world has. Those of one kind are adjacent, so that `remedies.rs` can group them.
 pub(super) fn active(world: &World) -> Vec<Fault> {
     let servers = || world.servers().iter().filter(|server| members(world).contains(server.id));
     let mut faults: Vec<Fault> =
@@ -113,7 +113,7 @@ pub(super) fn active(world: &World) -> Vec<Fault> {
     faults
 }
 
-/// Returns the one fault that describes all cut links.
+/// Returns the one fault that describes all cut links. A cut is one direction of a link.
 fn of_cuts(world: &World) -> Option<Fault> {
     let cuts = &world.network().cuts;
     let peers = world.servers().len() - 1;

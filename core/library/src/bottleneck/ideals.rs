@@ -38,9 +38,12 @@ impl Cause {
                 Change::BatchBytes(UNLIMITED_BYTES),
                 Change::Window(MAX_UNCOMMITTED as u32),
                 Change::WindowBytes(UNLIMITED_BYTES),
+                // Under a heavy load, one message per write would use up the experiment's limit of events.
                 Change::AdaptiveBatch(all.adaptive_batch || is_busy(world)),
             ],
+            // The next two cases must agree with `Suspects::timer_flaw`, which chooses the words for this replay.
             Cause::Timers if world.leader().is_none() && lacks_candidate(world) => vec![Change::NeverLeads(false)],
+            // Apply the present, shorter timeout from the start of the replay on.
             Cause::Timers if world.leader().is_none() && has_stretched_timer(world) => {
                 vec![Change::ElectionTimeout(all.election_timeout.clone())]
             }

@@ -122,6 +122,7 @@ impl Lab {
             Some(Work::Seeking { time, run, event_limit }) => {
                 let allowed = slice(event_limit.saturating_sub(run.world().events()));
                 let just_before = time.since(Time(1));
+                // No event comes before time zero.
                 let cannot_advance = *time == Time::ZERO || allowed == 0;
                 if cannot_advance || run.advance(just_before, allowed, &mut Trace::silent()) {
                     self.states.push((*time, Run::clone(run)));

@@ -39,9 +39,10 @@ impl Meter {
         }
     }
 
-    /// Takes the reading that is due. Returns the figures after the last one.
+    /// Takes a reading of a run that has stopped just before [`Meter::due`]. Returns the figures after the last one.
     pub(super) fn read(&mut self, run: &mut Run) -> Option<Figures> {
         if self.readings.is_empty() {
+            // This clears the histogram of latencies, but not the totals of the writes.
             run.measure_anew();
         }
 

@@ -23,7 +23,7 @@ pub(super) struct PastAction {
 
 /// The run up to the moment of the question.
 pub(super) struct Past {
-    /// A copy for its keyframes, because the user can change the original meanwhile.
+    /// A copy for its keyframes (the stored states), because the user can change the original meanwhile.
     timeline: Timeline,
     /// The run at that moment.
     pub(super) present: Run,
@@ -48,7 +48,7 @@ impl Past {
         past
     }
 
-    /// Returns the actions at and after a time.
+    /// Returns the actions at and after a time. Those before the horizon may be missing.
     pub(super) fn actions_since(&self, time: Time) -> &[PastAction] {
         &self.actions[self.actions.partition_point(|past| past.time < time)..]
     }

@@ -2,7 +2,7 @@
 //! a link between followers delays no commit.
 //!
 //! The voters are ranked by their *delay*, a rough estimate of the time until their copy of an entry counts. A
-//! parameter `ideal` names a factor that the estimate leaves out, such as the time of disk writes.
+//! parameter `ideal` names a factor that the estimate leaves out: `Disk`, `Bandwidth` or `Loss`. Others have no effect.
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
@@ -200,6 +200,7 @@ fn delay(world: &World, leader: ServerId, voter: ServerId, ideal: Option<Cause>)
     let link = settings.of_link(leader, voter);
     let trip = mean_round_trip(settings, leader, voter);
     let stalls = Time(link.latency_slow.0 * u64::from(link.slow_share) / 100);
+    // A bandwidth of 0 means no limit, so sending takes no time.
     let per_entry = Time((SECOND.0 * entry_bytes(link)).checked_div(link.bandwidth.into()).unwrap_or(0));
     let transmission = unless_ideal(Cause::Bandwidth, per_entry + overload(per_entry, link));
 

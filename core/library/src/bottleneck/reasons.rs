@@ -140,6 +140,7 @@ impl Reasons<'_> {
 
         let stalls_explain_tail = self.finding.symptom == Symptom::Tail && disk.fsync_slow > Time::ZERO;
         let stalls_raise_mean_by_half = times(2, mean_write(disk)) > times(3, usual_write(disk));
+        // `disk_blocks` is the setting for group commit. It matters if several entries arrive during one disk write.
         let lacks_group_commit = !disk.disk_blocks && writes_in(usual_write(disk), disk) > 1;
         Some(if stalls_explain_tail || stalls_raise_mean_by_half {
             text!(
@@ -411,6 +412,7 @@ fn fault(incidents: &[Incident]) -> Text {
     };
 
     match times[..] {
+        // The fault began before the replayed past, or with the run.
         [] | [Time::ZERO] => event,
         [_] | [_, _] => {
             text!("{fault} at {times}", fault = event, times = Text::list(times.iter().map(|time| length(*time))))

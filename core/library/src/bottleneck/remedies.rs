@@ -99,7 +99,8 @@ pub(super) struct Remedy {
     pub(super) new_leader: Option<ServerId>,
 }
 
-/// Returns the remedies that apply. The simpler ones come first, because the earlier of two equal results wins.
+/// Returns the remedies that apply. The simpler ones come first, because the earlier of two equal results wins. Those
+/// of one subject must be adjacent, or the answer can name that subject twice.
 pub(super) fn all(run: &Run) -> Vec<Remedy> {
     let mut list = RemedyList { world: run.world(), timing: Timing::of(run.world()), remedies: Vec::new() };
     list.set(Subject::PreVote, text!("PreVote"), Change::PreVote(true));
@@ -158,12 +159,14 @@ impl RemedyList<'_> {
         }
     }
 
+    /// Varies the window, which limits both the messages and the bytes in flight to one follower.
     fn add_windows(&mut self) {
         let all = self.world.settings().all();
         if all.replication == Replication::StopAndWait {
             return;
         }
 
+        // At worst, each write travels in a message of its own.
         let needed = self.writes_per_commit();
         let is_full = needed > all.window.into();
         // A user can type a value beyond the end of the slider.
@@ -364,6 +367,7 @@ impl RemedyList<'_> {
         changes.iter().flat_map(|change| set_everywhere(self.world, change)).collect()
     }
 
+    /// Returns the number of writes that arrive while one batch is being committed.
     fn writes_per_commit(&self) -> u64 {
         writes_in(self.timing.commit, self.world.settings().all())
     }
@@ -405,6 +409,7 @@ fn may_have_lost_data(run: &Run, server: ServerId) -> bool {
     actions.any(|action| match action {
         Action::Wipe(who) | Action::Lose { who, .. } | Action::ForgetVote(who) => match who {
             Who::Server(id) => *id == server,
+            // The scenario does not say which server had that role.
             Who::Leader | Who::Follower => true,
         },
         _ => false,

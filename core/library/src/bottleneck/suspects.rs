@@ -97,6 +97,7 @@ impl<'a> Suspects<'a> {
     /// Returns true if most of the missing writes fail for lack of a leader.
     pub(super) fn lacks_leader(self) -> bool {
         let writes = self.actual.figures.writes;
+        // `over_limit` counts the refusals that are due to the simulator's limit of uncommitted entries.
         let failed = (writes.refused + writes.lost).saturating_sub(writes.over_limit);
         let missing = writes.offered.saturating_sub(writes.committed);
         self.symptom == Symptom::MissingWrites && 2 * failed > missing
@@ -191,6 +192,7 @@ impl<'a> Suspects<'a> {
         (u64::from(all.window_bytes) < needed * entry_bytes(all)).then_some(Limit::Bytes)
     }
 
+    /// Returns the first flaw that fits. `Cause::ideal_settings` repeats the first two tests to choose its replay.
     pub(super) fn timer_flaw(self) -> Option<TimerFlaw> {
         let world = self.world;
         if world.leader().is_none() && lacks_candidate(world) {

@@ -9,7 +9,7 @@ use raft_sim_scenario::Scoped;
 use super::cluster::{entries_per_message, entry_bytes, everywhere, members, times, writes_in};
 use super::quorum::Parts;
 
-/// The resolution of the series of writes.
+/// The unit to which periods are rounded. It is the resolution of the engine's series of writes.
 pub(super) const TICK: Time = Time::millis(100);
 
 const MAX_TRANSMISSION: Time = Time::seconds(60);

@@ -79,6 +79,7 @@ impl Edit {
 }
 
 impl Window {
+    /// Chooses the usual window, or one of the two exceptions in the module doc.
     pub(super) fn choose(lab: &Lab) -> Result<Window, Need> {
         let changed_at = ceil_to_tick(last_change(lab));
         let usual = Window::over(lab, after_first_election(lab, later_half(lab, changed_at))?)?;
@@ -97,6 +98,7 @@ impl Window {
             let later = Window::over(lab, period)?;
             let mostly_persists = 2 * later.shortfall(lab) > usual.shortfall(lab);
             if mostly_persists {
+                // Keep the earlier origin, because a replay can leave out only the faults that begin after it.
                 return Ok(Window { origin: later.origin.min(usual.origin), ..later });
             }
         }
@@ -177,7 +179,8 @@ impl Window {
     }
 }
 
-/// Returns the earliest time that a window or its replay can need.
+/// Returns the earliest time that a window or its replay can need. Earlier actions are not collected, so
+/// [`Window::over`] puts no origin before it.
 pub(super) fn horizon(world: &World) -> Time {
     floor_to_tick(world.now().since(times(2, longest(world)) + time_for_elections(world) + SECOND))
 }

@@ -1,4 +1,7 @@
 //! The sentences of the answer. `reasons.rs` has the words for each cause.
+//!
+//! The *headline* names the symptom and its causes, and the *evidence* supports it. A finding without causes stands for
+//! a healthy cluster. An *aftermath* is a symptom that earlier settings have left, and the present ones do not cause.
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
@@ -114,6 +117,7 @@ impl Wording<'_> {
             return None;
         }
 
+        // `over_limit` counts the refusals that are due to the simulator's limit of uncommitted entries.
         let failed = writes.refused + writes.lost - writes.over_limit;
         let percent = (failed * 100 + writes.offered / 2).checked_div(writes.offered)?.min(100);
         match writes.elections {

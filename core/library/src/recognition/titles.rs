@@ -57,7 +57,7 @@ const fn title(title: &str, name: &'static str) -> (u32, &'static str) {
     (hash(title.as_bytes()), name)
 }
 
-/// The titles that stories had in earlier releases.
+/// The titles that stories had in earlier releases. When you change a title, add the old one, which share links keep.
 static EARLIER_TITLES: &[(u32, &str)] = &[
     title("Broken: an acknowledgement before the disk has it", "ack-before-fsync"),
     title("Broken: joint consensus without an end", "auto-leave-by-proposer-only"),

@@ -13,6 +13,7 @@ const SERVER: &str = "server*|node*|member*|master*|follower*|peer*|cluster|raft
 
 /// The name of each answer, with its wordings. A wording is a sequence of parts, and a part matches any of its words.
 /// `*` stands for any ending, so `["leader*", "flap*|instability"]` matches "leadership is flapping".
+/// The first row that matches wins, and its name must be one in `answers.txt`.
 const COMPLAINTS: [(&str, &[&[&str]]); 4] = [
     (
         "leader-changes",

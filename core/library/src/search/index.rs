@@ -1,5 +1,8 @@
 //! The index of all scenarios and answers, and their ranking for a question.
 //!
+//! A *line* is a short piece of a scenario's texts, such as its title or a part of a sentence. An *answer* is an entry
+//! of `answers.txt`, and belongs to the scenario that shows it.
+//!
 //! The ranking has four rules:
 //!
 //! 1. A word counts more, the fewer scenarios contain it.
@@ -35,7 +38,8 @@ const RAFT_WORDS: &str = "leader follower candidate learner election vote voter 
     snapshot partition consensus linearizable consistent replication fsync paxos RequestVote AppendEntries \
     nextIndex matchIndex votedFor compaction clock lock two three four five odd student";
 
-/// A short question needs this share of the question of an answer: "all nodes down" does not ask about two servers.
+/// The share of an answer's own question that a short query must contain. "All nodes down" does not ask about two
+/// servers.
 const MIN_SHARE_OF_OWN_QUESTION: f32 = 0.4;
 
 /// An answer that has this many words of a question is about it, however its own question is worded.

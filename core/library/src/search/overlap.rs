@@ -6,6 +6,9 @@
 //! - The *score* orders the results.
 //! - The *coverage* is the share of the question that the lines contain.
 //! - The *sameness* is 1 if a title says all of the question and nothing else.
+//!
+//! A *typed* term is a word of the question, and a *joined* one combines adjacent words, as `nextindex` does for
+//! `next index`. The coverage counts only typed terms, and the sameness only the *subject*: those that name no product.
 
 use super::query::{Query, QueryTerm};
 use super::vocabulary::WordId;
@@ -141,6 +144,7 @@ impl<'a> Overlap<'a> {
     /// Returns true if the lines of an answer have enough of the question, and the answer's own question has a term.
     pub(super) fn is_enough_for_answer(&self) -> bool {
         let anywhere: f32 = self.typed_terms().map(|(term, weight)| term.value * weight).sum();
+        // In an answer, only its question has the weight of a title.
         self.weights.contains(&TITLE_WEIGHT) && anywhere >= MIN_ANSWER_SHARE * self.query.typed_value
     }
 

@@ -3,7 +3,7 @@
 
 use crate::words::{distance, similar_synonyms};
 
-/// Names of products, without their endings. They say where a problem is, and not what it is.
+/// Names of products as `words` stems them, such as `nat` for NATS. They say where a problem is, and not what it is.
 const PRODUCTS: [&str; 11] =
     ["etcd", "etcdserver", "etcdctl", "consul", "kubernet", "kubectl", "nomad", "vault", "nat", "k3s", "k8s"];
 
