@@ -30,6 +30,7 @@ fn in_process(arguments: &[String]) -> Outcome {
         tools::targets()?;
         // The history is measured with the settings of the page, the core with those of the benchmark.
         let module = if has("history") { build_wasm("page", "sim")? } else { build_wasm("release", "")? };
+        // The native benchmark gets the path of the module as its last argument.
         arguments.push(module.to_string_lossy().into_owned());
     }
 

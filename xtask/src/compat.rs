@@ -281,6 +281,7 @@ fn check_programs(workspace: &Path) -> Outcome {
 
     // The `raftlab` of 0.1.2 is checked alone. It turns on the feature `programs`, whose `serde_json` makes
     // comparisons in the tests of 0.1.0 ambiguous.
+    // `unpack` has renamed each package to `at-COMMIT-NAME`.
     let with_programs = "at-9cbdee12-raftlab";
     check(&["--workspace", "--exclude", with_programs, "--test", "it"])?;
     check(&["--package", with_programs])

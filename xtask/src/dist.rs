@@ -40,7 +40,7 @@ pub fn dist() -> Outcome {
     };
     let ((), bindgen) = in_parallel(|| run(&mut compile_page), prepare_tools_and_workers)?;
 
-    // Trunk only copies the assets here, so its hook has nothing to do.
+    // Trunk only copies the assets here, so its hook `cargo page-parts` is replaced with a harmless `cargo version`.
     trunk.env("CARGO_ALIAS_PAGE_PARTS", "version");
     run(trunk.args(["build", "--release", "--dist", "dist"]).arg(page_without_code()?))?;
     parts::write_simulator(Build::Release, &bindgen, &folder)?;
@@ -50,6 +50,8 @@ pub fn dist() -> Outcome {
     let linked = target_dir().join(PAGE_TARGET).join(PROFILE).join("playground.wasm");
     run(add_chunks.arg(split::split(&linked, &bindgen)?))?;
 
+    // Minify first, because `packed.mjs` copies the scripts for hosts without CORS. `still.mjs` then records the static
+    // HTML that is shown while the page loads.
     run(&mut release_script("xtask/terse.mjs")?)?;
     run(&mut release_script("xtask/packed.mjs")?)?;
     run(&mut release_script("xtask/still.mjs")?)?;

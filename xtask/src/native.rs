@@ -31,7 +31,7 @@ pub fn is_thorough() -> bool {
     IS_THOROUGH.load(Ordering::Relaxed)
 }
 
-/// The profile of the parts that follow `--thorough`.
+/// The cargo profile of the tests, which depends on `--thorough`.
 pub fn profile() -> &'static str {
     Effort::chosen().profile()
 }

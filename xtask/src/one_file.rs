@@ -40,6 +40,7 @@ pub fn pack_for_trunk(page: &Path) -> Outcome {
 /// existing file is never stale.
 fn pack(page: &Path) -> Outcome<PathBuf> {
     let file = page.join(NAME);
+    // The file gets its real name only when it is complete, because a server may read it at any time.
     let partial = page.join(format!("{NAME}.{}", std::process::id()));
     let build_time = || files::modified(&page.join("index.html"));
 
@@ -82,6 +83,7 @@ pub fn build_for_serve() -> Outcome {
 /// stories, so it is left out.
 pub fn add_to(page: &Path) -> Outcome {
     let built = target_dir().join(NAME);
+    // A missing file has the time `None`, which is less than any other.
     let is_current = files::modified(&built) >= serve::last_change_of_sources();
     if is_current { files::copy(&built, &page.join(NAME)) } else { Ok(()) }
 }

@@ -87,7 +87,7 @@ pub fn compile(build: Build) -> Outcome {
     run(&mut cargo)
 }
 
-/// Writes the compiled module of the workers and its script into a page.
+/// Writes the module of the workers and its script into a page. [`compile`] must have run for the same build.
 pub fn write_simulator(build: Build, bindgen: &Path, page: &Path) -> Outcome {
     let module = build.folder().join("raft_worker.wasm");
     let bindings = build.folder().join(SIMULATOR);
@@ -114,6 +114,7 @@ pub fn write_editor(page: &Path) -> Outcome {
 fn write_missing_node(page: &Path) -> Outcome {
     let install = node::install_command().unwrap_or_default();
     println!("The Code tab needs Node.js with npm. All other parts of the page work without it.");
+    // `www/program/program.js` recognises the error by its name, and takes its message as the command to type.
     let script = format!("throw Object.assign(new Error({install:?}), {{ name: \"NodeMissing\" }});\n");
     ["editor.js", "files.js"].iter().try_for_each(|name| files::write(&page.join(EDITOR).join(name), &script))
 }

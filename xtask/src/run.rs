@@ -39,7 +39,7 @@ pub fn command(program: impl AsRef<OsStr>) -> Command {
     command
 }
 
-/// Adds folders at the start of the search path of a command.
+/// Gives a command these folders, followed by this program's search path. A second call replaces the first.
 pub fn with_path<'a>(command: &'a mut Command, first: &[PathBuf]) -> &'a mut Command {
     let rest = env::var_os("PATH").unwrap_or_default();
     let all = first.iter().cloned().chain(env::split_paths(&rest));

@@ -50,6 +50,7 @@ pub fn split(linked: &Path, bindgen: &Path) -> Outcome<PathBuf> {
     let first_chunk = folder.join(format!("{STEM}.wasm"));
     let options = ["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle", "--out-dir"];
     run(command(bindgen).arg(&first_chunk).args(options).arg(&folder))?;
+    // wasm-bindgen has written this chunk again, as `playground_bg.wasm`.
     std::fs::remove_file(&first_chunk).map_err(files::at(&first_chunk))?;
 
     // The chunk `tools` is about half of the code, so it gets a thread of its own.

@@ -165,7 +165,7 @@ pub fn components() -> Outcome {
     Ok(())
 }
 
-/// Installs a tool if it is missing. Returns the folder to search first, if any.
+/// Installs a tool if it is missing. Returns the folder to search first, or `None` if the search path has the tool.
 fn provide(tool: &Tool) -> Outcome<Option<PathBuf>> {
     let folder = target_dir().join("tools").join(format!("{}-{}", tool.package, tool.version));
     let bin = folder.join("bin");

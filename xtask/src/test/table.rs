@@ -23,8 +23,10 @@ pub struct Part {
 /// often leaves a CPU idle, and the source is checked in a second one.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
+    /// It runs by default, when no part is named.
     Quick,
     Source,
+    /// It builds the release folder.
     Dist,
     /// It tests the release folder.
     OnDist,
@@ -34,7 +36,7 @@ pub enum Stage {
 
 const CHROMIUM: Requirement = node::require_chromium;
 
-/// All parts, in the order in which they run.
+/// All parts. Those of one stage run in this order. A new part also needs an entry in `.github/workflows/ci.yml`.
 #[rustfmt::skip]
 pub static PARTS: [Part; 22] = {
     use Stage::{Alone, Dist, OnDist, Quick, Source};

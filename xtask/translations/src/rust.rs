@@ -44,7 +44,7 @@ pub fn literals(path: &str, source: &str) -> syn::Result<Vec<Literal>> {
 
 struct Collector {
     is_text_module: bool,
-    /// True inside an expression whose value a reader sees.
+    /// True inside an expression whose value a reader sees. Only `visit_as` changes it.
     in_text: bool,
     found: Vec<Literal>,
 }
