@@ -102,6 +102,7 @@ macro_rules! chunks {
         #[wasm_bindgen::prelude::wasm_bindgen]
         pub async fn link_chunk(name: String) -> bool {
             $(
+                // The attribute moves this function into the chunk, and makes it async.
                 #[wasm_split_helpers::wasm_split($chunk, fallible)]
                 fn $chunk() -> Result<(), wasm_split_helpers::SplitLoaderError> {
                     $($table::link();)*

@@ -42,6 +42,7 @@ split_points! {
         answer_parts: fn() -> AnyView;
         task: fn(Page, Task) -> bool;
         command: fn(Page, Command);
+        // The flag is true if this tab has shown the dialog before.
         open_overlay: fn(Page, &Overlay, bool) -> bool;
         find_answer: fn(&str, Option<&'static str>) -> Option<ShownAnswer>;
         recognise_story: fn(&Scenario) -> Option<Recognised>;
@@ -52,7 +53,9 @@ split_points! {
         grade_drop: fn(Page, &Event);
         start_program: fn(Page);
         follow_program: fn(Page);
+        // The number is the real time of the frame in microseconds.
         follow_faults: fn(Page, u64);
+        // The flag is true if more than positions can have changed.
         draw_highlight: fn(&mut Model, Page, Option<&Frame>, bool) -> HighlightNotes;
     }
 }

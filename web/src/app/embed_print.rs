@@ -145,6 +145,7 @@ fn draw(page: Page, printout: &Printout) {
         return;
     };
 
+    // The printed picture is not interactive, and its servers do not slide.
     let mut screen = Screen::new(group, Access::Nothing);
     screen.resize(f64::from(frame.client_width()), f64::from(frame.client_height()), false);
     if !screen.is_visible() {

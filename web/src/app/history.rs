@@ -90,7 +90,7 @@ struct History {
     latest_request: Cell<u32>,
     /// True until this request is on the screen. The states in between get no entry.
     is_opening: RwSignal<bool>,
-    /// The value of `Page::visit` at which this request was suspended.
+    /// The value of `Page::visit` at [`suspend_opening`]. The request can resume only while the visit is the same.
     suspended_at: Cell<Option<u32>>,
     /// The real time in milliseconds before which a change of the run is not written.
     quiet_at: Cell<u64>,
@@ -254,6 +254,7 @@ fn update(page: Page) {
     let is_other_screen = entry.visit != page.visit.get() || dialog(&entry.route) != dialog(&route);
     if is_other_screen {
         leave(page);
+        // Remember the sandbox's entry for `return_from_dialog`. `leave` may have rewritten it, so read it again.
         let adds_dialog = entry.route.overlay.is_none() && page.layout.get() == Layout::Tools;
         history(page).behind_dialog.replace(adds_dialog.then(|| history(page).entry.borrow().clone()));
         return write(page, route, WriteMode::Push);
@@ -358,7 +359,8 @@ fn keep_run(page: Page) {
     }
 }
 
-/// The attribute of the element `html` while the URL and the screen differ. Browser tests wait for its end.
+/// The attribute of the element `html` while the URL and the screen differ. [`begin_opening`] reads it, and browser
+/// tests wait for its end.
 const URL_OUTDATED: &str = "data-url-behind";
 
 fn set_url_outdated(is_outdated: bool) {

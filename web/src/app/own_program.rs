@@ -56,7 +56,7 @@ struct OwnProgram {
     key: RefCell<String>,
     /// True while a request is under way, and for a while after an error. The program takes one request at a time.
     is_busy: Cell<bool>,
-    /// True if the program's run comes from a failed test.
+    /// True from [`show_recording`] of a failed test until the program gets another scenario.
     is_of_test: Cell<bool>,
     /// The number of edited texts. Only the last one is played.
     edits: Cell<u32>,
@@ -64,6 +64,7 @@ struct OwnProgram {
     has_program: Cell<bool>,
     /// The run whose servers were chosen last.
     last_choice: RefCell<Option<ServerChoice>>,
+    /// Set by [`switch_to_program`], and cleared when [`request_answers`] gets its reply.
     pending_start: RefCell<Option<PendingStart>>,
     /// The failure that the program's latest reply reported.
     failure: RefCell<Option<Failure>>,
@@ -157,6 +158,7 @@ pub fn run(page: Page) {
     }
     editor::say(page, texts::STARTS);
 
+    // `refused` says why no program can play a scenario. Such a run is replaced by a new cluster, too.
     let current = for_program(&page.scenario(), setting(page));
     let is_of_test = state(page).is_of_test.get() && current.programs.are_needed();
     let refusal = if is_of_test { None } else { refused(&current) };
@@ -326,6 +328,7 @@ pub fn replay(page: Page) {
             page.seek(now);
         }
 
+        // Show the diagnosis again if the changed program still fails here.
         state(page).was_at_failure.set(false);
         show_difference(page, before, end.max(LOOKAHEAD));
     });

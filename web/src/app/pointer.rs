@@ -157,6 +157,7 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
             page.select(Selection::Server(id));
         }
         Some(Fact::Entry(entry)) => {
+            // In the logs, `press_entry` tries the question itself, and then selects or pins the entry.
             if closest(target, ".matrix, .pending").is_some() {
                 return page.press_entry(entry);
             }

@@ -134,6 +134,7 @@ pub fn follow(page: Page) {
         }
 
         // At the start this saves the user's theme, and at the end it returns the saved one.
+        // The check above lets only a start or an end get here, so the two alternate.
         let afterwards = page.state::<ThemeAfterwards>().0.replace(root.get_attribute("data-theme"));
         browser::set_or_remove(&root, "data-present", is_presenting.then_some(""));
         browser::set_or_remove(

@@ -114,6 +114,8 @@ fn route_of_run(model: &Model, run: &Labelled, overlay: Option<&Overlay>, occasi
     let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run.scenario));
     let mut route = plain_route(playback, run, origin);
 
+    // The URL omits the moment if the user has not chosen it: the run is as it opened, is only the backdrop of a
+    // dialog, or is still playing.
     let is_behind_dialog = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
     let keeps_playing = playback.is_playing() && occasion == Occasion::Staying;
     let keeps_plain_link = origin.is_some() && (model.is_untouched || is_behind_dialog || keeps_playing);

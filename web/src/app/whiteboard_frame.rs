@@ -116,7 +116,7 @@ pub fn StorySession() -> impl IntoView {
 /// The caption field of the sandbox.
 #[component]
 pub fn SandboxStoryEditor() -> impl IntoView {
-    // The field itself would swallow the sandbox's keys, and open the keyboard of a phone.
+    // Focus the strip, not the caption field, which would swallow the sandbox's keys and open a phone's keyboard.
     if use_page().state::<StoryEditor>().wants_focus.take() {
         browser::focus_soon("story-strip");
     }

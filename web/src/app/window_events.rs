@@ -13,6 +13,7 @@ const TEXT_FIELDS: &str = "textarea, [contenteditable], input:not([type=range], 
 
 /// Handles a key that is pressed anywhere.
 pub fn handle_key(page: Page, event: &KeyboardEvent) {
+    // The first key or click arms the autosave on leaving the page. Later calls do nothing.
     offer_view::follow(page);
     if event.alt_key() || event.default_prevented() {
         return;
@@ -58,7 +59,8 @@ fn is_activated_by_space(target: &Element) -> bool {
     matches!(target.tag_name().to_ascii_lowercase().as_str(), "button" | "a" | "summary" | "g" | "circle")
 }
 
-/// Returns true for the field of a setting that shows the run's own value.
+/// Returns true for the field of a setting that shows the run's own value, which `components/setting_slider.rs` writes
+/// into `data-confirmed`.
 fn is_confirmed(field: &Element) -> bool {
     field.get_attribute("data-confirmed").is_some_and(|value| js::get(field, "value") == value)
 }

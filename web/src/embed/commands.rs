@@ -49,7 +49,7 @@ pub enum Request {
     State,
 }
 
-/// The types of messages that the page sends.
+/// The types of messages that the page sends. [`kind`] ignores them, so that a reply never gets a reply.
 pub const OUTGOING_TYPES: [&str; 6] = ["ready", "reply", "state", "event", "resize", "error"];
 
 /// The maximum number of events in one step.

@@ -91,7 +91,8 @@ fn extra_height(page: Page, width: f64) -> i32 {
     // The strip has the caption, or the reason for a pause.
     let mut strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
     if page.embed_options.has_caption && width >= MIN_WIDE_WIDTH {
-        // A wide embed keeps the height that other pages have given to its iframe.
+        // In a wide embed, a caption of the usual height adds nothing, so the embed still fits the iframes that
+        // existing pages have for it.
         strip = (strip - CAPTION_HEIGHT).max(0);
     }
 

@@ -143,6 +143,7 @@ fn play(page: Page) {
     }
 
     if page.layout.get_untracked() == Layout::Whiteboard {
+        // The command has an effect as long as the whiteboard has another stop.
         if page.dispatch(Task::Command(Command::Play)) {
             return;
         }
@@ -211,6 +212,7 @@ pub fn send_changes(page: &Page, is_forced: bool) {
 /// Sends the last lines of the event list for the records `from..to`, oldest first.
 fn send_events(page: &Page, from: usize, to: usize) {
     let newest_first: Vec<(u64, String)> = page.read(|playback| {
+        // `listed` is sorted by `place`, the number of an item's record.
         let listed = &playback.history.listed;
         let start = listed.partition_point(|item| item.place < from);
         let end = listed.partition_point(|item| item.place < to);

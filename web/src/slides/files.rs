@@ -43,6 +43,7 @@ pub fn save(deck: &Deck, title: &str, name: &str, extension: &'static str, savin
 
     let on_progress = move |report: JsValue| {
         let field = |name| js::get(&report, name).as_string().unwrap_or_default();
+        // These types and field names must match those in `slides.js`.
         let progress = match field("type").as_str() {
             "goes" => Saving::Drawing(js::number(&report, "done") as usize),
             "done" => {

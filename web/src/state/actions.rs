@@ -40,6 +40,7 @@ impl Page {
         }
 
         self.experiment_here();
+        // Undo returns to this checkpoint.
         let before = self.read(Checkpoint::of);
         if let Err(reason) = self.make_move(&|playback| playback.act_all(actions.clone())) {
             self.refuse(reason);
@@ -51,6 +52,7 @@ impl Page {
             .iter()
             .any(|action| matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. }));
         self.tried.update(|tried| tried.wall |= cuts_links);
+        // The action replaces the URL that opened the run, so offer a link back to it.
         self.keep_way_to_origin();
 
         // The home page promises that the data is safe, so a fault such as a wiped disk moves the run to the sandbox.

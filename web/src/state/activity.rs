@@ -178,7 +178,8 @@ impl Activity {
             Activity::Lesson(_) | Activity::Level(_) => {
                 self.fixed_route().map(|route| Box::new(Route { back: None, ..route }))
             }
-            // The way back to a linked moment or a story belongs to the run of that link.
+            // A back link to a moment or a story leads to the original of the open run, so another run does not inherit
+            // it.
             Activity::Sandbox(sandbox) => {
                 let back = sandbox.back.as_ref()?;
                 let belongs_to_run = has_moment(&back.view) || is_stop_of_story(back);

@@ -285,19 +285,19 @@ impl Page {
         state
     }
 
-    /// Reads the model.
+    /// Reads the model without subscribing. It is borrowed meanwhile, so `read` must not change it through the page.
     pub fn with<T>(&self, read: impl FnOnce(&Model) -> T) -> T {
         // An item of `<Each>` is reused in other runs, so it must not copy anything from this one.
         assert_unsealed();
         self.model.with_value(read)
     }
 
-    /// Changes the model without notifying anyone.
+    /// Changes the model without notifying anyone. `change` must not reach the model again through the page.
     pub(crate) fn update<T>(&self, change: impl FnOnce(&mut Model) -> T) -> T {
         self.try_update(change).expect("the model lives as long as the page")
     }
 
-    /// Changes the model if the page still exists.
+    /// Like [`Page::update`], but returns `None` if the model is already borrowed, or the page no longer exists.
     pub(crate) fn try_update<T>(&self, change: impl FnOnce(&mut Model) -> T) -> Option<T> {
         self.model.try_update_value(change)
     }

@@ -162,6 +162,7 @@ impl EmbedOptions {
             (Choice::Nothing | Choice::Rows, Some(Frame::Board)) => linked,
             (Choice::Nothing, None) => None,
             // The whiteboard has its own parts and controls, and would ignore those of the options.
+            // `Frame::Tools` keeps a drawn story from opening there.
             _ => is_drawn.then_some(Frame::Tools),
         }
     }

@@ -29,6 +29,7 @@ pub struct Facts {
 impl From<MessageFacts> for Facts {
     fn from(card: MessageFacts) -> Facts {
         let field = |(name, value): (&'static str, Text)| {
+            // A star marks a field that Figure 2 lacks, and one of the notes explains it.
             let value = if card.marked.contains(&name) { text!("{value} *", value) } else { value };
             (Text::verbatim(name), value)
         };

@@ -59,6 +59,7 @@ impl Page {
         let is_story = || self.activity().layout(false) == Layout::Viewer;
         match self.layout.get() {
             Layout::Tools | Layout::Viewer if self.is_embed => self.fitted_embed_options().arrangement(),
+            // A story that opened without a need for its logs shows only the ring.
             Layout::Viewer | Layout::Present if !self.needs_rows.get() && is_story() => Arrangement::Ring,
             // The home page has no logs to show until the user writes.
             Layout::Start if self.tried.get().write => Arrangement::Rows,
@@ -123,6 +124,7 @@ impl Page {
     /// Shows or hides the space-time diagram, now and at the next visit.
     pub fn toggle_diagram(&self) {
         let workspace = self.workspace.get_untracked();
+        // In a narrow window, the side panel is a bottom sheet that takes the diagram's place.
         let is_behind_sheet = !self.is_embed && workspace.has_sheet();
         if is_behind_sheet {
             self.fold_side_panel();

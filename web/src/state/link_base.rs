@@ -72,6 +72,8 @@ pub fn follow_other_tabs() {
     let shown = Memo::new(|_| public_url());
     // A memo is lazy, and this one must hold the value from before a change.
     react(move || _ = shown.get());
+    // `watch` fires whenever any stored value may have changed. `notify` reruns every view that has called `track`, so
+    // it is called only for a real change.
     storage::watch(move || {
         if shown.get_untracked() != untrack(public_url) {
             storage::notify();
@@ -126,7 +128,7 @@ fn parse(typed: &str) -> Result<String, Text> {
     }
 
     let mut base = url.origin() + &url.pathname();
-    // Snippets name files inside the folder.
+    // The code of an embed appends the paths of scripts to the base, so a folder needs its final slash.
     if !base.ends_with('/') && page_name(&base).is_none() {
         base.push('/');
     }

@@ -7,6 +7,8 @@
 //! - Otherwise Auto plays a copy, because starting the clock adds a step and removes the later ones.
 //! - If the copy of a story is still unchanged, By hand returns to the original.
 //!
+//! A *story* is a scenario with captions, and a *drawn* one was made on the whiteboard.
+//!
 //! The state for these returns holds the value of `page.visit`, so it expires when the user goes anywhere else.
 
 use std::cell::{Cell, RefCell};
@@ -69,7 +71,9 @@ pub struct ByHand {
     pub reached: RwSignal<Option<ReachedMoment>>,
     /// The whiteboard's warning about captions that may be outdated.
     pub caption_warning: Cell<Option<Warning>>,
+    /// Set by [`Page::go_by_hand`], and taken by [`Page::go_auto`].
     suspended_auto: RefCell<Option<SuspendedAuto>>,
+    /// Set when Auto opens a copy, and taken by [`Page::go_by_hand`].
     original_story: RefCell<Option<OriginalStory>>,
 }
 
@@ -216,6 +220,7 @@ impl Page {
         let is_story = is_own_drawing || whiteboard.saved_story.is_some();
         let route_to_story = is_story.then(|| self.route_to_whiteboard());
 
+        // `let_flow` starts the clock and removes the later steps, so the links to the original are made before it.
         self.enter(whiteboard.clone().playing_copy(route_to_story).into());
         self.reset_selections();
         self.keep_way_to_later_steps();

@@ -62,6 +62,7 @@ impl Page {
         self.update(|model| release(&mut model.playback));
         self.mark_unedited();
         self.advance(activity);
+        // This reads the new layout, so it follows `advance`.
         self.adapt_playback();
     }
 
@@ -193,7 +194,8 @@ impl Page {
         }
     }
 
-    /// Adds a back link to the moment that a link has opened, such as that of a slide. An action replaces this URL.
+    /// After an action, adds a back link to the moment that a share link has opened, because the action replaces that
+    /// URL. It takes `Model::origin`, so only the first action does this.
     pub(super) fn keep_way_to_origin(&self) {
         let Some(Origin { mut route, scenario }) = self.update(|model| model.origin.take()) else { return };
         match route.place {

@@ -3,6 +3,9 @@
 //! A lesson is a list of stops: moments of a run with a caption, and sometimes a question. A stop can offer detours,
 //! each of which tries a wrong rule in stops of its own and then returns. Before returning, the user may watch the
 //! detour's control run, in which the right rule meets the same faults.
+//!
+//! The lesson's own stops can belong to several runs: the first lacks the chapter's rule, and the last has it. Stops of
+//! the same run share its `Arc`.
 
 use std::sync::Arc;
 

@@ -2,6 +2,8 @@
 //!
 //! A story is a scenario with captions, and the viewer shows it from one captioned moment, a stop, to the next. It
 //! drives the open run, so the user can leave it at any moment and experiment from there.
+//!
+//! A *drawn* story was made on the whiteboard. Other stories are edited in the sandbox's story editor.
 
 use std::sync::Arc;
 
@@ -66,13 +68,16 @@ impl Page {
     /// Opens the whole story where it was made: the author's own one, or else a copy.
     pub fn edit_story(&self) {
         let saved_story = untrack(|| self.saved_story());
+        // End the presentation, if there is one.
         self.present(false);
 
+        // `editing` chooses the whiteboard, which always shows its editor. The sandbox shows one only on request.
         let mut sandbox = Sandbox::editing(saved_story);
         if !self.labelled().is_drawn() {
             sandbox = sandbox.off_whiteboard();
             self.set_edits_story(true);
         }
+        // This draws the page, so it comes last.
         self.leave_viewer_for(sandbox.into());
     }
 
@@ -92,7 +97,7 @@ impl Page {
         self.enter_from_viewer(self.sandbox_or_default().experimenting(mode, stop).into(), open_step);
     }
 
-    /// Leaves the viewer for another activity with the same run.
+    /// Leaves the viewer for another activity with the same run. Unlike an experiment, it adds no back link.
     pub fn leave_viewer_for(&self, activity: Activity) {
         self.enter_from_viewer(activity, OpenStep::Finish);
     }

@@ -118,7 +118,7 @@ pub struct Playback {
 
     /// True if the servers are the user's own program, which runs in the background and answers their inputs.
     pub has_live_program: bool,
-    /// True if the run was opened from a file with the answers of a program.
+    /// True if the run was opened from a log file or a recording, which no URL contains.
     pub is_recording: bool,
 }
 
@@ -241,7 +241,7 @@ impl Playback {
         self.has_live_program && self.world().question().is_some()
     }
 
-    /// Updates the history and the version, after the timeline has moved or its scenario has changed.
+    /// Updates the history and the version. Call it after each move of the timeline and each change of its scenario.
     fn sync_history(&mut self) {
         let scenario = self.timeline.scenario();
         if let Some(previous) = self.version.update(scenario) {

@@ -39,9 +39,10 @@ pub struct Asked {
     pub picked: Vec<usize>,
     /// True if the answer is final: nothing more can be selected.
     pub given: bool,
-    /// The answer of the run, when play has reached it.
+    /// The outcome of a prediction. The playback simulates ahead to find it, and shows the question again when play has
+    /// reached it.
     pub prediction: Option<Prediction>,
-    /// The number of events before the answer.
+    /// The number of events before the answer. The playback sets it once the answer is final.
     pub event: u64,
 }
 
@@ -177,6 +178,7 @@ impl Asked {
         match &self.quiz.answers {
             Answers::Choice(answers) | Answers::All(answers) => answers.get(index).map(|answer| answer.right),
             Answers::Order(_) => {
+                // The scenario lists the answers in the right order, so an answer's index there is its right position.
                 let right_position = self.display_order().get(index).copied();
                 let picked_position = self.rank(index).map(|rank| rank - 1);
                 Some(right_position == picked_position)

@@ -78,6 +78,7 @@ fn advance(page: Page, mut search: Search, phase: Phase) {
         Phase::Done => return (search.on_result)(Failure::None),
     };
 
+    // `work` repeats the slice while the result is still open and the frame has time.
     match scheduler::work(|| runs.run(EVENTS_PER_SLICE), |trial| *trial == Trial::Open) {
         Trial::Fails(run) if phase == Phase::Safety => (search.on_result)(Failure::Violates(Scenario::clone(&run))),
         Trial::Fails(run) => (search.on_result)(Failure::Stalls(Scenario::clone(&run), end_of(&run))),

@@ -166,6 +166,8 @@ impl Page {
     fn opens_card(&self, selection: Selection, input: Input) -> bool {
         let has_side_panel = untrack(|| self.has_side_panel());
         let workspace = self.workspace.get_untracked();
+        // A server's card needs the side panel, and an arrow key must not unfold that. An embed has room under its
+        // picture only for the card of a message or an entry.
         let has_room = match selection {
             Selection::Server(_) if input == Input::Move && !workspace.is_panel_open() => false,
             Selection::Server(_) => has_side_panel && workspace.takes_server_card(),
@@ -182,6 +184,7 @@ impl Page {
             self.update(|model| model.playback.forget_card());
         }
 
+        // A selected entry is pinned. The pin of the previous selection ends, while any other pin stays.
         let mut focus = self.focus.get_untracked();
         if let Some(Selection::Entry(at)) = selection {
             focus.pinned = Some(Fact::Entry(at));

@@ -41,7 +41,8 @@ const REDUCED_MOTION_INTERVAL: u64 = 500_000;
 /// The number of ticks for such an interval, because one [`Playback::tick`] counts at most 100 ms.
 const REDUCED_MOTION_TICKS: u64 = 5;
 
-/// The state of fast play in a rush, which simulates in one frame and draws in the next.
+/// The state of a rush. Fast play alternates between `Undrawn` and `Drawn`. Under a heavy load, the drawing frame
+/// simulates too, so the state alternates between `Undrawn` and `None`.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub(crate) enum Rush {
     /// Each frame processes events and draws them.
@@ -49,7 +50,7 @@ pub(crate) enum Rush {
     None,
     /// The previous frame simulated events, and this one draws them.
     Undrawn,
-    /// The events have been drawn.
+    /// The previous frame only drew, so this one simulates with [`RUSH_FRAME_BUDGET`].
     Drawn,
 }
 
@@ -180,16 +181,19 @@ impl Model {
     /// Simulates in every frame, because one frame could not catch up with skipped ones. A machine that lags draws only
     /// every second frame. Returns true if there is something new to draw.
     fn advance_under_load(&mut self, real_micros: u64, skips_picture: bool) -> bool {
-        let only_simulates = skips_picture || (self.playback.lags() && self.rush != Rush::Undrawn);
+        let has_undrawn_events = self.rush == Rush::Undrawn;
+        let only_simulates = skips_picture || (self.playback.lags() && !has_undrawn_events);
         let budget = if only_simulates { LOAD_RUSH_FRAME_BUDGET } else { LOAD_FRAME_BUDGET };
         let has_moved = self.playback.tick(real_micros, scheduler::time(budget));
 
+        // A run that has just paused is drawn in any case, because no further frame may come.
         if only_simulates && self.playback.is_playing() {
             self.rush = Rush::Undrawn;
             return false;
         }
 
         self.rush = Rush::None;
+        // Under load, this time is already simulated. It only times the next picture with reduced motion.
         self.pending_micros = 0;
         has_moved
     }

@@ -27,7 +27,7 @@ pub enum Surprise {
 pub struct UndoState {
     /// The subject of the notice.
     pub notice: RwSignal<Option<Surprise>>,
-    /// True if the further changes of the present browser event get no checkpoint.
+    /// True if the further changes of the present browser event get no checkpoint. Only [`skip`] writes it.
     is_skipping: Cell<bool>,
 }
 
@@ -50,6 +50,7 @@ pub fn remember(page: Page, before: Checkpoint) {
 pub fn skip(page: Page) {
     let state = page.state::<UndoState>();
     state.is_skipping.set(true);
+    // A spawned task runs only after the current event handler has returned.
     leptos::task::spawn_local(async move { state.is_skipping.set(false) });
 }
 
@@ -67,6 +68,7 @@ pub fn travel(page: Page, travel: Travel, story: Option<Drawing>) {
     // The selected server or message can be missing in the other version.
     page.reset_selections();
     let unfinished = page.change(|playback| undo::travel(playback, travel, story));
+    // A long run needs more frames. `change` cancels any seek, so the targets are set after it.
     page.update(|model| {
         model.seek_target = unfinished.map(|[end, _]| end);
         model.next_seek = unfinished.map(|[_, moment]| moment);

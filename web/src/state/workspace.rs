@@ -1,6 +1,8 @@
 //! The owner of the sandbox's layout: the parts that are open, and the places that follow from them.
 //!
 //! `app/workspace` writes the results into attributes, from which `www/styles/workspace.css` sizes the places.
+//!
+//! In a narrow window, the side panel is a *sheet* under the picture. All lengths are CSS pixels.
 
 /// The width from which the side panel is open at the start.
 const MIN_OPEN_WIDTH: f64 = 1200.0;

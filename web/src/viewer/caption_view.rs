@@ -1,5 +1,7 @@
 //! The text under the viewer's picture. It is the story's introduction, the caption of a stop (a captioned moment), or
 //! the latest events while the run moves between two stops.
+//!
+//! `room_view.rs` reserves the height of these texts, so a new paragraph here needs a copy there.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;

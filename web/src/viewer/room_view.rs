@@ -161,6 +161,7 @@ fn position_texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
             text.extend(open_question(caption, question.clone(), &asked));
             has_open_guess = stop.condition().is_some();
 
+            // The answered form is a copy of its own. It goes in first, because the last copy must be that of the end.
             let mut answered = answered_question(question, asked, has_offers);
             answered.extend(violation.clone());
             all.push(answered);

@@ -101,6 +101,7 @@ impl Job {
         start.must_be_whole()?;
 
         let job = Job::new(start, begins, budget, seed, UNLIMITED);
+        // `start_next_seed` must set its explorers up in the same way.
         let explorer = job.explorer.under(rules.clone()).with_protocol(protocol);
         Ok(Job { rules, protocol, explorer, ..job })
     }

@@ -28,7 +28,7 @@ extern "C" {
     fn now() -> f64;
 }
 
-/// The kinds of faults that are repeated in the same way: see `interpreter.js`.
+/// The values of `kind` with which `interpreter.js` throws. Any other error counts as "ended".
 const FAULT_KINDS: [&str; 4] = ["no answer", "too much memory", "too much output", "second answer"];
 
 impl Connection for Cluster {

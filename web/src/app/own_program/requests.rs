@@ -21,6 +21,7 @@ use crate::text::common::NOT_LOADED;
 const RETRY_MILLIS: u64 = 1_000;
 
 /// Sends a scenario to the program, and calls `then` with the result. Does nothing while the program is busy.
+/// After an error, it shows the error and never calls `then`.
 pub(super) fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) + 'static) {
     if state(page).is_busy.replace(true) {
         return;

@@ -63,6 +63,7 @@ pub(super) fn choose_servers(page: Page) {
 /// Makes the program the servers of the run, which returns to its present moment once the answers arrive.
 pub(super) fn switch_to_program(page: Page) {
     let at = page.with(|model| model.next_seek.or(model.seek_target)).unwrap_or(page.now());
+    // `Answers::none()` means programs that have not answered yet, and `Answers::default()` the built-in Raft.
     let scenario = Scenario { programs: Answers::none(), ..for_program(&page.scenario(), setting(page)) };
 
     page.update(|model| {
@@ -86,6 +87,8 @@ pub(super) fn switch_to_built_in(page: Page, scenario: Scenario) {
 /// Names the servers in the panel, and in a notice if the user expects others.
 fn announce(page: Page, servers: Servers, is_other_scenario: bool) {
     let before = editor::show_servers(page, servers.clone());
+    // The editor's program plays only its own runs, so only leaving one needs a notice. The program of `raftlab play`
+    // is expected in every run.
     let needs_notice = if runs_in_page(page) {
         // The notice that a link lacks its program says more, and must stay.
         before == Some(Servers::Program) && !has_notice(page, &[texts::MISSING])

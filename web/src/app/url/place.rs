@@ -78,7 +78,7 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
         route.place = default_place(page, None);
     }
 
-    // The sandbox must not take an action before it can save the story.
+    // The code that saves a story is in the tools chunk, and must be there before the user's first edit.
     let is_in_sandbox = match route.frame {
         Some(frame) => frame == Frame::Tools,
         None => route.view.at.is_some(),
@@ -127,7 +127,9 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Label
 
     // A tab that wrote this URL has the program in its editor. A share link falls back on the built-in Raft.
     let is_own_url = request.arrival == Arrival::Url && history::is_own_entry();
+    // Only a page that `raftlab play` serves has a key.
     let has_program = program::script::key().is_some() || is_own_url;
+    // The page's own URL for the run of a program always names its layout, the `frame`.
     let is_share_link = route.frame.is_none();
     let lacks_program = route.needs_program && !has_program && !is_share_link;
     if lacks_program || is_only_an_id {

@@ -83,7 +83,8 @@ fn apply_seed_and_size(page: Page, original: &Scenario, view: &View) -> Result<A
     Ok(AdaptedRun { scenario, variant: None })
 }
 
-/// Returns the story of the library from which a scenario comes. Only an earlier wording needs the tools.
+/// Returns the story of the library from which a scenario comes. If it does not match the story's present text, the
+/// tools chunk compares it with earlier wordings.
 fn require_story_of(page: Page, scenario: &Scenario) -> Result<Option<Recognised>, Obstacle> {
     let Some(name) = name_by_title(scenario) else { return Ok(None) };
     match recognise_as(scenario, require_scenario(page, name)?) {
@@ -245,6 +246,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
         page.tried.update(|tried| tried.recall(&run.scenario));
     }
     page.set_edits_story(route.saved_story.is_some() && !run.is_drawn());
+    // `enter` writes the old run into the browser's history, so it comes before `replace_run`.
     page.enter(Activity::of_run(&route, sandbox, kind, page.is_embed));
     page.replace_run(run, at, starts_playing);
 
@@ -292,7 +294,8 @@ fn go_to_event(page: Page, view: &View, is_drawn: bool) {
     }
 
     let Some(event) = view.event else { return };
-    // The link's time can lie between its event and the next one.
+    // The link's time can lie between its event and the next one. `replace_run` has gone to that time, but `seek_event`
+    // sets the clock back to the event, so `pass_time` moves it forward again.
     let is_at_event = event > 0 && page.world(|world| world.events()) == event;
     page.seek_event(event.min(MAX_LINKED_EVENT));
     if is_on_whiteboard || is_at_event {

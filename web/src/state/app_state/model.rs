@@ -21,7 +21,8 @@ pub struct Model {
     pub(crate) opened_runs: u64,
     /// The number of calls of `Page::change`, by which a feature tells an action from the passing of time.
     pub(crate) changes: u64,
-    /// The URL that opened the run.
+    /// The URL that opened the run, set by `app/url/run.rs`. It describes the run only while both have the same
+    /// scenario.
     pub(crate) origin: Option<Origin>,
     /// The run before any edit, with which `Page::is_edited` compares. `None` after an edit that is not part of the run
     /// yet, such as a half-typed caption.
@@ -31,7 +32,8 @@ pub struct Model {
     pub(crate) cluster_screen: Screen,
     /// The positions from which the messages of that picture move, and to which they head.
     pub(crate) motion: Motion,
-    /// True if the pictures must be drawn again although the run has not changed.
+    /// True if the pictures must be drawn again although the run has not changed. `Page::redraw_soon` sets it, and the
+    /// next drawing clears it.
     pub(crate) is_stale: bool,
     /// The network link under the pointer.
     pub(crate) pointed_link: Option<(ServerId, ServerId)>,
@@ -46,8 +48,8 @@ pub struct Model {
 
     /// The part of the page that the next frame draws, if a busy run leaves no time for all of them.
     pub(crate) render_turns: RenderTurns,
-    /// The real time for which the run still has to advance. It collects frames that were skipped because of reduced
-    /// motion or too many events.
+    /// The real time of the frames that `state/time.rs` has skipped because of reduced motion or too many events. It
+    /// has yet to be simulated, except under a heavy load, which skips only the drawing.
     pub(crate) pending_micros: u64,
     /// The phase of very fast play, which simulates in one frame and draws in the next.
     pub(crate) rush: Rush,
@@ -61,14 +63,16 @@ pub struct Model {
     /// The same for the logs.
     pub(crate) logs_due_micros: u64,
 
-    /// The target of a seek that takes more than one frame.
+    /// The target of a seek that takes more than one frame. `Page::change` cancels a seek, so set this after it.
     pub(crate) seek_target: Option<Time>,
-    /// The target of a second seek, which starts when the first one has arrived.
+    /// The target of a second seek, which starts when the first one has arrived. Undo and a switch of branches first
+    /// simulate to the run's end, and then go back to this moment.
     pub(crate) next_seek: Option<Time>,
 
     /// The time up to which the author of this run's link has compared it with another.
     pub(crate) linked_end: Time,
-    /// True for the first scenario before any action of the user.
+    /// True while a default run, a trial or a template is as `app/url/run.rs` opened it. It is then not autosaved, and
+    /// its URL has no moment. `Page::change` and `Page::replace_run` clear it.
     pub(crate) is_untouched: bool,
     /// True while an embed is not visible. It is then paused.
     pub(crate) is_away: bool,

@@ -23,7 +23,7 @@ use crate::state::playback::Playback;
 use crate::text::language;
 
 impl Page {
-    /// Reads the run.
+    /// Reads the run without subscribing. A view that must follow it calls [`Page::watch`].
     pub fn read<T>(&self, read: impl FnOnce(&Playback) -> T) -> T {
         self.with(|model| read(&model.playback))
     }
@@ -34,7 +34,7 @@ impl Page {
         self.read(read)
     }
 
-    /// Reads the world of the present moment.
+    /// Reads the world of the present moment, without subscribing.
     pub fn world<T>(&self, read: impl FnOnce(&World) -> T) -> T {
         self.read(|playback| read(playback.world()))
     }
@@ -65,7 +65,8 @@ impl Page {
         self.read(|playback| playback.labels.clone())
     }
 
-    /// Returns the labels for another run of the same servers, which nobody has drawn.
+    /// Returns the labels for another run of the same servers: without the whiteboard's look, and without a story's
+    /// limits at its first and last stop.
     pub fn labels_without_look(&self) -> Labels {
         let mut labels = Arc::unwrap_or_clone(self.labels());
         labels.says_drawn = false;

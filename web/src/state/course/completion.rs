@@ -37,7 +37,8 @@ impl Watch {
             self.reached += 1;
         }
 
-        // The whole solution is graded, like by a teacher, and only after each action.
+        // Grade the whole solution as a teacher's check would, but only if its steps or rules have changed since the
+        // last time.
         let steps = run.scenario().steps.len();
         let rules = &run.scenario().rules;
         if self.graded_steps == steps && self.graded_rules == *rules {

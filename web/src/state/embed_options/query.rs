@@ -61,6 +61,7 @@ impl EmbedOptions {
             has_settings: query("settings").is_some_and(|names| !names.is_empty()),
         };
 
+        // In this order: the conflicts depend on the ring, which `rows` implies, and an exam removes the title.
         options.combine_picture_parts();
         options.resolve_conflicts();
         options.has_story_title |= options.shows(Part::Title);

@@ -101,6 +101,7 @@ impl AutoPace {
             return pace;
         }
         if self.expects_faults {
+            // A random fault can come at any time, so play one election timeout in the real time of the longest wait.
             let longest_timeout = world.settings().all().election_timeout.end;
             return longest_timeout.0 as f64 / MAX_WAIT_MICROS;
         }
@@ -205,6 +206,7 @@ fn carries_news(flight: &Flight, world: &World) -> bool {
         Place::Server(id) => world.server(id).is_some_and(|server| server.condition() == Condition::Up),
         Place::Client(_) => true,
     };
+    // A message that has `waited` lies at a paused server.
     if flight.lost.is_some() || flight.held.is_some() || flight.waited || !is_receiver_up {
         return false;
     }

@@ -32,6 +32,7 @@ impl Playback {
 
     /// Adds the step for some actions. If they need a manual or an automatic network, the step switches it first.
     pub(super) fn add_step(&mut self, wanted: Vec<Action>) -> Result<(), Refused> {
+        // The solution of an exercise must not switch the network.
         if self.is_solution() {
             return self.add_after_due_steps(wanted);
         }
@@ -47,6 +48,7 @@ impl Playback {
             // Nobody would deliver the messages that the action causes, so the network becomes automatic first.
             actions = self.world().way_to_auto(self.scenario());
         } else if self.caption_here().is_none() {
+            // The usual case in the sandbox. At a stop, the action must follow that stop directly instead.
             return self.add_after_due_steps(wanted);
         }
         actions.extend(wanted);
@@ -89,6 +91,7 @@ impl Playback {
 
         let timeline = &mut self.timeline;
         while timeline.run().steps_done() < steps && timeline.events() < MAX_LINKED_EVENT && timeline.step() {
+            // A halted run has hit an impossible step.
             if timeline.run().is_halted() {
                 timeline.back();
                 break;

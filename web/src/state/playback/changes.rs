@@ -10,7 +10,7 @@ use raft_sim_scenario::hasher::Digest;
 
 use super::{MAX_EVENTS_PER_FRAME, Playback};
 
-/// The number of events in which a step looks for a change, in a first attempt and in a second one.
+/// The number of events that a step back replays, in a first attempt and in a second one.
 const LOOKBACK_EVENTS: [u64; 2] = [200, MAX_EVENTS_PER_FRAME as u64];
 
 /// The number of uncommitted entries of a log that are compared. Multi-Paxos fills holes before the end of a log.
@@ -71,6 +71,7 @@ impl Playback {
             [.., previous, _latest] => previous,
             // The change before it is too far back, so only undo the latest one.
             [latest] if from > 0 => latest - 1,
+            // There is no earlier change in reach, so go back as far as the replay went.
             _ => from,
         };
         self.seek_event(target);

@@ -19,7 +19,8 @@ impl Playback {
         self.change_run(|playback| playback.add_step(actions))
     }
 
-    /// Adds to the scenario at the present moment, and forgets what the old run had after it.
+    /// Adds to the scenario at the present moment. If the run had a future, the timeline appends it to its branches,
+    /// and the history forgets it.
     pub(super) fn change_run(&mut self, add: impl FnOnce(&mut Playback) -> Result<(), Refused>) -> Result<(), Text> {
         let now = self.now();
         let next_branch_index = self.branches().len();

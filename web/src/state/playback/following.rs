@@ -27,11 +27,13 @@ const MAX_TRIED_REQUESTS: usize = 8;
 pub(super) struct Following {
     message: Followed,
     /// The leg of `message`, once a replay has found it.
+    /// `switch_to` clears it, and `Playback::find_leg` fills it.
     found: Option<FoundLeg>,
     /// The messages before it, oldest first.
     earlier: Vec<EarlierMessage>,
     /// The moment to which the last step back leads: that of the click, or just before a clicked reply was caused.
     start: EventTime,
+    /// Set if the card was opened for a stop, by `Playback::open_kept_card`.
     kept: Option<KeptMessage>,
     /// True if opening the card paused the run, and the user has not played it since.
     pub resumes: bool,
@@ -183,6 +185,7 @@ impl Playback {
             following.start = EventTime { event: events.saturating_sub(1), time: self.timeline.now() };
         }
 
+        // Replay the message. After a change of the run, its number can belong to another message, or to none.
         match exchange::follow(&self.timeline, following.message) {
             Some(leg) if outdated.is_none_or(|outdated| is_same_message(&outdated.leg, &leg)) => {
                 following.add_request_of(&self.timeline, &leg.flight);
@@ -281,6 +284,7 @@ impl Playback {
         self.passed_end().map(|end| end.time)
     }
 
+    /// Returns the end of the leg if the present moment is after it; `None` before the end and exactly at it.
     fn passed_end(&self) -> Option<EventTime> {
         let leg = self.leg()?;
 

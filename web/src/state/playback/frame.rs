@@ -41,11 +41,12 @@ impl Playback {
         self.simulate_until(&target, has_time);
         self.end_glide_at_goal();
 
-        let keeps_up_with_load = self.steady_pace().is_some() && self.world().is_under_heavy_load();
-        self.shortfall = if keeps_up_with_load { target.time.since(self.now()) } else { Time::ZERO };
+        let must_keep_up = self.steady_pace().is_some() && self.world().is_under_heavy_load();
+        self.shortfall = if must_keep_up { target.time.since(self.now()) } else { Time::ZERO };
         self.speedometer.add_frame(self.steady_pace(), self.now().since(before), real_micros);
 
         self.sync_history();
+        // This can rewind the run to a text or a question that the frame has passed.
         self.halt_if_due(first_new_record);
         true
     }

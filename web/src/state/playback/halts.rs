@@ -137,6 +137,7 @@ impl Playback {
         if due.event < self.timeline.events() {
             self.timeline.seek_event(due.event);
         } else if time < self.now() {
+            // No later event has happened, so only the clock goes back.
             self.timeline.approach(time, MAX_EVENTS_PER_SEEK);
         }
 

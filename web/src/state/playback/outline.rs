@@ -3,6 +3,8 @@
 //!
 //! A [`Walk`] called the *scout* simulates ahead of the picture, one *move* (an event, an action or a delivery) at a
 //! time. A story from a link can be arbitrarily long, so each frame extends the outline by only a few moves.
+//!
+//! A *step* of the scenario is one event, but can take several moves. A stop can therefore lie inside a step.
 
 use std::collections::VecDeque;
 
@@ -43,8 +45,8 @@ pub(super) struct Outcome {
 struct OpenQuestion {
     /// The position of the question.
     asked_at: usize,
-    /// True once the next `stop` or `ask` has happened, which is the deadline for its condition.
-    is_due: bool,
+    /// True once a `stop` or an `ask` has happened in a later event than the question.
+    has_passed_halt: bool,
 }
 
 /// The stations of a story, as far as they are known.
@@ -96,53 +98,57 @@ impl Outline {
                 return;
             }
             match self.scout.next() {
-                Some(step) => self.add_move(step),
+                Some(last_move) => self.add_move(last_move),
                 None => self.finish(),
             }
         }
     }
 
     /// Records the move that the scout has just made.
-    fn add_move(&mut self, step: Move) {
-        self.next_schedule.add(&step, self.scout.world());
-        self.watch_question(&step);
+    fn add_move(&mut self, last_move: Move) {
+        self.next_schedule.add(&last_move, self.scout.world());
+        self.watch_question(&last_move);
 
         // A partition needs room in the picture even if it heals before the next stop.
-        if step.records.iter().any(|record| matches!(record.what, What::Cut(_) | What::Partitioned(_))) {
+        if last_move.records.iter().any(|record| matches!(record.what, What::Cut(_) | What::Partitioned(_))) {
             self.extent.include(self.scout.world());
         }
 
-        self.last_records.extend(step.records.into_iter().filter(|record| !is_routine(&record.what)));
+        self.last_records.extend(last_move.records.into_iter().filter(|record| !is_routine(&record.what)));
         let surplus = self.last_records.len().saturating_sub(MAX_LAST_RECORDS);
         self.last_records.drain(..surplus);
 
-        if let Some(index) = step.stop {
+        if let Some(index) = last_move.stop {
             self.last_records.clear();
             self.add_station();
             self.stops += 1;
             if self.scout.stops()[index].condition().is_some() {
-                self.open_question = Some(OpenQuestion { asked_at: self.stops, is_due: false });
+                self.open_question = Some(OpenQuestion { asked_at: self.stops, has_passed_halt: false });
             }
         }
     }
 
-    /// Decides an open question: yes as soon as its condition holds, and no at its deadline. [`Walk::comes_true`] does
-    /// the same, but would need a second simulation.
-    fn watch_question(&mut self, step: &Move) {
+    /// Decides an open question: yes as soon as its condition holds, and no at its deadline.
+    ///
+    /// Keep the rule in line with [`Walk::comes_true`], which is not called because it would simulate a second time.
+    fn watch_question(&mut self, last_move: &Move) {
         let Some(question) = &mut self.open_question else { return };
         let world_at_question = self.stations[question.asked_at].walk.world();
         let stops = self.scout.stops();
 
-        let mut later_records = step.records.iter().filter(|record| record.event > world_at_question.events());
+        // The deadline is the next `stop` or `ask`. The rest of the question's own step has the same event number, and
+        // does not count.
+        let mut later_records = last_move.records.iter().filter(|record| record.event > world_at_question.events());
         if later_records.any(|record| matches!(record.what, What::Stops(_) | What::Poses(_))) {
-            question.is_due = true;
+            question.has_passed_halt = true;
         }
-        let reaches_next_question = step.stop.is_some_and(|index| stops[index].question.is_some());
-        let is_at_deadline = question.is_due || reaches_next_question;
+        // Only one question can be open, so another one is a deadline even in the same step.
+        let reaches_next_question = last_move.stop.is_some_and(|index| stops[index].question.is_some());
+        let is_at_deadline = question.has_passed_halt || reaches_next_question;
 
         // The condition is checked after whole events, unless a stop inside a step has to show the outcome.
         let is_inside_step = self.scout.event().is_none();
-        let must_show_outcome = is_at_deadline && step.stop.is_some();
+        let must_show_outcome = is_at_deadline && last_move.stop.is_some();
         if is_inside_step && !must_show_outcome {
             return;
         }

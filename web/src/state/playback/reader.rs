@@ -125,6 +125,7 @@ impl Reader {
     pub fn bookmark(&self) -> Bookmark {
         let stops = self.walk.stops();
         let stop_count = if self.is_outlined() { self.outline.stops } else { stops.len() };
+        // The stop with index i has position i + 1, so the index `passed` is the first stop that is not passed.
         let open_question = (self.passed..stops.len()).find(|index| stops[*index].question.is_some());
 
         Bookmark {
@@ -326,7 +327,7 @@ impl Reader {
             return;
         }
 
-        // Make the move of each cue that has ended by now.
+        // Make the move of each cue that has ended by now. The last cue ends at `length()`, so `cue` stays in range.
         let mut records = Vec::new();
         while schedule.cues[*cue].ends <= *clock {
             if schedule.cues[*cue].has_move
@@ -366,6 +367,7 @@ impl Reader {
 
         match self.outline.stations.get(self.position) {
             Some(station) if animates && station.schedule.length() > 0.0 => {
+                // `walk` is still at the previous station, where the schedule begins.
                 self.phase = Phase::Moving { cue: 0, clock: 0.0 };
             }
             Some(station) => {

@@ -28,6 +28,7 @@ const PAUSE: f64 = 0.7;
 const DELIVERY: f64 = 0.35;
 
 /// The number of legs before and after the present one that can be under way.
+/// The bound limits the work of a frame in a long stretch.
 const NEAR_LEGS: usize = 64;
 
 /// The importance of a time span. Spans of one tempo shrink by the same factor.
@@ -98,6 +99,7 @@ enum LegKind {
 pub(super) struct Schedule {
     start: Time,
     pub cues: Vec<Cue>,
+    /// Sorted by their cue.
     legs: Vec<Leg>,
     scales: Scales,
 }
@@ -150,6 +152,7 @@ impl Schedule {
 impl Leg {
     fn place_messages(&self, moment: &mut Moment<'_>, distance: f64) {
         for message in moment.messages.iter_mut().filter(|message| self.messages.contains(&message.id)) {
+            // The moment has each of these messages at its waiting point.
             let waiting_point = message.share;
             match self.kind {
                 LegKind::Departure => message.share = waiting_point * distance,

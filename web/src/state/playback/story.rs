@@ -281,6 +281,7 @@ impl Playback {
         let reason = reader.outcome().and_then(|asked| asked.reason()).unwrap_or_default();
         viewer.reading_time = reading_time(caption_length + reason.len());
 
+        // Both `note` and `stop` lines make a stop of the story, but `Autoplay::Notes` ends only at a `stop`.
         let is_at_stop_action = reader.reached_stop().is_some_and(|stop| {
             let step = &self.timeline.scenario().steps[stop.line.step];
             step.actions.iter().any(|action| matches!(action, Action::Stop(_)))

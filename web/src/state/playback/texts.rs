@@ -3,6 +3,8 @@
 //!
 //! A *stop* is a moment with a caption, and a *story* is a scenario with stops. The viewer shows a story from stop to
 //! stop, so a new stop also records what its author sees.
+//!
+//! A *drawn* story was made on the whiteboard. The *followed* message is the one whose card is open.
 
 use std::sync::Arc;
 
@@ -57,12 +59,15 @@ impl Playback {
         let caption = whole_clean_text(typed, MAX_TEXT)?;
         self.stand_still();
 
+        // Read these first: the new step is an event, and changes them.
         let followed = self.followed_flight().cloned();
         let is_new_story = stops_in(&self.labelled()).is_empty();
         let had_failed_step = self.run().is_halted();
         let is_exercise = !self.scenario().goals.is_empty();
 
-        // The steps of an exercise come before those of its solution.
+        // `annotate` first executes the other steps of this time, because the steps of an exercise must come before
+        // those of its solution. Both return the latest time that was shown, up to which the run must be simulated
+        // again.
         let annotate = if is_exercise { Timeline::annotate } else { Timeline::annotate_here };
         let end = annotate(&mut self.timeline, Action::Stop(caption)).map_err(|error| error.text())?;
         if had_failed_step {
@@ -82,14 +87,16 @@ impl Playback {
         }
 
         self.simulate_again(end);
+        // If the new stop follows a message, its card stays open.
         self.open_kept_card();
         Ok(())
     }
 
-    /// Lets the stop that was just added show the messages that its author sees. The viewer would guess its cause.
+    /// Adds `point messages` lines to the new stop for the messages that its author sees. Without them, the viewer
+    /// would choose the messages itself.
     fn keep_shown_messages(&mut self, followed: Option<&Flight>) {
         let followed = followed.and_then(|flight| PresentMessages::of(&self.timeline)?.choice_of(flight));
-        // A drawn story keeps all of them.
+        // A drawn story shows all its messages anyway.
         if self.labelled().is_drawn() && followed.is_none() {
             return;
         }

@@ -29,6 +29,7 @@ pub struct Checkpoint {
     cursor: Cursor,
     end: Time,
     halt: Option<Halt>,
+    /// True if the script had ended at an impossible step. Such a checkpoint is always replayed from the start.
     has_failed_step: bool,
     branch_name: String,
     branches: Vec<Branch>,
@@ -102,6 +103,7 @@ impl Checkpoint {
         playback.run().steps_done() > self.cursor.steps && playback.branches().last().is_some_and(is_this)
     }
 
+    /// Returns to this checkpoint. The result is that of [`travel`].
     fn restore(self, playback: &mut Playback) -> Option<[Time; 2]> {
         playback.stand_still();
         playback.halts.clear();

@@ -80,37 +80,40 @@ impl ScheduleBuilder {
     }
 
     /// Adds a move, which has led to this world.
-    pub fn add(&mut self, step: &Move, world: &World) {
+    pub fn add(&mut self, next_move: &Move, world: &World) {
         // Changes of links at one time share one slide.
-        let changes_links = step.records.iter().any(changes_links);
-        if changes_links && step.at == self.now() {
+        let changes_links = next_move.records.iter().any(changes_links);
+        if changes_links && next_move.at == self.now() {
             self.needs_slide = false;
         }
 
-        let delivered = delivery(step);
+        let delivered = delivery(next_move);
         let joins_wave = match (self.wave, delivered) {
-            (Some(wave), Some(id)) => wave.line == step.line && id < wave.first_caused,
+            (Some(wave), Some(id)) => wave.line == next_move.line && id < wave.first_caused,
             _ => false,
         };
         if !joins_wave {
             self.add_pending_pause();
-            self.wave = delivered.is_some().then_some(Wave { line: step.line, first_caused: step.sent.start });
+            self.wave =
+                delivered.is_some().then_some(Wave { line: next_move.line, first_caused: next_move.sent.start });
         }
 
-        self.add_wait_until(step.at);
+        self.add_wait_until(next_move.at);
 
         if changes_links {
             self.needs_slide = true;
-        } else if is_visible_action(step) {
-            self.add_action(step, delivered, joins_wave);
+        } else if is_visible_action(next_move) {
+            self.add_action(next_move, delivered, joins_wave);
             // An action needs a pause to be noticed, unless it sends messages whose flight takes time anyway.
-            self.needs_pause = !news(world).any(|flight| step.sent.contains(&flight.id) && flight.due > step.at);
+            self.needs_pause =
+                !news(world).any(|flight| next_move.sent.contains(&flight.id) && flight.due > next_move.at);
         }
+        // `Reader::animate` makes one move for each marked cue, so each move must mark exactly one.
         self.schedule.cues.last_mut().expect("each move adds a cue").has_move = true;
 
         // The messages that are now under way set the speed of the next wait.
-        if world.settings().all().load == 0 && step.records.iter().any(starts_broadcast) {
-            self.broadcast = step.sent.clone();
+        if world.settings().all().load == 0 && next_move.records.iter().any(starts_broadcast) {
+            self.broadcast = next_move.sent.clone();
         }
         self.update_shortest_flight(world);
     }
@@ -133,19 +136,19 @@ impl ScheduleBuilder {
     }
 
     /// Adds the cue of an action, and the motion of the messages that it delivers and sends.
-    fn add_action(&mut self, step: &Move, delivered: Option<u64>, joins_wave: bool) {
+    fn add_action(&mut self, next_move: &Move, delivered: Option<u64>, joins_wave: bool) {
         let length = match delivered {
             Some(_) if joins_wave => STAGGER,
             Some(_) => DELIVERY,
             None => 0.0,
         };
-        self.push(Tempo::News, length, step.at);
+        self.push(Tempo::News, length, next_move.at);
 
         let cue = self.schedule.cues.len() - 1;
         if let Some(id) = delivered {
             self.schedule.legs.push(Leg { messages: id..id + 1, cue, kind: LegKind::Arrival });
         }
-        self.schedule.legs.push(Leg { messages: step.sent.clone(), cue, kind: LegKind::Departure });
+        self.schedule.legs.push(Leg { messages: next_move.sent.clone(), cue, kind: LegKind::Departure });
     }
 
     fn update_shortest_flight(&mut self, world: &World) {
@@ -193,10 +196,10 @@ impl ScheduleBuilder {
 }
 
 /// Returns the message that a line of the script brings to its receiver.
-fn delivery(step: &Move) -> Option<u64> {
-    match &step.records.first()?.what {
+fn delivery(next_move: &Move) -> Option<u64> {
+    match &next_move.records.first()?.what {
         // A move without a line is an event of the network, whose flight takes simulated time.
-        _ if step.line.is_none() => None,
+        _ if next_move.line.is_none() => None,
         What::Lost(_, Loss::Dropped) => None,
         What::Arrived(trip) | What::Lost(trip, _) | What::Waits(trip) | What::WaitsForDisk(trip) => Some(trip.id),
         _ => None,
@@ -204,9 +207,9 @@ fn delivery(step: &Move) -> Option<u64> {
 }
 
 /// Returns true for an action of the scenario that changes the picture, unlike a text or a setting.
-fn is_visible_action(step: &Move) -> bool {
-    let is_action = step.line.is_some() && !step.is_remark;
-    is_action && step.records.iter().any(|record| !matches!(record.what, What::Changed(_) | What::HoldRule(_)))
+fn is_visible_action(next_move: &Move) -> bool {
+    let is_action = next_move.line.is_some() && !next_move.is_remark;
+    is_action && next_move.records.iter().any(|record| !matches!(record.what, What::Changed(_) | What::HoldRule(_)))
 }
 
 fn changes_links(record: &Record) -> bool {
