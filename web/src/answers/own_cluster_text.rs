@@ -1,4 +1,7 @@
 //! The words about the reader's own cluster.
+//!
+//! In a [`Summary`], `half` is the median time without a leader, and `unsteady` counts the runs with more terms than
+//! necessary.
 
 use raft_core::{ServerId, Time};
 use raft_library::forecast::{CALM, Fault, Numbers, PATIENCE, Summary};
@@ -15,7 +18,7 @@ pub const NUMBERS: &str = "Your numbers";
 pub const FIX: &str = "Compare with the fix";
 /// Closes the card.
 pub const CLOSE: &str = "Close";
-/// The fields of the form, in their order.
+/// The fields of the form. `own_cluster_view` reads and writes each one by its index here.
 pub const FIELDS: [&str; 7] = [
     "Servers",
     "Sites",

@@ -4,7 +4,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 
 use crate::state::course::Course;
 
-/// The scenarios of the first lessons. Old links name a lesson by its number here.
+/// The lessons of the earliest course. Old links name one by its position here, from 1, so the order is frozen.
 const OLD_LESSONS: [&str; 11] = [
     "terms",
     "first-election",

@@ -276,7 +276,9 @@ fn ContinueButton() -> impl IntoView {
     }
 }
 
-/// Returns the label of the button at a stop without an action.
+/// Returns the label of the button at a stop without an action. It must describe what [`advance`] does there.
+///
+/// `course.chapters` ends with the extras, which `chapter_count` leaves out.
 fn continue_label(lesson: &OpenLesson, is_embed: bool) -> &'static str {
     let course = Course::first();
     match lesson.number {

@@ -1,4 +1,8 @@
 //! Opening a lesson, moving between its stops, and the reader's progress.
+//!
+//! A lesson is a list of *stops*. At a stop with a choice of rules, a wrong rule leads into a *detour*, which may end
+//! with a *control run*: the same faults with the right rule. A chapter's `number` counts from 1, and a lesson of the
+//! user has none.
 
 use std::sync::Arc;
 
@@ -144,6 +148,7 @@ pub fn advance(page: Page, answer: Option<usize>) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
     let course = Course::first();
 
+    // `lesson_view::continue_label` names these cases on the button, so change both together.
     match lesson.number {
         _ if page.read(Playback::is_between_stops) => show(page, lesson, Motion::Jump),
         _ if lesson.ends_detour() => {

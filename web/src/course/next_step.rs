@@ -3,6 +3,8 @@
 //!
 //! While something happens, the sentence is the run's caption. Otherwise it leads to the next action, in at most 15
 //! words.
+//!
+//! A *wall* is a network partition.
 
 use raft_core::ServerId;
 use raft_sim_engine::world::World;
@@ -55,7 +57,8 @@ pub fn hint(playback: &Playback, tried: Tried) -> Hint {
     match (situation, cluster.down, world.leading()) {
         (Situation::TooFewUp, Some(server), _) => Hint { says, tour_action: TourAction::Restart(server), is_due: true },
         (Situation::NeedsHealing, ..) => Hint { says, tour_action: TourAction::Heal, is_due: true },
-        // The reader first sees that the value has survived the crash.
+        // `Elected` lasts until the new leader commits an entry. A restart waits for that, so that the reader first
+        // sees that the value has survived the crash.
         (Situation::Elected, ..) if tour_action != TourAction::Wall => {
             Hint { says, tour_action, is_due: !matches!(tour_action, TourAction::Restart(_)) }
         }
@@ -67,6 +70,7 @@ pub fn hint(playback: &Playback, tried: Tried) -> Hint {
             };
             Hint { says: lead_in(&cluster, leader, subject), tour_action, is_due: true }
         }
+        // The button waits while something happens, but not for a note of the scenario's author.
         _ => Hint { says, tour_action, is_due: situation == Situation::Note },
     }
 }

@@ -14,11 +14,11 @@ pub struct Work {
     pub step: &'static str,
     /// The typed expression; `None` before the reader types.
     pub draft: Option<String>,
-    /// The number of hints that the reader has asked for.
+    /// The number of the last shown hint, from 1; 0 before the first one.
     pub hints: usize,
     /// The answer of the page, or the last hint.
     pub says: Text,
-    /// True if the last checked rule is right.
+    /// True if the last checked rule is right. Typing resets this and `guess`.
     pub is_right: bool,
     /// The run that the reader expects to fail with a rule that is nearly right.
     pub guess: Option<String>,

@@ -40,6 +40,7 @@ const FIELD: &str = "rule-answer";
 /// The button that opens the next step.
 const NEXT: &str = "rule-next";
 
+/// Must equal the number of hints that each step has in the course.
 const HINTS_PER_STEP: usize = 3;
 /// The milliseconds between opening a step and focusing its field.
 const FOCUS_DELAY: u64 = 100;
@@ -456,7 +457,9 @@ fn announce(page: Page, feedback: Feedback) {
     });
 }
 
-/// Opens a run of the step, and keeps the step open.
+/// Opens a run of the step, and keeps the step open. It plays from time 0, and waits at any later time.
+///
+/// After a check, call [`announce`] first, because its result decides where the focus goes.
 fn open_run(page: Page, run: Scenario, at: Time) {
     let plays = at == Time::ZERO;
     page.replace_run(Labelled::plain(run), at, plays);

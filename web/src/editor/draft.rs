@@ -20,7 +20,8 @@ pub struct Draft {
     content: Content,
     /// The run that the draft has seen last.
     run: Arc<Scenario>,
-    /// True if the run has changed while the text could not follow it.
+    /// True if the run has changed while the text had errors or edits that were not run yet. [`Draft::follow`] sets it,
+    /// and clears it when a new run matches the text. Typing a lesson or a level clears it too.
     pub outdated: bool,
 }
 
@@ -86,6 +87,7 @@ impl Draft {
 
         let old_run = std::mem::replace(&mut self.run, new_run.clone());
         let described_old_run = self.parsed().is_some_and(|parsed| parsed.scenario == *old_run);
+        // The parsed scenario has the `programs` of the old run (see `parse_for`), so it could never equal the new one.
         if old_run.programs != new_run.programs {
             self.content = parse_for(new_run, &self.text);
         }

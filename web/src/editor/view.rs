@@ -134,7 +134,8 @@ pub struct Editor {
     pub(super) field: Field,
     /// The errors that are shown. New ones appear only after a pause in typing.
     pub(super) errors: RwSignal<Vec<ParseError>>,
-    /// True if the text describes another run than the visible one.
+    /// True if the text describes another run than the visible one. Each keystroke sets it, and [`Editor::follow_run`]
+    /// then replaces it by the draft's real state.
     pub(super) has_pending_edits: RwSignal<bool>,
     /// The first line that has failed in the run so far, with the reason.
     pub(super) failure: RwSignal<Option<Text>>,
@@ -354,7 +355,8 @@ impl Editor {
         self.soon(|field| field.keep_in_view("editor-state"));
     }
 
-    /// Replaces a range of bytes in a way that can be undone.
+    /// Replaces a range of bytes in a way that can be undone. This runs [`Editor::text_changed`] before it returns,
+    /// normally through the field's input event, so the draft must not be borrowed.
     pub(super) fn replace(self, range: Range<usize>, replacement: &str) {
         if self.field.type_over(range.clone(), replacement) {
             return;

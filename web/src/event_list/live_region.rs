@@ -47,6 +47,7 @@ fn describe_picture(page: Page, cluster: &ClusterState, playback: &Playback) -> 
         moment.messages.clear();
     }
 
+    // Lessons and levels are *staged*.
     if playback.is_staged() {
         [in_words(&moment), network(cluster)].concat()
     } else {
@@ -92,6 +93,8 @@ struct Announcer {
 }
 
 /// Announces new lines of the event list: the effect of the user's action at once, and other events at intervals.
+///
+/// `at_once` is true for a refresh that is not throttled. It skips the interval only while the run is paused.
 pub fn follow(model: &Model, page: Page, at_once: bool, real_micros: u64) {
     let announcer = page.state::<Announcer>();
     let playback = &model.playback;

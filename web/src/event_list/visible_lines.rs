@@ -4,6 +4,8 @@
 //! have routine events, but cover only a stretch around the present moment.
 //!
 //! While the lines change too fast to be read, the list is *brief*: it has only about as many as the panel can show.
+//!
+//! `history.current(n)` converts between the two sources: it counts the listed records among the run's first `n`.
 
 use std::borrow::Borrow;
 use std::cell::Cell;
@@ -37,7 +39,7 @@ const WIDTH_BESIDE_TEXT: f64 = 110.0;
 const LETTER_WIDTH: f64 = 5.5;
 const MIN_LETTERS_PER_ROW: f64 = 10.0;
 
-/// The last measured size of the panel, in pixels.
+/// The size of the panel in pixels, which `view` measures whenever it scrolls to the current line.
 pub(super) struct PanelSize {
     pub width: Cell<f64>,
     pub height: Cell<f64>,
@@ -83,11 +85,12 @@ impl ListInputs {
 /// The state of the event list between two updates.
 #[derive(Default)]
 struct ListUpdates {
+    /// The inputs of the lines on the screen. [`show_all_lines`] clears them to force an update.
     shown: Cell<Option<ListInputs>>,
     /// The earliest real time of the next throttled update, in microseconds.
     due: Cell<u64>,
     is_brief: Cell<bool>,
-    /// The number of additional pages that the user has opened.
+    /// The number of additional pages that the user has opened. Playing or opening another run resets it.
     pages: Cell<usize>,
     /// The last seen value of [`Model::opened_runs`].
     opened_runs: Cell<u64>,
@@ -112,6 +115,7 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real_micros: u64) {
 
     // A drag along the time bar and a heavy load replace all lines in each update.
     let may_replace_all = !page.playing.get_untracked() || inputs.plays_under_load;
+    // `due` is still one interval after the previous update, so this means "less than 1.5 intervals ago".
     let was_just_updated = real_micros < updates.due.get() + UPDATE_INTERVAL / 2;
     let is_brief = may_replace_all && was_just_updated;
     updates.is_brief.set(is_brief);

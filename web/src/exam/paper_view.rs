@@ -60,6 +60,7 @@ fn ExamLogs(rows: Vec<ShownLog>, columns: usize) -> impl IntoView {
     let index = |index: usize| view! { <th scope="col">{index.to_string()}</th> };
     let cell = |term: &Term| view! { <td class=format!("bg{}", tint(*term))>{term.to_string()}</td> };
     let row = |ShownLog { name, terms, facts, .. }: ShownLog| {
+        // The facts span the indexes that this log lacks, and one more column, so that the longest log has room too.
         let remaining_columns = (columns + 1 - terms.len()).to_string();
         let facts_cell = (!facts.is_empty()).then(|| {
             view! {

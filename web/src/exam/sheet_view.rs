@@ -105,6 +105,7 @@ fn SheetNotes(answers: Answers) -> impl IntoView {
 #[derive(Clone, Copy)]
 struct Answers {
     sheet: RwSignal<AnswerSheet>,
+    /// The stored answers as this tab last read them.
     stored: RwSignal<Vec<Option<usize>>>,
     /// True if the last change of the sheet came from another tab.
     is_from_other_tab: RwSignal<bool>,
@@ -127,12 +128,13 @@ impl Answers {
         answers
     }
 
-    /// Stores one answer, or takes it back. The other answers of the sheet replace no stored ones.
+    /// Stores one answer, or takes it back. The sheet's other answers are stored only where the storage has none.
     fn choose(self, position: usize, answer: Option<usize>) {
         self.is_from_other_tab.set_if_new(false);
         self.sheet.update(|sheet| sheet.answers[position] = answer);
 
         let sheet = self.sheet.get_untracked();
+        // While the browser refuses to store, the closure runs again at each read, on the text that is stored then.
         let value = storage::change(&storage_key(&sheet), move |stored| {
             let mut sheet = with_answers(&sheet, answers_in(stored));
             sheet.answers[position] = answer;

@@ -48,7 +48,7 @@ pub fn ExamDialog() -> impl IntoView {
     page.pause_behind_dialog();
     let chosen = page.state::<ChosenExam>();
 
-    // A new random seed is stored, too.
+    // Choosing the exam stores it, so that a new one keeps its random seed.
     chosen.choose(untrack(|| chosen.get()));
     react(move || page.dialog_content.set(Some(Overlay::Exam(chosen.get().link()))));
     let students = RwSignal::new(DEFAULT_STUDENTS);
@@ -57,6 +57,7 @@ pub fn ExamDialog() -> impl IntoView {
     let save = move |name: &'static str, file: fn(&ExamPlan, u32, &str) -> String| {
         move |_| save_file(name, &file(&chosen.get(), students.get_untracked(), &link_base::get()))
     };
+    // Each student number has its own sheet. The printed files and the preview all use number 0.
     let save_sheet = save("raft-sheet.html", |exam, _, _| exam_files::sheet_page(&exam.sheet(0)));
     let save_key = save("raft-key.html", |exam, _, page_url| exam_files::key_page(exam, &exam.sheet(0), page_url));
     let save_moodle = save("raft-moodle.xml", |exam, _, page_url| exam_files::moodle_xml(&exam.sheet(0), page_url));

@@ -107,6 +107,7 @@ pub(super) fn start_search(page: Page, stage: RwSignal<SearchStage>, claim: Coun
     stage.set(SearchStage::Searching);
 
     let version = page.read(|playback| playback.version());
+    // The job ends when its closure returns true, whereas `scheduler::work` continues while its predicate is true.
     SEARCH.start(move || {
         let has_left_question =
             page.read(|playback| playback.version()) != version || page.halt.with_untracked(Option::is_none);

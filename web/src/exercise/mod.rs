@@ -56,6 +56,8 @@ impl Attempt {
     /// not an exercise.
     pub fn of(opened: &Scenario) -> Option<Attempt> {
         let own = Exercise::new(opened.clone())?;
+        // The title identifies an exercise, as in `regrade`. The built-in text has priority, because in `own` all steps
+        // of the run count as given, even those of a solution.
         let shipped = scenarios::EXERCISES.iter().find_map(|shipped| {
             let exercise = Exercise::new(parse(shipped.text).ok()?.scenario)?;
             (exercise.scenario().title == opened.title).then_some((Some(shipped.name), exercise))
@@ -121,6 +123,7 @@ impl Attempt {
             _ => None,
         })?;
 
+        // A goal that splits the votes among several candidates is missed as soon as one of them wins the term.
         let is_split_vote = |part: &Predicate| matches!(part, Predicate::Votes(Compare::Eq, votes) if votes.len() > 1);
         if let Some(leader) = world.leading()
             && leader.term() == term

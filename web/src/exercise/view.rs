@@ -24,7 +24,7 @@ use crate::state::keymap::Command;
 use crate::state::playback::Playback;
 use crate::text::language::t;
 
-/// The current exercise.
+/// The current exercise. Only [`update_attempt`] writes it. It is no signal, so reading it subscribes to nothing.
 #[derive(Default)]
 struct CurrentAttempt(RefCell<Option<Attempt>>);
 

@@ -176,6 +176,7 @@ fn receive(page: Page, message: &JsValue) {
     }
 }
 
+/// Reads a message of `www/search/search.js`, which defines these types and field names.
 fn parse_message(message: &JsValue) -> (Stage, Tally) {
     let number = |name: &str| js::number(message, name) as u64;
     let text = |name: &str| js::get(message, name).as_string();

@@ -50,7 +50,8 @@ fn present_card(page: Page) -> RwSignal<FollowedCard> {
         page.playing.track();
         page.halt.track();
 
-        // A leg is the trip of one message of the exchange.
+        // A leg is the trip of one message of the exchange. `find_leg` updates it, and returns false if it was up to
+        // date. It must run before `FollowedCard::of`, which reads the leg.
         if page.update(|model| model.playback.find_leg()) {
             page.redraw_soon();
         }

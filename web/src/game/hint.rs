@@ -70,7 +70,7 @@ pub(super) fn follow(page: Page, game: &Game) {
 }
 
 /// Shows the next hint: at the start first the level's own ones, and otherwise one for the position.
-pub(super) fn ask(page: Page, game: Game) {
+pub(super) fn show_next(page: Page, game: Game) {
     let LevelHints { shown, read_count, .. } = state(page);
     let written_count = game.level().hints().len();
 
@@ -85,12 +85,12 @@ pub(super) fn ask(page: Page, game: Game) {
         read_count.set(read_count.get() + 1);
         shown.set(ShownHint::Written(index));
     } else {
-        advise(page, game);
+        show_for_position(page, game);
     }
 }
 
 /// Shows the hint to a position. A player who has not read the idea of the level gets that before any move.
-pub(super) fn advise(page: Page, game: Game) {
+pub(super) fn show_for_position(page: Page, game: Game) {
     let LevelHints { shown, read_count, .. } = state(page);
     let has_idea = !game.level().hints().is_empty() && !game.level().has_guide();
 
@@ -107,6 +107,7 @@ fn search(page: Page, game: Game) {
     let LevelHints { shown, search, .. } = state(page);
     shown.set(ShownHint::Searching);
 
+    // The closure returns true to end the job.
     SEARCH.start(move || {
         let found = scheduler::work(|| search.borrow_mut().advance(&game), Option::is_none);
         if let Some(hint) = found {

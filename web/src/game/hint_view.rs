@@ -67,10 +67,10 @@ pub(super) fn HintButton() -> impl IntoView {
             if let Some(game) = game()
                 && game.guide().is_none()
             {
-                hint::advise(page, game);
+                hint::show_for_position(page, game);
             }
         } else if let Some(game) = game() {
-            hint::ask(page, game);
+            hint::show_next(page, game);
         }
     };
 

@@ -106,6 +106,7 @@ fn PileCard(from: ServerId, to: ServerId, messages: Vec<WaitingMessage>) -> impl
         }
     };
 
+    // A move names its message by the index in `messages`, so the list below is reversed only after numbering it.
     let message_row = |(index, message): (usize, WaitingMessage)| {
         let id = message.id;
         let is_unfolded = RwSignal::new(false);

@@ -12,7 +12,7 @@ use raft_sim_scenario::text::Text;
 pub const NAME: &str = "You are the network";
 /// The idea of the game.
 pub const ABOUT: &str = "Nothing moves until you move. One rule of Raft is broken, and you harm a client with it.";
-/// The groups of the levels, each with the number of its levels.
+/// The groups of the levels, each with the number of its levels. The map omits any level beyond their sum.
 pub const GROUPS: [(&str, usize); 5] =
     [("The moves", 2), ("Counting votes", 4), ("Lost writes", 4), ("The past returns", 4), ("The end", 2)];
 

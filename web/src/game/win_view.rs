@@ -1,4 +1,7 @@
 //! The card of a win: the harm and the lesson of the level, and then the same moves against correct Raft.
+//!
+//! In a replay, `moves` is the number of moves shown so far. `has_rule` is true while the picture shows correct Raft,
+//! and false for the player's own game with its broken rule.
 
 use std::sync::Arc;
 

@@ -42,7 +42,7 @@ pub struct Class {
     pub assignment: Assignment,
     /// Its students, and the notes about their list.
     pub roster: Roster,
-    /// A row for each judged submission.
+    /// A row for each judged submission. A row has the same index as its student in `roster`.
     pub results: Results,
 }
 
@@ -61,6 +61,7 @@ impl Class {
                 Assignment::Exam(exam) => self.results.add_answers(exam, submission),
                 Assignment::Levels(homework) => self.results.add_levels(homework, submission),
             }
+            // This applies to the row that was just added.
             self.results.identify(identity);
         }
         self.is_over()

@@ -83,7 +83,7 @@ pub fn SaveResults() -> impl IntoView {
     }
 }
 
-/// The row of a student.
+/// The row of a student. Its cells must be in the order of the headings in [`ExerciseResults`].
 #[component]
 fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
     let page = use_page();

@@ -89,10 +89,11 @@ impl Choice {
 struct Grading {
     class: RwSignal<Option<Class>>,
     choice: RwSignal<Choice>,
-    /// The numbers of the levels.
+    /// The typed numbers of the levels, such as `1-4`. A blank text stands for [`ALL_LEVELS`].
     levels: RwSignal<String>,
     error: RwSignal<Text>,
-    /// The sheets that wait for the link to their exam.
+    /// The sheets that wait for the link to their exam. [`ask_for_exam`] sets them, and a new grading or a new dialog
+    /// clears them.
     waiting: RwSignal<Roster>,
 }
 

@@ -11,6 +11,7 @@ pub fn of(subject: Subject, playback: &Playback) -> Explanation {
     if subject == Subject::Cluster {
         // A long run pushes its turning points out of the timeline's records, but the event list keeps them.
         let listed = &playback.history.listed;
+        // `place` is the number of a record in the whole run.
         let older = &listed[..listed.partition_point(|item| item.place < playback.first_record())];
         add_older(&mut explanation.history, &mut older.iter().rev().map(|item| &item.record), playback.timeline());
     }

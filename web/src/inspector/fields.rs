@@ -32,7 +32,9 @@ pub fn applied_value(server: &Server) -> Option<(Text, Text)> {
     })
 }
 
-/// The state of Figure 2, as the columns of the table of all servers.
+/// The state of Figure 2, as the columns of the table of all servers. The persistent state comes first.
+///
+/// A column finds its field by this name, so renaming only the field leaves a dash in the table.
 pub const OVERVIEW: [&str; 7] =
     ["currentTerm", "votedFor", "last entry", "commitIndex", "lastApplied", "nextIndex", "matchIndex"];
 

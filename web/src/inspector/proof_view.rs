@@ -21,7 +21,8 @@ use crate::text::language::t;
 /// The running check. A new check ends the old one.
 static CHECK: Job = Job::idle();
 
-/// The time at which each operation takes effect, while this is visible.
+/// The time at which each operation takes effect, while a proof is visible. `signs_view` draws them in the space-time
+/// diagram. They are no signal, so a change appears only with the next refresh of the page.
 #[derive(Default)]
 pub struct EffectTimes(pub RefCell<Vec<(ClientId, Time)>>);
 

@@ -1,4 +1,7 @@
 //! Draws on top of the clients' requests in the space-time diagram: their signs, and the emphasis of a request.
+//!
+//! `#st` selects the diagram. Each layer above it is one element with an id, and keeps its content until it is drawn
+//! again, so empty paths and labels are drawn too.
 
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::text::Text;

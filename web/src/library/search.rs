@@ -99,6 +99,7 @@ pub fn offers(library: &Library, query: &str, translate: fn(Text) -> String) -> 
     }
 
     let hits = library.search(query);
+    // A hit that *fits* answers the query. Any other is only related to it.
     let has_answer = hits.first().is_some_and(|hit| hit.fits);
     let mut offers: Vec<Offer> = Vec::new();
     for hit in hits.iter().take(MAX_RESULTS) {

@@ -202,6 +202,7 @@ pub(super) fn SearchResults(inquiry: RwSignal<Inquiry>, id: &'static str) -> imp
 }
 
 pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
+    // A pasted log can contain the numbers of the reader's cluster, with which the form "Your cluster" then starts.
     own_cluster::read_log(page, &inquiry.with_untracked(|inquiry| inquiry.text.clone()));
     inquiry.set(Inquiry::default());
 
@@ -211,7 +212,7 @@ pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
         let _ = field.blur();
     }
 
-    // The event must leave the field before the layout changes.
+    // `leave_dialog` waits until the click or key has been handled, because a new layout removes its elements.
     page.leave_dialog(move || match opens {
         Opens::Answer(name) => {
             if let Some(answer) = answers().iter().find(|answer| answer.name == name) {

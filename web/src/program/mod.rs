@@ -38,8 +38,8 @@ pub enum Servers {
 /// The facts beside its scenario that decide about the servers of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Setting {
-    /// True if `raftlab play` serves the page. Its program takes every run that it can, and the program of the editor
-    /// only the runs that come from its own.
+    /// True if `raftlab play` serves the page. Its program plays every scenario that a program can play. The editor's
+    /// program plays only those that already need a program, as after "Run on the servers".
     pub is_played: bool,
     /// True if the run was opened from a file with answers.
     pub is_recording: bool,

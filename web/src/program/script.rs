@@ -82,7 +82,7 @@ pub(super) struct ProgramState {
     on_code: RefCell<Option<JsCallback>>,
 }
 
-/// True if there is a message about the program.
+/// True if [`ProgramState::status`] has a message. [`say`] sets it, and [`forget`] clears it.
 #[derive(Default)]
 struct HasStatus(Cell<bool>);
 
@@ -106,7 +106,7 @@ pub fn say(page: Page, text: impl Into<Text>) {
     state(page).status.set_if_new(text.into());
 }
 
-/// Removes the message about the program, because another run opens.
+/// Removes the message of [`say`], if there is one.
 pub fn forget(page: Page) {
     if page.state::<HasStatus>().0.take() {
         state(page).status.set(Text::default());
@@ -184,6 +184,7 @@ pub(super) fn show_editor(page: Page, host: &Element, code: Option<String>) {
     let on_code = Closure::new(move |code: JsValue| {
         let code = code.as_string().unwrap_or_default();
         if is_open {
+            // This must precede `set_shown`, after which the code of another tab would look like the user's edit.
             stored::save(page, &code);
         }
         stored::set_shown(page, &code);
@@ -240,6 +241,7 @@ pub(super) fn run(page: Page) {
 /// Saves the code as a file.
 pub(super) fn save(page: Page) {
     let save = Closure::once_into_js(|text: JsValue| save_file("raft.mjs", &text.as_string().unwrap_or_default()));
+    // The script joins the code and the protocol module into one file, which `raftlab test` accepts.
     call(page, "whole", vec![code(page), save], |_| ());
 }
 

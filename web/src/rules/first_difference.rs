@@ -57,6 +57,7 @@ static COMPARISON: Job = Job::idle();
 pub fn compare(page: Page, before: Arc<Scenario>) {
     forget(page);
     let after = page.scenario();
+    // `rules` has only the edited expressions, so merely switching a rule off starts no comparison.
     if before.rules == after.rules {
         return;
     }

@@ -164,6 +164,7 @@ fn find_rules(search: &str) -> Option<Vec<Bug>> {
 #[component]
 fn RuleTopic(topic: usize, off: Memo<Vec<Bug>>, found: Memo<Option<Vec<Bug>>>) -> impl IntoView {
     let (name, _) = TOPICS[topic];
+    // These names must match those in `TOPICS`.
     let remark = use_page().setting(move |settings| match name {
         "Clients and reads" if settings.all().reads == Reads::Log => Some(texts::READS_USE_LOG),
         "Commitment" if !settings.no_op() => Some(texts::NO_OP_IS_OFF),

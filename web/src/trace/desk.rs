@@ -2,6 +2,9 @@
 //!
 //! The [`Walk`] through the log is no signal, so three signals without a value announce its changes. Reading and
 //! playing continue in later tasks, which stop if another log has been opened or the dialog has been closed.
+//!
+//! The recording of a tested program, which `recording::read` accepts, opens as a run of the page. Any other trace
+//! stays in the dialog, where it also counts as a *recording*, and plays, if it has messages.
 
 use std::rc::Rc;
 

@@ -110,6 +110,7 @@ pub(super) fn history(replay: &Replay, step_times: &[Time]) -> (History, Vec<usi
                 add_record(What::Decided(id, Note::Leads { term: *term, votes: Vec::new() }));
             }
             Change::Term(term) => {
+                // The step does not say who sent the higher term, so `from` is only a placeholder.
                 let led = leaders.remove(&id).is_some();
                 let reason = StepDown::HigherTerm { term: *term, from: id };
                 add_record(What::Decided(id, Note::StepsDown { reason, led }));
@@ -122,6 +123,7 @@ pub(super) fn history(replay: &Replay, step_times: &[Time]) -> (History, Vec<usi
                 add_record(What::Crashed(id, 0));
             }
             Change::Restarts => {
+                // The trace has no line for this leader's crash, but its leadership must end.
                 if leaders.remove(&id).is_some() {
                     add_record(What::Crashed(id, 0));
                 }

@@ -148,6 +148,7 @@ impl Walk {
             has_logs,
         };
         walk.go(here);
+        // This needs the servers, which `go` has just computed.
         walk.short_names = walk.servers.keys().copied().zip(walk.names(MAX_NAME_LETTERS)).collect();
         if is_recording {
             walk.go_to_time(walk.end().since(LEAD_IN));
@@ -248,6 +249,7 @@ impl Walk {
         self.now = match self.here.checked_sub(1) {
             None => Time::ZERO,
             Some(last) if self.here < self.len() => self.step_times[last],
+            // A recording can go on after its last step.
             Some(_) => self.end(),
         };
         self.servers = self.replay.after(self.here);
@@ -346,7 +348,7 @@ impl Walk {
             .collect()
     }
 
-    /// Returns the lines around the current position.
+    /// Returns a line for each of up to `2 * around` steps, starting `around` steps before the current position.
     pub fn said(&self, around: usize) -> Vec<Said> {
         let from = self.here.saturating_sub(around);
         let to = (from + 2 * around).min(self.len());

@@ -2,6 +2,9 @@
 //!
 //! While the author types, the text is a *draft*, which only the session's editor has. To *keep* it writes it into the
 //! run.
+//!
+//! The run of the page (the playback) and the editor each have a copy of the story. `editor.drawing()` is the editor's
+//! copy together with its drafts. *By hand* means that the whiteboard is open, and not the sandbox.
 
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::Editor;
@@ -80,17 +83,22 @@ impl Caption {
         });
     }
 
-    /// Writes a text into the run. A new stop points at `selected`.
+    /// Writes a text into the run, and then gives the changed run to the editor. A new stop points at `selected`.
+    ///
+    /// Both are needed, because after an edit the session resets the run to the editor's story. By hand, the run must
+    /// be at this caption's stop, whereas the sandbox can edit a caption from any moment.
     pub fn keep(&self, page: Page, typed: &str, selected: Option<&Pointer>) {
         let now = page.now();
         let is_by_hand = page.read(Playback::is_by_hand);
 
         edit(page, |editor| {
+            // The sandbox's Undo restores the drafts too, see `sandbox::travel`.
             let mut checkpoint = page.read(Checkpoint::of);
             checkpoint.story = Some(editor.drawing().clone());
 
             let result = page.change(|playback| match self.line() {
                 None => playback.add_stop(typed),
+                // This replaces the caption of the present moment.
                 Some(_) if is_by_hand => playback.keep_stop(typed),
                 Some(line) => playback.edit_caption(line, typed),
             });
@@ -99,12 +107,13 @@ impl Caption {
             }
             undo::remember(page, checkpoint);
 
-            // The editor takes over the changed run.
+            // Each arm gives the run to the editor, and discards this caption's draft.
             let story = page.labelled();
             let cursor = session::cursor(page);
             match self {
                 Caption::New => editor.keep_stop(story, cursor, selected.cloned()),
                 Caption::Stop(line, _) if is_by_hand => {
+                    // `keep_stop` overwrites the pointer, so it gets the old one.
                     let pointer = editor.story().pointer(line.step).cloned();
                     editor.keep_stop(story, cursor, pointer);
                 }
@@ -126,6 +135,7 @@ impl Caption {
     /// Removes it from the run.
     pub fn remove(&self, page: Page) {
         if untrack(|| sandbox::is_open(page)) {
+            // In the sandbox, an empty text removes a caption.
             self.keep(page, "", None);
         } else if let Some(step) = self.stop() {
             session::edit(page, |editor| editor.remove_stop(step));
@@ -136,8 +146,8 @@ impl Caption {
 fn edit(page: Page, change: impl FnMut(&mut Editor)) {
     session::edit_caption(page, change);
 
-    // The sandbox (*Auto*) goes on editing a timed run that was captioned by hand. Of a drawn story, it only plays a
-    // copy.
+    // Open the sandbox's story editor, so that the author can go on there. This excludes exercises, and *drawn*
+    // stories, which were made on the whiteboard: the sandbox plays only a copy of those.
     if !page.labelled().is_drawn() && page.scenario().goals.is_empty() {
         page.set_edits_story(true);
     }

@@ -27,15 +27,15 @@ pub(super) struct Draft {
     /// True while the table of the start takes the place of the picture.
     pub is_open: RwSignal<bool>,
     pub setup: RwSignal<Setup>,
-    /// The reason why the run does not have this start.
+    /// The reason why the run does not have this start. [`read_editor`] copies it from the editor's `refusal`.
     pub problem: RwSignal<Option<Text>>,
-    /// The reason why the last input was refused.
+    /// The reason why the last input was refused. Unlike with a `problem`, that input never became part of `setup`.
     pub refusal: RwSignal<Option<Text>>,
     /// True while the answer to "Could these logs exist?" is hidden, because the link was a question.
     pub is_asked: RwSignal<bool>,
     /// True if the answers are unfolded, because the link was about them.
     pub shows_answers: Cell<bool>,
-    /// The logs of a link that is about to open.
+    /// The logs of a link that is about to open. [`linked_logs`] sets them, and [`begin_visit`] takes them.
     linked: RefCell<Option<LinkedLogs>>,
 }
 

@@ -86,6 +86,7 @@ struct FieldState {
     entry: Memo<Option<(Term, Option<Operation>)>>,
     /// A text that was refused, and stays in the field.
     refused: RwSignal<Option<String>>,
+    /// The row as it was when this field got the focus, for [`FieldState::restore_row`].
     row_at_focus: StoredValue<Option<SetupRow>>,
 }
 
@@ -117,6 +118,7 @@ impl FieldState {
             self.restore_row();
         }
 
+        // After `1 1 2`, this field keeps only its own term, and the focus goes to the entry after the `2`.
         let has_separator = typed.contains(SEPARATORS);
         if has_separator {
             field.set_value(&untrack(|| self.text()));

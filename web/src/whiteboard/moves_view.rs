@@ -25,6 +25,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
         page.watch(|playback| playback.world().server(id).map(|server| (server.condition(), server.leads())))
     });
 
+    // The labels watch the run, because the author can rename the server.
     let button = move |words: &'static str, act: Box<dyn Fn()>| {
         view! {
             <button aria-label=move || page.watch(|_| t(of_server(words, id))) on:click=move |_| act()>

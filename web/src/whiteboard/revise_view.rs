@@ -52,6 +52,8 @@ fn chips(page: Page) -> Vec<Chip> {
     let mut move_count = 0;
     let mut stop_count = 0;
     for (index, step) in scenario.steps.iter().enumerate().skip(Setup::steps_in(scenario)) {
+        // A story that was made on the whiteboard lists all its moves. Any other run lists only those of the present
+        // simulated time, and an exercise none.
         let is_by_hand = !is_exercise && (is_drawn || step.trigger == Trigger::At(page.now()));
         if is_by_hand && let Some(name) = move_name(step, &story) {
             move_count += 1;
@@ -60,7 +62,8 @@ fn chips(page: Page) -> Vec<Chip> {
 
         if caption_of(step).is_some() {
             stop_count += 1;
-            // The row begins again at each past stop, and ends at the first future one.
+            // The row begins again at each past stop, and ends at the first future one. A stop in the last executed
+            // step is the present one, and so neither.
             let is_past = index + 1 < steps_done;
             let is_future = index >= steps_done;
             if is_past {

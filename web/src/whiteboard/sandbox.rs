@@ -22,6 +22,7 @@ pub fn travel(page: Page, travel: Travel) {
     let story_to_restore = page.read(|playback| playback.undo.next(travel)?.story.clone());
     match story_to_restore {
         Some(story) if session::is_current(page) => session::edit_caption(page, |editor| {
+            // The present story goes into the history, for the step in the opposite direction.
             undo::travel(page, travel, Some(editor.drawing().clone()));
             editor.restore(story.clone(), session::cursor(page));
         }),

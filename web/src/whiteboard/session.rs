@@ -8,6 +8,9 @@
 //! The whiteboard and the sandbox share the session, so a story keeps its id, drafts and history from one to the other.
 //! When the author turns to another story, a session with an id is *parked* with its undo history until they return.
 //! If another tab has changed the saved story, this tab goes on with a new id.
+//!
+//! The editor's *drawing* is the story together with unfinished work, such as half-typed captions. A story is *drawn*
+//! if it was made on the whiteboard. A *visit* lasts until the page enters another activity.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -50,13 +53,14 @@ pub struct StoryStore {
 /// The work on one story in this tab.
 pub(super) struct Session {
     pub editor: Editor,
-    /// The reason why the last edit is not saved.
+    /// The reason why the last edit is not saved. Each attempt to save replaces it.
     save_error: Option<Text>,
     /// True if the store no longer has the story. The next edit saves it again.
     pub is_deleted: bool,
-    /// The version that this tab has last loaded or saved.
+    /// The version that this tab has last loaded or saved. Any other version in the store was written elsewhere.
     stored: Option<StoredStory>,
-    /// True if the sandbox has left the story for another branch of its run.
+    /// True if the sandbox has left the story for another branch of its run. [`follow_sandbox`] sets it when it parks
+    /// the session, and resumes only such sessions.
     is_branch: bool,
     /// `None` until the first edit that is worth saving.
     id: Option<String>,
@@ -351,6 +355,7 @@ fn apply(page: Page, kind: EditKind, change: &mut dyn FnMut(&mut Editor)) {
         let is_own_drawing = is_on_whiteboard(page) && session.editor.story().is_drawn() && !is_experiment(page);
         let is_worth_saving = matches!(kind, EditKind::Caption) || is_own_drawing || session.id.is_some();
         if *session.editor.drawing() != before && is_worth_saving {
+            // Withdraw the offer to continue the copy that the sandbox has played (see `notes_view`).
             page.state::<ByHand>().reached.set_if_new(None);
             page.mark_edited();
             session.save(page);
@@ -487,6 +492,7 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
     if keeps_later_steps { insert_move(page, change) } else { replace_later_steps(page, change) }
 }
 
+/// Makes the move in the run, which drops the later steps. The editor still has them, and puts them after the move.
 fn insert_move(page: Page, change: Move<'_>) -> Result<(), Text> {
     page.change(change)?;
 
@@ -500,6 +506,7 @@ fn replace_later_steps(page: Page, change: Move<'_>) -> Result<(), Text> {
     page.keep_way_to_later_steps();
     page.change(change)?;
 
+    // The editor still has the old story, until `follow_run` below.
     let loses_stops = ask_untracked(page, |editor| editor.later_steps().iter().any(|step| caption_of(step).is_some()));
     if loses_stops {
         // The session goes on without its id, so the saved version keeps these stops.
@@ -527,5 +534,6 @@ pub(super) fn begin_other_ending(page: Page) {
         sessions(page).parked.borrow_mut().push(copy);
     });
 
+    // This starts a visit, for which `begin` finds the parked copy by its id.
     page.enter(Sandbox::editing(saved_story).into());
 }

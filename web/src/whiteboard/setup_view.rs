@@ -186,7 +186,7 @@ fn field_count(log_length: usize, first_index: usize) -> usize {
 /// The server in a row; `None` after the row was removed.
 type RowServer = Memo<Option<ServerId>>;
 
-/// Returns the label of a control with the name of its server.
+/// Returns the label of a control with the name of its server. It watches the run, in which that name can change.
 fn label(page: Page, id: RowServer, words: &'static str) -> impl Fn() -> Option<String> + Copy {
     move || page.watch(|_| id.get().map(|id| t(of_server(words, id))))
 }

@@ -160,6 +160,7 @@ pub(super) fn show(page: Page, stop: &ListedStop) {
         });
     }
 
+    // Only the sandbox records a choice: on the whiteboard, `Caption::keep` edits the stop of the present moment.
     if !page.read(Playback::is_by_hand) {
         page.pause();
         page.state::<Stops>().choice.set(Some(Choice { line: stop.line, made_at: page.read(Position::of) }));

@@ -27,7 +27,7 @@ use crate::text::language::t;
 #[derive(Default)]
 struct Clashes(RwSignal<Vec<Cell>>);
 
-/// Returns the entries that contradict each other.
+/// Returns the entries that contradict each other. [`LogsVerdict`] sets them, and `entry_view` marks their fields.
 pub(super) fn clashes(page: Page) -> RwSignal<Vec<Cell>> {
     page.state::<Clashes>().0
 }

@@ -45,12 +45,13 @@ pub enum Solution {
 
 #[derive(Default)]
 struct Inquiry {
-    /// The subject whose card shows it.
+    /// The subject whose card shows the question. It stays after closing: a question is open only while `why` or
+    /// `speed` is set. At most one of them is.
     card: RwSignal<Option<Subject>>,
     why: RwSignal<Option<Why>>,
     /// Set while the question is why writes are slow. Each new value asks it again.
     speed: RwSignal<Option<u32>>,
-    /// The steps that the search has found.
+    /// The steps that the search has found, one for each instruction of [`Solution::Steps`]. [`forget`] clears them.
     found: RefCell<Vec<Step>>,
 }
 

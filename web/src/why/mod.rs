@@ -44,7 +44,7 @@ pub struct Reply {
     pub premise_holds: bool,
     /// The answer, and then the other facts.
     pub lines: Vec<AnswerLine>,
-    /// The card's other questions about this moment.
+    /// All questions of the card about this moment, including this one.
     pub others: Vec<Question>,
 }
 

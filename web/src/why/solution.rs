@@ -92,6 +92,7 @@ fn run_step(page: Page, index: usize) {
         return scheduler::soon(move || finish(page, has_succeeded));
     }
 
+    // The step itself can change the version, so only a change after this line comes from the user.
     let version = page.read(Playback::version);
     asked(page).update(|why| {
         if let Some(Why { solution: Solution::Steps { instructions, done, is_running, .. }, .. }) = why {

@@ -174,6 +174,7 @@ fn valid_answers(conflict: &[Asked]) -> Vec<Outcome> {
     // The candidates are "no value", and the values of the latest writes.
     let mut candidates = vec![None];
     for asked in conflict.iter().rev() {
+        // The value that this operation would leave in a key that has none.
         let (value, _) = asked.operation.on(None);
         if !asked.operation.is_read() && !candidates.contains(&value) && candidates.len() < MAX_CANDIDATES {
             candidates.push(value);
