@@ -1,4 +1,7 @@
 //! Keyboard access to the entries of the logs.
+//!
+//! The cursor is the emphasized entry of `Page::focus`. Of the logs, `Page::columns` shows `count` indexes from `first`
+//! on, and its `last` is the end of the longest log.
 
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;

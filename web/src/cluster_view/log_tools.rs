@@ -1,4 +1,7 @@
 //! The controls of the logs: the way to any entry of a long log.
+//!
+//! `Page::columns` shows `count` indexes from `first` on, and its `last` is the end of the longest log. An entry
+//! before these columns is *folded*.
 
 use leptos::prelude::*;
 
@@ -9,7 +12,7 @@ use crate::state::app_state::use_page;
 use crate::text::common;
 use crate::text::language::t;
 
-/// The length up to which a folded log has controls only beside the tools. In a story they would cover the legend.
+/// A log up to this length has controls only in the layout `Tools`. In a story they would cover the legend.
 const SHORT_LOG: u64 = 12;
 
 /// The controls that the logs need now.

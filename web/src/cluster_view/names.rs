@@ -1,4 +1,6 @@
 //! The attributes that make the things in the picture controls: their names for screen readers, and their states.
+//!
+//! `drawing::canvas` creates the elements, and gives them the ids `server-N`, `client-N` and `log-N`.
 
 use leptos::prelude::*;
 use raft_core::ServerId;

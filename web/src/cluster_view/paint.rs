@@ -2,6 +2,9 @@
 //!
 //! A [`Moment`] is the state of the run, and a [`View`] holds the options for drawing it. This module fills the view
 //! from the state of the page, lets the [`Screen`] show both, and then publishes the positions that components need.
+//!
+//! The options depend on what drives the [`Playback`]: it has a `reader` in the viewer of stories, `is_by_hand` on the
+//! whiteboard, and `is_staged` in a lesson or a level. A *board* has room for the controls of `components::board`.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
@@ -205,8 +208,8 @@ fn choose_details(view: &mut View<'_>, page: Page, playback: &Playback, moment: 
     view.has_facts = !could_reveal_answer && observer.is_none() && !playback.is_won_level() && !is_plain_whiteboard;
 
     // Like a lesson, an embed with rows leaves out the progress, unless its options ask for the logs.
-    let is_calm = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
-    let has_tools = page.layout.get_untracked() == Layout::Tools && !is_calm;
+    let has_plain_rows = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
+    let has_tools = page.layout.get_untracked() == Layout::Tools && !has_plain_rows;
     let wants_progress = has_tools || playback.is_by_hand();
     view.has_progress = wants_progress && observer.is_none_or(|id| playback.world().leader() == Some(id));
 }

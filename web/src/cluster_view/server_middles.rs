@@ -52,6 +52,7 @@ fn clip_shape(seating: &Seating) -> String {
         let bounds = js::call(&control, "getBBox", &[]);
         let x = seat.at.x + js::number(&bounds, "x") + js::number(&bounds, "width") / 2.0;
         let y = seat.at.y + js::number(&bounds, "y") + js::number(&bounds, "height") / 2.0;
+        // A square of 4 by 4 units, which the element's `clip-rule="evenodd"` turns into a hole.
         shape += &path(&[("M", x), (" ", y)], "m-2-2h4v4h-4z");
     }
     shape

@@ -138,12 +138,14 @@ fn server_of(event: &Event) -> Option<Selection> {
 /// Opens the menu or the card of what is under the pointer. A click beside everything clears the selection.
 fn press(page: Page, event: &MouseEvent) {
     let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
+    // The browser also reports the end of a drag that has drawn a wall as a click.
     if wall_gesture::drawn(page) {
         return;
     }
 
     let pressed = message_under(page, &svg, event).map(Selection::Message).or_else(|| server_of(event));
-    if page.poster.get_untracked() && !opens_before_start(page, pressed, event) {
+    let is_unstarted_embed = page.poster.get_untracked();
+    if is_unstarted_embed && !opens_before_start(page, pressed, event) {
         start_embed(page, event);
     } else if let Some(selection) = pressed {
         activate(page, selection, event);
@@ -196,7 +198,8 @@ pub fn message_under(page: Page, svg: &Element, event: &MouseEvent) -> Option<u6
     let is_playing = page.playing.get_untracked();
 
     let max_distance = match browser::closest(&target, ".server") {
-        // A server wins over a message, except over a moving one on the invisible area between its disc and its words.
+        // A server wins over a message, with one exception: a direct hit on a moving message inside `.hit`, the
+        // invisible area between the server's disc and its words.
         Some(server) if is_playing && browser::closest(&target, ".hit").is_some() && !is_centred(&server, event) => 0.0,
         Some(_) => return None,
         None if is_playing && browser::closest(&target, ".client").is_none() => NEAR_MOVING_MESSAGE,

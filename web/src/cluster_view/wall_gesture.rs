@@ -19,12 +19,12 @@ use crate::drawing::painter::{Painter, Placement, overlay};
 use crate::drawing::partition;
 use crate::state::app_state::Page;
 
-/// The state of the gesture.
 #[derive(Default)]
 struct WallGesture {
-    /// The current line.
+    /// The points of the current press, from [`begin`] until [`end`] or [`forget`], even if it is only a click.
     line: RefCell<Option<DrawnLine>>,
-    /// True if the last press was a line and not a click.
+    /// True if the last press was a line and not a click. [`advance`] sets it. It outlasts `line`, because the browser
+    /// also reports the end of a drag as a click. That click ([`take_drawn`]) or the next press clears it.
     is_drawn: Cell<bool>,
 }
 

@@ -114,17 +114,17 @@ pub struct Comparison {
     pub labels: Arc<Labels>,
     /// The common clock.
     pub at: Time,
-    /// The latest time.
+    /// The time up to which the runs are to be measured. `play` extends it when the common clock passes it.
     pub end: Time,
     /// The time up to which the runs are measured; `None` until they first reach their end.
     pub measured: Option<Time>,
     /// The search for the first event that differs.
     pub pair: Pair,
-    /// The search for servers that differ. Two implementations never have the same events, so only they have it.
+    /// The search for servers that differ; only for [`Pairing::Raft`], whose two runs never have the same events.
     pub server_search: Option<ServerSearch>,
     /// The earliest time at which writes count.
     start: Time,
-    /// True if all runs are at the common clock.
+    /// True if all runs are at the common clock. Each `advance` sets it anew, and `play` waits for it.
     has_arrived: bool,
 }
 

@@ -62,7 +62,8 @@ fn route(model: &Model, comparison: &Comparison) -> Option<Route> {
     match comparison.pairing {
         Pairing::Contrast(_) => Some(Route { place: Place::of_run(&model.playback.labelled()), ..route }),
         Pairing::Modes(workload) => Some(Overlay::CompareModes(workload).into()),
-        // Only the link of an unchanged story of the library brings its fix along.
+        // A link contains only one branch. But an unchanged story of the library opens with a second one, its *fix*,
+        // so the route that opened it can stand for both runs.
         Pairing::Branch(index) => {
             let here = model.playback.scenario();
             let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, here))?;

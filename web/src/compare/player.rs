@@ -98,6 +98,7 @@ impl Player {
                 comparison.play(Time(elapsed * simulated / real));
             }
             last_frame = now;
+            // `work` repeats while its predicate holds and the frame has time. Returning true ends the job.
             let has_caught_up = scheduler::work(|| comparison.advance(), |has_caught_up| !has_caught_up);
             let is_done = has_caught_up && !is_playing;
 

@@ -57,7 +57,8 @@ fn Pane(player: Player, side: usize) -> impl IntoView {
         if page.scenario().protocol != scenario.protocol {
             scenario.forget_texts();
         }
-        page.leave_dialog(move || page.load_variant(scenario, Time::ZERO, true));
+        let is_playing = true;
+        page.leave_dialog(move || page.load_variant(scenario, Time::ZERO, is_playing));
     };
 
     let open_button = pairing.varies(Knob::PROTOCOL).then(|| {
@@ -212,6 +213,7 @@ impl Series {
 
     /// Plots the main line of one run. The plots lie over each other, so only the first one has the axis.
     fn line(&self, side: usize, plot: PlotAmong) -> Plot {
+        // `Plot::add_level` gives this class to the numbers of the axis.
         const AXIS_LABEL_CLASS: &str = "before";
 
         let all_columns = self.columns_by_side.concat();

@@ -126,6 +126,7 @@ impl Figure {
         compact::sort_by_key(&mut ranked, |score| if more_is_better { u64::MAX - score.value } else { score.value });
 
         let [best, middle @ .., worst] = &ranked[..] else { return None };
+        // `exceeds` ignores a difference of a few percent.
         let is_tie = !exceeds(best.value, worst.value) && !exceeds(worst.value, best.value);
         if is_tie {
             return None;

@@ -53,7 +53,8 @@ pub fn given(page: Page, runs: GivenRuns) {
     page.state::<Resume>().0.set(was_playing.then_some(visit));
 }
 
-/// The visit whose run plays on when the dialog closes.
+/// The value of `Page::visit` at which [`given`] paused a playing run. Closing the dialog clears it, and resumes the
+/// run unless the user has entered another activity since.
 #[derive(Default)]
 struct Resume(std::cell::Cell<Option<u32>>);
 
@@ -76,7 +77,7 @@ pub fn reopen(page: Page, overlay: &Overlay, is_return: bool) -> bool {
             return false;
         }
         (Overlay::CompareBranch, _) => show(page, Pairing::Branch(0)),
-        // The view of the URL has chosen its setting.
+        // The overlay is `CompareSettings`, which does not name the setting itself.
         (_, Some(contrast @ Pairing::Contrast(_))) => show(page, contrast),
         _ => vary(page, Knob::REPLICATION),
     }

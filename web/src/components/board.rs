@@ -21,9 +21,9 @@ use crate::text::language::t;
 /// The state that the picture shares with the controls over it.
 #[derive(Default)]
 pub struct BoardState {
-    /// The rows; none if the picture has no room for a board.
+    /// The rows, which `cluster_view::paint` publishes; none if the picture has no room for a board.
     pub rows: RwSignal<Vec<BoardRow>>,
-    /// The entry that decided about the message whose card is open.
+    /// The log entry on which the receiver's answer to the open message depends. [`mark_deciding`] sets and clears it.
     pub deciding: RwSignal<Option<DecidingEntry>>,
 }
 

@@ -11,7 +11,7 @@ use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, use_page};
 use crate::text::language::t;
 
-/// The sentence with which the next dialog says what its URL could not contain.
+/// A warning that a dialog was opened by a URL that cannot hold its content. The next [`Modal`] shows and clears it.
 #[derive(Default)]
 pub struct MissingContent(pub Cell<Option<&'static str>>);
 

@@ -13,7 +13,7 @@ use crate::dom::{browser, copy_and_save, scheduler};
 use crate::text::file_name::file_name;
 use crate::text::language::{authored, t, verbatim};
 
-/// The single-file page. It lies beside the page, and such a file answers this name with itself.
+/// The URL of the single-file page, relative to this page. Within a single-file page, it returns that page itself.
 const PAGE: &str = "raft-playground.html";
 
 const NOT_FOUND: u16 = 404;
@@ -84,7 +84,7 @@ pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
 /// Starts the download. Returns `None` if the single-file page does not arrive whole.
 async fn save(file: OneFile) -> Option<Saving> {
     let response = browser::request(PAGE).await?;
-    // Only a release has reference pages.
+    // `data-docs` is the URL of the reference pages, which only a release has.
     let is_release = browser::root().has_attribute("data-docs");
     if response.status() == NOT_FOUND && !is_release {
         return Some(Saving::NotPacked);

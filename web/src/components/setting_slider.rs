@@ -29,7 +29,7 @@ struct Slider {
     steps: StoredValue<Vec<u64>>,
     /// The value under a moving thumb, which the run does not have yet.
     draft: RwSignal<Option<Change>>,
-    /// The number of keys in the present burst.
+    /// The number of keys in the present burst. `commit` resets it, so 0 means that a change comes from a pointer.
     key_presses: StoredValue<u32>,
 }
 

@@ -71,7 +71,7 @@ fn OtherMessagesButton(said: Memo<String>) -> impl IntoView {
         are_shown.set_if_new(is_wanted);
         page.redraw_soon();
     };
-    // Each stop begins with only its cause.
+    // Each new stop hides the other messages again, and shows only those that cause it.
     react(move || {
         said.track();
         set_shown(false);

@@ -45,6 +45,7 @@ pub fn marks_in(page: Page, caption: &str) -> Vec<TermMark> {
         return Vec::new();
     }
 
+    // In a chapter, a term is marked only if the course has taught it. Elsewhere, `passed_chapters` is `None`.
     let course = Course::first();
     let is_taught = |word: &Word| passed_chapters.is_none_or(|count| course.is_among_first(word.chapter, count));
     glossary::marks(caption, in_language, &is_taught)

@@ -22,7 +22,7 @@ pub enum Group {
 }
 
 impl Group {
-    /// All groups in their order.
+    /// All groups in the order of their declaration, because the panel uses `group as usize` as an index.
     pub const ALL: [Group; 5] =
         [Group::OneServer, Group::Elections, Group::Replication, Group::Network, Group::Clients];
 

@@ -89,7 +89,8 @@ fn NewClusterForm(open: RwSignal<bool>) -> impl IntoView {
             unfold(page, Group::Network);
         }
         open.set(false);
-        page.load(Labelled::plain(scenario), at, true);
+        let is_playing = true;
+        page.load(Labelled::plain(scenario), at, is_playing);
     };
     let reseed = move |_| {
         open.set(false);

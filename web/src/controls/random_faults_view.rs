@@ -26,11 +26,11 @@ struct State {
     is_on: RwSignal<bool>,
     status: RwSignal<Text>,
     faults: RefCell<RandomFaults>,
-    /// The visit and the run for which the user has switched them on.
+    /// The last [`open_run_id`]. [`follow`] switches the faults off when it changes.
     run_id: Cell<(u32, u64)>,
     /// The real time for which the run has played since the last step.
     played_micros: Cell<u64>,
-    /// True once a fault has followed the switch.
+    /// True from the first step after [`start`] on. Only that step gets an entry in the undo history.
     has_begun: Cell<bool>,
 }
 
@@ -92,7 +92,7 @@ fn stop(page: Page) {
     }
 }
 
-/// Appends the next fault or repair after a frame, if it is due.
+/// Appends the next fault or repair after a frame that took `real_micros`, if it is due.
 pub fn follow(page: Page, real_micros: u64) {
     let state = page.state::<State>();
     let run_id = open_run_id(page);
@@ -158,6 +158,7 @@ fn open_run_id(page: Page) -> (u32, u64) {
     (page.visit.get_untracked(), page.with(|model| model.opened_runs))
 }
 
+/// Returns true if the run has neither a step left nor a played future, so that a new step starts no branch.
 fn is_at_end(playback: &Playback) -> bool {
     playback.run().is_over() && playback.now() >= playback.end()
 }

@@ -123,6 +123,7 @@ impl Scale {
         let Some(p99) = summary(&ended).p99 else { return self };
 
         while self.bar(Some(p99)) == LAST_BAR {
+            // Rounding turns the `+ 1` into the next round step, such as 50 ms after 20 ms.
             self = Scale::rounded(self.from, self.step.0 + 1);
         }
         self

@@ -70,7 +70,9 @@ fn MeasuredElections(timing: Memo<Timing>) -> impl IntoView {
     let open = move |election: Election| {
         let scenario = election_sampling::of_seed(&setup.get_untracked(), election.seed);
         page.popover.set(None);
-        page.load_variant(scenario, election.took.unwrap_or(election_sampling::PATIENCE), false);
+        // The run opens where its election ends, or where the sampling gave up on it.
+        let is_playing = false;
+        page.load_variant(scenario, election.took.unwrap_or(election_sampling::PATIENCE), is_playing);
     };
 
     view! {

@@ -33,7 +33,8 @@ struct Keeper {
     path: RefCell<Vec<Element>>,
     /// The last focused element outside all cards.
     opener: RefCell<Option<Element>>,
-    /// True while the focus is on a substitute that the user has not chosen.
+    /// True while the focus is on a substitute that the user has not chosen. Each `focusin` clears it, so `recover`
+    /// sets it only after it has moved the focus.
     is_on_substitute: Cell<bool>,
     /// Watches the elements of `path`, to notice when the focused one goes away.
     observer: RefCell<Option<MutationObserver>>,
@@ -119,6 +120,7 @@ impl Keeper {
 
     /// Passes a lost focus on, in the order that the module's documentation lists.
     fn recover(&self) {
+        // Moving the focus calls `remember` at once, so no borrow may be held meanwhile.
         let path = self.path.borrow().clone();
         let Some(lost) = path.first() else { return };
         if focused().as_ref().is_some_and(is_usable) {

@@ -81,6 +81,7 @@ impl Rows {
     }
 
     /// Shows rows. Only those at a wrong position are moved, because a moved element loses the focus.
+    /// Call [`Rows::take`] first, and pass those of its rows that remain, together with the new ones.
     pub fn show(self, mut rows: Vec<Row>) {
         let shown = self.0.get_value();
 

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 /// A signal that stays quiet if it gets the value that it has.
 pub trait SetIfNew<T> {
-    /// Sets the value and notifies its readers, if the new value differs.
+    /// Sets the value and notifies its readers, if the new value differs. It does nothing to a disposed signal.
     fn set_if_new(&self, value: T);
 }
 

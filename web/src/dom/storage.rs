@@ -72,12 +72,14 @@ pub fn read(name: &str) -> Value {
 }
 
 /// Changes a value, and returns the result. While the browser refuses it, `change` runs again for each [`read`].
+/// It must not call this function or [`read`], because the pending changes are borrowed while it runs.
 pub fn change(name: &str, change: impl Fn(&str) -> String + 'static) -> Value {
     PENDING.with_borrow_mut(|pending| pending.push(PendingChange { name: name.to_owned(), apply: Box::new(change) }));
     read(name)
 }
 
-/// Stores a text that follows from the stored one, or removes the value for `None`.
+/// Overwrites a value, or removes it for `None`. Unlike [`change`], it does not try again after a refusal, and the
+/// caller must have just read any value that the text is based on.
 pub fn set(name: &str, text: Option<&str>) -> Result<(), Refusal> {
     let storage = storage()?;
     let key = browser::storage_key(name);

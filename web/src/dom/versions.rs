@@ -21,9 +21,9 @@ pub struct Versions {
     name: &'static str,
     /// The stored versions, the latest first.
     all: RwSignal<Vec<String>>,
-    /// The version that this tab edits.
+    /// The version that this tab edits. A version has no id, so this is its text at the last `edit` or stored write.
     own: RwSignal<String>,
-    /// The text of this tab while the browser refuses it.
+    /// The text of this tab while the browser refuses it. Each `replace` sets or clears it.
     refused: RwSignal<Option<(String, Refusal)>>,
 }
 

@@ -124,7 +124,8 @@ impl Node {
         }
     }
 
-    /// Reuses, replaces or appends the element of one child.
+    /// Reuses, replaces or appends the element of one child. `before` must be the mark that this element shows. With
+    /// `None`, the element is appended, so `index` must then be the number of children.
     fn paint_child(&mut self, index: usize, mark: &Mark, before: Option<&Mark>, access: Access) {
         match self.children.get_mut(index).zip(before) {
             Some((node, before)) if can_become(before, mark) => node.paint(mark, Some(before), access),

@@ -1,4 +1,7 @@
 //! Differences between two runs that lie in the hidden set-up of a drawn story.
+//!
+//! A story is *drawn* if it comes from the whiteboard. Its *set-up* is a first step at time 0 that leads to the start
+//! that the author drew.
 
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::Divergence;

@@ -137,7 +137,8 @@ impl History {
         self.limit_scrub_bar();
     }
 
-    /// Shrinks a list that is too long to three quarters of its limit at most.
+    /// Shrinks a list that is too long to three quarters of its limit at most: first by the details in its older half,
+    /// and then by its oldest lines.
     fn limit_lines(&mut self) {
         if self.listed.len() <= MAX_LISTED_RECORDS {
             return;

@@ -40,8 +40,8 @@ pub fn cutting(servers: &[(ServerId, Point)], line: &[Point]) -> Cutting {
     if cut.iter().all(is_between_groups) { Cutting::Groups(groups) } else { Cutting::Links(cut) }
 }
 
-/// Returns a line that goes on to both edges of a picture if it is level. Rows have their servers in one column, and a
-/// wall between two rows can be drawn anywhere.
+/// Extends a roughly horizontal line to both edges of a picture, and returns any other line unchanged. In rows, the
+/// servers are in one column, so a wall that is drawn beside that column would otherwise cross no link.
 pub fn levelled(line: &[Point], width: f64) -> Vec<Point> {
     const MIN_WALL_WIDTH: f64 = 60.0;
 
@@ -56,8 +56,8 @@ pub fn levelled(line: &[Point], width: f64) -> Vec<Point> {
     [&[Point { x: start, y: first.y }], line, &[Point { x: end, y: last.y }]].concat()
 }
 
-/// Returns the link whose line is nearest to a point, within a distance. In straight rows, all links of a server share
-/// its branch, which then means the link to the leader.
+/// Returns the link whose line is nearest to a point, within a distance. In straight rows, all links of a server
+/// overlap next to it, and the link to the leader wins that tie.
 pub fn link_at(seating: &Seating, leader: Option<ServerId>, at: Point, within: f64) -> Option<Link> {
     let distance = |(a, b): Link| {
         let tie_break = if leader == Some(a) || leader == Some(b) { 0.0 } else { 0.01 };

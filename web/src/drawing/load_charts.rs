@@ -127,7 +127,8 @@ fn merged_columns(writes: &Writes, min_width: Time) -> Vec<WriteFigures> {
     columns
 }
 
-/// Returns the number of refused writes up to the first accepted one.
+/// Returns the number of refused writes up to the first accepted one, without those over the simulator's limit of
+/// uncommitted entries.
 fn refused_at_start(writes: &Writes) -> u64 {
     let mut refused = 0;
     for column in writes.columns(Time::ZERO) {

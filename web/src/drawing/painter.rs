@@ -107,7 +107,7 @@ impl Placement {
         let ratio = rect.width() / f64::from(element.client_width()).max(1.0);
         let page_zoom = if ratio > MAX_UNZOOMED { ratio } else { 1.0 };
 
-        // A picture that has shrunk to fit has this attribute.
+        // `Screen::update_svg` gives this attribute to a picture that has shrunk to fit.
         let units_per_1000_pixels: u32 =
             element.get_attribute("data-scale").and_then(|units| units.parse().ok()).unwrap_or(1_000);
 

@@ -39,10 +39,11 @@ pub struct Screen {
     canvas: Option<Canvas>,
     /// The size of the window when the screen got its own.
     window_size: (f64, f64),
-    /// The number of steps by which the picture has shrunk.
+    /// The number of steps by which the picture has shrunk. `shrink_to_fit` raises it, and `reset_scale` clears it.
     shrink_steps: i32,
-    /// The positions at which the servers come to rest.
+    /// The positions at which the servers come to rest. Those of the current frame are in `picture.seating`.
     resting: Seating,
+    /// `slide_towards` starts and ends it, and `settle` cancels it.
     slide: Option<Slide>,
 }
 
@@ -213,6 +214,7 @@ impl Screen {
         let scale = self.scale();
 
         browser::set(&svg, "viewBox", &path(&[("0 0 ", width), (" ", height)], ""));
+        // `painter::Placement` reads `data-scale` to convert the position of the pointer.
         let units_per_1000_pixels = (self.shrink_steps > 0).then(|| ((scale * 1e3) as u32).to_string());
         browser::set_or_remove(&svg, "data-scale", units_per_1000_pixels.as_deref());
         // Only a picture that is higher than its box has a height of its own.

@@ -74,7 +74,7 @@ pub struct Drawing {
     pub groups: Vec<Caption>,
     /// Times without a leader.
     pub empty: String,
-    /// The length of these times.
+    /// The length of these times. The remark that only some messages are drawn uses this list, too.
     pub gaps: Vec<Caption>,
     /// The arrows of messages, in the order of [`Stroke::ALL`].
     pub arrows: [ByTint; Stroke::ALL.len()],
@@ -174,6 +174,7 @@ impl Drawing {
         // The caption is between the first two lines, where few messages are sent without a leader.
         let caption_y = frame.lines.iter().take(2).map(|(_, y)| *y).sum::<f64>() / 2.0 + BASELINE_OFFSET;
 
+        // Only the last interval can lack an end, so the two sequences stay aligned.
         let ends = leaders.iter().filter_map(|interval| interval.to);
         let next_starts = leaders.iter().skip(1).map(|interval| interval.from).chain([now]);
         for (from, next_start) in ends.zip(next_starts) {

@@ -79,6 +79,8 @@ fn standing_in_paxos(world: &World, members: &Membership, at: Position) -> Stand
 }
 
 fn standing_in_raft(world: &World, members: &Membership, at: Position, holders: &[ServerId]) -> Standing {
+    // A leader commits by counting the copies of an entry of its own term (§5.4.2). Each term in which a log ends can
+    // be that term, so try them all. A duplicate that `dedup` misses only repeats a test.
     let mut last_terms: Vec<Term> = world.servers().iter().map(|server| server.log().last().term).collect();
     last_terms.dedup();
     let meets_commit_rule =

@@ -31,7 +31,7 @@ const MAX_SHADED_LINES: usize = 2_000;
 /// The height of a row of fog if the diagram has only one line.
 const DEFAULT_ROW_HEIGHT: f64 = 20.0;
 
-/// The current shading. New elements read it.
+/// [`draw_highlight`] sets it and [`shade`] applies it. An `Unknown` stays until a frame that `recomputes`.
 #[derive(Default)]
 struct HighlightShade(RefCell<Shade>);
 
@@ -42,7 +42,7 @@ enum Shade {
     None,
     /// The selected servers.
     Quorum(Vec<ServerId>),
-    /// The cells of the logs and the events that the observer cannot know.
+    /// The cells of the logs and the events that the observer cannot know. `events` is sorted, for a binary search.
     Unknown { observer: ServerId, cells: Vec<(ServerId, Position)>, events: Vec<u64> },
 }
 

@@ -65,7 +65,7 @@ impl Comparison {
         }
     }
 
-    /// Adds the runs that are finished since the last call.
+    /// Adds the runs that are finished since the last call. Each call must pass the same `runs`, which only grow.
     pub fn add(&mut self, runs: &Samples) {
         let found = runs.found();
         if found.len() > self.samples.len() {

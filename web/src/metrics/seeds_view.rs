@@ -55,7 +55,7 @@ fn metric_count(page: Page) -> usize {
 fn start_runs(page: Page, count: u64) {
     let until = page.now();
     let text = scenario::format(&page.scenario_for_seeds());
-    // The lines of problems are those of the text that the editor shows, or for a variant those of its story.
+    // Parsing the text gives each problem a line number: that in the editor, or for a variant that in its story.
     let Ok(parsed) = scenario::parse(&text) else { return };
     let plan = Plan::new(parsed, Time::ZERO, Some(until));
 

@@ -32,7 +32,8 @@ pub fn store(page: Page) {
     if let Some(old_link) = link() {
         let was_edited = browser::stored(WATCHED_KEY).as_ref() != Some(&old_link);
 
-        // Release 0.1.4 kept a drawing only here, while a story with an id is also among the saved runs.
+        // Release 0.1.4 kept a whiteboard drawing only under this key. A story with an id does not overwrite that
+        // single copy, because it is also among the saved runs.
         let is_legacy_drawing = was_edited && old_link.contains("&in=board") && story_id(&old_link).is_none();
         if is_legacy_drawing && story_id(&new_link).is_some() {
             return;

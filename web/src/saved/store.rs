@@ -52,7 +52,8 @@ pub fn load_story(page: Page, id: &str) -> Option<StoredStory> {
     load_list(page)?.story(id)?.story()
 }
 
-/// Saves a story, or says why not. A refused version does not wait for room: the whiteboard has it, and tries again.
+/// Saves a story, or says why not. It leaves no pending change in `storage`, because the whiteboard keeps a refused
+/// version and tries again.
 pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Result<(), Text> {
     let no_room = || text!("The storage of this browser is full.");
 

@@ -97,7 +97,7 @@ impl SavedRunList {
         self.runs.iter().find(|run| run.id.as_deref() == Some(id))
     }
 
-    /// Saves a story in place of its earlier version. No other run ever makes room for it.
+    /// Saves a story in place of its earlier version. A full list refuses a new story, and never evicts another run.
     pub fn save_story(&mut self, story: SavedRun) -> Result<(), Full> {
         self.runs.retain(|run| run.id.is_none() || run.id != story.id);
         self.add(story)

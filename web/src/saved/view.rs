@@ -65,13 +65,16 @@ struct DialogState {
 
 impl DialogState {
     /// Changes the runs that are saved at this moment, and shows the result.
+    ///
+    /// `change` must affect only its list, because it runs several times: as a dry run, to store the list, and again
+    /// on each later `storage::read` while the browser refuses to store it.
     fn change(self, change: impl Fn(&mut SavedRunList) -> Status + 'static) {
         set_aside_unreadable();
 
         // A dry run finds the status and the new size.
         let mut changed = parse_or_empty(&storage::read(SAVED_KEY).text);
         let mut status = change(&mut changed);
-        // Drafts have no limit of their own, and a larger text could not be read again.
+        // A larger text could not be read again. Names and links are limited, but a story's `SavedRun::draft` is not.
         if changed.text().len() > MAX_FILE_BYTES {
             return self.show_error("The storage of this browser is full.");
         }
@@ -85,7 +88,7 @@ impl DialogState {
             status.text = why.into();
         }
 
-        // The dialog can be closed while a file is read.
+        // The dialog can be closed while a file is read. Like `try_set`, `set_if_new` ignores a disposed signal.
         self.renaming.try_set(None);
         self.status.try_set(status);
         self.list.try_set(parse_or_empty(&value.text));
@@ -216,13 +219,13 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
     storage::watch(move || state.reload());
 
     // The whiteboard saves its story by itself. So does the sandbox, but without the other branches.
-    let is_drawing = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
+    let is_autosaved = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
     let begin_story = move |_| page.leave_dialog(move || _ = page.go(Place::Board(String::new())));
 
     view! {
-        <p>{t(if is_drawing { texts::ABOUT_STORIES } else { texts::ABOUT })}</p>
-        {(can_save && !is_drawing).then(|| view! { <SaveRunForm state /> })}
-        <When holds=move || is_drawing>
+        <p>{t(if is_autosaved { texts::ABOUT_STORIES } else { texts::ABOUT })}</p>
+        {(can_save && !is_autosaved).then(|| view! { <SaveRunForm state /> })}
+        <When holds=move || is_autosaved>
             <div class="with">
                 <button id="kept-name" on:click=begin_story>
                     {t("New story")}
@@ -332,7 +335,7 @@ fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoVie
         if page.dispatch(Task::OpenLink(to_open.own_link())) {
             page.restore_branches(&to_open.branch, to_open.branches.iter().filter_map(SavedBranch::branch));
         }
-        // An error in the link appears on the page, which the dialog would hide. The click must leave the dialog first.
+        // The dialog closes even if the link is invalid, because it would hide the error on the page.
         page.leave_dialog(|| ());
     };
 

@@ -117,7 +117,8 @@ impl Run {
         embed.height(WIDTH) + room_for_text + self.dashboard.height()
     }
 
-    /// Returns one iframe for all tools. MDX refuses a `style` that is a text, and LiaScript does not read `&amp;`.
+    /// Returns an iframe that also works in MDX, which refuses a string as `style`, and in LiaScript, which does not
+    /// decode `&amp;`.
     pub fn frame(&self, height: i32) -> String {
         let src = escape_attribute(&self.embed_url()).replace("&amp;", "&");
         let title = escape_attribute(&self.title);
@@ -133,7 +134,7 @@ impl Run {
         let options = self.options(" ", "\"");
         let clicker = if self.is_slide { " clicker=\"1\"" } else { "" };
 
-        // The default height is that of pages which are already published, and squeezes the logs of a story.
+        // The default height squeezes the logs of a story, but it cannot change, because published pages rely on it.
         let needs_height = self.is_story && self.has_logs && !self.is_slide;
         let height = if needs_height { format!(" height=\"{TALL_STORY}\"") } else { String::new() };
 

@@ -158,7 +158,8 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
     }
 }
 
-/// Returns the signal through which a control edits one choice of the form.
+/// Returns the signal through which a control edits one choice of the form. It starts with the form's value, and from
+/// then on only writes to the form, so nothing else may change that choice.
 fn field<T: Clone + Send + Sync + 'static>(
     form: RwSignal<EmbedForm>,
     select: fn(&mut EmbedForm) -> &mut T,
@@ -219,7 +220,7 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<
 
 /// Returns the name of the open story, if the host of the links has its picture.
 fn hosted_picture(page: Page) -> Option<&'static str> {
-    // A development build has neither these pictures nor reference pages.
+    // A development build lacks these pictures. It also lacks `data-docs`, the URL of the reference pages.
     let is_release = link_base::public_url().is_some() || browser::root().has_attribute("data-docs");
     if is_release { subject_view::library_story(page) } else { None }
 }

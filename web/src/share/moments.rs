@@ -16,7 +16,7 @@ use crate::text::language::t;
 /// The maximum number of a run's `mark` actions that become moments.
 const MAX_MARKS: usize = 20;
 
-/// The maximum number of events for a look at the end of a run, which nobody has asked for.
+/// The maximum number of events that are simulated to find the marks and the end of a run when a form opens.
 const MAX_EVENTS_AHEAD: usize = 20_000;
 
 /// A moment of the run.

@@ -1,4 +1,4 @@
-//! QR codes.
+//! Draws a link as a QR code. A *module* is one of its squares.
 
 use core::fmt::Write;
 

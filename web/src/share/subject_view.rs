@@ -55,7 +55,7 @@ pub fn library_story(page: Page) -> Option<&'static str> {
 pub fn link(page: Page, is_story: bool) -> String {
     let route = if let Some(lesson) = page.lesson.get_untracked() {
         let mut route = if is_story { Route::from(lesson.source) } else { lesson.route() };
-        // Without a stop, an embed takes some names for those of an earlier course.
+        // An embed takes some chapter names for those of an earlier course, unless the link also names a stop.
         route.stop.get_or_insert_with(|| "1".into());
         route
     } else if is_story {

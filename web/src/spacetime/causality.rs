@@ -43,6 +43,7 @@ struct ConeArrow {
 struct CausalityState {
     /// The event whose cone the reader wants. It is visible only while that event is pinned.
     requested: RwSignal<Option<u64>>,
+    /// The cone of that event while it is visible. Only [`paint`] sets and clears it, so it lags behind `requested`.
     shown: RefCell<Option<CausalCone>>,
 }
 

@@ -103,6 +103,7 @@ impl Kind {
             What::Decided(id, Note::Leads { .. }) => (Kind::Leads, Some(*id)),
             What::Decided(id, Note::StepsDown { led: true, .. }) => (Kind::StepsDown, Some(*id)),
             What::Decided(id, Note::Commits { .. }) => (Kind::Commits, Some(*id)),
+            // `first..=last` are the entries in the vote. A vote without entries or a snapshot gets no mark.
             What::Paxos(id, Promises { first, last, with_snapshot, .. }) if first <= last || *with_snapshot => {
                 (Kind::Promises, Some(*id))
             }

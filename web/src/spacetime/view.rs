@@ -40,16 +40,15 @@ const TICKS_HEIGHT: f64 = 16.0;
 /// The share of the window by which a button scrolls.
 const SCROLL_THOUSANDTHS: i64 = 250;
 
-/// The state of the diagram.
 #[derive(Default)]
 pub(super) struct DiagramState {
     /// The width and the height; 0 while it is hidden.
     pub size: Cell<(f64, f64)>,
     /// The number of lines that fit. Its readers also hear of each other change of the size.
     max_lines: RwSignal<usize>,
-    /// The index of the first client with a line.
+    /// The index of the first client with a line. Only [`choose_lines`] sets it, and each later [`Frame`] starts there.
     first_client: Cell<usize>,
-    /// A bit for each path of [`Drawing::tinted`], which is set if its element is not empty.
+    /// A bit for each path of [`Drawing::tinted`], which [`paint`] sets if its element is not empty.
     pub filled_paths: Cell<u64>,
     /// The moment of the last drawing.
     pub drawn_at: Cell<Time>,
@@ -152,6 +151,7 @@ fn DiagramDrawing() -> impl IntoView {
     let names = move || {
         let max_lines = page.state::<DiagramState>().max_lines.get();
         let Roster { servers, clients } = page.roster.get();
+        // This must come first, because `LineNames` builds its frame from the new `first_client`.
         let left_out = choose_lines(page, &servers, &clients, max_lines);
         view! { <LineNames servers clients left_out /> }
     };
@@ -238,8 +238,8 @@ fn LineNames(servers: Vec<ServerId>, clients: Vec<ClientId>, left_out: usize) ->
     view! { <g>{frame.lines.into_iter().enumerate().map(name).collect_view()} {(left_out > 0).then(omitted_count)}</g> }
 }
 
-/// Chooses the clients with a line, and returns the number of the others. The selected client always has one, so this
-/// subscribes to the selection if there are too many.
+/// Sets `first_client` so that the selected client has a line, and returns the number of clients without one. It
+/// subscribes to the selection if there can be too many clients.
 fn choose_lines(page: Page, servers: &[ServerId], clients: &[ClientId], max_lines: usize) -> usize {
     let DiagramState { first_client, .. } = page.state();
     if clients.len() <= MIN_CLIENT_LINES {
@@ -249,6 +249,7 @@ fn choose_lines(page: Page, servers: &[ServerId], clients: &[ClientId], max_line
 
     let selection = page.selection.get();
     let selected = clients.iter().position(|id| selection == Some(Selection::Client(*id)));
+    // `Frame::new` decides the real number of lines with the same formula, so change both together.
     let client_lines = max_lines.saturating_sub(servers.len()).max(MIN_CLIENT_LINES);
     first_client.set(spacetime::first_client(first_client.get(), selected, clients.len(), client_lines));
     clients.len().saturating_sub(client_lines)

@@ -75,7 +75,7 @@ impl Zoom {
     }
 
     /// Scrolls by a share of the window in thousandths.
-    pub fn turn(self, thousandths: i64, now: Time, span: Time) -> Zoom {
+    pub fn scrolled(self, thousandths: i64, now: Time, span: Time) -> Zoom {
         let window = self.window(now, span);
         let width = window.end.since(window.start);
         let shift_micros = width.0 as i64 / 1_000 * thousandths;
@@ -118,7 +118,7 @@ mod tests {
     #[test]
     fn the_whole_run_is_visible_until_the_reader_zooms() {
         assert_eq!(ms(Zoom::WHOLE.window(NOW, SPAN)), (0, 10_000));
-        assert_eq!(ms(Zoom::WHOLE.turn(500, NOW, SPAN).window(NOW, SPAN)), (0, 10_000));
+        assert_eq!(ms(Zoom::WHOLE.scrolled(500, NOW, SPAN).window(NOW, SPAN)), (0, 10_000));
         assert_eq!(ms(Zoom::WHOLE.by(-1, NOW, NOW, SPAN).window(NOW, SPAN)), (2_500, 7_500));
         let short = Time::millis(717);
         assert_eq!(ms(Zoom::WHOLE.by(-1, Time::ZERO, Time::ZERO, short).window(Time::ZERO, short)), (0, 500));
@@ -139,15 +139,15 @@ mod tests {
     #[test]
     fn the_window_follows_the_current_moment_until_the_reader_scrolls() {
         assert_eq!(ms(SECOND.window(NOW, SPAN)), (4_250, 5_250));
-        let back = SECOND.turn(-500, NOW, SPAN);
+        let back = SECOND.scrolled(-500, NOW, SPAN);
         assert_eq!(ms(back.window(NOW, SPAN)), (3_750, 4_750));
         assert_eq!(ms(back.window(Time::seconds(6), SPAN)), (5_250, 6_250));
     }
 
     #[test]
     fn zooming_stops_at_both_ends() {
-        assert_eq!(ms(SECOND.turn(-90_000, NOW, SPAN).window(NOW, SPAN)), (0, 1_000));
-        assert_eq!(ms(SECOND.turn(90_000, NOW, SPAN).window(NOW, SPAN)), (9_000, 10_000));
+        assert_eq!(ms(SECOND.scrolled(-90_000, NOW, SPAN).window(NOW, SPAN)), (0, 1_000));
+        assert_eq!(ms(SECOND.scrolled(90_000, NOW, SPAN).window(NOW, SPAN)), (9_000, 10_000));
         assert_eq!(SECOND.by(-99, NOW, NOW, SPAN).width, Some(Time::millis(20)));
         assert_eq!(ms(SECOND.by(99, NOW, NOW, SPAN).window(NOW, SPAN)), (0, 10_000));
     }

@@ -18,7 +18,7 @@ use crate::state::app_state::Page;
 struct DiagramGesture {
     /// The pointers that are down.
     pointers: RefCell<Vec<Pointer>>,
-    /// The distance of the last drag. A press with a drag is not a click.
+    /// The distance of the last drag. Only the next press resets it, so that the click after a drag can be ignored.
     distance: Cell<f64>,
     /// The rest of a pinch or wheel movement, in pixels, for the next step of the zoom.
     unused_pixels: Cell<f64>,
@@ -133,7 +133,7 @@ pub fn zoom(page: Page, steps: i64, anchor: Option<Time>) {
 
 /// Scrolls by a share of the window in thousandths.
 pub fn turn(page: Page, thousandths: i64) {
-    change_zoom(page, &|zoom, now, span| zoom.turn(thousandths, now, span));
+    change_zoom(page, &|zoom, now, span| zoom.scrolled(thousandths, now, span));
 }
 
 /// Replaces the zoom. `change` also gets the present time and the length of the run.

@@ -145,7 +145,8 @@ fn summary(playback: &Playback, index: Option<usize>) -> BranchSummary {
     BranchSummary { name: branch.name.clone(), difference, start: branch.from, end: branch.end }
 }
 
-/// The name of a branch, its buttons, and its line in the tree. `index` and `from` are those of its [`Node`].
+/// The name of a branch, its buttons, and its line in the tree. `index` is `None` for the current branch, and `from` is
+/// the time at which the branch leaves its parent in the tree.
 #[component]
 fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDeleted>) -> impl IntoView {
     let page = use_page();

@@ -56,6 +56,8 @@ pub enum Find {
 
 /// The state of the card, which the keys use while it is closed.
 struct GoToState {
+    /// [`start_search`] sets it, and [`ended`] or *Cancel* replaces it. Any other action ends the search without
+    /// changing it, so `Looks` counts only while the model is seeking.
     find: RefCell<Find>,
     /// The last selected kind of event.
     kind: Cell<Stop>,

@@ -43,7 +43,7 @@ struct ScrubState {
     has_focus: Cell<bool>,
 }
 
-/// Returns true in an embed without the diagram above the bar. It has no names that need space.
+/// Returns true in an embed without the space-time diagram, whose wide margin the bar otherwise shares.
 fn is_slim(page: Page) -> bool {
     !page.embed_options.shows(Part::Time)
 }

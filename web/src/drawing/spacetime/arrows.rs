@@ -107,6 +107,7 @@ impl Frame {
             }
         }
 
+        // A message that waits at a paused server has counted as arrived above.
         for flight in world.flights().into_iter().filter(|flight| !flight.waited) {
             visit(DrawnMessage::in_flight(flight, world.now()));
         }

@@ -29,6 +29,7 @@ pub struct Frame {
 impl Frame {
     /// Creates the lines for a box of this size: all servers, and as many clients as fit.
     pub fn new(window: Range<Time>, servers: &[ServerId], clients: &[ClientId], width: f64, height: f64) -> Frame {
+        // `choose_lines` in `spacetime/view.rs` repeats this limit to count the clients without a line.
         let client_count = lines_that_fit(height).saturating_sub(servers.len()).max(MIN_CLIENT_LINES);
         let servers = servers.iter().copied().map(Place::Server);
         let clients = clients.iter().copied().map(Place::Client);

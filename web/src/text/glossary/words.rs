@@ -2,7 +2,7 @@
 
 use super::Word;
 
-/// The words, from the most common to the most special.
+/// The words, from the most common to the most special. Each has its definition at the same index of `DEFINITIONS`.
 pub static WORDS: &[Word] = &[
     Word { forms: "leader|leaders", chapter: "one-leader" },
     Word { forms: "follower|followers", chapter: "one-leader" },
