@@ -56,7 +56,11 @@ fn WritingField(
                 prop:value=move || typed.get()
                 on:input=move |event| typed.set(event_target_value(&event))
             />
-            <button class=move || if is_disabled() { "primary spent" } else { "primary" } disabled=is_disabled on:click=press>
+            <button
+                class=move || if is_disabled() { "primary spent" } else { "primary" }
+                disabled=is_disabled
+                on:click=press
+            >
                 {t(words)}
             </button>
             <small class="warm" role="status">

@@ -235,11 +235,7 @@ fn ExerciseField(choice: RwSignal<Choice>, open_label: Option<&'static str>) -> 
     let options = open.into_iter().chain(shipped).chain(others).map(option).collect_view();
     let choose = move |event| choice.set(Choice::from_option_value(&event_target_value(&event)));
 
-    view! {
-        <Labelled name=texts::EXERCISE>
-            " " <select on:change=choose>{options}</select>
-        </Labelled>
-    }
+    view! { <Labelled name=texts::EXERCISE>" " <select on:change=choose>{options}</select></Labelled> }
 }
 
 /// A field for the files of a class, or for their folder.

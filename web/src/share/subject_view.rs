@@ -92,7 +92,10 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
 
     let button = move |selects_story: bool, name: Text, detail: Text| {
         view! {
-            <button aria-pressed=move || (is_story.get() == selects_story).to_string() on:click=move |_| is_story.set(selects_story)>
+            <button
+                aria-pressed=move || (is_story.get() == selects_story).to_string()
+                on:click=move |_| is_story.set(selects_story)
+            >
                 <b>{t(name)}</b>
                 <small>{t(detail)}</small>
             </button>

@@ -97,7 +97,9 @@ fn TraceSource(desk: TraceDesk) -> impl IntoView {
     let example = "{\"server\":\"S2\",\"event\":\"vote\",\"term\":5,\"for\":\"S1\"}";
     view! {
         <div class="trace-source">
-            <Labelled name=texts::FILE>" " <input type="file" multiple id="trace-file" on:change=open_files /></Labelled>
+            <Labelled name=texts::FILE>
+                " " <input type="file" multiple id="trace-file" on:change=open_files />
+            </Labelled>
             <button on:click=open_this_run>{t(texts::THIS_RUN)}</button>
             <PasteField
                 id="trace-text"
