@@ -17,23 +17,29 @@ use crate::text::language::Say;
 
 /// Names the servers and clients. A name starts with the visible words, because speech input uses them, and goes on
 /// with the facts that these lack.
-pub fn name_controls(painter: &mut Painter, moment: &Moment<'_>, picture: &Picture) {
+///
+/// Wording the facts is costly. Unless `updates_all` is set, only a control with new visible words gets a new name.
+pub fn name_controls(painter: &mut Painter, moment: &Moment<'_>, picture: &Picture, updates_all: bool) {
     let layers = [Layer::Servers, Layer::Clients];
     for mark in layers.into_iter().flat_map(|layer| marks_of_layer(picture, layer)) {
         let Mark::Group(group) = mark else { continue };
-        let (element_id, facts) = match group.subject {
-            Subject::Server(id) => {
-                let facts = moment.server(id).map(|server| texts::server_facts(moment, server));
-                (format!("server-{}", id.0), facts)
-            }
-            Subject::Client(id) => {
-                let facts = moment.clients.iter().find(|client| client.id == id).map(texts::client_facts);
-                (format!("client-{}", id.0), facts)
-            }
+        let element_id = match group.subject {
+            Subject::Server(id) => format!("server-{}", id.0),
+            Subject::Client(id) => format!("client-{}", id.0),
             _ => continue,
         };
 
         let mut name = visible_words(&group.marks);
+        let has_new_words = painter.record_words(&element_id, &name);
+        if !has_new_words && !updates_all {
+            continue;
+        }
+
+        let facts = match group.subject {
+            Subject::Server(id) => moment.server(id).map(|server| texts::server_facts(moment, server)),
+            Subject::Client(id) => moment.clients.iter().find(|client| client.id == id).map(texts::client_facts),
+            _ => None,
+        };
         for fact in facts.into_iter().flatten().map(Say::said) {
             if !name.contains(&fact) {
                 name = [&name, ", ", &fact].concat();

@@ -73,7 +73,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     publish_layout(page, playback, screen, &moment, &view);
 
     if screen.is_visible() && (updates_states || pass.has_servers) {
-        names::name_controls(painter, &moment, &screen.picture);
+        names::name_controls(painter, &moment, &screen.picture, updates_states || !playback.is_playing());
     }
     if updates_states {
         let is_paused = !playback.is_playing();

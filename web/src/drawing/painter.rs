@@ -81,6 +81,11 @@ impl Painter {
         }
     }
 
+    /// Remembers the visible words of an element. Returns true if they have changed, or if the element is new.
+    pub fn record_words(&mut self, id: &str, words: &str) -> bool {
+        self.find(id).record_change("#words", words).is_some()
+    }
+
     /// Moves an element by a transform. With new coordinates, the browser would compute the layout of a text again.
     pub fn place(&mut self, id: &str, at: Point) {
         self.write(id, "transform", translate(at));
