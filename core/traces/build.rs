@@ -42,6 +42,9 @@ const SIGNS: &[&str] = &[
 ];
 const CONDITIONS: &[&str] = &["near", "same-line", "then", "after", "not-in-line", "without", "anywhere"];
 
+/// The fields of a row's *answer* to the user: what a matching line proves, whom it affects, and what to check next.
+const ANSWER_FIELDS: [&str; 3] = ["proves", "about", "checks"];
+
 type Value<'a> = Spanned<DeValue<'a>>;
 type Outcome<T> = Result<T, String>;
 
@@ -131,12 +134,11 @@ impl Table {
             code += &format!("{}: {}, ", key.get_ref().replace('-', "_"), self.field(file, key.get_ref(), value)?);
         }
 
+        // Only clues and harmless rows may lack an answer, and with `proves` they need all of it, too.
         // A harmless row without an answer only keeps its lines from matching later rows.
         let is_harmless = fields.get("kind").and_then(|kind| kind.get_ref().as_str()) == Some("harmless");
         let needs_answer = fields.contains_key("proves") || !(is_clue || is_harmless);
-        if needs_answer
-            && let Some(key) = ["proves", "about", "checks"].into_iter().find(|key| !fields.contains_key(*key))
-        {
+        if needs_answer && let Some(key) = ANSWER_FIELDS.into_iter().find(|key| !fields.contains_key(*key)) {
             return Err(file.error(row, &format!("the row {name:?} needs the field {key:?}")));
         }
         Ok(format!("    Problem {{ {code}..DEFAULTS }},\n"))

@@ -38,8 +38,10 @@ impl Variant {
     ) -> Option<Variant> {
         let Recognised { name, original, has_earlier_wording, .. } = story;
         let is_same_run = |other: &Scenario| other.seed == changed.seed && other.servers == changed.servers;
+        let is_unchanged = is_same_run(given);
         // Captions of an earlier release may belong to another seed or size than the story has now.
-        if is_same_run(given) || (is_same_run(&original) && !has_earlier_wording) {
+        let is_back_at_original = is_same_run(&original) && !has_earlier_wording;
+        if is_unchanged || is_back_at_original {
             return None;
         }
 

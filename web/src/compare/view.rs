@@ -61,27 +61,41 @@ struct Resume(std::cell::Cell<Option<u32>>);
 /// Opens the dialog that a URL names. `is_return` is true if this tab has shown it. Returns false if this tab
 /// lacks the other run.
 pub fn reopen(page: Page, overlay: &Overlay, is_return: bool) -> bool {
-    let branches = page.read(|playback| playback.branches().len());
+    let branch_count = page.read(|playback| playback.branches().len());
     let last_shown = page.state::<Chosen>().0.get_untracked();
 
-    match (overlay, last_shown) {
-        (Overlay::CompareModes(workload), _) => show(page, Pairing::Modes(*workload)),
-        (Overlay::CompareProgram, _) => show(page, Pairing::Raft),
-        (Overlay::CompareBranch, Some(branch @ Pairing::Branch(index))) if index < branches => show(page, branch),
-        (Overlay::CompareBranch, Some(given @ Pairing::Given(_))) if is_return => show(page, given),
-        (Overlay::CompareBranch, _) if branches == 0 => {
-            // The notice that the run itself differs matters more.
-            if page.notice.with_untracked(Option::is_none) {
-                page.inform("The run opens without its comparison.", "The link contains only one of the two runs.");
-            }
-            return false;
+    // This reverses the mapping in `show`. Where an overlay does not identify the runs, the last choice fills the gap.
+    match overlay {
+        Overlay::CompareModes(workload) => show(page, Pairing::Modes(*workload)),
+        Overlay::CompareProgram => show(page, Pairing::Raft),
+        Overlay::CompareBranch => {
+            let Some(pairing) = branch_or_given_runs(last_shown, branch_count, is_return) else {
+                // The notice that the run itself differs matters more.
+                if page.notice.with_untracked(Option::is_none) {
+                    page.inform("The run opens without its comparison.", "The link contains only one of the two runs.");
+                }
+                return false;
+            };
+            show(page, pairing);
         }
-        (Overlay::CompareBranch, _) => show(page, Pairing::Branch(0)),
-        // The overlay is `CompareSettings`, which does not name the setting itself.
-        (_, Some(contrast @ Pairing::Contrast(_))) => show(page, contrast),
-        _ => vary(page, Knob::REPLICATION),
+        // The caller passes only comparisons, so this is `CompareSettings`.
+        _ => match last_shown {
+            Some(contrast @ Pairing::Contrast(_)) => show(page, contrast),
+            _ => vary(page, Knob::REPLICATION),
+        },
     }
     true
+}
+
+/// Returns the runs for `Overlay::CompareBranch`, which stands for all runs that no URL contains.
+fn branch_or_given_runs(last_shown: Option<Pairing>, branch_count: usize, is_return: bool) -> Option<Pairing> {
+    match last_shown {
+        Some(branch @ Pairing::Branch(index)) if index < branch_count => Some(branch),
+        Some(given @ Pairing::Given(_)) if is_return => Some(given),
+        // A link can name a scenario of the library with a fix, which is its first branch.
+        _ if branch_count > 0 => Some(Pairing::Branch(0)),
+        _ => None,
+    }
 }
 
 /// Opens the dialog, or shows other runs in it, and lets the URL name them.

@@ -45,13 +45,16 @@ pub fn CourseContents() -> impl IntoView {
     }
 }
 
-/// The links to some chapters. That of the chapter which the reader has left returns to its stop.
+/// The links to some chapters. The last visited chapter is highlighted, and opens where the reader left it.
 #[component]
 fn ChapterList(indexes: Range<usize>) -> impl IntoView {
     let page = use_page();
     let course = Course::first();
     let done = progress::done();
-    let last_visited = untrack(|| page.activity()).way_back().map(|back| *back).or_else(chapter_link::unfinished);
+
+    // The lesson or level from which the reader came takes priority over the position that the browser has stored.
+    let came_from: Option<Route> = untrack(|| page.activity()).way_back().map(|back| *back);
+    let last_visited = came_from.or_else(chapter_link::unfinished);
 
     let item = |index: usize| {
         let chapter = &course.chapters[index];

@@ -43,18 +43,22 @@ fn split_cells(line: &str) -> Vec<&str> {
     }
 }
 
-/// Splits the first cell into the label before a `:` or `=`, and the rest.
+/// Splits the first cell into the label before a `:` or `=`, and the rest. Returns `None` if no such sign ends a label.
+/// [`label_without_colon`] then gets the whole cell, and can still find a name, such as `S1` in `S1 [1:x]`.
 fn label_with_colon<'a>(cell: &'a str, first_word: &'a str) -> Option<(&'a str, &'a str)> {
     // The end of the first word is tried first, because an address has a colon of its own: `db:8300: 1 2`.
     let after_first_word = first_word.strip_suffix(':').zip(cell.strip_prefix(first_word));
+    // Otherwise the first sign counts, as in `S1:1 2` and `S1 (leader): 1 2`.
     let (label, rest) = after_first_word.or(split_before_entries(cell))?;
 
+    // In `1 1 term=2`, the log starts at once. But `(a): 1 2` and `3 : 1 2` start with the name of a server.
     let starts_like_entry = first_word.starts_with('(') || units::number(first_word).is_some();
     let is_server_number = small_number(label.trim()).is_some();
     if starts_like_entry && !starts_like_name(cell) && !is_server_number {
         return None;
     }
 
+    // The sign comes after the start of the log in `S1 [x=1]`, `S1 1, 2 term=3` and `S1 (1 x=1)`.
     let has_open_bracket = label.matches('(').count() > label.matches(')').count();
     let reaches_into_log = label.contains(['[', ',']) || has_open_bracket;
     (!label.is_empty() && !reaches_into_log).then_some((label, rest))
@@ -96,7 +100,8 @@ pub(super) fn starts_with_prefixed_entry(cells: &[&str]) -> bool {
         return PrintedEntry::of(first).has_prefix;
     }
 
-    // A bare `t1` can be a name or an entry, so the next word decides.
+    // A bare `t1` can be a name or an entry, so the next word decides. Without one it is an entry, except in
+    // `t1 []`, where it names a server with an empty log. `words` drops those brackets.
     let Some(next) = rest.next() else { return !cells[0].contains("[]") };
     let is_alike = PrintedEntry::of(next).has_prefix && next.chars().next() == first.chars().next();
     is_alike || Keyword::of(next).is_some_and(Keyword::is_fact)

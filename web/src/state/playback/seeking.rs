@@ -2,6 +2,15 @@
 //!
 //! A long seek or search would freeze the page, so each call does a part, and `state/time.rs` calls again in the next
 //! frame.
+//!
+//! A *halt* pauses the run to show the user something, such as a question. A move has up to four phases:
+//!
+//! 1. Stop. `stand_still` pauses at exactly this event. `pause` can move first, such as to a lesson's next stop.
+//!    `cancel_glide` stops only a *glide*, which plays to one chosen event, so normal play goes on.
+//! 2. Reset the halts. A jump or a step back forgets all of them. A step forward closes only the shown one, because it
+//!    can still reach the outcome of an answered question.
+//! 3. Move the timeline, and always call `sync_history`, which updates the data of the views.
+//! 4. After a step forward, call `halt_if_due`. It shows the first halt on the way, and rewinds to it if necessary.
 
 use raft_core::Time;
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
@@ -25,8 +34,8 @@ impl Playback {
         has_arrived
     }
 
-    /// Returns true if the time alone leads to another state. Several events can have the same time, and a link with
-    /// only a time opens after all of them, or at zero before them.
+    /// Returns true if a link with only the present time would open at another event. Several events can have the same
+    /// time, and such a link opens after all of them, or at zero before them.
     pub fn is_within_instant(&self) -> bool {
         let now = self.now();
         if now == Time::ZERO { self.world().events() > 0 } else { self.run().next_due().is_some_and(|due| due <= now) }
@@ -57,7 +66,6 @@ impl Playback {
         if events < 0 {
             self.halts.clear();
         } else {
-            // A step forward can still reach the outcome of an answered question.
             self.halts.shown = None;
         }
 

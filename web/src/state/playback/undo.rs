@@ -27,7 +27,9 @@ pub enum Travel {
 pub struct Checkpoint {
     run: Labelled,
     cursor: Cursor,
+    /// The furthest time that the run had reached.
     end: Time,
+    /// The text, question or violation at which the run was waiting for the user.
     halt: Option<Halt>,
     /// True if the script had ended at an impossible step. Such a checkpoint is always replayed from the start.
     has_failed_step: bool,
@@ -61,7 +63,8 @@ impl UndoHistory {
 }
 
 /// Takes one step in the history, and pauses. `story` is the present one, for the way back. If the run is too long for
-/// one frame, it returns `[end, moment]`: the times to which the next frames must seek, in this order.
+/// one frame, it returns `[end, moment]`: the times to which the next frames must seek, in this order. `None`
+/// means that no seek remains. That includes an empty history, which callers detect with [`UndoHistory::next`].
 pub fn travel(playback: &mut Playback, travel: Travel, story: Option<Drawing>) -> Option<[Time; 2]> {
     let present = Checkpoint { story, ..Checkpoint::of(playback) };
     let UndoHistory { earlier, undone } = &mut playback.undo;
@@ -108,9 +111,35 @@ impl Checkpoint {
         playback.stand_still();
         playback.halts.clear();
 
+        self.restore_scenario(playback);
+        self.restore_branches(playback);
+
+        // The views also show the part of the run after the moment. Going to the end first rebuilds their data.
+        let has_arrived = playback.timeline.approach(self.end, MAX_EVENTS_PER_SEEK);
+        playback.sync_history();
+        if !has_arrived {
+            // The next frames seek by time alone, so they restore neither the exact event nor the halt.
+            return Some([self.end, self.time()]);
+        }
+
+        self.go_to_moment(playback);
+        playback.halts.shown = self.halt;
+        None
+    }
+
+    /// Restores the scenario and its labels. This leaves the run either at the checkpoint's moment or at its start.
+    fn restore_scenario(&self, playback: &mut Playback) {
         let scenario = Scenario::clone(&self.run.scenario);
+
         // A replay from the start takes many seconds under load, so the past stays if both versions share it.
-        let shares_past = self.rewind(playback);
+        let mut shares_past = false;
+        if self.may_share_past(playback) {
+            // Only going there shows if the open run passes through this moment. If not, the restart discards the move.
+            self.go_to_moment(playback);
+            let has_failed_step = playback.run().is_halted();
+            shares_past = Cursor::of(playback.run()) == self.cursor && !has_failed_step;
+        }
+
         if shares_past {
             playback.timeline.rewrite(scenario);
             playback.cut_history(self.time());
@@ -118,18 +147,6 @@ impl Checkpoint {
             playback.restart_with(scenario);
         }
         playback.labels = self.run.labels.clone();
-        self.restore_branches(playback);
-
-        // Going to the end first rebuilds the history of the future, which the views show.
-        let has_arrived = playback.timeline.approach(self.end, MAX_EVENTS_PER_SEEK);
-        playback.sync_history();
-        if !has_arrived {
-            return Some([self.end, self.time()]);
-        }
-
-        self.go_to_moment(playback);
-        playback.halts.shown = self.halt;
-        None
     }
 
     fn restore_branches(&self, playback: &mut Playback) {
@@ -142,8 +159,8 @@ impl Checkpoint {
         }
     }
 
-    /// Goes to this moment in the open run. Returns false if that run has another past.
-    fn rewind(&self, playback: &mut Playback) -> bool {
+    /// Returns true if the open run has reached this time, and its scenario differs at most in later steps.
+    fn may_share_past(&self, playback: &Playback) -> bool {
         if self.has_failed_step || self.time() > playback.end() {
             return false;
         }
@@ -153,16 +170,11 @@ impl Checkpoint {
             past.steps.truncate(self.cursor.steps);
             past
         };
-        if past_of(&self.run.scenario) != past_of(playback.scenario()) {
-            return false;
-        }
-
-        self.go_to_moment(playback);
-        Cursor::of(playback.run()) == self.cursor && !playback.run().is_halted()
+        past_of(&self.run.scenario) == past_of(playback.scenario())
     }
 
     fn go_to_moment(&self, playback: &mut Playback) {
-        // This only picks the nearest keyframe. Several events can have one time, so their number decides.
+        // A budget of 0 events only picks a keyframe. Several events can have one time, so their number decides.
         playback.timeline.approach(self.time(), 0);
         playback.timeline.seek_event(self.cursor.event);
         playback.pass_time(self.time());
