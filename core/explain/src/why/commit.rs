@@ -73,11 +73,12 @@ impl Past<'_> {
     /// Returns the reasons why a server has not committed the entry that it appended for a client. Other servers can
     /// have another entry at its index (§5.3).
     pub(super) fn write_not_committed(&self, server: &Server, index: Index, waiting: &Waiting) -> Vec<Reason> {
-        let at = Position { term: waiting.term, index };
+        let appended_at = Position { term: waiting.term, index };
         let leader = self.world.leading();
         let committed = self.world.checker.committed_entry(index);
 
-        // Two leaders of one term can have different entries at one position.
+        // `is_awaited` accepts any entry of the write's term. With a broken rule, two leaders of one term can have
+        // different entries at one position, so the payload must match too, as long as the server still has it.
         let own = server.log().entry(index).filter(|own| own.term == waiting.term);
         let is_the_write =
             |entry: &Entry| self.world.is_awaited(entry, waiting) && own.is_none_or(|own| own.payload == entry.payload);
@@ -89,39 +90,50 @@ impl Past<'_> {
         }
 
         // Otherwise, show a conflict with the committed entries, and the removal of the write.
-        let mut reasons = Vec::new();
-        if let Some(entry) = committed {
-            let theirs = Position { term: entry.term, index };
-            reasons.push(Fact::OtherEntry { server: server.id, has: at, theirs }.alone());
-        } else {
-            reasons.extend(self.conflict(server, self.world.checker.committed()));
-        }
-        let is_kept = server.log().entry(index).is_some_and(is_the_write);
-        if !is_kept {
+        let mut reasons = Vec::from_iter(self.write_conflict(server, appended_at, committed));
+        let still_has_write = server.log().entry(index).is_some_and(is_the_write);
+        if !still_has_write {
             reasons.extend(self.truncation(server.id, index));
         }
 
         match leader {
-            Some(leader) if leader.id != server.id => {
-                reasons.extend(self.leads(leader));
-                if leader.log().last_index() < index {
-                    reasons.push(self.log_ends(leader, index));
-                }
-                reasons.extend(self.cut(leader.id, server.id));
-            }
+            Some(leader) if leader.id != server.id => reasons.extend(self.other_leader(leader, server.id, index)),
             Some(_) => {}
             None => {
                 reasons.push(Fact::NobodyLeads.alone());
-                if is_kept && committed.is_none() {
-                    reasons.extend(self.count_copies(server.log().position(index).unwrap_or(at)));
+                let is_undecided = still_has_write && committed.is_none();
+                if is_undecided {
+                    // In Multi-Paxos, a later leader can have given the entry another term than it was appended with.
+                    let now_at = server.log().position(index).unwrap_or(appended_at);
+                    reasons.extend(self.count_copies(now_at));
                 }
                 reasons.extend(self.no_leader());
             }
         }
 
-        if is_kept && server.leads() {
-            reasons.extend(self.not_counted(server, at));
+        // `leader` is the one with the highest term. The server can still act as the leader of an older term.
+        let still_tries_to_commit = still_has_write && server.leads();
+        if still_tries_to_commit {
+            reasons.extend(self.not_counted(server, appended_at));
         }
+        reasons
+    }
+
+    /// Returns the conflict of a write with the other entry that is `committed` at its index. If there is none yet,
+    /// looks for a conflict of the server's log with the last committed entry.
+    fn write_conflict(&self, server: &Server, write: Position, committed: Option<&Entry>) -> Option<Reason> {
+        let Some(entry) = committed else { return self.conflict(server, self.world.checker.committed()) };
+        let theirs = Position { term: entry.term, index: write.index };
+        Some(Fact::OtherEntry { server: server.id, has: write, theirs }.alone())
+    }
+
+    /// Names the leader that has replaced a server, and what keeps it from sending that server an entry for an index.
+    fn other_leader(&self, leader: &Server, server: ServerId, index: Index) -> Vec<Reason> {
+        let mut reasons = Vec::from_iter(self.leads(leader));
+        if leader.log().last_index() < index {
+            reasons.push(self.log_ends(leader, index));
+        }
+        reasons.extend(self.cut(leader.id, server));
         reasons
     }
 

@@ -1,4 +1,7 @@
 //! The moment of a simulated world.
+//!
+//! [`Moment::of`] reads what every picture needs. A *mechanism* is a detail of Raft beyond roles and logs that a
+//! picture can add, such as votes, quorums, disks or leases.
 
 use alloc::string::ToString;
 use alloc::vec::Vec;
@@ -34,6 +37,9 @@ const SLOW_DISK_FACTOR: u64 = 4;
 
 /// The number of heartbeats for which a replaced entry is visible.
 const REPLACED_STAYS: u64 = 2;
+
+/// The durable index of a server that reports none, with which every entry counts as stored.
+const ALL_DURABLE: Index = Index(u64::MAX);
 
 impl<'a> Moment<'a> {
     /// Returns the present moment of a world. `records` are its latest events, which show what was replaced a moment
@@ -87,12 +93,24 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn show_mechanisms(&mut self, world: &World, records: &[Record], set: MechanismSet) {
         self.mechanisms = Mechanisms::of(world, &records[records.len().saturating_sub(MAX_RECORDS)..], set);
+        self.add_missing_votes();
+        self.set_link_speeds(world, set);
+        self.copy_disks_to_servers(world);
+    }
 
-        let shows_link_speeds = set.has(Mechanism::Windows) || !self.sites.is_empty();
+    /// Copies the votes from the mechanisms to the servers. A vote that `show_votes` has set stays.
+    fn add_missing_votes(&mut self) {
         for server in &mut self.servers {
             let vote = self.mechanisms.election.votes.iter().find(|(id, _)| *id == server.id);
             server.vote = server.vote.or(vote.map(|(_, vote)| *vote));
+        }
+    }
 
+    /// In a picture with windows or sites, gives a speed to each server whose link with the leader is slow. Clears all
+    /// other speeds.
+    fn set_link_speeds(&mut self, world: &World, set: MechanismSet) {
+        let shows_link_speeds = set.has(Mechanism::Windows) || !self.sites.is_empty();
+        for server in &mut self.servers {
             server.link_speed = None;
             if shows_link_speeds && let Some(leader) = world.leader() {
                 let links = [(leader, server.id), (server.id, leader)];
@@ -100,7 +118,11 @@ impl<'a> Moment<'a> {
                 server.link_speed = slow_link.map(|(from, to)| link_speed(world, from, to));
             }
         }
+    }
 
+    /// Replaces the index that each server believes to be durable with the one that its disk really has, and adds the
+    /// write times of slow disks. With `Mechanism::Durability` there is a disk for each server, and otherwise none.
+    fn copy_disks_to_servers(&mut self, world: &World) {
         for (server, disk) in self.servers.iter_mut().zip(&self.mechanisms.disks) {
             server.durable = disk.last;
             server.write_time = server.has_slow_disk.then(|| world.settings().fsync(server.id));
@@ -113,7 +135,7 @@ impl<'a> Moment<'a> {
         self.mechanisms.set
     }
 
-    /// Leaves out all mechanisms.
+    /// Leaves out all mechanisms and votes. The servers keep their `link_speed`, `durable` and `write_time`.
     #[doc(hidden)]
     pub fn hide_mechanisms(&mut self) {
         self.mechanisms = Mechanisms::default();
@@ -229,7 +251,7 @@ fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'
         log: reports_log.then(|| server.log()),
         has_snapshot: true,
         commit: server.commit(),
-        durable: view.as_ref().map_or(Index(u64::MAX), |view| view.durable),
+        durable: view.as_ref().map_or(ALL_DURABLE, |view| view.durable),
         progress: progress.map(|progress| (progress.next, progress.matched)),
         ..ServerState::new(server.id)
     }

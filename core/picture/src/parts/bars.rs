@@ -16,6 +16,7 @@ use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::{Lag, ServerState};
 use crate::text;
+use crate::wording::Wording;
 
 /// The number of entries on each side of the commit index. The load leaves no more than these uncommitted.
 const REACH: f64 = 4_096.0;
@@ -25,6 +26,18 @@ const LINEAR: f64 = 16.0;
 
 /// The length of a bar that ends at the left end of the scale.
 const STUB: f64 = 6.0;
+
+/// The room for the words after a bar, as a multiple of their font size.
+const WORDS_WIDTH_IN_EMS: f64 = 8.4;
+
+/// The height that a row needs for words above its bar.
+const MIN_STACKED_HEIGHT: f64 = 28.0;
+
+/// The SVG path of an arrowhead that points left, after the x of its tip. It is 7 wide and 8 high.
+const ARROWHEAD: &str = " 0l7-4v8z";
+
+/// The width of [`ARROWHEAD`] plus the gap before the words.
+const ARROWHEAD_ROOM: f64 = 7.0 + 4.0;
 
 /// Returns true if bars replace the entries. A reader who goes to an entry gets the entries back.
 pub fn are_shown(sheet: &Sheet<'_>) -> bool {
@@ -48,12 +61,11 @@ impl Scale {
         // The quorums and disks left of the logs are about single entries, so the bars take their room.
         let left = seating.logs.0 - seating.reserved.before_logs() + 2.0;
         let right = seating.logs.1;
-        // The width of the words is a multiple of their font size.
-        let for_words = sheet.view.smallest() * 8.4;
+        let for_words = sheet.view.smallest() * WORDS_WIDTH_IN_EMS;
 
         // The words are above the bar in a narrow row that is high enough, and otherwise after it.
         let is_narrow = right - left < 2.0 * for_words;
-        if is_narrow && seating.pitch >= 28.0 {
+        if is_narrow && seating.pitch >= MIN_STACKED_HEIGHT {
             let half = (seating.pitch / 2.0 - 2.0).min(18.0);
             let words = Rect::new(left, -half, right, 16.0 - half);
             return Scale { committed, bar: Rect::new(left, words.bottom, right, half), words };
@@ -133,27 +145,32 @@ fn row(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
         Colour::Soft
     };
 
-    // A log that ends left of the scale has an arrowhead instead of a bar, and so has room for the long words.
-    let mut wording = lag.wording();
-    let mut area = scale.words;
+    let font = Font { size: sheet.view.smallest(), is_bold: is_leader || is_off_scale };
+
     if is_off_scale {
-        marks.push(Shape::path(path(&[("M", scale.bar.left)], " 0l7-4v8z")).filled(ink).into());
-        area = Rect { left: scale.bar.left + 11.0, ..hit };
+        // A log that ends left of the scale has an arrowhead instead of a bar, and so has room for the long words.
+        marks.push(Shape::path(path(&[("M", scale.bar.left)], ARROWHEAD)).filled(ink).into());
+        let area = Rect { left: scale.bar.left + ARROWHEAD_ROOM, ..hit };
+        let label = lag_label(sheet, lag.wording(), area, font, ink);
+        marks.push(commit_line(scale.x(0.0), half, label.area()));
+        marks.push(label.into());
     } else {
         marks.extend(bar(sheet, scale, server));
-        wording.long = wording.short.clone();
+        let label = lag_label(sheet, Wording::same(lag.wording().short), scale.words, font, ink);
+        // Words above the bar change their width all the time. The line avoids their whole area, so it does not blink.
+        marks.push(commit_line(scale.x(0.0), half, scale.words));
+        marks.push(label.into());
     }
-
-    let mut font = Font { size: sheet.view.smallest(), is_bold: is_leader || is_off_scale };
-    let words = sheet.fitting_wording(&wording, font, area.width()).unwrap_or_else(|| sheet.view.say(wording.short));
-    font.is_bold &= font.width(&words) <= area.width();
-    let at = point(area.left, area.centre().y);
-    let label = Label::new("lag", at, font.fit(words, area.width()), font, ink).anchored(Anchor::Start);
-
-    // Words above the bar change their width all the time, and the gap in the line must not blink with them.
-    marks.push(commit_line(scale.x(0.0), half, if is_off_scale { label.area() } else { area }));
-    marks.push(label.into());
     marks
+}
+
+/// Returns the longest words that fit an area. If none do, the short ones lose their bold type and are cut to fit.
+fn lag_label(sheet: &Sheet<'_>, wording: Wording, area: Rect, font: Font, ink: Colour) -> Label {
+    let room = area.width();
+    let words = sheet.fitting_wording(&wording, font, room).unwrap_or_else(|| sheet.view.say(wording.short));
+    let font = Font { is_bold: font.is_bold && font.width(&words) <= room, ..font };
+    let at = point(area.left, area.centre().y);
+    Label::new("lag", at, font.fit(words, room), font, ink).anchored(Anchor::Start)
 }
 
 /// Returns a log as one long entry, which is filled as far as its server knows that it is committed.

@@ -1,6 +1,9 @@
 //! The terms above the columns before the first conflict. From there on, each entry states its term.
 //!
 //! A *run* is a range of columns with one term, and gets one heading.
+//!
+//! The columns start at the index `columns.first`. Earlier entries are *folded* into a narrow strip, but one of them,
+//! `columns.kept`, can keep its column. With `first` = 9 and `kept` = 4, a row is `[1–3] 4 [5–8] 9 10 …`.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -38,21 +41,30 @@ pub fn headings(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermHeading> {
 
 /// Returns the runs of columns with one term, up to the first conflict.
 fn runs(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermRun> {
-    let first = grid.columns.first;
-    let end = grid.last_shown().min(grid.columns.last) + 1;
-    let mut runs = sheet.moment.term_runs(first..grid.fork.map_or(end, |fork| fork.min(end)));
+    // There can be more columns than entries, or fewer.
+    let longest_log_end = grid.columns.last;
+    let after_visible = grid.last_shown().min(longest_log_end) + 1;
+    let end = grid.fork.map_or(after_visible, |first_conflict| first_conflict.min(after_visible));
+    let mut runs = sheet.moment.term_runs(grid.columns.first..end);
 
-    // The folded entries before the columns get a heading only if they all have one term.
-    let last_folded = grid.columns.kept.unwrap_or(first) - 1;
-    if last_folded > 0
-        && let Some(term) = sheet.moment.only_term_up_to(last_folded)
-    {
+    if let Some(folded) = folded_run(sheet, grid) {
         match runs.first_mut() {
-            Some(run) if run.first == last_folded + 1 && run.term == term => run.first = 1,
-            _ => runs.insert(0, TermRun { first: 1, last: last_folded, term }),
+            Some(run) if run.first == folded.last + 1 && run.term == folded.term => run.first = folded.first,
+            _ => runs.insert(0, folded),
         }
     }
     runs
+}
+
+/// Returns the run of the entries that are folded left of all columns, if they all have one term.
+fn folded_run(sheet: &Sheet<'_>, grid: &Grid) -> Option<TermRun> {
+    let leftmost_column = grid.columns.kept.unwrap_or(grid.columns.first);
+    let last = leftmost_column - 1;
+    if last == 0 {
+        return None;
+    }
+    let term = sheet.moment.only_term_up_to(last)?;
+    Some(TermRun { first: 1, last, term })
 }
 
 fn heading(sheet: &Sheet<'_>, grid: &Grid, run: TermRun) -> Option<TermHeading> {

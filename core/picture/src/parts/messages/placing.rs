@@ -19,20 +19,30 @@ use crate::view::Arrangement;
 /// The width of a ring without logs from which its tokens have the name of their exchange.
 const NAMED_RING: f64 = 420.0;
 
-/// A queue with its token.
+/// On a ring, a token may be as wide as this fraction of the ring, or as [`MIN_RING_ROOM`] if that is more.
+const RING_ROOM_FRACTION: f64 = 0.6;
+const MIN_RING_ROOM: f64 = 116.0;
+
+/// In rows, a token leaves this much of the width of the messages' lane free.
+const LANE_MARGIN: f64 = 14.0;
+
+/// The width by which a brief token may exceed these limits.
+const BRIEF_EXTRA_ROOM: f64 = 10.0;
+
+/// A queue with its token. `share`, `shift` and `area` are zero until [`Placed::fly`] or [`resting::place`] sets them.
 pub struct Placed<'m> {
     pub queue: Queue<'m>,
     pub way: Way,
     pub token: Token,
     /// Its place in the previous picture, if this one moves.
     pub earlier: Option<Spot>,
-    /// The token's share of the way.
+    /// The token's position along `way`, from 0 at its start to 1 at its end.
     pub share: f64,
     /// The distance from there to the token's centre.
     pub shift: Point,
-    /// The size that the token has by its time, from 0 for the smallest to 1.
+    /// The size that the token has by its time, from 0 for the smallest to 1. [`Placed::fly`] sets it.
     pub growth: f64,
-    /// The factor of the token's size, which other tokens can lower further.
+    /// The factor of the token's size. It follows from `growth`, and [`reduce_overlaps`] can lower it.
     pub scale: f64,
     pub area: Rect,
     /// True while the token of a neighbour stands for it. Its own area is then a point.
@@ -44,20 +54,32 @@ pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
     let mut all: Vec<Placed<'m>> = queues.into_iter().filter_map(|queue| Placed::new(sheet, queue)).collect();
     all.retain(|placed| placed.way.opacity > 0.0);
 
-    // First place the tokens that go on from the previous picture. Some of them rest, and the others must avoid those.
-    for placed in &mut all {
+    // Each token gets its position from exactly one of these two steps: from the second if it `seeks_free_place`. That
+    // step avoids the resting tokens that the first has placed.
+    continue_from_previous_picture(sheet, &mut all);
+    resting::place(sheet, &mut all);
+
+    if sheet.view.is_moving {
+        reduce_overlaps(sheet, &mut all);
+    }
+    all
+}
+
+/// Places the moving tokens, and the resting ones that already have a place. `fly` serves both, because it starts from
+/// the token's `earlier` spot, which `lag_behind_moved_trunk` first corrects if the line has moved.
+fn continue_from_previous_picture(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
+    for placed in all {
         if !placed.seeks_free_place(sheet) {
             placed.lag_behind_moved_trunk(sheet);
             placed.fly(sheet, placed.flown());
         }
     }
-    resting::place(sheet, &mut all);
+}
 
-    if sheet.view.is_moving {
-        merging::merge_on_trunks(sheet, &mut all);
-        moving::make_room(&mut all);
-    }
-    all
+/// Merges or shrinks tokens that overlap. It changes `token`, `is_merged`, `scale` and `area`, but moves no centre.
+fn reduce_overlaps(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
+    merging::merge_on_trunks(sheet, all);
+    moving::make_room(all);
 }
 
 impl<'m> Placed<'m> {
@@ -181,9 +203,13 @@ fn rests_on_trunk(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> bool {
 
 fn widest_token(sheet: &Sheet<'_>, form: Form) -> f64 {
     let seating = sheet.seating;
-    let room = if seating.is_on_ring { (seating.oval.width() * 0.6).max(116.0) } else { seating.lane - 14.0 };
+    let room = if seating.is_on_ring {
+        (seating.oval.width() * RING_ROOM_FRACTION).max(MIN_RING_ROOM)
+    } else {
+        seating.lane - LANE_MARGIN
+    };
     // Hiding the arrowhead is better than having no words.
-    if form == Form::Brief { room + 10.0 } else { room }
+    if form == Form::Brief { room + BRIEF_EXTRA_ROOM } else { room }
 }
 
 /// Returns the area of a token around a point, moved sideways into the room for messages.
