@@ -109,7 +109,7 @@ pub enum NextKind {
     Retry,
 }
 
-/// Returns the card of a message before its delivery, with what only the past of the run shows.
+/// Returns the card of a message before its delivery, with a note if the records show that it repeats an entry.
 pub fn fields(timeline: &Timeline, flight: &Flight) -> MessageFacts {
     fields_after(timeline.run().world(), flight, timeline.all_records())
 }

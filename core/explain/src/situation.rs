@@ -130,7 +130,7 @@ fn latest_note(run: &Run) -> Option<Text> {
 
         // A later action or stop makes the note outdated.
         let has_effect = |action: &Action| !action.is_remark() || action.makes_stop();
-        // A note often announces the actions of the same instant.
+        // A step with `after 0ms` is the exception, because a note often announces the actions of the same instant.
         if step.trigger != Trigger::After(Time::ZERO) && step.actions.iter().any(has_effect) {
             return None;
         }

@@ -289,7 +289,7 @@ impl DocumentKind {
 
         let mut extras = first_words().filter_map(|word| Statement::find(STATEMENTS, word));
         let has_lesson_statement = extras.any(|row| row.parse.kinds == [DocumentKind::Lesson]);
-        // Without a stop, a line such as `show logs` is more likely a guess at an action.
+        // A lesson needs a stop. Without one, a line such as `show logs` is more likely a wrong action in a scenario.
         if has_lesson_statement && text.split_whitespace().any(|word| matches!(word, "stop" | "ask" | "note")) {
             DocumentKind::Lesson
         } else {

@@ -290,8 +290,7 @@ impl Parser {
             .map_err(|error| leftover::of_second_statement(&line, &error, self.in_steps()).unwrap_or(error))
     }
 
-    /// Selects the parser for a line. `parse_statement` in `complete.rs` makes the same choice, and must follow
-    /// changes.
+    /// Selects the parser for a line. Keep `parse_statement` in `complete.rs` in sync with these cases.
     fn read_statement(&mut self, mut line: Line<'_>) -> Result<()> {
         let Some(word) = line.take() else { return Ok(()) };
 

@@ -147,7 +147,7 @@ impl RepairedText {
     /// Does the same for a document, and returns the repaired text, too.
     fn document(&self, written: &str) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
         let text = self.text();
-        // The first pass keeps the numbers of the repaired lines, which `locate` needs. The second stores the user's.
+        // Parse twice: `locate` needs errors with the repaired text's line numbers, but the runs need the user's.
         if let Err(mistakes) = document::parse::runs(&text, &|line| line) {
             return Err(mistakes.into_iter().map(|error| self.locate(error, written)).collect());
         }

@@ -128,7 +128,7 @@ fn setting_of(action: &Action) -> Option<Set> {
 
 /// Returns `crash east`, and the number of its actions, if the next actions crash all servers of a site.
 fn of_site(first: &Action, rest: &[Action], sites: &[Site]) -> Option<(String, usize)> {
-    // These are the actions for which `parse/action.rs` accepts a site.
+    // These are the actions that `parse/action.rs` expands to one for each server of a site.
     let action: fn(Who) -> Action = match first {
         Action::Crash(_) => Action::Crash,
         Action::Restart(_) => Action::Restart,

@@ -169,7 +169,7 @@ fn next_request(reply: &Envelope, replay: &mut Replay) -> Option<Next> {
             return Some(Next { kind: NextKind::Retry, message: replay.followed(flight) });
         }
 
-        // By hand, only a message that exists can be delivered.
+        // On a manual network, the user can deliver only a message that exists now, so later requests do not count.
         if world.settings().network() == Network::Manual {
             return None;
         }

@@ -49,8 +49,8 @@ pub struct Excerpt {
     pub(super) start: Walk,
     pub(super) end: Walk,
     /// The number of moves from the start to the end.
-    /// The pauses that diagrams insert for moves by hand. `store` collects them, and `play` finishes them.
     pub(super) moves: usize,
+    /// The pauses that diagrams insert for moves by hand. `store` collects them, and `play` finishes them.
     pub(super) pace: Pace,
     /// True if the part leaves out the clients of a drawn story's set-up.
     hides_set_up: bool,
@@ -110,7 +110,7 @@ impl Excerpt {
         let walk = until.prepare(Walk::from_start(&Labelled::plain(scenario)), budget);
         let mut excerpt = Excerpt::at(walk).play(from, until)?;
 
-        // The records of the start come with the first move, if there is one.
+        // The first move also returns the records of the world's creation. Without a move, a new world supplies them.
         if excerpt.moves == 0 && from == Time::ZERO {
             let mut trace = Trace::new();
             World::new(&excerpt.story().scenario, &mut trace);

@@ -60,7 +60,7 @@ impl Pace {
         if is_action {
             let delivered = step.records.iter().find_map(arrival);
             let is_manual = world.settings().network() == Network::Manual;
-            // On an automatic network, a script can also deliver a message that has had its time on the way.
+            // On an automatic network, a delivery counts as by hand only if the message has had no time to travel.
             self.has_delivery_by_hand |= delivered.is_some_and(|trip| is_manual || trip.sent == step.at);
 
             self.beats.push(Beat {

@@ -76,7 +76,7 @@ impl Delivery<'_> {
     /// Returns the clients that the receiver has answered in this move.
     pub(super) fn answered_clients(&self) -> Vec<Place> {
         let mut clients = Vec::new();
-        // On a manual network, an answer arrives at once.
+        // On a manual network, an answer arrives at once, so it is among the ended flights.
         for sent in self.after.flights().into_iter().chain(self.log.ended.iter().map(|flight| &**flight)) {
             let is_new = sent.id > self.before.flights_sent() && sent.from == self.flight.to;
             let is_answer = matches!(sent.parcel, Parcel::Answer { reply: Reply::Outcome(_), .. });

@@ -28,7 +28,7 @@ impl Arrival<'_> {
             self.vote_majority_check(wins),
         ]);
 
-        // The check repeats the reason of a refusal, if the candidate gets that far.
+        // Drop the note with the reason for a refusal if a check already gives that reason.
         card.notes.retain(|note| !card.checks.iter().any(|check| check.answer.ends_with(note.as_str())));
 
         card.verdict = if wins {
@@ -68,7 +68,7 @@ impl Arrival<'_> {
         let mut success = self.success_check();
         let mut majority = self.commit_majority_check(count);
 
-        // The majority decides if the leader has counted the copies of an entry. Index 0 is no entry.
+        // The majority check decides if the leader has counted an entry's copies. Otherwise `counted_index` is 0.
         card.deciding = DecidingEntry::at(self.receiver(), counted_index, self.commits());
         majority.decides = card.deciding.is_some();
         success.decides = !majority.decides;

@@ -37,7 +37,7 @@ impl Arrival<'_> {
         let term =
             self.term_check(is_current, &["accepts-leader", "adopts-term", "forgets-vote", "answers-old-leader"]);
 
-        // Only a receiver that is itself the leader accepts the term, and then does not look at its log.
+        // A receiver that accepts the term but never checks its log is itself the leader of that term.
         let previous_matches = self.rule_answer("previous-matches");
         if is_current && previous_matches.is_none() {
             card.checks = vec![term];
@@ -145,7 +145,7 @@ impl Arrival<'_> {
                 last_new
             )
         } else {
-            // A broken rule takes no minimum.
+            // Only a broken rule gives another result than the minimum.
             text!("From {before} to {after}. leaderCommit is {leader_commit}.", before, after, leader_commit)
         };
         self.unfailing_step(text!("Raise commitIndex"), facts, &["follower-commit"])

@@ -3,8 +3,8 @@
 //! A *call* is one operation of a client, and an *attempt* is one sending of it to a server. While that server works on
 //! the request, the client gets the cause of the entry or the read that it waits for.
 //!
-//! An attempt is `open` until its answer arrives. A client that still waits after that was refused, and is about to
-//! retry. A reason opens with two clauses, "state: cause", and `explaining` keeps the cause for another state.
+//! An attempt that is not `open` was refused, and its client is about to retry. A reason starts with two clauses,
+//! "state: cause", and `explaining` replaces the state but keeps the cause.
 
 use alloc::vec::Vec;
 

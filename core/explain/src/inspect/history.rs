@@ -132,7 +132,7 @@ impl Inspector<'_> {
             | What::Asks { tries: 1, .. }
             | What::ClientPaused(_)
             | What::ClientResumed(_) => return true,
-            // Servers also do these by themselves, and the records are the same.
+            // Servers also time out and take snapshots by themselves, so these need a matching step of the scenario.
             What::Decided(server, Note::Campaigns { cause: Cause::Timeout, .. } | Note::AsksFirst { .. }) => {
                 Action::Timeout(Who::Server(server))
             }

@@ -134,7 +134,7 @@ impl<'a> Inspector<'a> {
     pub fn trigger(&self, record_index: usize) -> Option<&'a Trip> {
         let record = &self.records[record_index];
         match record.what {
-            // One step of a script can deliver a message, and then do these.
+            // No message causes a timeout, even if the same step of the scenario has just delivered one.
             What::Decided(_, Note::Campaigns { cause: Cause::Timeout, .. } | Note::AsksFirst { .. }) => return None,
             What::Decided(..) | What::Asks { tries: 2.., .. } | What::Ended { .. } => {}
             _ => return None,

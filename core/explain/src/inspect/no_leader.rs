@@ -132,7 +132,7 @@ impl Inspector<'_> {
         for (record_index, record) in self.records.iter().enumerate() {
             match record.what {
                 What::Decided(server, Note::Leads { .. }) => leader = Some(server),
-                // The election itself may be older than the records.
+                // The first leader's election may be older than the records, so its heartbeats identify it.
                 What::Heartbeats(server) if leader.is_none() && end.is_none() => leader = Some(server),
                 What::Crashed(server, _) | What::Decided(server, Note::StepsDown { led: true, .. })
                     if leader == Some(server) =>

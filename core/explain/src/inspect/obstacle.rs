@@ -17,7 +17,7 @@ use crate::narration::names;
 
 /// The reason why a server lacks the agreement of a voter, from the most lasting to the most fleeting.
 ///
-/// The order matters: `is_fault`, `rules_out_vote`, `no_leader.rs` and `replication.rs` compare with single variants.
+/// The order matters: `is_fault`, `rules_out_vote`, `no_leader.rs` and `replication.rs` use variants as thresholds.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Obstacle {
     Down,
@@ -160,7 +160,7 @@ impl Inspector<'_> {
         members: &Membership,
         obstacle_of: &dyn Fn(ServerId) -> Option<Obstacle>,
     ) -> Option<Shortfall> {
-        // Even all voters together are no majority. `Down` stands in for this obstacle, which no waiting ends.
+        // With a changed rule, even all voters may be no majority. `Down` stands for that, because no wait ends it.
         if !self.tally(members, &|_| true).agreed {
             let cause = text!("the changed rule accepts no majority of these voters");
             return Some(Shortfall { deciding: Obstacle::Down, cause });

@@ -50,13 +50,13 @@ impl Inspector<'_> {
         let Some(start) =
             self.last_record(&|what| matches!(what, What::Violates(recorded) if **recorded == *violation))
         else {
-            // Without the records, only a single attempt shows which answer has arrived.
+            // Without the violation's record, only a call with a single attempt is known to have got this answer.
             return client
                 .history()
                 .position(|call| call.tries == 1 && call.invoked < violation.at && end_of(call) > Some(violation.at));
         };
 
-        // By hand, many calls have the same time, so their order decides.
+        // With deliveries by hand, many calls end at the same time, so the order of the records identifies the call.
         let ends_call = |what: &What| matches!(what, What::Ended { client: id, .. } if *id == client.id);
         let mut ends = (start..self.records.len()).filter(|record_index| ends_call(&self.records[*record_index].what));
         let answer = self.trigger(ends.next()?)?;
@@ -72,8 +72,7 @@ impl Inspector<'_> {
 
     /// Returns the time from which a write or an expiry may have made the value of a stale read right again.
     fn next_change(&self, read: &Call) -> Option<Time> {
-        // Only a plain write that succeeded before the read is ruled out. Others, such as one with a TTL, may act
-        // later.
+        // Only a plain write that succeeded before the read is over. Others, such as one with a TTL, may act later.
         let is_over = |write: &Call| {
             matches!(write.operation, Operation::Set { .. })
                 && matches!(write.result, Some((at, Verdict::Ok(_))) if at < read.invoked)

@@ -673,7 +673,7 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
         AppendRefusal::StaleTerm { theirs, ours } if theirs >= ours => {
             rejects(edited_rule("accepts-leader")).see("§5.1")
         }
-        // This request can also be a snapshot.
+        // The sentence says "request", because the rejected message can also be a snapshot.
         AppendRefusal::StaleTerm { theirs, ours } => {
             let reason = old_request(theirs, ours);
             story(text!("{server} rejects {leader}'s request: {reason}.", server = id, leader = from, reason))

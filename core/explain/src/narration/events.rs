@@ -162,7 +162,7 @@ pub(super) fn event(what: &What) -> Line {
         What::DropsSurplus => story(drops_surplus()),
 
         // Clients.
-        // The whiteboard writes the entries that its author has only drawn. Their client is no part of the story.
+        // A filler only builds a log that was drawn on the whiteboard, so its client is no part of the story.
         What::Ended { client, operation, verdict } if *operation == Operation::filler() => {
             routine(outcome(*client, operation, verdict))
         }

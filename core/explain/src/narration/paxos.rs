@@ -40,7 +40,7 @@ pub(super) fn decision(server: ServerId, note: &Note) -> Line {
                 term = taken.term,
                 other
             ));
-            // Only a bug takes another one.
+            // With a bug, the server can take the entry with the lower term, which this reason would not explain.
             if taken.term > other {
                 line.because("Only the entry with the highest term can be committed.")
             } else {

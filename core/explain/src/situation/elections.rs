@@ -59,7 +59,7 @@ impl<'w> Cluster<'w> {
         Some(text!("Term {term} has more than one leader: {leaders}.", term, leaders))
     }
 
-    /// Healing restores cut links, but not those that lose every message.
+    /// Returns `NeedsHealing` only if a link is cut, because `heal` does not repair a link that loses every message.
     fn trouble_with_links(&self) -> Situation {
         if self.has_cuts { NeedsHealing } else { UnderWay }
     }
@@ -195,7 +195,7 @@ impl<'w> Cluster<'w> {
             [rival] if view.transfer == Some(rival) => {
                 text!("{leader} hands its leadership over to {rival}, which asks for votes.", leader, rival)
             }
-            // Only a program itself knows to whom it sends.
+            // A user's program may send heartbeats to any server, so this sentence could be false for it.
             [rival] if is_outside(rival) && !self.world.has_programs() => text!(
                 "{rival} is outside the configuration of {leader}, gets no heartbeats, and asks for votes.",
                 rival,

@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 use super::Cluster;
 use crate::narration::duration;
 
-/// The time for which a cancelled transfer is mentioned. A load plays in real time.
+/// The simulated time for which a cancelled transfer is mentioned: enough to read it even at real-time speed.
 const READING_TIME: Time = Time::seconds(5);
 
 impl Cluster<'_> {

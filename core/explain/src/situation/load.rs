@@ -108,13 +108,13 @@ impl Cluster<'_> {
         }
 
         let from = recent.to.since(ELECTION_WINDOW);
-        // The series has no elections from before the load.
+        // The metrics have no elections from before the load, so the whole window must lie within the load.
         if from < self.world.load_since() {
             return None;
         }
 
         let count = writes.between(from, recent.to).elections;
-        // One split vote has several candidates too, but is soon over.
+        // One split vote has several elections too, but is soon over. So some must be in the window's first half.
         let began_early = writes.between(from, recent.to.since(Time(ELECTION_WINDOW.0 / 2))).elections > 0;
         let has_majority = self.world.servers().iter().any(|server| !self.is_cut_off(server));
         if count < MANY_ELECTIONS || !began_early || !has_majority {

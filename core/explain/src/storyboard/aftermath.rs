@@ -23,7 +23,8 @@ pub fn has_aftermath(world: &World) -> bool {
     last_event(world, None) > world.events()
 }
 
-/// Returns true if the author has ended a story at its last stop. A later action and a question still get their result.
+/// Returns true if `ends-at-stop` ends a story at its last stop. It does not if that stop has a question, or if an
+/// action or another step follows.
 pub(super) fn is_cut_off(story: &Labelled, last_stop: &StopText) -> bool {
     let [last_step] = &story.scenario.steps[last_stop.line.step..] else { return false };
     let only_remarks_follow = last_step.actions[last_stop.line.action..].iter().all(Action::is_remark);
@@ -34,7 +35,8 @@ pub(super) fn is_cut_off(story: &Labelled, last_stop: &StopText) -> bool {
 ///
 /// `asked` is the condition of a question that the run has yet to answer.
 pub(super) fn last_event(world: &World, asked: Option<&Predicate>) -> u64 {
-    // Only the timers of a manual network would go on, and later events could cover the traces of a violation.
+    // The story ends at once on a manual network, where only timers would fire, and after a violation, which later
+    // events could hide.
     if world.settings().network() == Network::Manual || !world.checker().violations().is_empty() {
         return world.events();
     }

@@ -68,8 +68,7 @@ pub struct Walk {
     coming_card: Option<MessageFacts>,
 
     /// The index of the stop that the last move has reached. After every move, `update_stop` resets this field, the
-    /// next three and `cause`, and fills them again at a stop. Between moves, `pass_time` clears only `followed` and
-    /// `cause`.
+    /// next three and `cause`, and fills them again at a stop. Of these, `pass_time` clears `followed` and `cause`.
     pub(super) present_stop: Option<usize>,
     /// The target of the present stop's pointer.
     pointed: Option<Pointed>,

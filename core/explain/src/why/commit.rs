@@ -276,7 +276,8 @@ impl Past<'_> {
         reasons
     }
 
-    /// Returns the commit index of a server that has passed an index. With a broken rule, it has another entry there.
+    /// Reports a server whose commit index has reached `index`. If a broken rule has left another entry there than the
+    /// committed one, the reason states only the commit index.
     fn knows(&self, server: &Server, index: Index) -> Reason {
         let id = server.id;
         let commit = server.commit();

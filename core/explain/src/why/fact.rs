@@ -62,7 +62,7 @@ pub enum Fact {
     ClientIsPaused(ClientId),
     /// The server is paused.
     Paused(ServerId),
-    /// The server is a learner, or no member of the cluster.
+    /// The server is a learner (`listens` is true), or no member of the cluster.
     NoVoter { server: ServerId, listens: bool },
     /// The server follows a leader.
     Follows { server: ServerId, leader: ServerId, term: Term },
@@ -72,7 +72,8 @@ pub enum Fact {
     Stands { server: ServerId, term: Term },
     /// The server asks for pre-votes.
     AsksFirst { server: ServerId, next: Term },
-    /// The count of voters in a configuration, compared with its majority.
+    /// The count of voters in a configuration, compared with its majority. `old` is true for the outgoing voters of
+    /// joint consensus.
     Count { what: Counted, have: Vec<ServerId>, need: usize, voters: Vec<ServerId>, old: bool },
     /// The voter voted for the candidate.
     Granted { voter: ServerId, candidate: ServerId, theirs: Position, ours: Position },

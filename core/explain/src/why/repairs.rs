@@ -23,7 +23,7 @@ const MAX_EVENTS: usize = 20_000;
 /// Returns the repairs to try, the smallest last. The very last one is empty: a cluster that only needs time has
 /// nothing to repair.
 pub(super) fn repairs(world: &World, goal: &Goal) -> Vec<Vec<Action>> {
-    // A certain leader or any other condition would come about only by luck.
+    // A cluster that runs by itself elects a particular server, or meets an arbitrary condition, only by luck.
     let is_progress = !matches!(goal, Goal::Leads(_) | Goal::Holds(_));
     if !is_progress || world.settings().network() == Network::Manual || world.has_programs() {
         return Vec::new();

@@ -60,8 +60,7 @@ pub struct Search {
     root: World,
     /// The plain repairs that are still to be tried, the next one last.
     repairs: Vec<Vec<Action>>,
-    /// The wait after which the cluster reaches the goal by itself. `try_repair` sets it, and `give_up` falls back on
-    /// it.
+    /// The wait after which the cluster reaches the goal by itself. It is the result if the search finds no steps.
     unaided: Option<Vec<Step>>,
     nodes: Vec<SearchNode>,
     open: BinaryHeap<OpenNode>,
@@ -205,7 +204,7 @@ impl Search {
 }
 
 impl Step {
-    /// Returns true if the solution contains a wait. It then needs a script without other steps.
+    /// Returns true if this step is a wait. A solution with a wait needs a script without other steps.
     pub fn is_wait(&self) -> bool {
         matches!(self, Step::Wait(_))
     }

@@ -50,7 +50,8 @@ pub(super) const STOP_ABOVE_POINT: &str = "a step with a \"stop\" above \"point\
 
 /// All statements in the order of the reference, which starts its table for lessons and levels at `show`.
 ///
-/// `takes` is more than documentation: the parser and the highlighter recognise a free text by `TEXT` in it.
+/// `takes` is more than documentation: the parser and the highlighter compare it with `TEXT` to recognise a free text.
+/// The parser also looks for the ending `: TEXT`.
 pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
     Statement {
         word: "drawn",

@@ -55,7 +55,7 @@ pub(super) fn of_duration(line: &Line<'_>, action: Word<'_>, error: &ParseError)
         _ => return None,
     };
 
-    // The role can belong to another server by the time that the fault ends.
+    // A suggestion such as `restart leader` would be wrong, because another server can have that role by then.
     if end.contains("leader") || end.contains("follower") {
         return Some(
             line.error_here(Problem::Expected("a name such as S1, with which a later step can end this fault")),

@@ -152,7 +152,7 @@ fn condition(line: &mut Line<'_>) -> Result<Predicate> {
         "violated" | "violation" => violated(line),
         "commit" => commit_on(line),
         "votes" => votes(line),
-        // `leader` starts three forms: alone, `leader is S1`, and as any server (`leader term = 2`) in the last arm.
+        // `leader` starts three forms: `leader` alone, `leader is S1`, and `leader term = 2`, which the last arm takes.
         "leader" if !leader_is_subject(line) => some_leader(line),
         "leader" if leader_is_server(line) => {
             line.take();

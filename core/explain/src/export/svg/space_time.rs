@@ -52,8 +52,7 @@ const ABOVE_LINES: &str = " font-weight=\"bold\" stroke=\"#ffffff\" stroke-width
 
 /// Returns the space-time diagram of a part of a run.
 pub fn space_time(excerpt: &Excerpt) -> String {
-    // `shown` has the records and intervals on the diagram's clock. `excerpt` keeps the run's times and its final
-    // world.
+    // `shown` has the records and intervals on the diagram's clock, and `excerpt` the run's times and final world.
     let paced = excerpt.paced();
     let shown = paced.as_ref().unwrap_or(excerpt);
     let layout = Layout::new(excerpt, shown.from, shown.to);
