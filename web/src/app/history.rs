@@ -28,7 +28,7 @@ const QUIET_MILLIS: u64 = 350;
 /// The milliseconds before another attempt if the browser refuses a write.
 const RETRY_MILLIS: u64 = 3_000;
 
-/// The number of left runs that stay in memory.
+/// The number of runs that stay in memory after the user has left them.
 const MAX_LEFT_RUNS: usize = 32;
 
 /// The way in which the user comes to a route.
@@ -360,7 +360,7 @@ fn keep_run(page: Page) {
 }
 
 /// The attribute of the element `html` while the URL and the screen differ. [`begin_opening`] reads it, and browser
-/// tests wait for its end.
+/// tests wait until it is removed.
 const URL_OUTDATED: &str = "data-url-behind";
 
 fn set_url_outdated(is_outdated: bool) {

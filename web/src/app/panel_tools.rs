@@ -56,7 +56,7 @@ pub fn PanelNotes() -> impl IntoView {
     view! {
         <div class="notes panel-notes" tabindex="0">
             <ToolResults />
-            // During a stall, its own card replaces the caption, so this one moves here.
+            // This card is usually under the picture, but during a stall `StallCard` takes that place.
             <When holds=move || page.watch(|playback| playback.world().stall().is_some())>
                 <UnstableCard />
             </When>

@@ -34,7 +34,7 @@ const LAYOUT_HEIGHT: f64 = 540.0;
 /// The zoom is rounded down to this many steps per unit, which a float represents exactly.
 const ZOOM_STEPS: f64 = 64.0;
 
-/// The theme to which the page returns after the presentation.
+/// The theme to which the page returns after the presentation; `None` for the system's theme.
 #[derive(Default)]
 struct ThemeAfterwards(RefCell<Option<String>>);
 

@@ -114,8 +114,8 @@ fn route_of_run(model: &Model, run: &Labelled, overlay: Option<&Overlay>, occasi
     let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run.scenario));
     let mut route = plain_route(playback, run, origin);
 
-    // The URL omits the moment if the user has not chosen it: the run is as it opened, is only the backdrop of a
-    // dialog, or is still playing.
+    // The URL of an unchanged scenario omits a moment that the user has not chosen: the run is as it opened, is only
+    // the backdrop of a dialog, or is still playing.
     let is_behind_dialog = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
     let keeps_playing = playback.is_playing() && occasion == Occasion::Staying;
     let keeps_plain_link = origin.is_some() && (model.is_untouched || is_behind_dialog || keeps_playing);
@@ -158,7 +158,8 @@ fn chosen_speed(playback: &Playback, scenario: &Scenario) -> Option<Speed> {
     Speed::parse(&format!("{simulated}/{real}"))
 }
 
-/// Returns the time, and also the event if the time alone leads to another state or skips a question.
+/// Returns the time and the event number for the URL. Several events can have the same time, so the number is added if
+/// the time alone could open at another event, or would skip the text or question at which the run waits.
 fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
     if let Some(target) = model.next_seek.or(model.seek_target) {
         return (Some(target), None);

@@ -190,8 +190,8 @@ pub struct PageState {
     pub is_embed: bool,
     /// Its visible parts and allowed actions.
     pub embed_options: EmbedOptions,
-    /// True if the run needed its logs when it opened, in an embed or in the viewer. The user's actions do not
-    /// rearrange them.
+    /// True if an embed or the viewer shows the run as rows with logs. This is decided when the run opens, so the
+    /// user's actions do not rearrange the picture.
     pub(super) needs_rows: RwSignal<bool>,
     /// True while the embed waits behind its poster: a title and a play button.
     pub poster: RwSignal<bool>,

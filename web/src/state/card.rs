@@ -151,7 +151,7 @@ impl Page {
         self.redraw_soon();
     }
 
-    /// Closes a card for which the next layout may have no room. That of a message has a place in each one.
+    /// Closes the card, because the next layout may have no room for it. The card of a followed message stays.
     pub(super) fn leave_card(&self) {
         if self.read(Playback::followed_message).is_none() {
             self.forget_card();

@@ -72,8 +72,8 @@ pub fn follow_other_tabs() {
     let shown = Memo::new(|_| public_url());
     // A memo is lazy, and this one must hold the value from before a change.
     react(move || _ = shown.get());
-    // `watch` fires whenever any stored value may have changed. `notify` reruns every view that has called `track`, so
-    // it is called only for a real change.
+    // `watch` fires whenever another tab may have changed any stored value. `notify` reruns every view that has called
+    // `track`, so it is called only if the public URL has changed.
     storage::watch(move || {
         if shown.get_untracked() != untrack(public_url) {
             storage::notify();

@@ -53,7 +53,7 @@ pub fn rejection(world: &World, action: &Action) -> Option<Text> {
 /// Returns the client for a new request: an idle one, or else a new one. `None` means the default client C1, at which
 /// the request waits in line if necessary.
 pub fn free_client(scenario: &Scenario, world: &World) -> Option<ClientId> {
-    // A solution must have the header of its exercise, and a program knows the clients from its start.
+    // A solution must keep its exercise's number of clients, and a program knows the clients from its start.
     let can_add_client = scenario.goals.is_empty() && !scenario.programs.are_needed() && scenario.clients < MAX_CLIENTS;
 
     let client = match idle_client(world) {

@@ -46,7 +46,7 @@ impl Page {
         self.dispatch(Task::LeavePlace);
         self.visit.update(|visit| *visit += 1);
 
-        // These announce no events, so the last one of the previous place would stay for a screen reader to find.
+        // These layouts announce no events, so a screen reader would still find the previous place's announcement.
         let layout = activity.layout(false);
         if matches!(layout, Layout::Lesson | Layout::Level | Layout::Viewer | Layout::Library) {
             self.announcement.set_if_new(Text::default());
@@ -165,7 +165,7 @@ impl Page {
         };
 
         if self.read(Playback::is_playing) {
-            // Pausing counts as an action of the user, but this pause is none.
+            // `pause` clears `is_untouched`, although the user has not acted on the run.
             let was_untouched = self.with(|model| model.is_untouched);
             self.pause();
             self.update(|model| model.is_untouched = was_untouched);

@@ -68,7 +68,7 @@ impl OpenLesson {
         self.previous().filter(|previous| Arc::ptr_eq(&previous.run, &stop.run) && previous.event < stop.event)
     }
 
-    /// Returns the number of chapters whose rules are no secret at this stop; `None` for a file of the user.
+    /// Returns the number of chapters whose rules the user has learned by this stop; `None` for a file of the user.
     pub fn passed_chapters(&self) -> Option<usize> {
         let knows_rule = self.has_rule() || self.is_in_control_run();
         self.number.map(|number| if knows_rule { number } else { number - 1 })

@@ -87,7 +87,7 @@ pub struct Tested {
     pub last: bool,
     /// The title. It is empty if the whole stage is skipped.
     pub title: String,
-    /// True if the program passed; nothing if the test was skipped.
+    /// True if the program passed; `None` if the test was skipped.
     pub passed: Option<bool>,
     /// The problem and what Raft does instead, or the reason why the test was skipped.
     pub says: String,
@@ -119,7 +119,8 @@ pub struct Suite {
 }
 
 impl Suite {
-    /// Runs the next test. `has_time` ends the search for a shorter run, and is first called when this search begins.
+    /// Runs the next test; `None` after the last one. `has_time` limits the shortening of a failed run, and is first
+    /// called when the shortening begins.
     pub fn next(&mut self, connection: &dyn Connection, has_time: &dyn Fn() -> bool) -> Option<Tested> {
         let queue = self.queue.get_or_insert_with(|| plan_tests(connection));
         let PendingTest { stage_index, test } = queue.pop_front()?;

@@ -127,7 +127,7 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Label
 
     // A tab that wrote this URL has the program in its editor. A share link falls back on the built-in Raft.
     let is_own_url = request.arrival == Arrival::Url && history::is_own_entry();
-    // Only a page that `raftlab play` serves has a key.
+    // The key authorizes requests to `raftlab play`, and exists only if that command serves the page.
     let has_program = program::script::key().is_some() || is_own_url;
     // The page's own URL for the run of a program always names its layout, the `frame`.
     let is_share_link = route.frame.is_none();

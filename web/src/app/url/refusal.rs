@@ -31,7 +31,7 @@ impl Refusal {
     pub(super) fn show(self, page: Page) {
         match self {
             Refusal::Link(error) => show_link_error(page, &error),
-            // The author of an embed has written a text, and knows of no link.
+            // The author of an embed has written a scenario's text, so the error must not speak of a link.
             Refusal::Mistake { text, mistake } if page.is_embed => embedded_page::show_mistake(page, &text, &mistake),
             Refusal::Mistake { mistake, .. } => show_link_error(page, &LinkError::Scenario(*mistake)),
             Refusal::File { url, reason } => page.show_error("The file could not be opened.", reason, url),

@@ -252,7 +252,8 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
 
     go_to_event(page, &view, is_drawn);
     if opening == Opening::Trial {
-        // A pause, as by a dialog, would cancel a seek over several frames, and leave no figures before the change.
+        // Seek at once. A pause, as by a dialog, would cancel a seek over several frames, and the trial would lack its
+        // measurements from before the user's change.
         page.change(|playback| while !playback.seek(trials::OPENING_TIME) {});
     }
 

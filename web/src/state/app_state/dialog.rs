@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::Page;
 use crate::dom::scheduler;
 
-/// The dialogs.
+/// A modal dialog, which `app/dialogs.rs` shows while it is in `page.dialog`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Dialog {
     /// The dialog for sharing.

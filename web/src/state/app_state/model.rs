@@ -66,10 +66,10 @@ pub struct Model {
     /// The target of a seek that takes more than one frame. `Page::change` cancels a seek, so set this after it.
     pub(crate) seek_target: Option<Time>,
     /// The target of a second seek, which starts when the first one has arrived. Undo and a switch of branches first
-    /// simulate to the run's end, and then go back to this moment.
+    /// simulate to the run's end, and then go back to the restored moment or to the time at which the branch separates.
     pub(crate) next_seek: Option<Time>,
 
-    /// The time up to which the author of this run's link has compared it with another.
+    /// The time up to which the author of this run's link has compared it with another; zero if the link names none.
     pub(crate) linked_end: Time,
     /// True while a default run, a trial or a template is as `app/url/run.rs` opened it. It is then not autosaved, and
     /// its URL has no moment. `Page::change` and `Page::replace_run` clear it.

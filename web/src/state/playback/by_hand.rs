@@ -91,7 +91,7 @@ impl Playback {
 
         let timeline = &mut self.timeline;
         while timeline.run().steps_done() < steps && timeline.events() < MAX_LINKED_EVENT && timeline.step() {
-            // A halted run has hit an impossible step.
+            // `is_halted` means that a step was impossible, not that the run waits for the user.
             if timeline.run().is_halted() {
                 timeline.back();
                 break;

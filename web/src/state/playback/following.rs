@@ -163,7 +163,7 @@ impl Playback {
     }
 
     /// Finds the leg after a click, an action or a rewind, and closes the card if the run no longer has its message.
-    /// Returns false if it was known already.
+    /// Returns false if the leg was known already, or if no card is open.
     pub fn find_leg(&mut self) -> bool {
         let events = self.timeline.events();
         let version = self.version();

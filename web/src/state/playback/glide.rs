@@ -34,7 +34,7 @@ impl Playback {
         self.transport.glide().is_some()
     }
 
-    /// Jumps to the goal, or to a halt before it.
+    /// Jumps to the goal, or to an earlier text, question or violation at which the run must wait.
     pub(super) fn finish_glide(&mut self) {
         let Some(glide) = self.transport.glide() else { return };
         let first_new_record = self.record_count();

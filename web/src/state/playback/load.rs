@@ -90,7 +90,8 @@ impl Playback {
         self.steady_pace().is_some_and(|pace| flight_micros / pace.number() >= MIN_FLIGHT_MICROS)
     }
 
-    /// Returns the speed of a heavy load, such as `0.4×`, unless it is the one that the user has chosen.
+    /// Returns the speed to show under a heavy load: the measured one, such as `0.4×`, if the machine is too slow, or
+    /// else real time if the automatic pace has chosen it. Otherwise it returns `None`.
     pub fn reached_speed(&self) -> Option<String> {
         let wanted = self.steady_pace()?;
         let is_measured =

@@ -134,7 +134,7 @@ impl Playback {
         Some(progress)
     }
 
-    /// Cancels the search.
+    /// Cancels the search, and leaves the run at the moment that the search has reached.
     pub fn cancel_search(&mut self) {
         self.search = None;
     }

@@ -65,9 +65,9 @@ impl Playback {
         let had_failed_step = self.run().is_halted();
         let is_exercise = !self.scenario().goals.is_empty();
 
-        // `annotate` first executes the other steps of this time, because the steps of an exercise must come before
-        // those of its solution. Both return the latest time that was shown, up to which the run must be simulated
-        // again.
+        // Unlike `annotate_here`, `Timeline::annotate` first executes the other steps of this time: the steps of an
+        // exercise must come before those of its solution. Both return the latest time that was shown, up to which the
+        // run must be simulated again.
         let annotate = if is_exercise { Timeline::annotate } else { Timeline::annotate_here };
         let end = annotate(&mut self.timeline, Action::Stop(caption)).map_err(|error| error.text())?;
         if had_failed_step {
@@ -153,7 +153,8 @@ impl Playback {
         self.timeline.approach(end, MAX_EVENTS_PER_SEEK);
         self.sync_history();
 
-        // Return to the present. `seek_event` alone would not rewind the clock if no other event has followed.
+        // Return to the present. `seek_event` alone would not rewind the clock if no other event has followed, so
+        // `approach` first rewinds to a keyframe. With a budget of 0 events, it does no more than that.
         self.timeline.approach(now, 0);
         self.timeline.seek_event(event);
         self.pass_time(now);

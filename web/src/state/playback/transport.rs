@@ -1,4 +1,6 @@
 //! Play and pause. Only this file changes whether time runs, and the other modules ask for one of its transitions.
+//!
+//! A *halt* is a text, a question or a violation at which the run waits for the user.
 
 use raft_sim_explain::exchange::EventTime;
 

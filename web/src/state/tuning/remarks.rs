@@ -15,7 +15,7 @@ use crate::text::{common, setting_text};
 /// The shortest extra wait that counts as a queue. Shorter ones come and go too fast to read.
 const MIN_QUEUE: Time = Time::millis(100);
 
-/// The number of links or servers that a remark names. It counts any more.
+/// The most links or servers that a remark lists by name. For a larger group, it gives only their number.
 const MAX_NAMED: usize = 4;
 
 /// Returns all remarks for the control that changes a setting in these scopes.
