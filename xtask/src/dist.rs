@@ -50,8 +50,8 @@ pub fn dist() -> Outcome {
     let linked = target_dir().join(PAGE_TARGET).join(PROFILE).join("playground.wasm");
     run(add_chunks.arg(split::split(&linked, &bindgen)?))?;
 
-    // Minify first, because `packed.mjs` copies the scripts for hosts without CORS. `still.mjs` then records the static
-    // HTML that is shown while the page loads.
+    // Minify first, so that the copies which `packed.mjs` makes for hosts without CORS are minified too. `still.mjs`
+    // then records the static HTML that is shown while the page loads.
     run(&mut release_script("xtask/terse.mjs")?)?;
     run(&mut release_script("xtask/packed.mjs")?)?;
     run(&mut release_script("xtask/still.mjs")?)?;

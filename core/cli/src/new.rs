@@ -35,7 +35,7 @@ struct Template {
     name: &'static str,
     /// The path and the text of each file: first the Raft, then the connection to `raftlab`.
     files: &'static [(&'static str, &'static str)],
-    /// The line that compiles the program, if it needs one.
+    /// The line that compiles the program; empty if the language needs none.
     build: &'static str,
     /// The command that starts the program.
     program: &'static str,

@@ -22,7 +22,7 @@ pub fn shorten(
     };
     let mut shortener = Shortener { best: scenario.clone(), condition, runs_left: runs, fails: &mut fails };
 
-    // An unfinished program makes no progress even without faults, and each of its runs lasts until the time limit.
+    // First try without any fault. An unfinished program fails even then, which saves many runs up to the time limit.
     if condition.is_some() {
         shortener.attempt(without_faults(scenario, condition));
     }

@@ -67,7 +67,7 @@ pub(crate) struct ClusterCheck {
     ignores_entries: bool,
 
     // The signs that lines are missing, out of order, or from several clusters.
-    /// The servers of lines that do not name them.
+    /// The servers that got their name from a prefix or a file, because a line did not name them.
     unnamed: BTreeSet<ServerId>,
     /// The first program that writes as each server, and the line.
     first_writers: BTreeMap<ServerId, (usize, u64)>,

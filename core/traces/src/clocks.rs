@@ -22,7 +22,7 @@ pub struct Clock {
     pub uncertainty: Option<i64>,
 }
 
-/// An event that several servers log: a server votes for a candidate, or leads if there is no candidate.
+/// A vote or a leadership, which several servers can log. `candidate` is `None` for a leadership.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Landmark {
     group: u32,

@@ -28,14 +28,14 @@ pub(crate) struct OwnAddress {
 
 /// Reads a line. Returns true if it contains a fact.
 pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
-    // Consul and Nomad often run on the same machines.
+    // Each program is a Raft group of its own, because Consul and Nomad often run on the same machines.
     if let Some(program) = program(line) {
         reader.set_program(program);
     }
 
     if let Some((_, configuration)) = line.split_once("[{Suffrage:") {
         name_servers(configuration, reader);
-        // The first letter can have either case.
+        // This matches both `Initial` and `initial`.
         if line.contains("nitial configuration") {
             let address = reader.hashicorp.addresses.entry((reader.writer, reader.group)).or_default();
             address.stored_members = configuration.into();
@@ -43,7 +43,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         return false;
     }
 
-    // An id must not connect two addresses, because another server can have had one of them.
+    // Only a new id is joined with its address. A known id could connect two addresses of different servers.
     if let Some((id, address)) = peer(line).filter(|(id, _)| reader.names.known(id).is_none()) {
         reader.names.join(address, id);
     }

@@ -40,7 +40,8 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> b
     let text = |name: &str| message.field(name).and_then(Value::text);
     let (Some(from), Some(to), Some(body)) = (text("src"), text("dest"), message.field("body")) else { return false };
 
-    // The same message is logged when it is sent and when it arrives. `eceived` matches either first letter.
+    // A message can be logged twice, so arrivals count only until the log shows a sent message. `eceived` matches both
+    // `Received` and `received`.
     let is_arrival = value.field("type").and_then(Value::text).is_some_and(|kind| kind == "recv")
         || before.contains(":recv")
         || before.contains("eceived");

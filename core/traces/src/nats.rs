@@ -44,7 +44,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         return false;
     }
 
-    // A second process that fails to start logs its name, too, but not this.
+    // Only this line proves a restart, because a second process that fails to start also logs the server's name.
     if line.ends_with("[INF] Server is ready") {
         return record_restarts(reader);
     }

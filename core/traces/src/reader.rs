@@ -36,7 +36,7 @@ pub(crate) struct LogReader {
     pub line_number: u64,
     /// Each line starts with [`NO_GROUP`]. Its format must set the group before it records a fact.
     pub group: u32,
-    /// The number of calls of `begin_cluster` so far.
+    /// The number of lines so far that mark the start of another cluster, such as the start of a test.
     pub run: u32,
     /// An index into `writers`.
     pub writer: usize,
@@ -251,7 +251,7 @@ impl LogReader {
         if self.accepts(Format::EtcdServer) && records::read(line, self) {
             return Some(Format::EtcdServer);
         }
-        // TiKV names the replica, and not the server.
+        // Skip the other lines of TiKV, whose `raft_id` names a replica and not a server.
         if self.accepts(Format::Text) && !line.contains("[raft_id=") && text::read(line, self) {
             return Some(if text::is_dslog(line) { Format::Dslogs } else { Format::Text });
         }

@@ -176,7 +176,8 @@ impl LogCheck {
     }
 
     fn findings_of_cluster(&self, reader: &LogReader) -> Vec<Finding> {
-        // A merge renumbers only facts and signals. So a cut line counts as before all others, and headings not at all.
+        // A merge renumbers only facts and signals, so other line numbers cannot be compared with theirs. A cut line
+        // then counts as line 0, before all others, and headings are ignored.
         let is_merged = !reader.merged_lines.is_empty();
         let cut_line = reader.first_cut_line.map(|line| (if is_merged { 0 } else { line }, reader.line_name(line)));
         let headings: &[u64] = if is_merged || reader.server_log.is_server { &[] } else { &reader.runner.headings };

@@ -106,8 +106,8 @@ fn read_archived_file(file: &File, groups: &BTreeSet<String>, encoding: Option<&
     match content {
         // The senders of mails take precedence over the path.
         Ok(Content { students, is_mail: true }) if students.iter().all(has_name) => students,
-        // Both give the file to its owner, unless it is a class list. In a student's folder, different names alone
-        // do not make it a list.
+        // The next two arms give the file to its owner, unless it is a class list. In a student's folder, different
+        // names alone do not make it a list.
         Ok(content) if folder.is_some() => Roster::from_iter(content.students).of_folder(name, account),
         Ok(content) => Roster::from_iter(content.students).of_owner(name, account),
         Err(why) => vec![Student::new(account, Submission { name: name.to_owned(), ..unreadable(file_name, &why) })],

@@ -128,7 +128,7 @@ impl Programs for Cluster<'_> {
     }
 }
 
-/// Prepares a fault for the report. That of a program that has ended or is late gets its input and its last output.
+/// Prepares a fault for the report. If the program has ended or is late, adds its input and its last output.
 fn explain(fault: Fault, input: &str, program: &mut ProgramProcess, stack_reader: Option<StackReader>) -> Fault {
     let Fault { kind, mut text } = fault;
     if kind == LATE && stack_reader.is_none() {

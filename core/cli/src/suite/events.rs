@@ -170,7 +170,7 @@ fn describe_effects(effects: &[Effect]) -> Vec<String> {
             }
             Effect::SetTimer { .. } | Effect::StopTimer(_) => {}
             Effect::Write { data, .. } => {
-                // A message before a write may promise what a crash can still erase.
+                // Keep the order of sends and writes: a message before a write may promise what a crash can erase.
                 parts.extend(sent.drain(..).map(sends));
                 let keys: Vec<String> = data.iter().map(|(key, _)| key.to_string()).collect();
                 parts.push(format!("writes {}", keys.join(" ")));

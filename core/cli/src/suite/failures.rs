@@ -109,7 +109,7 @@ fn save(folder: &Path, name: &str, scenario: &str, recording: &str) -> io::Resul
     let scenario_file = stem.with_extension("raft");
     let recording_file = stem.with_extension("jsonl");
 
-    // A scenario does not show who wrote it, but the recording beside it does.
+    // Only the files of an earlier failure may be replaced. They are recognised by the `problem` in the recording.
     let are_ours = fs::read_to_string(&recording_file).is_ok_and(|old| old.contains(r#""event":"problem""#));
     refuse_foreign(&scenario_file, are_ours)?;
     refuse_foreign(&recording_file, are_ours)?;

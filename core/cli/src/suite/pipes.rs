@@ -135,7 +135,7 @@ impl PipeEnds {
         read_line(&mut self.stdout)
     }
 
-    /// Returns true if the program wrote something without an input, or closed its output. An empty line is nothing.
+    /// Returns true if the program wrote something without an input, or closed its output. Skips white space.
     fn has_surplus(&mut self) -> bool {
         while self.is_readable(Duration::ZERO) {
             let Ok(bytes) = self.stdout.fill_buf() else { return true };

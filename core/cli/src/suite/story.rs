@@ -13,7 +13,7 @@ use raft_sim_suite::{Record, What};
 /// The number of last events that appear even if they change nothing.
 const ALWAYS_SHOWN: usize = 4;
 
-/// The most lines of a story. The last ones count.
+/// The maximum number of events in a condensed story. A longer one loses its beginning.
 const MAX_LINES: usize = 80;
 
 /// The time without progress from which the end of a run is a stall.

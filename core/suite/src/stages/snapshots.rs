@@ -91,7 +91,8 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         write y=1
         expect S1 x = 3 and S1 y = 1 within 10s",
     ),
-    // The new leader has applied nothing of its own term. It needs the older term for both kinds of follower.
+    // The new leader's snapshot ends with an entry of an older term. The leader must send that term in InstallSnapshot
+    // to S5, and as `prevLogTerm` to the others.
     (
         // This title selects an extra check for labs, and must match `SnapshotTerm::TITLE` in the CLI.
         "a snapshot keeps the term of its last entry",

@@ -43,7 +43,7 @@ pub(super) enum Doubt {
 }
 
 impl Doubt {
-    /// Returns the more serious one of two doubts. A line without a name can still be certain.
+    /// Returns the first of two doubts, but prefers any other to `Unnamed`, which the review can still dismiss.
     pub(super) fn worse(first: Option<Doubt>, second: Option<Doubt>) -> Option<Doubt> {
         let serious = |doubt: &Doubt| !matches!(doubt, Doubt::Unnamed(_));
         first.filter(serious).or(second.filter(serious)).or(first).or(second)

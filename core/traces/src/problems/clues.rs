@@ -131,7 +131,7 @@ impl ClueReader {
         let own = word_after(line, "Node at")?;
         self.address = Some((writer.map(String::from), own.into()));
 
-        // A host name can stand for any address.
+        // A host name can stand for any address, so the clue requires that all addresses are IP addresses.
         let members = self.members.take()?;
         let mut addresses = members.split("Address:").skip(1).filter_map(|member| member.split('}').next());
         let is_unlisted = is_ip_address(own) && addresses.all(|address| is_ip_address(address) && address != own);

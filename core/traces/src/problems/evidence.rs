@@ -90,7 +90,7 @@ impl LogEvidence {
         line: &str,
         at: FileLine,
     ) -> Option<&'static Problem> {
-        // `tail` writes the name of each file.
+        // `tail` writes `==> NAME <==` before each of several files, so this heading also starts a new file.
         let is_heading = line.starts_with("==> ") && line.ends_with(" <==");
         let (file_index, _) = at;
         if file_index != self.file.index || is_heading {

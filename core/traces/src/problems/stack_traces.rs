@@ -17,7 +17,8 @@ pub(super) fn function(line: &str) -> Option<&str> {
     (is_name && !REPORTERS.iter().any(|part| name.contains(part))).then_some(name)
 }
 
-/// Reads the heading of a stack trace, `goroutine 7 [select]:`, and returns true if the goroutine was not running.
+/// Returns true if a heading such as `goroutine 7 [select]:` shows a goroutine that was not running. Returns `None` for
+/// a line that is no such heading.
 pub(super) fn is_idle(line: &str) -> Option<bool> {
     let state = line.strip_suffix("]:")?.split_once("goroutine ")?.1;
     Some(!state.contains("[running"))

@@ -247,7 +247,7 @@ impl<'a> Search<'a> {
             return None;
         }
 
-        // A clock that is ahead looks like a delay, too.
+        // A clock that is ahead also looks like a delay, so this needs comparable clocks or a failed contact.
         let is_real_delay = self.have_comparable_clocks(step_down, next) || self.is_missed_between(next, step_down);
         let meaning = text!("it steps down long after its successor has won, so it probably hung or was cut off");
         is_real_delay.then_some(Odd { at: step_down.at, line: step_down.line, meaning })

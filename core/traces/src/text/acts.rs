@@ -72,7 +72,7 @@ impl Act {
 }
 
 impl<'a> LineWords<'a> {
-    /// Returns the first act of the line. Another role or an implied leadership counts only if there is nothing else.
+    /// Returns the first act of the line. `OtherRole` or an implied leadership counts only if there is nothing else.
     pub(super) fn act(&self) -> Option<Act> {
         let has_refusal = self.all.iter().any(is_refusal);
         let mut fallback = None;

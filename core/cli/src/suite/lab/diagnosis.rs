@@ -75,13 +75,13 @@ impl Diagnosis {
             suspects.extend(evidence.suspects(problem));
         }
 
-        // The lines of a stall are a weak guess, and a rule of the contract is its own problem.
+        // A stall gets no cause, because its suspects are a weak guess. A broken rule of the contract needs none.
         let is_reliable = has_loss || matches!(category, Category::Crash | Category::Safety);
         let cause = if is_reliable { suspects.first().map(|suspect| suspect.line().to_owned()) } else { None };
         let is_harmless = is_harmless(problem, &evidence);
         let mut diagnosis = Diagnosis { category, text, suspects, cause, family, is_harmless, events: Vec::new() };
 
-        // Two mistakes replace this cause, because they lead to many different problems.
+        // An unsent field or a long election timeout replaces this cause, because each leads to many problems.
         let unsent = evidence.unsent_fields(problem);
         if !unsent.is_empty() && category != Category::Contract {
             diagnosis.blame_unsent_fields(&unsent);

@@ -154,7 +154,7 @@ impl Narrator {
         parts
     }
 
-    /// Describes a reply. That of a delayed handler repeats its request, which may be far above or left out.
+    /// Describes a reply. A delayed reply also quotes its request, whose own line may be far above or left out.
     fn reply(&self, step: &LabStep, to: ServerId, reply: &LabMessage) -> String {
         let is_immediate = match step.input {
             Input::Message { from, body } => *from == to && LabMessage::read(body).call == reply.call,

@@ -14,7 +14,7 @@ use crate::output::Output;
 use crate::suite::report::{Counts, Failure, Report, StageResult};
 use crate::suite::story::excerpt;
 
-/// The lines of events that are divided among all problems, and the fewest for one problem.
+/// The number of event lines that all problems share. Each problem gets at least [`MIN_STORY_LINES`].
 const STORY_LINES: usize = 20;
 const MIN_STORY_LINES: usize = 8;
 

@@ -28,7 +28,7 @@ type StepCheck = Box<dyn FnMut(ServerId, &Input, &Answer, Time) -> Result<(), St
 pub struct WatchedCluster<'a> {
     /// The processes.
     pub cluster: Cluster<'a>,
-    /// The kind of this fault, and the check.
+    /// The kind of fault that a failed check causes, and the check. `None` if the scenario adds no check.
     check: Option<(&'static str, StepCheck)>,
 }
 
