@@ -43,7 +43,7 @@ pub struct Columns {
     pub count: u64,
     /// The end of the longest log.
     pub last: u64,
-    /// The index before `first` that keeps its column, with folded entries after it.
+    /// The one index before `first` that still has a column, between folded entries: the first conflict in a sandbox.
     #[doc(hidden)]
     pub kept: Option<u64>,
 }

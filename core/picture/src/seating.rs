@@ -200,7 +200,7 @@ const LARGE_WORDS: f64 = 15.0;
 // | `size_rows`                       | the sizes: `height`, `pitch`, `has_discs`, `half`, `words`, `name_width` |
 // | `reserve_ring`, only for a ring   | `reserved`; it fails if the ring and the logs do not both fit            |
 // | `stack_rows`                      | `servers` with their y, and `islands`                                    |
-// | `spread_beside_logs` or `line_up` | the x of the servers, `lane`, `logs` and `oval`                          |
+// | `spread_beside_logs` or `line_up` | the servers' x, `lane`, `logs` and `oval`; `line_up` also `reserved`     |
 // | `seat_clients`                    | `clients` and `heading`                                                  |
 impl Seating {
     /// Lays out a moment.

@@ -229,7 +229,7 @@ impl Painter<'_> {
     }
 
     fn preferred_scale(&self) -> f64 {
-        // The last row of a hall reads the slide, so few servers are larger than on the page.
+        // A slide is read from the back of a room, so the fewer servers it has, the more it enlarges them.
         match (self.card, self.moment.servers.len()) {
             (Some(_), ..=5) => 1.15,
             (Some(_), _) => 1.0,

@@ -72,7 +72,7 @@ pub struct View<'a> {
     pub is_board: bool,
     /// True for the whiteboard and its slides. Entries are squares, and the rows stay where they are.
     pub is_whiteboard: bool,
-    /// True on a slide, whose terms must be readable from the last row.
+    /// True on a slide, where terms and entries have a larger font.
     pub is_slide: bool,
     /// The names of the servers, and the first column.
     pub labels: &'a Labels,

@@ -60,7 +60,7 @@ impl<'a> Candidates<'a> {
         prefer(&mut chosen, &|candidate| !candidate.message.is_routine);
         if choice.is_first {
             prefer(&mut chosen, &|candidate| candidate.message.has_ended);
-            // The last of each pair is then the earliest.
+            // `add_last_of_each_pair` takes the last message, which is the earliest in the reversed list.
             chosen.reverse();
         } else {
             prefer(&mut chosen, &|candidate| !self.past.is_outdated(&candidate.message));
@@ -84,8 +84,8 @@ impl<'a> Candidates<'a> {
         has_found
     }
 
-    /// Adds one message for each asker and its partner, so that a reply replaces its request. A message in flight
-    /// brings the queue before it along.
+    /// Adds the last message between each asker and its receiver, so that a reply replaces its request. If that message
+    /// is in flight, the similar ones ahead of it on its link are added too.
     pub(super) fn add_last_of_each_pair(&self, chosen: &[&Candidate<'_>], cause: &mut Cause) {
         let mut pairs = Vec::new();
         for Candidate { message, ended, .. } in chosen.iter().rev() {

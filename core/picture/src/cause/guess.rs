@@ -86,7 +86,7 @@ impl Candidates<'_> {
         for candidate in self.all.iter().filter(|candidate| !candidate.message.is_routine) {
             let message = &candidate.message;
             let has_arrived = message.has_ended && !message.is_lost;
-            // Its arrow would look as if the wall were open.
+            // The arrow of a message that arrived before its link was cut would suggest that the link still works.
             let crosses_wall = has_arrived && self.world.network().is_cut(message.from, message.to);
             // A reply in flight tells what happens next.
             let spoils_question = has_question && !message.has_ended && message.is_reply();

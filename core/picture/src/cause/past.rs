@@ -37,7 +37,7 @@ pub struct PastMessages {
     rounds: Vec<Round>,
     /// The ID of the first message after the previous stop. IDs count from 1, in the order of sending.
     first_since_stop: u64,
-    /// The number of the first message of [`Period::Latest`].
+    /// The ID of the first message of [`Period::Latest`].
     first_of_latest: u64,
     /// The winner of an election in the latest period.
     pub(super) winner: Option<ServerId>,
@@ -84,7 +84,7 @@ impl PastMessages {
         }
     }
 
-    /// Begins the way to the next stop.
+    /// Records that the story has passed a stop. All messages that have ended move to the period before it.
     pub fn pass_stop(&mut self, world: &World) {
         self.first_since_stop = world.flights_sent() + 1;
         self.start_period(Period::BeforeStop, self.first_since_stop);

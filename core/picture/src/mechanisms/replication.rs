@@ -127,7 +127,7 @@ pub fn next_indexes(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>)
     for follower in view.followers {
         remarks.extend(miscounted(world, leader, follower));
 
-        // Until a voter hears from the winner, its row is about its vote.
+        // Skip a follower that has not heard from the new leader yet, so that its row can still show its vote.
         let own_view = world.server(follower.server).and_then(Server::view);
         if own_view.is_some_and(|own| own.term == leader.term() && own.leader.is_none()) {
             continue;

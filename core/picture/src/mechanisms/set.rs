@@ -37,7 +37,7 @@ impl MechanismSet {
     pub fn used_by(scenario: &Scenario, labels: &Labels, world: &World) -> MechanismSet {
         let mut set = MechanismSet::default();
 
-        // On a whiteboard, a later move must not change the earlier stops.
+        // A drawn story gets only the fixed mechanisms below, so that adding a move does not change its earlier stops.
         if !labels.is_drawn(scenario) {
             let settings = world.settings().all();
             set = MechanismSet::of_text(scenario);

@@ -90,7 +90,8 @@ fn answered_candidate(note: &Note) -> Option<ServerId> {
     }
 }
 
-/// Returns the state of a server with the voters of its election, which a broken rule takes from an older entry.
+/// Returns the state of a server with the configuration in which its votes count. Under a broken rule, that can be an
+/// older one than its latest.
 pub fn electoral_view<'w>(world: &World, server: &'w Server) -> Option<View<'w>> {
     let view = server.view()?;
     let is_of_own_term = |index| server.log().term(index) == Some(view.term);

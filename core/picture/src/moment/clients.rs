@@ -79,7 +79,7 @@ fn is_wronged(moment: &Moment<'_>, client: &Client, asked: Option<ServerId>) -> 
     }
 }
 
-/// Returns true for a stale read that has reached a client. The stale answer of another server has not arrived.
+/// Returns true if a violation is a stale read by this client. If the `asked` server is known, only its answer counts.
 fn is_stale_answer(violation: &Violation, reader: ClientId, asked: Option<ServerId>) -> bool {
     let Conflict::StaleRead { client, server, .. } = violation.clash else { return false };
     client == reader && asked.is_none_or(|asked| asked == server)

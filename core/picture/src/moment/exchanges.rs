@@ -108,7 +108,7 @@ pub fn is_repeat(world: &World, trip: &Trip, records: &[Record]) -> bool {
     let sent_only_heartbeats =
         of_sender.peek().is_some() && of_sender.all(|record| matches!(record.what, What::Heartbeats(_)));
 
-    // A release shifts the time of sending, which can then meet a heartbeat by chance.
+    // Releasing a held message shifts its `sent`, which can then equal the time of a heartbeat by chance.
     sent_only_heartbeats && !since_sent.iter().any(|record| releases(record, trip.id))
 }
 
@@ -168,8 +168,8 @@ fn is_heartbeat(trip: &Trip) -> bool {
     trip.kind == MessageKind::Heartbeat || (trip.kind == MessageKind::Stream && trip.gist.first().is_none())
 }
 
-/// Returns the records of the last span of time. A script can do much in no time, so they also start after the latest
-/// crash or start of an election.
+/// Returns the records of the last `span` of time. Many steps of a scenario can have the same time, so the result also
+/// starts after the latest crash or start of an election.
 fn recent_records<'r>(world: &World, records: &'r [Record], span: Time) -> &'r [Record] {
     let is_current = |record: &&Record| {
         let changes_subject = matches!(record.what, What::Crashed(..) | What::Decided(_, Note::Campaigns { .. }));

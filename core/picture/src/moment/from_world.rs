@@ -129,7 +129,7 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// Returns the mechanisms that it shows.
+    /// Returns the set that `show_mechanisms` was given, without the mechanisms that this world does not report.
     #[doc(hidden)]
     pub fn mechanism_set(&self) -> MechanismSet {
         self.mechanisms.set
@@ -173,7 +173,7 @@ impl<'a> Moment<'a> {
         for record in records.iter().rev() {
             let has_expired = now.since(record.at) >= visible_for;
             let is_of_earlier_move = last_move.is_some_and(|last| record.event < last.event);
-            // A script can hold several elections within one heartbeat.
+            // Time alone is not enough, because a scenario can hold several elections within one heartbeat.
             let starts_election = matches!(record.what, What::Decided(_, Note::Campaigns { .. }));
             if has_expired || is_of_earlier_move || starts_election {
                 break;
@@ -181,7 +181,7 @@ impl<'a> Moment<'a> {
 
             let What::Decided(id, Note::Truncates { from, last, .. }) = record.what else { continue };
             let Some(server) = self.servers.iter_mut().find(|server| server.id == id) else { continue };
-            // A faulty server removes entries that its leader sends again.
+            // Skip an entry that is back in the log: a faulty server can remove one that its leader then sends again.
             if server.replaced.is_none() && server.log.is_some_and(|log| !log.holds(from)) {
                 server.replaced = Some(Replaced {
                     at: from,
@@ -346,14 +346,14 @@ fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, world: &Worl
             state.agrees = Some(refused.is_none());
         }
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
-            // The receiver can be an old leader behind a wall.
+            // Use the receiver's own `matchIndex`, because it can be a partitioned old leader, and not the current one.
             let receiver = state.to.server().and_then(|id| world.server(id)).and_then(Server::view);
             let followers = receiver.map_or(&[][..], |view| view.followers);
             let known = followers.iter().find(|progress| state.from.server() == Some(progress.server));
 
             state.agrees = Some(true);
             state.acknowledged = Some(*matched);
-            // This is a guess, for a reply whose request is not in the records.
+            // Guess that a reply without news answers a heartbeat. `add_exchanges` corrects this from the records.
             let is_known = known.is_none_or(|progress| progress.matched >= *matched);
             state.is_routine = is_known && world.settings().all().load == 0;
         }

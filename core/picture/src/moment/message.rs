@@ -30,7 +30,7 @@ pub struct MessageState<'a> {
     pub share: f64,
     /// Its content.
     pub load: Load<'a>,
-    /// For a reply, true if it says yes.
+    /// For a reply, true if it says yes; `None` for a message that says neither yes nor no.
     pub agrees: Option<bool>,
     /// True for an answer that says no because the state machine has refused the operation.
     pub(crate) refuses_operation: bool,

@@ -107,7 +107,7 @@ pub struct Moment<'a> {
     pub(crate) past_logs: Option<&'a Checker>,
     /// Returns the text of an entry in a log of another implementation; `None` for the entries of the simulator.
     pub caption: Option<fn(&Payload) -> String>,
-    /// The highest term of the entries that the author has put on the disks.
+    /// The highest term of the entries that the scenario puts on the disks before the run; 0 if there are none.
     pub given_term: Term,
     /// The parts of Raft that the picture shows: see [`Moment::show_only`].
     pub parts: ShownParts,
@@ -138,7 +138,7 @@ pub struct ServerState<'a> {
     pub is_destroyed: bool,
     /// Its term.
     pub term: Term,
-    /// Its vote in this term, if the picture shows votes.
+    /// Its vote in this term: `Some(None)` if it has not voted, and `None` if the picture does not show its vote.
     pub vote: Option<Option<ServerId>>,
     /// Its state machine, if it is known.
     pub store: Option<&'a Store>,
@@ -268,7 +268,7 @@ impl<'a> Moment<'a> {
         self.servers.iter().find(|server| server.id == id)
     }
 
-    /// Returns the configuration that gives a server its part: its own, or that of the cluster while it has none.
+    /// Returns the configuration that says if a server votes: its own, or that of the cluster while it has none.
     pub fn members_for(&self, server: &ServerState<'a>) -> Option<&'a Membership> {
         server.members.filter(|own| !own.voters.is_empty()).or(self.members)
     }
@@ -314,14 +314,14 @@ impl<'a> Moment<'a> {
             server.timer = None;
         }
 
-        // A later write must not change the earlier stops.
+        // A client appears only with its first request, so that adding a write does not change the earlier stops.
         self.clients.retain(has_request);
         if self.clients.is_empty() && self.servers.iter().all(|server| server.store.is_none_or(has_no_keys)) {
             self.hide_values();
         }
     }
 
-    /// Leaves out the values of the servers, so that none says "no x" in a run without keys.
+    /// Leaves out the state machines that have no keys, so that their servers do not say "no x".
     pub fn hide_values(&mut self) {
         for server in &mut self.servers {
             server.store.take_if(|store| has_no_keys(store));

@@ -45,7 +45,8 @@ impl Moment<'_> {
         (is_uniform && self.has_matching_logs()).then_some(term)
     }
 
-    /// Returns the term at an index, unless two servers have different entries there or one has just removed its own.
+    /// Returns the term that all entries at an index have. It is `None` if there are none, if they differ, if they are
+    /// holes of Multi-Paxos, or if a server has just removed its entry there.
     fn agreed_term(&self, index: u64) -> Option<Term> {
         let mut replaced = self.servers.iter().filter_map(|server| server.replaced);
         if replaced.any(|removed| (removed.at.index.0..removed.at.index.0 + removed.count).contains(&index)) {

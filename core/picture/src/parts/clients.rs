@@ -198,7 +198,7 @@ impl<'c> Card<'c> {
         let mut time = None;
         let reason_room = if is_one_line { room - SERVER_ALONE } else { room };
         let (words, font) = match reason_for_wait(sheet, self.members, reason_room) {
-            // The time includes earlier attempts, so beside "timeout" it would look overdue.
+            // A reason gets no waiting time, which includes earlier attempts and would look overdue beside "timeout".
             Some(reason) => (reason, Font::regular(self.font_size)),
             None => {
                 let heard = sheet.view.say(text::heard(client, sheet.moment.parts));

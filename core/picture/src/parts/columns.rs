@@ -137,7 +137,7 @@ impl Grid {
         let mut count = (((space.room - fold) / step) as u64).max(1);
         let mut first = space.first_column(count);
 
-        // A sandbox chooses again if they miss the fork or the end of the logs.
+        // In a sandbox, choose again if these columns leave out the fork or the end of the logs.
         let fork = sheet.moment.fork();
         let mut kept = None;
         if let Some(index) = fork
@@ -374,7 +374,8 @@ impl<'s> Space<'s> {
         None
     }
 
-    /// Returns true if nothing more important than a conflict decides about the columns.
+    /// Returns true if a conflict may keep its column. That needs a sandbox in which the reader has chosen no columns,
+    /// no entry has a ring, and no violation is shown.
     fn may_keep(&self, conflict: u64) -> bool {
         let Sheet { moment, view, subjects, .. } = self.sheet;
         let is_free = view.first_column.is_none() && subjects.ringed_index().is_none() && !moment.shows_violation();

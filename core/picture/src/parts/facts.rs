@@ -68,8 +68,8 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
 
     let mut named = sheet.subjects.named_entries();
     if sheet.view.is_sandbox {
-        // The caption names a conflict for as long as it lasts. Its committed entry must not keep the count, because
-        // the user watches the latest write.
+        // A sandbox's caption names a conflict for as long as it lasts. Skip the committed entry at that index, so that
+        // the count can move on to the latest write.
         named.retain(|held| grid.fork != Some(held.at.index.0) || !moment.is_committed(held.at.index, held.entry));
     }
 

@@ -116,7 +116,7 @@ fn stripes(moment: &Moment<'_>, server: &ServerState<'_>, log: &Log, start: u64,
         stripes
     };
 
-    // The first attempt starts with colours at once.
+    // First try without a grey part at the start.
     let stripes = with_grey_up_to(start);
     if stripes.len() > MAX_STRIPES
         && moment.has_matching_logs()

@@ -332,7 +332,7 @@ impl Sign {
         let small = |x: f64, width| Rect::around(at.plus(x, 0.0), width, 13.0);
         match self {
             Sign::Nothing => {}
-            // Older entries are pale, and mean the same.
+            // The key shows a pale and a lit entry, because both mean "committed".
             Sign::Entry(EntryState::Committed) => {
                 marks.push(entries::plate(small(-7.0, 13.0), GREY, EntryState::Committed, false).into());
                 marks.push(entries::plate(small(7.0, 13.0), GREY, EntryState::Committed, true).into());

@@ -45,8 +45,8 @@ pub const CROWD: usize = 48;
 /// The size of the words beside a large server. Tokens and their heading then have a larger font too.
 const LARGE_WORDS: f64 = 15.0;
 
-/// Draws the messages, which avoid the servers and texts that are drawn so far. Returns the area of each by its ID, and
-/// the signs that the key has to explain.
+/// Draws the messages. Resting tokens avoid the servers and texts that are drawn so far. Returns the area of each
+/// message by its ID, and the signs that the key has to explain.
 pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
     let moment = sheet.moment;
     let shown: Vec<&MessageState<'_>> =

@@ -139,7 +139,7 @@ fn draw_near_server(sheet: &mut Sheet<'_>, remark: &Remark, seat: &Seat) {
             continue;
         }
 
-        // Messages avoid a solid area. In motion, they would jump around each remark that comes and goes.
+        // A solid area hides the dots of messages behind it. In motion, only a remark about harm does that.
         if remark.topic == Topic::Harm || !sheet.view.is_moving {
             sheet.solid.push(Solid { area, corner: 0.0 });
         }

@@ -101,7 +101,7 @@ pub fn add_heading(marks: &mut Vec<Mark>, colour: Colour, words: String, font: F
     area
 }
 
-/// Returns the font of the terms, which the last row of a hall must be able to read on a slide.
+/// Returns the font of the terms. It is larger on a slide, which must be readable from the back of a room.
 fn font(sheet: &Sheet<'_>) -> Font {
     Font::regular(if sheet.view.is_slide { 16.0 } else { sheet.view.smallest() })
 }

@@ -32,7 +32,7 @@ const BESIDE_OPEN_DIRECTION: f64 = 14.0;
 pub fn askers(moment: &Moment<'_>, is_moving: bool) -> Vec<ServerId> {
     let mut askers = Vec::new();
     for server in &moment.servers {
-        // In motion, a trunk keeps its place between two heartbeats.
+        // In motion, a leader or candidate keeps its trunk without messages, so no trunk moves between heartbeats.
         let will_ask = is_moving && server.role != RoleName::Follower;
         let streams = moment.streams.iter().any(|(from, _)| *from == server.id);
         if will_ask || streams || moment.messages.iter().any(|message| message.asker() == Place::Server(server.id)) {

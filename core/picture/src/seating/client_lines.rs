@@ -83,7 +83,7 @@ impl Seating {
         let faces_right = self.client_place != ClientPlace::Above && target.x > card.right;
         let on_right = faces_right.then(|| point(card.right + EXIT_GAP, card.centre().y));
 
-        // In a column, other cards are above and below.
+        // A card in a column has no exit through its upper or lower edge, where the other cards are.
         let faces_edge = self.client_place != ClientPlace::Column && !(card.top..card.bottom).contains(&target.y);
         let y = if target.y < card.top { card.top - EXIT_GAP } else { card.bottom + EXIT_GAP };
         let (min_x, max_x) = (card.left + INSET, card.right - INSET);

@@ -107,7 +107,7 @@ pub(super) fn card_count(moment: &Moment<'_>, view: &View<'_>) -> usize {
 /// Returns true if the clients can be in this part of a picture. The caller checks that the servers and logs still fit.
 pub(super) fn allows(place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -> bool {
     let count = card_count(moment, view);
-    // The editor of the whiteboard cannot know its later clients.
+    // The whiteboard's editor does not know how many clients will come, so they stay above the servers.
     let can_be_beside = count > 0 && (!view.is_whiteboard || view.extent.is_known());
     let lowest_card = if view.width >= WIDE { LOW_CARD } else { SMALL_CARD };
 

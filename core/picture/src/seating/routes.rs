@@ -72,7 +72,7 @@ impl Seating {
     }
 
     fn over_trunk(&self, asker: &Seat, asked: &Seat, track: Track) -> Curve {
-        // The line of a client in another row runs down beside the column.
+        // Beside a column of clients, the trunks start further right, to leave room for the clients' vertical lines.
         let first = FIRST_TRUNK + if self.client_column() > 0.0 { TRUNK_GAP } else { 0.0 };
         let x = self.client_column() + (first + TRUNK_GAP * track.trunk as f64).min(self.lane - 20.0);
 

@@ -66,7 +66,7 @@ fn is_subject(client: &ClientState<'_>, moment: &Moment<'_>, view: &View<'_>) ->
 
 /// Returns true if a client has its answer, and another one has a later answer of the same kind.
 fn is_superseded(client: &ClientState<'_>, moment: &Moment<'_>) -> bool {
-    // Answers can overtake each other, and the caption names the write whose value the leader has.
+    // Answers can overtake each other, so a write whose value the leader has counts as later than any other.
     let recency = |client: &ClientState<'_>| (has_present_value(client, moment), client.ended, client.id);
     matches!(state(client), State::Saved | State::Answered)
         && moment.clients.iter().any(|other| state(other) == state(client) && recency(other) > recency(client))

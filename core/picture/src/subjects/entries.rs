@@ -61,8 +61,8 @@ impl<'s> Subjects<'s> {
         is_stop_of_story || view.mentions.iter().any(is_about_entries)
     }
 
-    /// Returns one entry for each that the caption names, in its order. If it names none, a client stands for its
-    /// write.
+    /// Returns the entries that the caption names, one for each mention and in their order. If it names no entry, they
+    /// are the writes of the clients that it names.
     pub fn named_entries(self) -> Vec<Held<'s>> {
         let mentions = self.view.mentions;
         if !mentions.iter().any(is_about_entries) {
@@ -88,8 +88,8 @@ impl<'s> Subjects<'s> {
                 continue;
             }
 
-            // The write of a client that asks a crashed server can be long committed, and would pass for the latest
-            // commit.
+            // Skip a client that waits for a crashed server: its write may have been committed long ago, and would look
+            // like the latest commit.
             let waits_in_vain = self.view.is_sandbox && self.moment.wait_of(client) == Some(Wait::Timeout);
             if !waits_in_vain && let Some(operation) = client.operation {
                 writes.extend(self.resolve(&Mention::Value(alloc::format!("{}", operation))));

@@ -258,7 +258,8 @@ impl Animation {
 
     /// Returns a copy of an element that is unused from a tick on. All heartbeats share a few elements.
     fn unused_piece(&mut self, layer: Layer, element: String, since: u32) -> &mut Piece {
-        // A message that says more has a longer element, and is in front. The low bits number the copies.
+        // `nth` is the order of drawing. Its high bits are the element's length, so a message with more words is in
+        // front. Its low 10 bits number the copies.
         let mut key = Key { layer: layer as usize, transform: String::new(), nth: element.len() << 10, element };
         while self.pieces.get(&key).and_then(|piece| piece.shown.last()).is_some_and(|last| last.end >= since) {
             key.nth += 1;

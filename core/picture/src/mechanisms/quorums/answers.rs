@@ -30,7 +30,7 @@ pub fn read(world: &World, set: MechanismSet) -> Option<Quorum> {
     Some(Quorum { is_about_answers: true, ..quorum? })
 }
 
-/// Returns the voters that a leader hears. One rail cannot show this in joint consensus.
+/// Returns the voters that a leader hears; `None` in joint consensus, which would need two rails.
 fn heard(world: &World, leader: &View<'_>, hears: &dyn Fn(ServerId) -> bool) -> Option<Rail> {
     let title = text!("{leader} hears", leader = leader.id);
     let agrees = |id| id == leader.id || hears(id);

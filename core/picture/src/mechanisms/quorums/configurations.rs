@@ -52,7 +52,8 @@ pub fn read(world: &World) -> Option<Quorum> {
 
 /// Returns the most important server whose voters differ from those of the main one.
 fn dissenter<'v>(world: &World, views: &'v [View<'v>], main: &View<'_>) -> Option<&'v View<'v>> {
-    // Removed servers keep their configuration for ever, which matters only if they campaign or are its majority.
+    // A removed server keeps its old configuration for ever. It counts only if it leads or campaigns, or if a majority
+    // of that configuration still has it.
     let has_majority = |members: &Membership| {
         let holders = views.iter().filter(|view| view.members == members && members.votes(view.id));
         holders.count() >= world.in_force().rules.majority(members.voters.len())

@@ -142,7 +142,7 @@ fn opening(sheet: &Sheet<'_>, own: &MessageState<'_>, messages: &[&MessageState<
         let server = endpoint.server().and_then(|id| sheet.moment.server(id));
         server.is_some_and(|server| matches!(server.role, RoleName::Candidate | RoleName::PreCandidate))
     };
-    // Between rivals and under load, the lines would part and join all the time.
+    // Between two candidates, and on a ring under load, the lines stay apart, or they would part and join all the time.
     let are_rivals = campaigns(own.from) && campaigns(own.to);
     if are_rivals || (sheet.is_busy() && sheet.seating.is_on_ring) {
         return 1.0;

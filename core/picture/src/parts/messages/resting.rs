@@ -95,7 +95,7 @@ pub fn place(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
 /// Places the tokens of one broadcast, in the largest form for which all of them have room.
 fn place_broadcast(sheet: &Sheet<'_>, all: &mut [Placed<'_>], broadcast: &[usize], taken: &mut Vec<Rect>) {
     let taken_by_others = taken.len();
-    // The greatest `Form` says the least, so this is the first one that all their lines can carry.
+    // Start with the largest form that all their lines can carry. That is the `max`, since a greater `Form` says less.
     let mut form = broadcast.iter().map(|index| all[*index].token.form).max().unwrap_or(Form::Dot);
     let mut next = 0;
     while let Some(&index) = broadcast.get(next) {

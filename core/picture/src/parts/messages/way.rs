@@ -215,7 +215,7 @@ fn share_of_loss(sheet: &Sheet<'_>, message: &MessageState<'_>, curve: Curve) ->
 /// Returns the share of a line that has the cross, if it is cut.
 pub fn share_of_cut(sheet: &Sheet<'_>, curve: Curve, is_cut_both_ways: bool) -> f64 {
     if !sheet.seating.is_on_ring {
-        // On a trunk, a cross would not say whose link it is.
+        // The cross is at the end of the branch, because on the shared trunk it would not show which link is cut.
         1.0 - CROSS / 2.0 / curve.length()
     } else if !is_cut_both_ways {
         LOST_AT

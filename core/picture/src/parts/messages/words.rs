@@ -56,7 +56,7 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     let message = queue.first();
     let parts = sheet.moment.parts;
 
-    // The value could answer an open question.
+    // A read shows its value only with `has_facts`, because the value could answer an open question.
     if sheet.view.has_facts
         && let Some(value) = read_value(sheet, message)
     {
