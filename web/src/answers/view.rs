@@ -78,7 +78,7 @@ pub fn AnswerParts() -> impl IntoView {
     }
 }
 
-/// The text of an answer. It leads the picture while the run is paused.
+/// The text of an answer. While the run is paused, the picture dims everything that it does not name.
 #[component]
 fn AnswerText(words: &'static str) -> impl IntoView {
     let page = use_page();

@@ -81,7 +81,7 @@ fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
         PictureFault::Lose(id) => Some(messages.iter().find(|message| message.id == id)?.area.grown(MESSAGE_MARGIN)),
         PictureFault::Cut(a, b) => {
             let (upper, lower) = neighbours(&rows, a, b)?;
-            // A line through the whole picture would promise a partition.
+            // A band across the whole picture looks like a partition, so any other cut gets a short one.
             if !makes_wall_above(page, b, &rows, &faults) {
                 return band_across_link(page, a, b);
             }

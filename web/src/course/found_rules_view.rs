@@ -51,7 +51,7 @@ fn chosen_rule(lesson: &OpenLesson, number: usize) -> Option<String> {
         return None;
     }
 
-    // Until the end, the right rule has the words of its button, so that it looks like a wrong one.
+    // Until the chapter ends, the right rule is worded as on its button, so that the list does not reveal the answer.
     if !lesson.is_at_end()
         && let Some((last_choice, _)) = lesson.script.detours().last()
         && let Some(words) = lesson.script.stops()[last_choice].switch()

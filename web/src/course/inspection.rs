@@ -42,7 +42,7 @@ pub fn of_server(moment: &Moment<'_>, world: &World, id: ServerId) -> Option<Fac
     if has(RaftPart::Commits) && server.is_up() {
         fields.push((text!("committed up to"), shown.commit.into()));
     }
-    // A chapter can end a timer early, so only the picture knows how much of it is left.
+    // No remaining time is listed: a chapter can end a timer early, so only the picture knows how much is left.
     if shown.timer.is_some() {
         fields.push((text!("timer"), text!("running")));
     }
@@ -60,7 +60,7 @@ pub fn of_message(lesson: &OpenLesson, moment: &Moment<'_>, world: &World, id: u
     // The checks could give the answer to a question away.
     let has_checks = in_flight.is_some() && stop.question.is_none() && stop.options.is_empty();
     let mut card = if has_checks { figure_2::on_arrival(world, flight) } else { figure_2::fields(world, flight) };
-    // A check that the chapter has replaced would show the right rule.
+    // The text of a broken check would reveal the right rule, so the card then has only the fields.
     if card.checks.iter().any(|check| check.is_broken) {
         card = figure_2::fields(world, flight);
     }
@@ -75,7 +75,7 @@ pub fn of_message(lesson: &OpenLesson, moment: &Moment<'_>, world: &World, id: u
     }
     let mut facts = Facts::from(card);
     if !has_names {
-        // A candidate shows its log from the first attempt at a rule on, long before the reader finds the right one.
+        // A vote request shows its `lastLog` fields as soon as the reader tries any rule in "who-may-lead".
         let shows_log = lesson.tried_chapters().is_some_and(|n| course.is_among_first("who-may-lead", n));
         facts.fields.retain(|(name, _)| shows_log || !name.starts_with("lastLog"));
         facts.name = message_name(moment, shown).capital();

@@ -30,8 +30,8 @@ pub fn number(name: &str) -> Option<usize> {
     Course::first().number(resolve_number(name))
 }
 
-/// Returns the scenario of the library that the link to an old lesson opens: if no lesson has replaced it, and in an
-/// embed without a stop.
+/// Returns the library scenario that a link to an old lesson opens instead. This happens if no chapter has replaced the
+/// lesson, or if an embed names no stop.
 pub fn former_scenario(route: &Route, is_embed: bool) -> Option<&'static str> {
     let Place::Lesson(name) = &route.place else { return None };
     let old = OLD_LESSONS.into_iter().find(|old| *old == resolve_number(name))?;

@@ -143,7 +143,7 @@ fn show(page: Page, lesson: OpenLesson, motion: Motion) {
     page.advance(Activity::Lesson(lesson));
 }
 
-/// Goes on to the next stop, perhaps with an answer, or to the next lesson. A run that moves goes to its stop at once.
+/// Goes on to the next stop, perhaps with an answer, or to the next lesson. Between two stops, it skips to the second.
 pub fn advance(page: Page, answer: Option<usize>) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
     let course = Course::first();
@@ -168,7 +168,7 @@ pub fn advance(page: Page, answer: Option<usize>) {
     }
 }
 
-/// Pauses the way to the stop or resumes it. At the stop, it plays that way again.
+/// Pauses or resumes the run between two stops. At a stop, it replays the events that led there.
 pub fn toggle_motion(page: Page) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
     page.selection.set_if_new(None);
@@ -220,8 +220,8 @@ pub fn go_back(page: Page) {
     }
 }
 
-/// Executes the command of a key in a lesson. Returns `None` if it has its usual effect, and `Some(false)` if it has
-/// none.
+/// Executes the command of a key in a lesson. Returns `Some(true)` if the lesson has handled it, `Some(false)` if the
+/// key does nothing here, and `None` if the caller should handle it as usual.
 pub fn command(page: Page, command: Command) -> Option<bool> {
     use Command::{Close, FullScreen, Help, Present, SavedWork, Scenarios, Share};
     let lesson = page.lesson.get_untracked()?;
@@ -229,7 +229,7 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
     let is_at_start = lesson.stop_index == 0 && lesson.detour.is_none();
 
     match command {
-        // A clicker leaves an embedded chapter for the next slide, and not for the next chapter.
+        // At either end of an embedded chapter, these keys are left to the surrounding slides.
         Command::NextSection if page.is_embed && is_at_end => return Some(false),
         Command::PreviousSection if page.is_embed && is_at_start => return Some(false),
         Command::Play if page.read(|playback| playback.is_between_stops() && !playback.is_playing()) => {

@@ -70,7 +70,7 @@ pub fn hint(playback: &Playback, tried: Tried) -> Hint {
             };
             Hint { says: lead_in(&cluster, leader, subject), tour_action, is_due: true }
         }
-        // The button waits while something happens, but not for a note of the scenario's author.
+        // The action is not due while the caption describes an event. A note of the author does not delay it.
         _ => Hint { says, tour_action, is_due: situation == Situation::Note },
     }
 }

@@ -199,7 +199,7 @@ fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
     }
 }
 
-/// Closes the step. With all tools, its run stays.
+/// Closes the step. The layout with all tools keeps its run, and any other returns to the home page.
 fn leave(page: Page) {
     match page.layout.get_untracked() {
         Layout::Tools => page.change_sandbox(|sandbox| {
@@ -457,7 +457,7 @@ fn announce(page: Page, feedback: Feedback) {
     });
 }
 
-/// Opens a run of the step, and keeps the step open. It plays from time 0, and waits at any later time.
+/// Opens a run at the time `at`, and keeps the step open. The run plays if `at` is 0, and is paused otherwise.
 ///
 /// After a check, call [`announce`] first, because its result decides where the focus goes.
 fn open_run(page: Page, run: Scenario, at: Time) {

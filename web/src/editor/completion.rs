@@ -64,7 +64,7 @@ pub enum Cause {
 }
 
 pub fn close(list: RwSignal<Completions>) {
-    // The field also loses the focus when its panel is removed.
+    // Removing the panel blurs the field and so calls this function, when `list` may already be disposed.
     if list.try_with_untracked(Completions::is_shown) == Some(true) {
         list.set(Completions::default());
     }

@@ -174,7 +174,7 @@ pub(super) fn merged(old_text: &str, old: &Parsed, new: &Scenario) -> String {
     text.push_str(&join_lines(&lines[start_of_step(0)..start_of_step(common_steps)]));
     text.extend(new.steps[common_steps..].iter().map(format_step));
 
-    // The right meaning matters more than the comments.
+    // If the merged text does not describe `new`, the canonical text replaces it, and the comments are lost.
     match parse_for(new, &text) {
         Content::Run(parsed) if parsed.scenario == *new => text,
         _ => scenario::format(new),

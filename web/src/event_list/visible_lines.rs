@@ -5,7 +5,7 @@
 //!
 //! While the lines change too fast to be read, the list is *brief*: it has only about as many as the panel can show.
 //!
-//! `history.current(n)` converts between the two sources: it counts the listed records among the run's first `n`.
+//! `history.current(n)` counts the listed records among the run's first `n` records, so it is an index into `listed`.
 
 use std::borrow::Borrow;
 use std::cell::Cell;
@@ -250,7 +250,7 @@ fn line_of_record(
         _ => line.text,
     };
 
-    // These reasons are those of Raft. A program may have others, and may not have written its state to disk.
+    // A program's decisions and crashes get no reason: it may not follow Raft, or may not have stored its state.
     let is_unknown = scenario.programs.are_needed() && matches!(record.what, What::Decided(..) | What::Crashed(_, 0));
     let reason = if is_unknown { None } else { own_rule(record, scenario).or(line.why) };
 
@@ -268,7 +268,7 @@ fn line_of_record(
 
 /// Returns true if a note is the very sentence of an event of its moment, as in a run that the search has found.
 fn repeats_event(note: &str, note_record: &Record, earlier: &[impl Borrow<Record>]) -> bool {
-    // The note about a violation waits for the end of its run.
+    // The note about a violation comes only at the end of the run, so a violation matches at any time.
     let can_be_meant = |record: &&Record| record.at == note_record.at || matches!(record.what, What::Violates(_));
     let mut candidates = earlier.iter().rev().take(MAX_NOTE_DISTANCE).map(Borrow::borrow).filter(can_be_meant);
     candidates.any(|record| !record.what.is_text() && line(record).text.as_str() == note)

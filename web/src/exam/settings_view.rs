@@ -21,7 +21,7 @@ const FIELDS: &str = "exam-fields";
 /// The fields that determine the exam, and the other stored exams.
 #[component]
 pub fn ExamSettings(
-    /// True if only an exam of edition 1 shows its edition. The check of a class always needs it.
+    /// True to hide the edition field unless the exam has edition 1. The grading dialog always shows it.
     #[prop(optional)]
     is_brief: bool,
 ) -> impl IntoView {

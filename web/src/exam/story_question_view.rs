@@ -58,7 +58,7 @@ pub fn OpenStoryQuestion(
     }
 }
 
-/// Translates a text of the story. The run behind the dialog can have its own names for the servers.
+/// Translates a text of the story, without inserting the server names of the run that is open behind the dialog.
 pub fn translated(text: &str) -> String {
     in_language(text.to_owned().into())
 }

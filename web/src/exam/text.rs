@@ -9,7 +9,7 @@ pub const TITLE: &str = "Exam questions with a key";
 pub const OPEN: &str = "Make exam questions …";
 /// The editions.
 pub const EDITIONS: [&str; 2] = ["1: answers that can be guessed", "2: checkboxes and numbers"];
-/// The limit of the lower levels. Released seeds keep their questions, so it stays.
+/// The note that the lower levels omit Figure 8. Adding it would change the questions of released seeds.
 pub const LACKS_FIGURE_8: &str = "Questions about safe entries cover Figure 8 only at the level “hard”. Below it, “on a majority” is always the right answer.";
 /// The button that opens the grid of logs.
 pub const ADD_OWN: &str = "Add your own logs …";

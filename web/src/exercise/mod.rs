@@ -109,7 +109,7 @@ impl Attempt {
         true
     }
 
-    /// Returns the reason why the run cannot reach a single goal any more: the goal names a term that is decided.
+    /// Returns the reason why the exercise's only goal is out of reach: the term that it names is over or has a leader.
     pub fn missed(&self, world: &World) -> Option<Standing> {
         let Verdict::NotReached { .. } = self.verdict else { return None };
         let [goal] = &self.exercise.scenario().goals[..] else { return None };

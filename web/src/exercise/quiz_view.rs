@@ -37,7 +37,7 @@ pub fn QuizCard() -> impl IntoView {
     let is_unanswered = move || asked.with_some(|asked| !asked.given);
     let verdict = Memo::new(move |_| asked.with_some(Asked::verdict));
     let reason = move || asked.with_some(Asked::reason).unwrap_or_default();
-    // The server of a wrong answer to the question for the leader.
+    // The server that the reader has wrongly named as the leader.
     let wrong_leader = move || asked.with_some(Asked::not_leader);
     let resume = Memo::new(move |_| {
         if is_unanswered() {

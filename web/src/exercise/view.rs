@@ -178,7 +178,7 @@ fn StudentsLinkButton() -> impl IntoView {
     });
 
     let link = move || page.exercise_link().unwrap_or_default();
-    // Students see this card too, so the notice waits for a click.
+    // Students see this card too, so the `LinkNotice` appears only after a click on the button.
     let was_clicked = RwSignal::new(false);
     let copy_link = move |_| {
         was_clicked.set(true);

@@ -29,7 +29,7 @@ fn WritingField(
     // The last saved text as the reader typed it. `saved` is its cleaned form.
     let submitted = RwSignal::new(String::new());
 
-    // Another branch can have another text at the same moment.
+    // A saved text that did not come from this field, such as that of another branch, replaces the typed one.
     react(move || {
         let saved = saved.get();
         if submitted.with_untracked(|submitted| clean_text(submitted, MAX_TEXT) != saved) {

@@ -120,7 +120,7 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
         _ => t("Play on"),
     };
     let go_onward = move |_| {
-        // The layout of an answer has no controls for time.
+        // Leave the layout of an answer first, because it has no controls for time.
         page.experiment_here();
         if card.with_untracked(|card| card.onward == Some(Onward::PlayOn)) {
             page.close_card();

@@ -47,7 +47,7 @@ pub(super) fn FoldedFields(id: u64, is_unfolded: RwSignal<bool>) -> impl IntoVie
     }
 }
 
-/// Makes the move that delivers a message, and opens its card, unless the win needs the room.
+/// Makes the move that delivers a message, and opens its card, except after a win and in an exam.
 pub(super) fn deliver(page: Page, delivery: Move, id: u64, receiver: ServerId) {
     let facts = facts_of(page, id, figure_2::on_arrival);
     play(page, delivery, receiver);

@@ -57,8 +57,8 @@ pub(super) fn forget(page: Page) {
     state(page).read_count.set(0);
 }
 
-/// Removes the hint of the previous position. A dead end gets a new one unasked, and so does a player who has left a
-/// guide.
+/// Removes the hint of the previous position. The search for a new one starts by itself at a dead end, and after the
+/// player has left the guide.
 pub(super) fn follow(page: Page, game: &Game) {
     SEARCH.end();
     state(page).shown.set_if_new(ShownHint::Hidden);
@@ -89,7 +89,7 @@ pub(super) fn show_next(page: Page, game: Game) {
     }
 }
 
-/// Shows the hint to a position. A player who has not read the idea of the level gets that before any move.
+/// Searches for a hint to the position. A player who has read no written hint first gets the level's idea instead.
 pub(super) fn show_for_position(page: Page, game: Game) {
     let LevelHints { shown, read_count, .. } = state(page);
     let has_idea = !game.level().hints().is_empty() && !game.level().has_guide();

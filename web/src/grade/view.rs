@@ -140,7 +140,7 @@ pub fn GradeDialog(
     view! {
         <Modal title=texts::TITLE>
             <div class="compare grade">
-                // The choice makes room for the results.
+                // The form folds away once there is a class, to make room for the results.
                 <details class="class-source" open=move || class.with(Option::is_none)>
                     <summary>{t(texts::SOURCE)}</summary>
                     <p>{t(texts::ABOUT)}</p>

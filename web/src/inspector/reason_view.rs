@@ -146,7 +146,7 @@ fn NameLink(words: String, selection: Selection, style: NameStyle) -> impl IntoV
         open();
     };
 
-    // Servers and clients have keys, so a long history needs no Tab stop for each of their names.
+    // Keyboard shortcuts select servers and clients, so a long history needs no Tab stop for each of their names.
     let is_tab_stop = style == NameStyle::Chip || matches!(selection, Selection::Entry(_));
 
     view! {

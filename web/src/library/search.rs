@@ -17,7 +17,7 @@ use crate::text::glossary;
 /// The maximum number of scenarios below the field.
 const MAX_RESULTS: usize = 5;
 
-/// The words of a reader who looks for the editor. The library has only runs.
+/// Phrases that ask for the Code tab, which a search of the library's scenarios cannot find.
 const OWN_RAFT: [&str; 8] = [
     " own raft",
     "write raft",
@@ -114,7 +114,7 @@ pub fn offers(library: &Library, query: &str, translate: fn(Text) -> String) -> 
     offers.splice(position..position, trials::search(query).into_iter().map(trial_offer));
 
     if let Some(definition) = glossary::look_up(query, translate) {
-        // A written answer says more than a definition, and a mere scenario less.
+        // The definition comes first, unless the first row is a written answer to the query.
         let has_written_answer = has_answer && matches!(offers.first(), Some(Offer { opens: Opens::Answer(_), .. }));
         offers.insert(usize::from(has_written_answer), term_offer(definition));
     }

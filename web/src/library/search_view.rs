@@ -107,7 +107,7 @@ pub(super) fn offers_for(page: Page, text: &str) -> Vec<Offer> {
         return Vec::new();
     }
 
-    // The library keeps the run of the sandbox behind it.
+    // The sandbox's run stays open behind the library, so a query there can be about that run too.
     let is_in_sandbox = matches!(page.layout.get_untracked(), Layout::Tools | Layout::Library);
     let about_run = if is_in_sandbox { page.world(|world| speed_offer(text, world)) } else { None };
     about_run.into_iter().chain(offers(page.state::<Library>(), text, in_language)).collect()
@@ -206,7 +206,7 @@ pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
     own_cluster::read_log(page, &inquiry.with_untracked(|inquiry| inquiry.text.clone()));
     inquiry.set(Inquiry::default());
 
-    // From now on, the keys belong to the run.
+    // Without the focus in the field, keyboard shortcuts reach the run.
     if let Some(field) = browser::document().active_element().and_then(|element| element.dyn_into::<HtmlElement>().ok())
     {
         let _ = field.blur();

@@ -86,7 +86,7 @@ fn advance(pending: &mut Vec<Pending>) -> bool {
 #[component]
 fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> impl IntoView {
     let page = use_page();
-    // The run behind the library can have its own names for the servers.
+    // Unlike `t`, `in_language` does not insert the server names of the run that is open behind the library.
     let title = in_language(run.scenario.title.clone().into());
     let about = in_language(run.scenario.about.first().cloned().unwrap_or_default().into());
 

@@ -29,7 +29,7 @@ fn TrialCard(trial: &'static Trial) -> impl IntoView {
         page.share_as(Form::Frame);
     };
 
-    // The run behind the library can have its own names for the servers.
+    // Unlike `t`, `in_language` does not insert the server names of the run that is open behind the library.
     let about = in_language(trial.about.into());
     let embed_label = t(text!("Embed: {title}", title = trial.title));
 

@@ -44,7 +44,7 @@ pub fn LibraryPage(
     contents: ViewFn,
 ) -> impl IntoView {
     let page = use_page();
-    // The view outlives its activity by a frame.
+    // This view still exists for a frame after the reader has left the library, and then keeps its last section.
     let open_section = Memo::new(move |last: Option<&Section>| {
         let named = page.activity().library().and_then(|library| Section::named(library.section));
         named.or(last.copied()).unwrap_or(Section::Start)
@@ -54,7 +54,7 @@ pub fn LibraryPage(
         let section = open_section.get();
         let (title, about) = section.words();
         let action = match section {
-            // The log of a cluster says more than a symptom.
+            // The topic about real clusters offers to check the reader's log, in place of a chapter.
             Section::Topic(OPERATION) => Some(log_button.run()),
             Section::Topic(topic) => Some(view! { <LearnLink topic /> }.into_any()),
             Section::Start | Section::Course | Section::Trials | Section::Exercises | Section::SavedWork => None,

@@ -13,7 +13,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 use raft_sim_suite::{refused, stages};
 
-/// The name of each stage, and the part of Raft that it tests. The scenarios of the stages stay out of the page.
+/// The name of each stage, and the part of Raft that it tests. This copy keeps their scenarios out of the download.
 pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
     let mut table = [("", ""); _];
     let mut index = 0;
@@ -92,7 +92,7 @@ pub struct Test {
     pub is_last: bool,
     /// Its title.
     pub title: String,
-    /// True if the program passed. A test without a result was not possible.
+    /// True if the program passed; `None` if the test was not possible.
     pub passed: Option<bool>,
     /// The problem, or the reason why the test was not possible.
     pub message: String,

@@ -27,8 +27,8 @@ pub fn has_match(search: RwSignal<String>) -> Memo<bool> {
     Memo::new(move |_| search.with(|search| Rule::all().any(|rule| is_found(rule, search, |text| t(text)))))
 }
 
-/// The button that shows the list, and the list. The list is open if a rule was edited or searched, except during a
-/// course: the list has its solutions.
+/// The button that shows the list, and the list. A search opens it. It also starts open if a rule is edited, except in
+/// a library scenario: in "Write Raft", it would reveal the solutions.
 #[component]
 pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + Send + 'static) -> impl IntoView {
     let page = use_page();

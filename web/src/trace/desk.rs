@@ -4,7 +4,7 @@
 //! playing continue in later tasks, which stop if another log has been opened or the dialog has been closed.
 //!
 //! The recording of a tested program, which `recording::read` accepts, opens as a run of the page. Any other trace
-//! stays in the dialog, where it also counts as a *recording*, and plays, if it has messages.
+//! stays in the dialog. If it has messages, it plays there, and [`Walk`] calls it a *recording* too.
 
 use std::rc::Rc;
 

@@ -20,7 +20,7 @@ impl Walk {
     /// Returns the space-time diagram. If the trace is no recording, its horizontal axis shows steps in place of time.
     pub fn diagram(&self, frame: &Frame) -> Drawing {
         let mut drawing = Drawing::of_states(frame, &self.history.lanes, &self.history.leaders, self.now);
-        // These texts would show steps as microseconds.
+        // The labels of the gaps are durations, which would show a number of steps as microseconds.
         drawing.gaps.clear();
 
         for message in &self.replay.journal().messages {

@@ -61,7 +61,7 @@ pub struct TracedServer {
     pub name: String,
     /// Its role, as far as the log contains it.
     pub role: RoleName,
-    /// Its condition: up, paused or down.
+    /// Its condition: up or down.
     pub condition: Condition,
     /// Its term.
     pub term: Term,
@@ -238,7 +238,7 @@ impl Walk {
         self.here
     }
 
-    /// Returns the line of the last step.
+    /// Returns the line of the last step that is done; 0 at the start.
     pub fn line(&self) -> u64 {
         self.here.checked_sub(1).map_or(0, |last| self.replay.steps()[last].line)
     }

@@ -88,7 +88,7 @@ pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
         });
 
         view! {
-            // A violation explains more than a slow disk.
+            // A violation comes first. Without one, the cause of a lost leadership does.
             {if has_violation { (verdict, cause).into_any() } else { (cause, verdict).into_any() }}
             {correct_behaviour.map(|text| view! { <p>{t(texts::raft(text))}</p> })}
             {notes.collect_view()}

@@ -189,7 +189,7 @@ fn has_lost_messages(page: Page) -> bool {
     })
 }
 
-/// Returns true if the last move was a write, and the leader has not sent its entry to a follower that it can reach.
+/// Returns true if the last move was a request, and a follower's `nextIndex` is below the leader's last index.
 fn is_write_unsent(page: Page) -> bool {
     page.watch(|playback| {
         let last = playback.scenario().steps.iter().take(playback.run().steps_done()).next_back();

@@ -60,7 +60,7 @@ fn unsaved_note(page: Page) -> impl IntoView {
 
 /// Returns the warning about a move that the story cannot replay.
 fn failed_move_note(page: Page) -> impl IntoView {
-    // A refused start is the cause, and has its own message. So has a failed step in the sandbox.
+    // A refused start and a failed step in the sandbox each have their own message, so this note stays hidden.
     let failed_move = Memo::new(move |_| {
         if sandbox::is_open(page) || draft::draft(page).problem.with(Option::is_some) {
             return None;

@@ -16,8 +16,8 @@ use crate::state::workspace::STOPS;
 
 /// Undoes or redoes the last change of the sandbox.
 ///
-/// The session follows most changes by itself. The edit of a caption also needs its story restored: otherwise the
-/// session would treat the undone caption as lost (see [`loses_captions`]), and its draft would not come back.
+/// The session follows most changes by itself. Undoing the edit of a caption must also restore the editor's story, or
+/// the session would treat the caption as lost (see [`loses_captions`]), and its draft would not come back.
 pub fn travel(page: Page, travel: Travel) {
     let story_to_restore = page.read(|playback| playback.undo.next(travel)?.story.clone());
     match story_to_restore {

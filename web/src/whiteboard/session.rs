@@ -10,7 +10,7 @@
 //! If another tab has changed the saved story, this tab goes on with a new id.
 //!
 //! The editor's *drawing* is the story together with unfinished work, such as half-typed captions. A story is *drawn*
-//! if it was made on the whiteboard. A *visit* lasts until the page enters another activity.
+//! if it was made on the whiteboard. Each call of `Page::enter` begins a new *visit*.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -291,7 +291,7 @@ fn resume(page: Page, store: StoryStore, id_in_url: &str) -> Session {
         return Session { stored: Some(stored), id: Some(id.into()), ..Session::of(editor) };
     }
 
-    // The id of a URL can be any text, which must not get into the store.
+    // A deleted story needs an id to keep its warning. It gets a new one, because the id in a URL can be any text.
     Session { id: id_in_url.ends_with(DELETED).then(new_id), ..session_of_run(page) }
 }
 
@@ -476,7 +476,8 @@ pub(super) fn edit_caption(page: Page, mut change: impl FnMut(&mut Editor)) {
     apply(page, EditKind::Caption, &mut change);
 }
 
-/// Makes a move at the present moment. The later steps of a story replay, and those of an experiment are replaced.
+/// Makes a move at the present moment. The later steps replay after it if the editor can insert a move. Otherwise, and
+/// in an embed, the move replaces them.
 pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
     if !is_current(page) {
         return page.change(change);

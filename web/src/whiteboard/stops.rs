@@ -74,7 +74,8 @@ pub(super) fn follow(page: Page) {
         page.read(Caption::all)
     });
 
-    // The editor replays only up to its last `stop`. An action after the last note must not replay the notes again.
+    // The editor replays only up to its last `stop`, so notes need their own replay. Its story ends at the last note,
+    // so that a later action leaves this memo equal and causes no replay.
     let up_to_notes = Memo::new(move |_| {
         page.version.track();
         let last_note = captions.get().iter().rfind(|caption| matches!(caption, Caption::Note(..)))?.line()?;

@@ -117,7 +117,7 @@ pub fn follow(page: Page, store: StoryStore) {
     page.state::<ByHand>().make_move.set(Some(session::make_move));
     session::follow(page);
 
-    // The number of a message means something else at another moment.
+    // A message id can mean another message at another moment, so each change of position resets the card.
     let position = position(page);
     react(move || {
         position.get();
@@ -134,7 +134,7 @@ pub fn follow(page: Page, store: StoryStore) {
         }
     });
 
-    // An embed has nothing to play here.
+    // The whiteboard does not play, so an embed skips the poster that would start the run.
     react(move || {
         if page.poster.get() {
             page.poster.set(false);

@@ -259,7 +259,7 @@ fn UsesOfStops(present: fn(Page)) -> impl IntoView {
     }
 }
 
-/// Returns false in an embed whose stops the viewer tells. Its whiteboard is only for experiments.
+/// Returns false in an embed that shows its stops in the viewer, where the whiteboard is only for trying moves.
 fn has_stops(page: Page) -> bool {
     !page.is_embed || !page.embed_options.uses_viewer
 }

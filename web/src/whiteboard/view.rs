@@ -40,12 +40,12 @@ pub fn Whiteboard(
     #[prop(into)] stories: ViewFn,
 ) -> impl IntoView {
     let page = use_page();
-    // A name or a title that is being typed counts when its field is left.
+    // Apply a half-typed name or title before the page closes.
     on_window("pagehide", |_| _ = leave_field());
     keep_focus(page);
 
     let shows_table = draft::draft(page).is_open;
-    // The start decides, so that no move resizes the card.
+    // Only the initial logs count, so that no move resizes the card.
     let has_long_log = move || {
         page.version.track();
         let end = page.labels().first_index() as usize + LONG_LOG;

@@ -97,7 +97,7 @@ pub fn toggle(page: Page) {
     let subject = emphasis.and_then(Fact::subject).or(selected).unwrap_or(Subject::Cluster);
     page.open_subject(subject);
 
-    // Under load, single entries and messages are gone before anyone has read about them.
+    // Under load, the cluster's card opens with the question about speed: single entries commit too fast to follow.
     let can_measure_speed = || page.world(|world| Obstacle::of(world).is_none());
     if subject == Subject::Cluster && can_measure_speed() {
         return show_speed(page);

@@ -166,7 +166,7 @@ fn is_up(world: &World, id: ServerId) -> bool {
 fn other_entry(question: Question, entry: Position, world: &World) -> Option<Said> {
     let goal = Goal::of(question, world);
 
-    // In Multi-Paxos, an entry gets new terms, so its goal has none.
+    // Term 0 stands for any term: in Multi-Paxos, the term of an entry can change.
     let is_other = |meant: Position| meant.index == entry.index && meant.term != entry.term && meant.term.0 > 0;
     match goal {
         Goal::Committed(meant) | Goal::Known(_, meant) if is_other(meant) => {
