@@ -1,7 +1,7 @@
 //! Keyboard access to the entries of the logs.
 //!
-//! The cursor is the emphasized entry of `Page::focus`. Of the logs, `Page::columns` shows `count` indexes from `first`
-//! on, and its `last` is the end of the longest log.
+//! The cursor is the emphasized entry of `Page::focus`. `Page::columns` describes the visible part of the logs: `count`
+//! columns start at the index `first`, and `last` is the end of the longest log.
 
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
@@ -104,7 +104,7 @@ pub(super) fn show_logs_from(page: Page, first: u64) {
     let first = first.max(1);
     let shows_latest = first >= last_page_start;
 
-    // `None` would return to the entries that the caption names.
+    // The end needs `LOG_END`, because with `None` the picture would scroll to the entries that the caption names.
     page.logs_from.set(Some(if shows_latest { LOG_END } else { first }));
     page.refresh();
 }

@@ -12,7 +12,8 @@ use crate::state::app_state::use_page;
 use crate::text::common;
 use crate::text::language::t;
 
-/// A log up to this length has controls only in the layout `Tools`. In a story they would cover the legend.
+/// A log up to this length has controls only in the layout `Tools`, and never in an embed. In a story they would cover
+/// the legend.
 const SHORT_LOG: u64 = 12;
 
 /// The controls that the logs need now.
@@ -20,7 +21,7 @@ const SHORT_LOG: u64 = 12;
 pub fn LogTools() -> impl IntoView {
     let page = use_page();
     let needs_paging = move || {
-        // The author of an embed has folded these entries on purpose, and the controls would cover its legend.
+        // Entries that an embed's author has folded do not count as hidden: the controls would cover the legend.
         let folded = if page.is_embed { page.labels().first_index() - 1 } else { 0 };
         let columns = page.columns.get();
         let hides_entries = columns.count > 0 && folded + columns.count < columns.last;

@@ -156,12 +156,12 @@ fn add_choices(view: &mut View<'_>, page: Page, playback: &Playback) {
     view.deciding = page.state::<BoardState>().deciding.get_untracked();
     view.first_column = page.logs_from.get_untracked();
 
-    // The card compares whole logs, whichever entries the caption names.
+    // The card of a followed message compares whole logs, so the caption's mentions must not dim any entry.
     if playback.followed_message().is_some() {
         view.mentions = &[];
     }
 
-    // A pause on the way to a stop freezes the frame, because a still picture puts the messages elsewhere.
+    // The viewer counts as moving until its stop, even in a pause: a still picture puts the messages elsewhere.
     view.is_moving = playback.reader().map_or(playback.is_playing(), |reader| !reader.has_arrived());
     view.is_slow_motion = playback.is_slow_motion();
 }
@@ -236,12 +236,12 @@ fn extra_links(
 
 /// Returns the words beside the selected message and the one under the pointer.
 fn message_notes(playback: &Playback, selection: Option<Selection>, focus: Option<Fact>) -> Vec<(u64, String)> {
-    // The words are the paper's, which a chapter may not have introduced.
+    // A lesson has no notes, because they use terms of the paper that it may not have introduced yet.
     if playback.is_lesson() {
         return Vec::new();
     }
 
-    // The card of a followed message has these words.
+    // A followed message needs no note, because its card has the same words.
     let selection = if playback.followed_message().is_some() { None } else { selection };
     if selection.and_then(Selection::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
         return Vec::new();

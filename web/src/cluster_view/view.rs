@@ -44,7 +44,7 @@ const CENTRE_TOLERANCE: f64 = 2.0;
 /// The height to which the control of a small message grows.
 const MIN_TARGET_HEIGHT: f64 = 24.0;
 
-/// The picture, with the menu of the selected server. Its children follow these in the same box.
+/// The picture, the menu of the selected server, and then the children, all in one box.
 #[component]
 pub fn ClusterPicture(children: Children) -> impl IntoView {
     let page = use_page();
@@ -54,7 +54,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
     let has_only_logs = untrack(|| page.arrangement()) == Arrangement::Logs;
     attach(page, frame, group, if has_only_logs { Access::Logs } else { Access::Everything });
 
-    // The picture shows these without a change of the run.
+    // These signals change the picture without changing the run, so they must request a redraw.
     react(move || {
         page.arrangement();
         page.selection.track();
@@ -118,7 +118,7 @@ fn attach(page: Page, frame: NodeRef<html::Div>, group: NodeRef<svg::G>, access:
 
         let watched = frame.clone();
         watch_box(&frame, move |width, height| {
-            // An earlier frame reports its removal after the next one exists.
+            // A removed frame still reports the size 0, which must not reach the screen of its successor.
             if watched.is_connected() {
                 page.try_update(|model| model.cluster_screen.resize(width, height, page.is_in_workspace()));
                 page.repaint();

@@ -149,7 +149,7 @@ fn cut(page: Page, cutting: &Cutting) {
     let has_no_cuts = page.cluster.with_untracked(|cluster| cluster.cuts.is_empty());
     match cutting {
         Cutting::Nothing => {}
-        // A partition also heals the links inside its groups, so it would undo earlier cuts.
+        // A partition also heals the links inside its groups. So after earlier cuts, the next arm cuts link by link.
         Cutting::Groups(groups) if has_no_cuts => {
             let group = |group: &Vec<ServerId>| group.iter().copied().map(Who::Server).collect();
             page.act(Action::Partition(groups.iter().map(group).collect()));

@@ -118,7 +118,7 @@ fn ContrastChoices(contrast: Contrast) -> impl IntoView {
         let values = (0..knob.values().len()).map(|value| (value, texts::value(knob, value).capital()));
         select(texts::SIDES[side], values.collect(), &contrast.sides[side], move |value| set_value(side, value))
     };
-    // The name of the protocols' kind already has both values.
+    // The protocols need no such choice, because the name of their kind already lists both.
     let value_selects = (knob != Knob::PROTOCOL).then(|| [value_select(0), value_select(1)]);
 
     (value_selects, select(texts::LOAD, loads(contrast.load), &contrast.load, set_load))

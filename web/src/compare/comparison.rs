@@ -120,7 +120,7 @@ pub struct Comparison {
     pub measured: Option<Time>,
     /// The search for the first event that differs.
     pub pair: Pair,
-    /// The search for servers that differ; only for [`Pairing::Raft`], whose two runs never have the same events.
+    /// The search for servers that differ. Only [`Pairing::Raft`] has it, in place of the search for an event.
     pub server_search: Option<ServerSearch>,
     /// The earliest time at which writes count.
     start: Time,

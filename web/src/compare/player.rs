@@ -36,7 +36,8 @@ pub struct Player {
 }
 
 impl Player {
-    /// Starts a comparison, which ends with the current owner. The modes show their messages, so they play at once.
+    /// Starts a comparison, which ends with the current owner. Only that of the replication modes plays at once,
+    /// because it is about the flow of their messages.
     pub fn new(comparison: Comparison, pace: Pace) -> Player {
         let (pace, is_playing) = match comparison.pairing {
             Pairing::Modes(workload) => (Setup::of(workload).pace, !browser::reduced_motion()),

@@ -61,8 +61,8 @@ fn difference(unit: Unit, values: [Option<u64>; 2]) -> String {
     format!("{sign}{percent} %")
 }
 
-/// Returns the present differences between the servers of two runs. Two protocols have none worth a list, because they
-/// have other terms from their first election on.
+/// Returns the present differences between the servers of two runs. Returns `None` for three runs, and for two
+/// protocols, whose terms differ from the first election on.
 pub fn of_servers(comparison: &Comparison) -> Option<Vec<Difference>> {
     let [first, second] = &comparison.sides[..] else { return None };
     let (first, second) = (first.world(), second.world());

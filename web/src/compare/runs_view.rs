@@ -94,7 +94,7 @@ fn draw(comparison: &Comparison, side: usize, width: f64, is_moving: bool) -> Pi
         for server in &mut moment.servers {
             server.store = None;
         }
-        // They differ in their single messages, which a flow would hide.
+        // The modes differ in their single messages, which the picture of a heavy load would merge into a flow.
         moment.is_heavy_load = false;
     }
 
@@ -106,7 +106,7 @@ fn draw(comparison: &Comparison, side: usize, width: f64, is_moving: bool) -> Pi
     view.translate = translated;
     view.has_key = false;
     view.has_wide_lane = true;
-    // A pause of the modes keeps the forms of their messages, which are many and alike.
+    // The replication modes count as moving even in a pause, so that their many messages keep their shapes.
     view.is_moving = is_moving || is_of_modes;
 
     picture(&moment, &view)

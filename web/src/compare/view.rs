@@ -64,13 +64,13 @@ pub fn reopen(page: Page, overlay: &Overlay, is_return: bool) -> bool {
     let branch_count = page.read(|playback| playback.branches().len());
     let last_shown = page.state::<Chosen>().0.get_untracked();
 
-    // This reverses the mapping in `show`. Where an overlay does not identify the runs, the last choice fills the gap.
+    // This reverses the mapping in `show`. If the overlay does not identify the runs, `last_shown` does.
     match overlay {
         Overlay::CompareModes(workload) => show(page, Pairing::Modes(*workload)),
         Overlay::CompareProgram => show(page, Pairing::Raft),
         Overlay::CompareBranch => {
             let Some(pairing) = branch_or_given_runs(last_shown, branch_count, is_return) else {
-                // The notice that the run itself differs matters more.
+                // An open notice stays, because it may say that the run itself differs from the link.
                 if page.notice.with_untracked(Option::is_none) {
                     page.inform("The run opens without its comparison.", "The link contains only one of the two runs.");
                 }
@@ -161,7 +161,7 @@ fn Runs(comparison: Comparison, is_unfolded: RwSignal<bool>) -> impl IntoView {
     let player = Player::new(comparison, if is_busy { Pace::REAL_TIME } else { Pace::DEFAULT });
     let sentence = Memo::new(move |_| player.read(verdict::sentence));
 
-    // The result changes all the time while the runs play beyond their end.
+    // Screen readers do not announce the result during play, because it can then change all the time.
     let aria_live = move || if player.is_playing.get() { "off" } else { "polite" };
 
     view! {

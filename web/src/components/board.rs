@@ -235,7 +235,7 @@ pub fn MessageWords(message: WaitingMessage, from: Place, to: Place, older: usiz
     let origin = match (to, message.card.term) {
         (Place::Client(_), _) => text!("to {to}", to),
         (_, Term(0)) => text!("from {from}", from),
-        // On a phone, the piles of a level lie between two rows.
+        // A level also names the receiver, because on a phone its piles lie between two rows.
         (_, term) if use_page().has_level() => text!("{from} to {to} · term {term}", from, to, term),
         (_, term) => text!("from {from} · term {term}", from, term),
     };

@@ -78,7 +78,7 @@ pub fn Modal(
                 <CloseButton name="Close" close />
             </div>
             {notice.run()}
-            // The dialog takes the focus before a field that copies a text, so that it opens at its top.
+            // `autofocus` keeps the focus from a field further down, so that the dialog opens at its top.
             <div class="dialog-body" tabindex="0" autofocus=!has_fields node_ref=body>
                 {missing}
                 {children()}

@@ -13,7 +13,7 @@ use crate::dom::{browser, copy_and_save, scheduler};
 use crate::text::file_name::file_name;
 use crate::text::language::{authored, t, verbatim};
 
-/// The URL of the single-file page, relative to this page. Within a single-file page, it returns that page itself.
+/// The relative URL of the single-file page. Within that page, a request for this URL returns a copy of the page.
 const PAGE: &str = "raft-playground.html";
 
 const NOT_FOUND: u16 = 404;

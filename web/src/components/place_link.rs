@@ -81,7 +81,7 @@ fn back_label(route: &Route) -> Text {
     }
 }
 
-/// Returns true if a run with stops leads to the viewer, because it has no other way back, and subscribes to that.
+/// Returns true if the run can open in the viewer and has no [`BackLink`], and subscribes to that.
 fn offers_story(page: Page) -> bool {
     page.version.track();
     let is_dead_end = page.activity().sandbox().is_some_and(|sandbox| sandbox.back.is_none());

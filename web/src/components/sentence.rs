@@ -33,15 +33,15 @@ pub fn Sentence<T: Say>(text: impl Fn() -> T + Send + Sync + 'static) -> impl In
 
 /// A sentence that also leads the picture: the things that it names keep their colour, and the rest turns pale.
 ///
-/// Of several such sentences, the one that began to lead last and names something leads. Roles alone, such as
-/// "leader", name too little.
+/// Among several such sentences, the latest one to start leading wins, unless it mentions nothing. A role alone, such
+/// as "leader", does not count as a mention for this.
 #[component]
 pub fn PointingSentence<T: Say>(
     text: impl Fn() -> T + Send + Sync + 'static,
     /// The condition under which it leads; without one, it always does.
     #[prop(optional)]
     leads: Option<Memo<bool>>,
-    /// True if it leads only while no other sentence does.
+    /// True for the lowest priority: it leads only while no other sentence does.
     #[prop(optional)]
     is_modest: bool,
 ) -> impl IntoView {

@@ -71,7 +71,7 @@ impl Slider {
     }
 
     fn commit(self) {
-        // A slider that is removed from the page still loses the focus.
+        // Removing the slider can still fire `blur`, after its signals are disposed.
         let Some(draft) = self.draft.try_get_untracked() else { return };
 
         self.key_presses.set_value(0);

@@ -61,7 +61,7 @@ fn marks_from(offset: usize, mut marks: Vec<TermMark>) -> Vec<TermMark> {
     marks
 }
 
-/// The button for the messages that a stop tucks away. Its words are an attribute, so a copied caption lacks them.
+/// The button for the messages that a stop hides. Its words are an attribute, so a copied caption lacks them.
 #[component]
 fn OtherMessagesButton(said: Memo<String>) -> impl IntoView {
     let page = use_page();
@@ -71,7 +71,7 @@ fn OtherMessagesButton(said: Memo<String>) -> impl IntoView {
         are_shown.set_if_new(is_wanted);
         page.redraw_soon();
     };
-    // Each new stop hides the other messages again, and shows only those that cause it.
+    // A new caption means a new stop, which starts with its other messages hidden.
     react(move || {
         said.track();
         set_shown(false);

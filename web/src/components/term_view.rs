@@ -58,7 +58,7 @@ pub fn open_term(page: Page, open: OpenTerm, event: &Event) {
         event.prevent_default();
         event.stop_propagation();
 
-        // "Play all" would take the caption away.
+        // Pause, because playing on would replace the caption and close the definition.
         if page.playing.get_untracked() {
             page.pause();
         }

@@ -132,7 +132,7 @@ fn take_next_step(page: Page) {
         Next::WaitForMajority => state.report(Some(texts::FAULTS_WAIT)),
         Next::Step(actions) => {
             state.played_micros.set(0);
-            // The user has only switched them on, so one Undo takes back all of them.
+            // Only the first step enters the undo history, so one Undo takes back all random faults.
             if state.has_begun.replace(true) {
                 undo::skip(page);
             }

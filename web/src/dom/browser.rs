@@ -243,7 +243,7 @@ pub fn is_top() -> bool {
     js_sys::Object::is(&js::get(&window(), "parent"), &window())
 }
 
-/// Returns false in an embed or another frame without the focus. The page around it would scroll to it.
+/// Returns false in an embed or iframe that lacks the focus, because taking it would scroll the outer page.
 pub fn may_take_focus(is_embed: bool) -> bool {
     let is_standalone = is_top() && !is_embed;
     is_standalone || document().has_focus().unwrap_or(false)

@@ -43,7 +43,7 @@ fn store_observer(fonts_of_store: WeakMap) -> Option<MutationObserver> {
 /// Creates the observer that moves replaced text nodes into stores, and lets `store_observer` watch these.
 fn page_observer(fonts_of_store: WeakMap, store_observer: MutationObserver) -> Option<MutationObserver> {
     observer(move |records| {
-        // The page itself has no such element, so its frames do not pay for reading the records.
+        // Only a translation adds `<font>` elements, so an untranslated page skips the records.
         if browser::find("font").is_none() {
             return;
         }

@@ -21,7 +21,7 @@ use super::{browser, js, scheduler};
 
 const CARDS: &str = "dialog, [role=dialog], .dropdown-sheet, .message-card";
 const REGIONS: &str = "[tabindex], main, section, aside, nav, header, footer";
-/// A focused field would swallow the page's keys, and open the keyboard of a phone.
+/// The elements that never inherit the focus: they would swallow the page's keys, and open a phone's keyboard.
 const FIELDS: &str = "input, textarea";
 /// The attribute of a region that is focusable only while it has the focus.
 const TEMPORARY_TABINDEX: &str = "data-holds-focus";

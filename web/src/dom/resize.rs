@@ -24,7 +24,7 @@ pub fn watch_box(element: &HtmlElement, mut on_resize: impl FnMut(f64, f64) + 's
     let Ok(observer) = ResizeObserver::new(report_size.as_ref().unchecked_ref()) else { return };
     observer.observe(element);
     if !browser::is_top() {
-        // The observers of an iframe rest while it is out of view, but its page can be printed.
+        // Report once by a timer, too: an iframe out of view gets no resize events, but its page can be printed.
         js::call(&browser::window(), "setTimeout", &[report_size.as_ref().clone()]);
     }
 

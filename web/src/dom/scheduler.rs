@@ -15,7 +15,7 @@ type FrameCallback = Closure<dyn FnMut(f64)>;
 thread_local! {
     static ON_FRAME: RefCell<Option<FrameCallback>> = const { RefCell::new(None) };
     static IS_FRAME_REQUESTED: Cell<bool> = const { Cell::new(false) };
-    /// A busy frame reads the clock a hundred times.
+    /// Cached, because a busy frame reads the clock a hundred times.
     static PERFORMANCE: Option<Performance> = browser::window().performance();
 }
 

@@ -72,7 +72,7 @@ pub fn read(name: &str) -> Value {
 }
 
 /// Changes a value, and returns the result. While the browser refuses it, `change` runs again for each [`read`].
-/// It must not call this function or [`read`], because the pending changes are borrowed while it runs.
+/// The closure must not call this function or [`read`], because the pending changes are borrowed while it runs.
 pub fn change(name: &str, change: impl Fn(&str) -> String + 'static) -> Value {
     PENDING.with_borrow_mut(|pending| pending.push(PendingChange { name: name.to_owned(), apply: Box::new(change) }));
     read(name)

@@ -87,7 +87,7 @@ impl Versions {
     /// Stores `new` as the latest version instead of `old`, and drops the other versions that are blank.
     fn replace(self, old: &str, new: &str) {
         let mut all = self.stored();
-        // An equal version of another tab stays.
+        // Remove only one copy of `old`, because an equal version can belong to another tab.
         if let Some(index) = all.iter().position(|text| text == old) {
             all.remove(index);
         }

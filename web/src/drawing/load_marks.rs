@@ -15,7 +15,7 @@ use crate::text::setting_text;
 /// The number of marks: the latest ones.
 const MAX_MARKS: usize = 200;
 
-/// The number of links that a mark names. It counts any more.
+/// The maximum number of links that a mark names. Of more links, it shows only their number.
 const MAX_NAMED_LINKS: usize = 2;
 
 /// Everything that was done to the cluster at one moment.

@@ -37,13 +37,13 @@ pub struct Screen {
     /// True if it is as narrow as a phone, and so is the window.
     pub is_phone: bool,
     canvas: Option<Canvas>,
-    /// The size of the window when the screen got its own.
+    /// The size of the browser window at the last `resize`.
     window_size: (f64, f64),
     /// The number of steps by which the picture has shrunk. `shrink_to_fit` raises it, and `reset_scale` clears it.
     shrink_steps: i32,
     /// The positions at which the servers come to rest. Those of the current frame are in `picture.seating`.
     resting: Seating,
-    /// `slide_towards` starts and ends it, and `settle` cancels it.
+    /// The slide in progress. `slide_towards` starts and ends it, and `settle` cancels it.
     slide: Option<Slide>,
 }
 
@@ -105,7 +105,7 @@ impl Screen {
         self.reset_scale();
         self.is_phone = width < PHONE_WIDTH && browser::width() < PHONE_WIDTH;
 
-        // The next seating then differs from this one, so `show` draws everything again.
+        // No real seating has the height 0, so the next `show` sees a change and draws everything again.
         self.picture.seating.height = 0.0;
     }
 
@@ -166,7 +166,7 @@ impl Screen {
 
     /// Starts, continues or ends a slide, and returns the positions in this frame.
     fn slide_towards(&mut self, resting: Seating, pass: Pass) -> Seating {
-        // Seatings of different widths would not slide, but `resize` has already decided about that.
+        // Make the widths equal, because `slides_to` refuses different ones. `resize` decides if those slide.
         self.resting.width = resting.width;
         if pass.slides && self.resting.slides_to(&resting) {
             self.slide = Some(Slide { from: self.picture.seating.clone(), began_micros: pass.real });

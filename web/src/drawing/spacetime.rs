@@ -74,7 +74,7 @@ pub struct Drawing {
     pub groups: Vec<Caption>,
     /// Times without a leader.
     pub empty: String,
-    /// The length of these times. The remark that only some messages are drawn uses this list, too.
+    /// The durations of the times without a leader, and the note that only some messages are drawn.
     pub gaps: Vec<Caption>,
     /// The arrows of messages, in the order of [`Stroke::ALL`].
     pub arrows: [ByTint; Stroke::ALL.len()],

@@ -65,7 +65,7 @@ impl Known<'_> {
 /// Returns the index up to which the last message of a server shows that its log matches the observer's.
 fn matched_by_last_message(observer: &Server, heard: Heard) -> Index {
     let Some(Said { log: reported, .. }) = heard.said else { return Index(0) };
-    // An acknowledgement confirms a match up to an index. It names no term, for which `Said::log` has 0.
+    // In `Said::log`, term 0 marks an acknowledgement, which confirms that the logs match up to the index.
     let is_acknowledgement = reported.term == Term(0);
     if is_acknowledgement || observer.log().holds(reported) { reported.index } else { Index(0) }
 }

@@ -31,7 +31,7 @@ const MAX_SHADED_LINES: usize = 2_000;
 /// The height of a row of fog if the diagram has only one line.
 const DEFAULT_ROW_HEIGHT: f64 = 20.0;
 
-/// [`draw_highlight`] sets it and [`shade`] applies it. An `Unknown` stays until a frame that `recomputes`.
+/// The shade that [`draw_highlight`] prepares and [`shade`] applies. Only a frame with `recomputes` builds `Unknown`.
 #[derive(Default)]
 struct HighlightShade(RefCell<Shade>);
 
@@ -104,7 +104,7 @@ fn signs(world: &World, quorum: Quorum) -> Vec<(ServerId, String)> {
 fn unknown_cells(world: &World, known: &Known<'_>, columns: Columns) -> Vec<(ServerId, Position)> {
     let mut cells = Vec::new();
     for server in world.servers() {
-        // The columns are those of the previous picture, and the log can have moved on.
+        // The log can have grown since the previous picture chose `columns`, so check its latest entries, too.
         let last = server.log().last_index().0;
         let latest = last.saturating_sub(columns.count)..=last;
 

@@ -55,7 +55,7 @@ fn metric_count(page: Page) -> usize {
 fn start_runs(page: Page, count: u64) {
     let until = page.now();
     let text = scenario::format(&page.scenario_for_seeds());
-    // Parsing the text gives each problem a line number: that in the editor, or for a variant that in its story.
+    // The scenario is formatted and parsed again, so that each reported problem has a line number.
     let Ok(parsed) = scenario::parse(&text) else { return };
     let plan = Plan::new(parsed, Time::ZERO, Some(until));
 

@@ -24,7 +24,8 @@ pub fn store_edits(page: Page) {
     }
 }
 
-/// Stores the run, unless the stored one is worth more.
+/// Stores the open run. A watched run does not replace another edited one, and a watched default run replaces no other
+/// run.
 pub fn store(page: Page) {
     let Some(new_link) = link_to_store(page) else { return };
     let mut is_edited = page.is_edited();
@@ -62,7 +63,8 @@ fn link_to_store(page: Page) -> Option<String> {
         return None;
     }
 
-    // The bare run of a lesson has rules that only its captions explain.
+    // A chapter is stored as the link to its stop, because its run makes no sense without the captions. A lesson from
+    // the user's own file has no number, and is not stored.
     let mut link = match page.lesson.get_untracked() {
         Some(lesson) if lesson.number.is_some() => lesson.route().to_string(),
         Some(_) => return None,

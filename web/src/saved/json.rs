@@ -9,8 +9,8 @@
 //!
 //! The format calls a branch a *future*: a run can have `future`, the name of its visible branch, and `futures`, its
 //! other branches. `stories.rs` adds the fields of a story.
-//! Users keep these files, and a tab with an earlier release can read the same storage, so the field names are frozen.
 //!
+//! Users keep these files, and a tab with an earlier release can read the same storage, so the field names are frozen.
 //!
 //! A file can come from anyone: its size is limited, and it is read completely or refused with the position and the
 //! reason.

@@ -218,7 +218,7 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
     };
     storage::watch(move || state.reload());
 
-    // The whiteboard saves its story by itself. So does the sandbox, but without the other branches.
+    // A story on the whiteboard needs no form. The sandbox keeps it, because its autosave omits the other branches.
     let is_autosaved = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
     let begin_story = move |_| page.leave_dialog(move || _ = page.go(Place::Board(String::new())));
 

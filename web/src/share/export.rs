@@ -261,7 +261,7 @@ pub fn SavedPicture(svg: String, link: String, file: String) -> impl IntoView {
 
 /// Returns the link to a moment of the open run.
 pub fn link_to_view(page: Page, view: View) -> String {
-    // The bare run of a lesson has rules that only its captions explain.
+    // A lesson links to its stop instead, because its run makes no sense without the captions.
     if page.has_lesson() {
         let is_story = false;
         return subject_view::link(page, is_story);

@@ -35,8 +35,8 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
         choices.insert(0, texts::STOPS.into());
     }
 
-    // Only the present moment has a digest, and the list lacks that moment at the start of a run. A picture of the
-    // start shows nothing, so the last moment is the default then.
+    // The list begins with the present moment, the only one with a digest, unless the run is at its start. A picture of
+    // the start shows nothing, so the default is then the last moment.
     let is_at_start = moments[0].digest.is_none();
     let chosen = RwSignal::new(if is_at_start && !has_stops { moments.len() - 1 } else { 0 });
     let moment_index = move || chosen.get().checked_sub(usize::from(has_stops));

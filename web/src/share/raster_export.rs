@@ -191,7 +191,7 @@ fn receive_message(export: RwSignal<Export>, message: &JsValue) {
     let number = |name: &str| js::number(message, name) as u64;
     let text = |name: &str| js::get(message, name).as_string().unwrap_or_default();
 
-    // `www/film.js` sends `goes` for progress, `done`, or `failed`.
+    // The types in `www/film.js` are `goes` (progress), `done` and `failed`.
     let state = match text("type").as_str() {
         "goes" => Export::Running { frames: number("frames") },
         "done" => {

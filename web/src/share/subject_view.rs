@@ -55,7 +55,7 @@ pub fn library_story(page: Page) -> Option<&'static str> {
 pub fn link(page: Page, is_story: bool) -> String {
     let route = if let Some(lesson) = page.lesson.get_untracked() {
         let mut route = if is_story { Route::from(lesson.source) } else { lesson.route() };
-        // An embed takes some chapter names for those of an earlier course, unless the link also names a stop.
+        // Always name a stop. Without one, an embed opens the earlier course's lesson of this name, if there is one.
         route.stop.get_or_insert_with(|| "1".into());
         route
     } else if is_story {

@@ -22,7 +22,7 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, updates_des
     let DiagramState { size, filled_paths, drawn_at, .. } = page.state();
     let (width, height) = size.get();
 
-    // All arrows of a colour are one path, so the browser paints them all again if one grows by a part of a pixel.
+    // Skip moves of less than a pixel: the arrows of a colour share a path, so any change repaints all of them.
     let now_x = frame.x(playback.now());
     let has_moved = (now_x - frame.x(drawn_at.get())).abs() >= 1.0;
     if !has_moved && !updates_description {

@@ -44,7 +44,7 @@ const SCROLL_THOUSANDTHS: i64 = 250;
 pub(super) struct DiagramState {
     /// The width and the height; 0 while it is hidden.
     pub size: Cell<(f64, f64)>,
-    /// The number of lines that fit. Its readers also hear of each other change of the size.
+    /// The number of lines that fit. Each resize notifies its subscribers, even if the number stays the same.
     max_lines: RwSignal<usize>,
     /// The index of the first client with a line. Only [`choose_lines`] sets it, and each later [`Frame`] starts there.
     first_client: Cell<usize>,

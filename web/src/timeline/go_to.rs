@@ -47,7 +47,7 @@ pub enum Find {
         what: Text,
         /// The message for a search without a result.
         failing: Text,
-        /// The event to return to if the search finds nothing.
+        /// The event to return to if the search finds nothing; `None` to stay where the search ends.
         back: Option<u64>,
     },
     /// The result.
@@ -72,7 +72,7 @@ impl Default for GoToState {
 /// Shows the state of the search.
 fn show_status(page: Page, find: Find) {
     page.state::<GoToState>().find.replace(find);
-    // `find` is not a signal, so `SearchStatus` follows this one instead.
+    // `find` is not a signal, so notify `page.moment`, to which `SearchStatus` subscribes.
     page.moment.update(|_| ());
 }
 

@@ -109,7 +109,7 @@ pub fn ForwardButton() -> impl IntoView {
 /// The choice without a fixed pace.
 const AUTOMATIC: Option<Pace> = None;
 
-/// The choice of a speed. Under a heavy load, the chosen option also shows the actual speed, unless that is its name.
+/// The choice of a speed. Under a heavy load, the chosen option also shows the actual speed: `1× (0.4×)`.
 #[component]
 pub fn SpeedChoice() -> impl IntoView {
     let page = use_page();
@@ -141,7 +141,7 @@ pub fn SpeedChoice() -> impl IntoView {
             }
         };
 
-        // After a choice of the reader, the browser follows only the property.
+        // Once the user has chosen an option, the browser ignores the attribute `selected`, so set the property, too.
         view! {
             <option value=name selected=is_chosen prop:selected=is_chosen>
                 {label}
