@@ -135,7 +135,7 @@ impl Node {
     /// Sends the votes whose term and entries are on disk.
     pub(crate) fn send_votes(&mut self, out: &mut Outbox) {
         while let Some((_, vote)) = self.withheld.pop_front_if(|(write, _)| self.storage.has_persisted(*write)) {
-            // A vote of an earlier term would leave after messages of the current one.
+            // A vote of an earlier term is dropped, because it could leave after messages of the current term.
             if vote.term == self.term() {
                 out.effects.push(step::Effect::Vote(vote));
             }

@@ -135,7 +135,7 @@ impl Node {
 
         let is_current = match follower.state {
             State::Probe { .. } => previous == follower.next.previous(),
-            // A message in flight closes any later gap.
+            // Only a rejection at `matched` counts: a message that is still in flight can close a later gap.
             State::Replicate { .. } => previous == follower.matched,
             State::Snapshot { .. } | State::Stream { .. } => false,
         };

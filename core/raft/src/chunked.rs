@@ -27,8 +27,7 @@ const MIN_SHARED_RUN: usize = 16;
 /// A list whose clones share most of their memory, so that a simulator can keep many copies of a long log.
 #[derive(Debug)]
 pub struct Chunked<T> {
-    /// In order. A chunk ends where the next one begins, or the tail: what it holds beyond that
-    /// was cut off.
+    /// In order. A chunk ends where the next chunk or the tail begins. Its items beyond that were truncated.
     chunks: GroupedList<Chunk<T>>,
     /// The offset of the first item of the tail.
     tail_at: usize,
@@ -119,7 +118,7 @@ impl<T> Chunked<T> {
     /// The last item.
     #[inline]
     pub fn last(&self) -> Option<&T> {
-        // It is asked for at every step, and nearly always it is in the tail.
+        // Every step of a server reads the last item, which is nearly always in the tail.
         match self.tail.last() {
             Some(last) => Some(last),
             None => self.last_closed(),

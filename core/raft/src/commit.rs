@@ -93,7 +93,7 @@ impl Node {
         }
     }
 
-    /// Sends a follower the commit index if it can commit beyond `told`, the last commit index sent to it.
+    /// Sends a follower the commit index if that lets it commit beyond `progress.told`.
     pub(crate) fn announce_commit_to(&mut self, slot: usize, out: &mut impl Sink) {
         let commit = self.commit;
         if let Some(progress) = self.follower_mut(slot)

@@ -293,7 +293,7 @@ impl Log {
     /// along a log, so the skipped entries cannot match a log that has `term` at `index` (§5.3).
     pub fn last_not_newer(&self, index: Index, term: Term) -> Position {
         let mut index = index.min(self.last_index());
-        // At its base the log ends, whatever its term.
+        // The search stops at the base even if its term is too high, because no earlier term is known.
         while index > self.base.index && self.term(index).is_some_and(|own| own > term) {
             index = index.previous();
         }

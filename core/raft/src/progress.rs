@@ -32,7 +32,7 @@ pub struct Progress {
     pub active: bool,
     /// The last round of heartbeats that it has answered (thesis §6.4).
     pub answered: u64,
-    /// The last commit index that was sent to it.
+    /// The commit index that it is assumed to know from the messages sent to it.
     pub told: Index,
     /// The round of heartbeats in which `matched` last grew. A follower that rejects a matching entry in a later round
     /// has lost it.

@@ -15,7 +15,7 @@
 //! - A follower's [`State`] is `Probe` (one message at a time), `Replicate` (a *window* of messages in flight),
 //!   `Snapshot` or `Stream`. A *stream* carries the entries separately from the heartbeats, which are then *bare*: they
 //!   have no entries and no consistency check (`stream.rs`).
-//! - `progress.told` is the last commit index sent to a follower.
+//! - `progress.told` is the commit index that a follower is assumed to know from the messages sent to it.
 
 use alloc::vec::Vec;
 

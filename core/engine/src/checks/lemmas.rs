@@ -60,10 +60,10 @@ pub enum LemmaViolation {
 }
 
 impl LemmaViolation {
-    /// The names of all lemmas, for programs.
+    /// The names of all lemmas in machine-readable output.
     pub const NAMES: [&str; 4] = ["voted-twice", "term-went-back", "commit-went-back", "majorities-apart"];
 
-    /// Returns its name, for programs.
+    /// Returns its name in machine-readable output.
     pub fn name(&self) -> &'static str {
         LemmaViolation::NAMES[match self {
             LemmaViolation::VotedTwice { .. } => 0,

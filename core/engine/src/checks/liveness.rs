@@ -54,7 +54,7 @@ pub enum Stall {
 }
 
 impl Stall {
-    /// Returns its name, for programs.
+    /// Returns its name in machine-readable output.
     pub fn name(self) -> &'static str {
         match self {
             Stall::NoLeader => "no-leader",
@@ -95,7 +95,7 @@ impl World {
     }
 
     fn find_stall(&self) -> Option<Warning> {
-        // `measure_no_more` empties this list.
+        // A world that has called `measure_no_more` tracks no progress, and its `learned` is empty.
         let is_tracked = !self.progress.learned.is_empty();
         if !is_tracked || self.settings.all().network == Network::Manual || self.network.is_held_up() {
             return None;

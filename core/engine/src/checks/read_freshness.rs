@@ -3,8 +3,9 @@
 //!
 //! This is the cheap part of linearizability, so it is checked in every run. It compares log indexes and not histories.
 //!
-//! For each request, the world calls `record_request` when the client sends it, `applied` or `check_answer` when a
-//! server executes it, and `record_reply` when the answer reaches the client.
+//! For each request, the world calls `record_request` when the client first sends it, `applied` or `check_answer` when
+//! a server executes it, and `record_reply` when the answer reaches the client. Only reads without a log entry reach
+//! `check_answer`.
 
 use alloc::sync::Arc;
 

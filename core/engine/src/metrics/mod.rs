@@ -64,8 +64,8 @@ pub struct Metrics {
     committed: Index,
     /// True if a disk write that blocks a server for long began or ended at this moment.
     has_blocking_changed: bool,
-    /// True if nobody reads the metrics, and `servers` is empty. Testing it only saves work: the callers of `sent`,
-    /// `stored` and `arrived` do so with `counts`, and plain counters such as `lost` keep counting.
+    /// True after `World::measure_no_more`, which also empties `servers`. The flag only saves work, so cheap methods
+    /// such as `lost` ignore it. The callers of `sent`, `stored` and `arrived` check `counts` first.
     is_off: bool,
 }
 
@@ -213,7 +213,7 @@ impl Metrics {
         &self.tally.heartbeat_delays
     }
 
-    /// Returns the number of missed heartbeats.
+    /// Returns the heartbeats that all servers have missed, including those of silences that still last.
     pub fn missed_heartbeats(&self, now: Time) -> u64 {
         self.servers.iter().map(|server| server.missed_heartbeats(now)).sum()
     }

@@ -52,7 +52,8 @@ impl World {
             return;
         }
 
-        // After a write, a server handles all that waited for its disk. Only the result counts.
+        // After a write, a server handles all that waited for its disk, and may block again at once. The cluster is
+        // therefore measured only when the clock moves on.
         if until > self.now && core::mem::take(&mut self.metrics.has_blocking_changed) {
             self.measure_cluster();
         }
@@ -222,7 +223,7 @@ impl World {
         let is_available = has_leader && self.has_leader_among(|id| runs(id) && !self.is_blocked_for_long(id));
         self.metrics.record_availability(self.now, is_available);
         self.measure_next_commit();
-        // A leader can commit between its long disk writes. If it does not, the stall is a missing commit.
+        // Stall detection counts a blocked leader as a leader, because it can commit between its long disk writes.
         self.progress.led(self.now, has_leader);
 
         // An election ends without a result when its last candidate is gone.

@@ -134,7 +134,7 @@ pub struct Writes {
     latest_ticks: Arc<Vec<Arc<Span>>>,
     /// The present tick, which is incomplete.
     tick: Span,
-    /// The last complete second, which `advance` updates.
+    /// The figures of the second before `tick`, which `advance` updates.
     recent: WriteFigures,
     /// In the order of their serial numbers.
     open: VecDeque<OpenWrite>,

@@ -32,7 +32,7 @@ pub fn in_lab_words(problem: &Problem, leader_of: impl Fn(Term) -> Option<Server
         Problem::RestoredOld { server, index, applied } => format!(
             "{server} sent the snapshot at index {index} on applyCh after index {applied}. A server ignores a snapshot that is older than what it has applied (§7)."
         ),
-        // The text for `lacks_first` is advice about a field of the report.
+        // `lacks_first` is cleared, because its text is advice about a report, which the student never sees.
         Problem::RemovedApplied { server, last, applied, .. } => {
             Problem::RemovedApplied { server, last, applied, lacks_first: false }.to_string()
         }

@@ -14,7 +14,7 @@ use core::ops::Range;
 use crate::world::load::BYTES_PER_ENTRY;
 use crate::world::run::Run;
 
-/// The maximum number of keyframes. A long run keeps so many: each new one replaces an old one.
+/// The maximum number of keyframes. At this limit, each new one replaces an old one.
 const MAX_KEYFRAMES: usize = 512;
 
 /// The approximate maximum of memory that only keyframes use, in bytes.

@@ -250,7 +250,8 @@ impl Timeline {
 
     /// Moves to the moment after an event, or to the last event if there are fewer.
     pub fn seek_event(&mut self, event: u64) {
-        // The clock can have moved before the first event, so event 0 is always restored.
+        // The clock can advance without an event, so a seek to event 0 restores the start even if no event has
+        // happened.
         if event < self.events() || event == 0 {
             let recent_past = event.saturating_sub(RECENT_EVENTS);
             self.restore(|run| run.world().events() <= event, |run| run.world().events() <= recent_past);

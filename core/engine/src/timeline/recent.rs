@@ -16,7 +16,7 @@ pub(super) struct Recent {
     first: usize,
     /// The number of events before the first record.
     from: u64,
-    /// The event of the last record.
+    /// The last covered event, which need not have a record.
     to: u64,
 }
 

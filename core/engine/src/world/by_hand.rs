@@ -114,6 +114,7 @@ impl World {
                 Timer::Stream => {
                     (STRETCHED_TIMEOUT.max(Time(STRETCHED_STREAM_FACTOR * timeout.end.0)), exactly(timeout.start))
                 }
+                // `Lease`, `Quorum`, `Transfer` and `CatchUp`.
                 _ => (timeout.start, exactly(timeout.start)),
             };
 

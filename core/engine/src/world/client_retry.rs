@@ -51,7 +51,7 @@ impl World {
         let asked = wish.server.or(client.leader).unwrap_or(first);
         let mut attempt = Attempt::first(wish, asked);
         if self.has_programs() {
-            // A program can need longer than the servers of this project.
+            // A user's own Raft can be slower than the built-in one, so its clients give up later.
             attempt.max_tries = MOST_TRIES;
         }
 
@@ -279,7 +279,7 @@ impl World {
     }
 
     pub(crate) fn server_after(&self, server: ServerId) -> ServerId {
-        // A server that joined later may be the leader now.
+        // This cycles through all servers, because one outside the first configuration may be the leader now.
         let index = self.servers.iter().position(|other| other.id == server).unwrap_or(0);
         self.servers[(index + 1) % self.servers.len()].id
     }

@@ -261,6 +261,7 @@ impl FrozenFields {
         }
     }
 
+    /// Adds a kind of message that `message` does not match. A new kind needs an arm here, or its fields are left out.
     fn newer_message(&mut self, message: &Message) {
         match message {
             Message::InstallSnapshot { last, offset, piece, .. } => {

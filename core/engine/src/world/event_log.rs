@@ -277,7 +277,7 @@ pub struct Trace {
     /// The number of messages that were delivered manually.
     #[doc(hidden)]
     pub delivered: u64,
-    /// The messages whose flights have ended, with their content. They are collected only into an existing list.
+    /// The messages whose flights have ended, with their content. `None` turns their collection off.
     #[doc(hidden)]
     pub ended_flights: Option<Vec<Arc<Flight>>>,
 }
@@ -294,7 +294,7 @@ pub struct Marks {
 impl Marks {
     pub(crate) fn add(&mut self, server: ServerId, note: &Note) {
         if self.listening {
-            // A late vote is one of the outdated replies, and only the event list tells them apart.
+            // The explorer counts a late vote like any other outdated reply.
             let decision = match note {
                 Note::LateVote { from, .. } => discriminant(&Note::IgnoresLate { from: *from }),
                 note => discriminant(note),

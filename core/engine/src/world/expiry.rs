@@ -95,7 +95,7 @@ impl World {
 
         let operation = Operation::Expire { key, written };
         let request = Request { client: None, serial: 0, operation, sessions: Sessions::All };
-        // The IDs of clients and of the load have a top byte above 0, and the operator's is 0, so no index collides.
+        // The index serves as the ID. It is above the operator's ID, 0, and below those of clients and of the load.
         let proposal = ProposalId(written.0);
         self.feed(id, Input::Propose(proposal, request.encode(Request::UNPADDED)), trace);
     }

@@ -10,8 +10,8 @@ use raft_sim_scenario::network_limits::{MOST_IN_SPAN, MOST_IN_SPAN_LATER};
 /// The time over which messages are counted.
 const SPAN: Time = Time::millis(100);
 
-/// The time without a dropped message after which a flood is over. A flood that returns each time then costs about as
-/// much as one that stays at the lower limit.
+/// The time without a dropped message after which a flood is over. It is long enough that repeated floods let about as
+/// many messages through as one that never ends.
 const CALM: Time = Time::seconds(1);
 
 /// The most messages that a write of the load can cause for each server.

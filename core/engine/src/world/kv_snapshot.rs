@@ -149,6 +149,7 @@ fn put_answer(bytes: &mut Vec<u8>, answer: Option<&Answered>) {
         Outcome::Value(Some(_)) => VALUE_SOME,
         Outcome::Mismatch(None) => MISMATCH_NONE,
         Outcome::Mismatch(Some(_)) => MISMATCH_SOME,
+        // Never stored: an expired session has no answer. `take_answer` would not read the `used` after this tag.
         Outcome::Expired => EXPIRED,
         Outcome::Token(_) => TOKEN,
         Outcome::OldToken => OLD_TOKEN,

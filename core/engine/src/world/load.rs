@@ -51,7 +51,7 @@ pub(crate) struct Load {
     serial: u64,
     /// The next write in the event queue.
     next: Option<(Time, u64)>,
-    /// True if the entries use all the memory for entries.
+    /// True if the entries had reached [`MAX_BYTES`] at the last check.
     is_full: bool,
     /// The last leader that refused the load because of its memory, and the length of its log.
     refused: Option<(ServerId, u64)>,
@@ -105,7 +105,7 @@ impl World {
         self.load.since
     }
 
-    /// Returns true if the load is refused because the entries use all the memory for entries.
+    /// Returns true if the load is refused because the entries have reached the simulator's memory limit.
     #[doc(hidden)]
     pub fn is_full_of_entries(&self) -> bool {
         self.load.is_full
@@ -139,7 +139,8 @@ impl World {
         };
         let id = leader.id;
         let log_length = leader.log().last_index().0 - leader.log().base().index.0;
-        // A program does not say where it appends a command, so only a later term shows that the write is lost.
+        // A program does not say where it appends a command. No commit reaches the index `u64::MAX`, so the write
+        // counts as lost only once an entry of a later term is committed.
         let assumed_position = self.has_programs().then(|| Position { term: leader.term(), index: Index(u64::MAX) });
 
         let was_full = self.load.is_full;

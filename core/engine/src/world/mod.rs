@@ -125,7 +125,7 @@ pub struct World {
     pub(crate) joins: Vec<Join>,
     /// The keys that expired.
     pub(crate) removals: Arc<Vec<Removal>>,
-    /// The state that only programs need; `None` if the servers run the Raft of this project.
+    /// The state that only programs need; `None` with the built-in Raft or Multi-Paxos.
     pub(crate) outside: Option<Box<Outside>>,
 }
 

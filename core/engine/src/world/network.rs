@@ -148,7 +148,7 @@ pub struct Flight {
     pub held: Option<Time>,
     /// The reason for its loss, if it will be lost. The message disappears before it arrives.
     pub lost: Option<Loss>,
-    /// True if the message reached a paused server and waits there.
+    /// True if the message has reached a receiver that was paused or blocked by a disk write, and waits there.
     pub waited: bool,
     /// The content.
     pub parcel: Parcel,
@@ -291,7 +291,7 @@ pub fn links_between(groups: &[Vec<ServerId>]) -> BTreeSet<(ServerId, ServerId)>
     let all = || groups.iter().flatten().copied();
     let links = all().flat_map(|from| all().map(move |to| (from, to)));
 
-    // `collect` would bring the code of a sort into the page.
+    // `collect` sorts its items first, which would add a sort to the WebAssembly download.
     let mut cut = BTreeSet::new();
     cut.extend(links.filter(|(from, to)| group_of(from) != group_of(to)));
     cut

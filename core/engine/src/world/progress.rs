@@ -39,7 +39,7 @@ impl Progress {
     /// Records an action on the cluster.
     pub(crate) fn acted(&mut self, now: Time, action: &Action) {
         match action {
-            // Clients, snapshots and texts cannot explain a stall, so they do not postpone its warning.
+            // These actions are not faults of the cluster, so they do not postpone the warning about a stall.
             Action::Request { .. } | Action::Retry(_) | Action::Snapshot(_) | Action::Expect { .. } => {}
             Action::PauseClient(_) | Action::ResumeClient(_) => {}
             Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) => {}

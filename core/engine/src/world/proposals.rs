@@ -81,7 +81,7 @@ impl World {
             }
             // The entry was not appended: the client can retry at the next leader.
             Answer::HandingOver(_) => self.reply(id, client, serial, tries, Reply::NotLeader(None)),
-            // Only the operator's changes of the cluster are refused.
+            // Only a membership change gets this answer, and the check for `OPERATOR` has handled that.
             Answer::Refused(_) => {}
             Answer::NotLeader(leader) => self.reply(id, client, serial, tries, Reply::NotLeader(leader)),
         }

@@ -19,7 +19,7 @@ impl World {
         self.settings.all().reads != scenario::Reads::Log
     }
 
-    /// Returns true if an operation adds no log entry. The client can retry it without limit.
+    /// Returns true if an operation adds no log entry, so that an unanswered attempt cannot take effect later.
     pub(crate) fn bypasses_log(&self, operation: &Operation) -> bool {
         operation.is_read() && self.reads_bypass_log()
     }

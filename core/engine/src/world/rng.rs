@@ -3,7 +3,7 @@
 //! An additional message early in a run does not change later random numbers, so the comparison of two branches is
 //! meaningful: a server starts an election at the same time in both, unless the change had a real effect on it.
 //!
-//! A share link stores only the seed. The mixing and the numbers of [`Purpose`] are therefore frozen.
+//! A share link stores the seed and no random numbers, so the mixing and the values of [`Purpose`] are frozen.
 
 use core::ops::Range;
 

@@ -17,7 +17,8 @@ impl World {
     pub(crate) fn arm(&mut self, id: ServerId, alarm: Alarm, range: &core::ops::Range<Time>) {
         self.disarm(id, alarm);
 
-        // The duration depends only on the seed, the server and the time. Other arguments would change existing runs.
+        // The draw depends only on the seed, the server and the time. Adding `alarm` to the key would change existing
+        // runs.
         let random_key = [u64::from(id.0), 0];
         let duration = self.setup.random.time(range, Purpose::ElectionTimeout, random_key, self.now, 0);
         let pace = self.server(id).map_or(Pace::TRUE, Server::pace);

@@ -4,7 +4,7 @@
 //! This operator knows only the answers of the servers, so it waits for a timeout and then asks the next one. The one
 //! in `operator` serves the built-in servers: it sees the state of each leader, and needs no timer.
 //!
-//! A *program* is a user's own Raft server. `World::outside` holds their state, and is `Some` whenever they run.
+//! A *program* is a user's own Raft server. `World::outside` is `Some` if the servers are programs.
 
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
@@ -46,7 +46,7 @@ struct OpenChange {
     asked: ServerId,
     /// The time of the first request.
     since: Time,
-    /// Its one `Event::Operator` in the queue. An answer must remove that event.
+    /// The queue key of its `Event::Operator`. An answer must remove that event.
     timeout: Key,
 }
 

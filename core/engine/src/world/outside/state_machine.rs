@@ -154,7 +154,7 @@ impl World {
             return Err(Problem::RestoredOld { server: id, index, applied });
         }
 
-        // A snapshot that the program has not seen yet is older.
+        // Snapshots that still wait in the input queue are no newer than the restored one, so they are dropped.
         program.inputs.retain(|input| !matches!(input, Input::Snapshot { .. }));
         program.progress = progress;
         program.saved = index;
