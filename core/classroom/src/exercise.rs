@@ -337,8 +337,8 @@ fn remove_answer(action: &mut Action) {
     }
 }
 
-/// Returns the lines of a header that a solution must keep. Its title, author, text and these rules are free. Its goals
-/// and limits are free, too: those of the exercise count, so a solution stays valid when they change.
+/// Returns the lines of a header that a solution must keep. It may change its title, author, text and the rules in
+/// `free`. Its goals and limits are ignored, so a solution stays valid when those of the exercise change.
 fn required_header(scenario: &Scenario, free: &[Rule]) -> Vec<String> {
     let mut header = Scenario { steps: Vec::new(), ..scenario.clone() };
     header.rules.retain(|edited| !free.contains(&edited.rule));
@@ -397,7 +397,7 @@ impl Verdict {
         matches!(self, Verdict::Solved(_) | Verdict::RulesRight)
     }
 
-    /// Returns the word for programs.
+    /// Returns the verdict's name in machine-readable output.
     pub fn word(&self) -> &'static str {
         match self {
             Verdict::Solved(_) | Verdict::RulesRight => "solved",

@@ -80,7 +80,7 @@ pub struct LessonStop {
     pub question: Option<Quiz>,
     /// The reason for the right answer, which the next stop gives.
     pub reason: String,
-    /// The button that goes on, unless it only continues.
+    /// Its `press` or `switch` button; `None` if it has neither.
     pub button: Option<Button>,
     /// The wrong rules that it offers beside its switch.
     pub options: Vec<Detour>,
@@ -280,7 +280,7 @@ pub fn is_lesson(text: &str) -> bool {
 fn shown_parts(words: &[&str]) -> ShownParts {
     let named = RaftPart::ALL.into_iter().filter(|(_, word)| words.contains(word));
     let parts = named.fold(ShownParts::NONE, |parts, (part, _)| parts.with(part));
-    // A line with only mechanisms adds them to the whole picture.
+    // If the words name only extra mechanisms and no `RaftPart`, the picture shows all parts.
     if parts == ShownParts::NONE && !words.is_empty() { ShownParts::default() } else { parts }
 }
 

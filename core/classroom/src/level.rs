@@ -44,7 +44,7 @@ const VOTE_BUGS: [&str; 2] = ["double-vote", "vote-not-persisted"];
 #[derive(Clone, PartialEq, Debug)]
 pub struct Level {
     name: String,
-    /// The prepared start. Its last client only shows the harm of a win.
+    /// The prepared start. Its last client is the witness, which only reads a lost value after a win.
     pub(crate) start: Scenario,
     /// The goal; `None` for "a saved write is lost".
     pub(crate) goal: Option<Predicate>,

@@ -61,7 +61,7 @@ pub fn server(number: u64) -> Who {
 /// Returns a fault, the end of a fault, or a request. Updates the list of idle servers.
 pub fn fault(chance: &mut Chance, servers: u64, paces: &[&str], idle: &mut Idle) -> Action {
     let number = 1 + chance.below(servers);
-    // Any server but `number`, counted on from it around the cluster.
+    // Any server but `number`, unless that is the only one.
     let other = if servers > 1 { 1 + (number + chance.below(servers - 1)) % servers } else { number };
     let is_running = !idle.down.contains(&number) && !idle.paused.contains(&number);
 

@@ -189,7 +189,7 @@ impl Minimiser {
         let Schedule { scenario, ops, tail } = &self.current;
         let way = if self.from.is_some() { None } else { fewer_servers(scenario, ops, nth) };
         let Some(candidate) = way else {
-            // If no server was removed, a second attempt has the same result.
+            // If no server was removed, drop `original`: a second attempt would have the same result.
             let servers = self.current.servers();
             self.original.take_if(|original| original.servers() == servers);
             return self.first_ops_stage();
@@ -224,7 +224,7 @@ impl Minimiser {
         let mut shorter = Schedule { scenario, ops: rest, tail };
         let mut is_removed = self.try_schedule(shorter.clone());
 
-        // The time of the removed operation may still be necessary.
+        // Try again with the waits of the removed operations, because that time may still have to pass.
         if !is_removed && waited > Time::ZERO {
             match shorter.ops.get_mut(at) {
                 Some(op) => op.wait = op.wait + waited,
@@ -234,7 +234,7 @@ impl Minimiser {
         }
 
         match is_removed {
-            // An operation that this one needed may be removable now.
+            // Step back, because the previous operation may have been needed only for the removed one.
             true if size == 1 => Stage::Ops { size, at: at.saturating_sub(1) },
             true => Stage::Ops { size, at },
             false => Stage::Ops { size, at: end },

@@ -54,8 +54,8 @@ impl Play {
         self.world.events() + trace.delivered
     }
 
-    /// Waits, then executes the action. Returns false if the action was impossible. Nothing more happens after the goal
-    /// is reached.
+    /// Waits, then executes the action. Returns false if the action was impossible, or if the schedule ended during the
+    /// wait.
     pub(crate) fn execute(&mut self, op: &Op, goal: &Goal, trace: &mut Trace) -> bool {
         if self.wait(op.wait, goal, trace) {
             return false;

@@ -31,7 +31,7 @@ const MAX_EVENTS: usize = 200_000;
 enum Wanted {
     Violation,
     Stall,
-    /// All expectations of the run are met, and not with the paper's rules.
+    /// The run meets all its expectations with the edited rules, but not with the paper's.
     Effect,
 }
 

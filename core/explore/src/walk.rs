@@ -95,7 +95,7 @@ impl<'a> Walk<'a> {
         let tolerates_drift = world.settings().all().clock_drift_percent >= DRAWN_DRIFT_PERCENT;
         let paces: &[&str] = if tolerates_drift { &["x0.5", "x0.9", "x1.1", "x2"] } else { &["x1"] };
         match draw::fault(self.chance, world.servers().len() as u64, paces, &mut idle(world)) {
-            // `request` draws these.
+            // Discard requests, which `Walk::request` draws with a weight of their own.
             Action::Request { .. } | Action::Retry(_) => None,
             fault => Some(fault),
         }

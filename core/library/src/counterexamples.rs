@@ -148,7 +148,7 @@ fn with_rules(text: &str, bug_rule: Option<&str>, rules: &[EditedRule]) -> Scena
         ..run
     };
 
-    // Questions are about the run's own rule, and go. The notes of a bug are true only with exactly its rule.
+    // Remove the questions, which are about the run's own rule. A bug's notes are true only with exactly its rule.
     let keeps_notes = bug_rule.is_none_or(|bug_rule| matches!(rules, [only] if only.to_string() == bug_rule));
     for step in &mut run.steps {
         step.actions.retain(|action| match action.remark() {

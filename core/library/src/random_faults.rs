@@ -97,7 +97,7 @@ impl RandomFaults {
         }
 
         self.follow_branch(run);
-        // A new step would remove the scenario's later steps.
+        // Wait for the end of the script, because a new step would remove its later steps.
         if !run.is_over() || world.now() < self.due {
             return Next::Wait;
         }

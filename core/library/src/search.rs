@@ -103,7 +103,7 @@ impl Library {
     #[doc(hidden)]
     pub fn search(&self, text: &str) -> Vec<Hit<'_>> {
         let problems = self.phrases.of_lines(text.lines());
-        // A frequent question can quote a line of a log.
+        // A frequent question can quote a line of a log, and must still find its own answer by its words.
         let is_frequent = || crate::answers::answers().iter().any(|answer| answer.question == text.trim());
         if (problems.is_empty() || is_frequent()) && text.trim().lines().count() <= MAX_QUESTION_LINES {
             return self.by_words(text.trim());

@@ -57,8 +57,8 @@ pub(crate) fn latency_grows(early: &WriteFigures, late: &WriteFigures) -> bool {
     gains_backlog(early) && gains_backlog(late) && has_slowed
 }
 
-/// Returns true if writes were lost or refused for lack of a leader. `over_limit` counts the refusals that are due to
-/// the simulator's limit of uncommitted entries instead.
+/// Returns true if writes were lost or refused, apart from those over the simulator's limit of uncommitted entries. The
+/// reason is a missing leader, unless the logs fill the simulator's memory.
 pub(crate) fn has_outage(span: &WriteFigures) -> bool {
     span.refused + span.lost > span.over_limit
 }

@@ -47,7 +47,7 @@ impl Variant {
 
         let mut plain = changed.clone();
         plain.forget_texts();
-        // A title such as "Split vote" is a claim, too.
+        // Replace the title too, because one such as "Split vote" may be false for this run.
         plain.title = translate(text!("Variant of “{title}”", title = Text::from(original.title.clone())));
         let is_cut = cut_at_impossible_step(&mut plain);
         Some(Variant { scenario: plain, name, original, is_cut })

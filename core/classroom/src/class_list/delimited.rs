@@ -85,7 +85,7 @@ fn has_link(row: &[String]) -> bool {
 
 /// Splits a text into rows and cells. Empty lines are left out.
 fn split(text: &str, delimiter: u8) -> Vec<Vec<String>> {
-    // A quote without its other half would put all following text into one cell.
+    // An unpaired quote would put all following text into one cell.
     let has_paired_quotes = text.bytes().filter(|byte| *byte == b'"').count() % 2 == 0;
     let mut reader = ReaderBuilder::new().delimiter(delimiter).quoting(has_paired_quotes).build();
 

@@ -85,7 +85,7 @@ impl Roster {
     pub fn read(text: &str) -> Roster {
         // Some programs end a line with only a carriage return.
         let lines = if text.contains('\n') { Cow::Borrowed(text) } else { Cow::Owned(text.replace('\r', "\n")) };
-        // A quote stays encoded: it would end a cell.
+        // Decode all entities except `&quot;`, because a plain quote would end a quoted CSV cell.
         let text = lines.split("&quot;").map(html::decode).collect::<Vec<_>>().join("&quot;");
 
         // The text of an HTML table has tabs between its cells. Other HTML stays for now: it can be inside a CSV cell.

@@ -16,7 +16,7 @@ use super::{Homework, Identity, LevelMark, Solution, Submission};
 use crate::exercise::{Exercise, Graded, Verdict, Written};
 use crate::possible_logs::exam::{Exam, ExamPlan, Marks, Misconception, SheetMarks};
 
-/// The start of a solution that stands for a file without a text.
+/// The prefix by which `push` recognises a placeholder from [`unread`], which stands for an unreadable file.
 const UNREAD: &str = "cannot read ";
 /// The maximum number of names for equal runs in one row.
 const MAX_NAMES: usize = 5;

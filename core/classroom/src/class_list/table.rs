@@ -35,7 +35,7 @@ pub fn read(rows: Vec<Vec<String>>) -> Roster {
     }
 }
 
-/// Returns the first of the columns with the most solutions.
+/// Returns the first of the columns with the most solutions; `None` if no cell has a solution.
 fn find_link_column(rows: &[TableRow]) -> Option<usize> {
     let count = |column: &usize| rows.iter().filter(|row| row.get(*column).is_some_and(TableCell::is_solution)).count();
     (0..max_width(rows)).rev().max_by_key(count).filter(|column| count(column) > 0)

@@ -37,7 +37,7 @@ pub struct Hints {
 /// The searches for one hint. They are valid only while the game has these moves.
 struct Work {
     moves: Vec<Move>,
-    /// `start_search` sets it, and `Hints::advance` clears it after a win or a failure.
+    /// The running search; `None` if the next call of `Hints::advance` must first choose a position.
     search: Option<Search>,
     /// The positions that are still to be searched, by their number of moves, the latest one last.
     left: Vec<usize>,

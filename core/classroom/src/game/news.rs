@@ -22,7 +22,7 @@ impl Game {
         let Some(before) = self.world_before() else { return Text::default() };
 
         let remark = self.near_win().or_else(|| self.held_back());
-        // The player looks for harm to a client, and a violation alone is no win yet.
+        // Violations are left out: the player looks for harm to a client, and a violation alone is no win yet.
         let records = self.turn().records.iter().filter(|record| !matches!(record.what, What::Violates(_)));
         let chosen = headlines(records, MAX_LINES - usize::from(remark.is_some()));
         Text::sentences(chosen.into_iter().map(|record| headline_between(record, before, self.world())).chain(remark))

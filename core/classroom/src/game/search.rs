@@ -217,12 +217,12 @@ fn after(game: &Game, moves: &[Move]) -> Game {
     game
 }
 
-/// Returns the ways on from a position: single moves, and pairs whose first move alone changes little.
+/// Returns the moves to try from a position: single ones, and pairs whose first move alone changes little.
 fn continuations(game: &Game) -> Vec<Vec<Move>> {
     let mut continuations = Vec::new();
     for next in moves(game) {
         match next {
-            // A message that waits for ever is as good as lost.
+            // Drops are not tried, because leaving a message undelivered has the same effect.
             Move::Message { how: Handling::Drop, .. } => {}
             Move::Crash(id) => continuations.push(Vec::from([next, Move::Restart(id)])),
             Move::Timer(id) => {

@@ -13,7 +13,7 @@ use super::LessonRun;
 impl LessonRun {
     /// Returns the captions of some events of this run, in their order. Of equal captions, only the last one is kept.
     pub fn captions(&self, records: &[Record]) -> Vec<Text> {
-        // Heartbeats are news only until the course goes on to count votes and copies.
+        // Heartbeats get a caption only in lessons that do not yet show the counts of votes and copies.
         let is_news =
             |record: &&Record| !(matches!(record.what, What::Heartbeats(_)) && self.parts.has(RaftPart::Counts));
 

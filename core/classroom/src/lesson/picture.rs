@@ -26,12 +26,12 @@ impl LessonRun {
         if self.broken_at.is_some_and(|event| event <= world.events()) {
             show_harm(&mut moment, world);
         }
-        // This must follow `show_harm`, because it keeps the reads of wronged clients.
+        // This must follow `show_harm`, because it keeps the reads that `show_harm` has marked with `is_wronged`.
         hide_overtaken_reads(&mut moment, world);
 
         self.run_timers_down(&mut moment, world.now());
         for (shown, server) in moment.servers.iter_mut().zip(world.servers()) {
-            // A server with a bug can believe that its disk has written more.
+            // Show only what the disk really has, because a server with a bug can believe that it has written more.
             shown.durable = shown.durable.min(server.disk().log.last_index());
             shown.is_destroyed = !server.is_up() && is_wiped_since_restart(server.id, records);
         }

@@ -46,7 +46,7 @@ pub(super) struct PrintedRow {
     pub pairs: Vec<Pair>,
     /// The entries whose term is written like `t2`.
     pub prefixed: Vec<String>,
-    /// False if only the lack of entries says that the log is empty.
+    /// True if the row has entries, or shows that its log is empty, such as by `none`, `[]`, `leader` or `down`.
     pub has_log: bool,
     /// The command of each entry; empty if the line has none for it.
     pub commands: Vec<String>,

@@ -178,7 +178,7 @@ impl ScenarioWriter<'_> {
         if core::mem::take(&mut self.is_first) {
             return self.line("at 0ms");
         }
-        // A server without partners leaves everyone alone, and 10ms is the latency in `CALM`.
+        // Linking one server to nobody isolates all servers. The wait equals the latency in `CALM`.
         self.link(0, &[]);
         self.line("after 10ms");
     }

@@ -101,7 +101,7 @@ impl RunSlides<'_> {
             for record in &step.records {
                 if was_safe && matches!(record.what, What::Violates(_)) {
                     self.violation.get_or_insert_with(|| line(record).text);
-                    // A drawn story shows it at its next stop.
+                    // A drawn story gets no extra slide, because its next stop shows the violation.
                     needs_slide |= !self.walk.story().is_drawn();
                 }
                 needs_slide |= matches!(record.what, What::Marks(_));
@@ -124,7 +124,7 @@ impl RunSlides<'_> {
     fn add_event(&mut self) {
         let is_shown = !self.has_news() && self.last_event == Some(self.walk.world().events());
         if is_shown && let Some(mut last) = self.deck.slides.pop() {
-            // A second slide of this step would only repeat its stop.
+            // The stop of this event already has a slide, so only add the marks to its label.
             last.label = self.with_marks(last.label);
             self.deck.slides.push(last);
             self.records.clear();

@@ -48,8 +48,8 @@ pub struct Drawing {
     pub refusal: Option<Text>,
     /// The half-typed caption of the next new stop. It follows the author from move to move.
     pub(super) typed: Option<String>,
-    /// In the order of their steps. `set_story` moves or drops states, and each replay adds the missing ones. So
-    /// removing a state makes the next replay accept that stop's caption as fitting.
+    /// The state of each stop, in the order of their steps. `set_story` moves or drops states, and each replay adds the
+    /// missing ones. So removing a state makes the next replay accept that stop's caption as fitting.
     pub(super) stops: Vec<StopState>,
     /// The half-typed replacements of notes. The key is the digest of the note's text, because edits move its step.
     pub(super) typed_notes: Vec<(u64, String)>,
@@ -138,7 +138,7 @@ impl Drawing {
 
         let digests: Vec<u64> = self.captions().map(|text| Digest::of(&text)).collect();
         self.typed_notes.retain(|(digest, _)| digests.contains(digest));
-        // An emptied field gets the next proposal.
+        // Forget an emptied caption field, so that it shows the next proposal.
         self.typed.take_if(|typed| typed.is_empty());
     }
 

@@ -35,8 +35,8 @@ pub struct Editor {
     cursor: Cursor,
     undo_stack: Vec<(Drawing, Cursor)>,
     redo_stack: Vec<(Drawing, Cursor)>,
-    /// True if the last edit was a key in the caption at the cursor. The next key joins it in the history. Any other
-    /// edit, Undo, Redo and a move of the cursor clear it.
+    /// True if the last edit was a keystroke in a caption, so that the next keystroke can share its undo step. Any
+    /// other edit, Undo, Redo and a move of the cursor clear it.
     is_typing: bool,
     translate: fn(Text) -> String,
 }
@@ -221,7 +221,8 @@ impl Editor {
         self.edit(cursor, |drawing| drawing.set_story(story, Some(step)));
     }
 
-    /// Notes the text in the field of a stop, or for `None` of a new stop. Without a text, it discards the typed one.
+    /// Stores the half-typed caption of the stop in a step, or of a new stop if `stop` is `None`. If `typed` is `None`,
+    /// it discards that caption.
     pub fn type_caption(&mut self, stop: Option<usize>, typed: Option<String>) {
         if self.drawing.typed(stop) == typed.as_deref() {
             return;

@@ -109,7 +109,7 @@ fn check_election(setup: &Setup, leader: &SetupRow) -> Result<(), Text> {
         return refuse(reason, Vec::new());
     }
 
-    // A broken rule can elect it without a majority, but the author should see this happen.
+    // Demand a majority even if a broken rule needs none, because the prelude would hide such an election.
     let own_end = end_before_election(setup, leader);
     let refusals: Vec<Text> = setup.rows.iter().filter_map(|row| vote_refusal(setup, term, own_end, row)).collect();
     let have = setup.rows.len() - refusals.len();

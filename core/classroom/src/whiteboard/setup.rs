@@ -214,7 +214,7 @@ impl Setup {
             return Err(text!("the term of an entry is a number from 1 to {most}", most = MOST_TERMS));
         }
 
-        // Logs that begin in the hidden columns agree there.
+        // Fill the gap from the first log that is long enough, so that the logs agree in the hidden columns.
         let model = self.rows.iter().map(|row| &row.log).find(|log| log.len() >= index).cloned().unwrap_or_default();
         let log = &mut self.rows[row_index].log;
         while log.len() + 1 < index {

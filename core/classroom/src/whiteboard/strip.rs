@@ -153,7 +153,8 @@ impl Strip {
     }
 }
 
-/// A long recording needs no replay after its captions, but each drawn move must be possible.
+/// Returns true if the steps after the last caption are played too. Each drawn move must be possible, whereas a long
+/// recording needs no such check.
 fn checks_all_steps(story: &Labelled) -> bool {
     story.is_drawn() || story.scenario.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))
 }

@@ -37,7 +37,8 @@ impl Search<'_> {
         if !finding.incidents.is_empty() {
             finding.causes.insert(0, Cause::Faults);
             finding.is_aftermath = false;
-            // `together`, if any, stands for all causes in `alone`, but was measured with the faults left in.
+            // The answer presents `together` as the result of all changes in `alone`. It was measured with the faults
+            // left in, so the faults can join `alone` only if there is no such result.
             if finding.together.is_none() {
                 let without_faults = trigger.alone.into_iter().filter(|(cause, _)| *cause == Cause::Faults);
                 finding.alone.splice(..0, without_faults);
@@ -78,7 +79,8 @@ impl Search<'_> {
 
         let mut causes = search.causes()?;
         causes.retain(|cause| *cause != Cause::Unknown);
-        // The search accepts a latency of a few round trips as healthy, even if the faults have made those longer.
+        // `causes` accepts a latency of a few round trips as healthy. So test the network latency separately if the
+        // faults have made those round trips longer.
         if !causes.contains(&Cause::Latency)
             && self.has_farther_majority()?
             && self.is_cured(search.replay_without(&[Cause::Latency])?)

@@ -24,7 +24,8 @@ use super::suspects::Suspects;
 use super::timing::Timing;
 use super::window::{Edit, Window};
 
-/// The factors that are tried first. Generous timers would hide several of them, and no latency nearly all.
+/// The factors that are tried first. `Timers` and `Latency` come later, because ideal timers would hide several of
+/// these, and an ideal latency nearly all.
 const FACTORS: [Cause; 6] = [Cause::Faults, Cause::Rules, Cause::Loss, Cause::Bandwidth, Cause::Disk, Cause::Limits];
 
 /// The effect that cures missing writes, a high median latency and a long tail.

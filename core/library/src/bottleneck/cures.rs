@@ -147,7 +147,7 @@ impl Ranking<'_> {
                 Some(outcome) if outcome.has_failed && !self.unchanged.has_failed => {}
                 Some(outcome) if !is_in_effect(remedy, outcome) => not_in_effect.push(remedy.subject),
                 Some(outcome) if self.helps(outcome) => candidates.push(Candidate { remedy, outcome }),
-                // An outage that outlasts the window may still have become shorter.
+                // Do not call it useless: it may have shortened an outage that still outlasts the window.
                 Some(outcome) if self.is_replayed && outcome.figures.writes.committed == 0 => {}
                 Some(_) => useless.push(remedy.subject),
             }
@@ -175,10 +175,10 @@ impl Ranking<'_> {
     fn is_worth_trying(&self, subject: Subject) -> bool {
         match subject {
             Subject::ShorterTimeout => self.is_replayed,
-            // A timeout that never expires limits nothing.
+            // These remedies concern elections, so they are tried only after an election or an outage.
             Subject::LongerTimeout | Subject::PreVote | Subject::Elections => self.unchanged.figures.is_unstable(),
             Subject::LogRepair => self.unchanged.figures.is_unstable() || self.unchanged.figures.writes.committed == 0,
-            // Only hindsight knows which server a fault will hit.
+            // A replay would apply these before the fault, when nobody knows yet which server it will hit.
             Subject::Leader | Subject::Faults => !self.is_replayed,
             _ => true,
         }

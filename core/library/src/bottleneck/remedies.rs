@@ -169,7 +169,7 @@ impl RemedyList<'_> {
         // At worst, each write travels in a message of its own.
         let needed = self.writes_per_commit();
         let is_full = needed > all.window.into();
-        // A user can type a value beyond the end of the slider.
+        // Exceed the end of the slider if the load needs it, because a user can also type a value.
         let max_messages = if needed > MAX_WINDOW.into() { MAX_UNCOMMITTED as u32 } else { MAX_WINDOW };
         let more_messages = larger(all.window, needed, max_messages);
         let can_grow = more_messages > all.window;

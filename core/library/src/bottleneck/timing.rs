@@ -94,7 +94,7 @@ impl Timing {
         shortest..times(2, shortest)
     }
 
-    /// Returns the range from the shortest election timeout of any server to the longest.
+    /// Returns the range from the shortest election timeout of any voter to the longest.
     pub(super) fn timeouts(&self, settings: &Scoped) -> Range<Time> {
         let all = || self.voters.iter().map(|id| settings.election_timeout(*id));
         let shortest = all().map(|range| range.start).min().unwrap_or_default();

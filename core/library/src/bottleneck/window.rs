@@ -254,7 +254,7 @@ fn later_half(lab: &Lab, changed_at: Time) -> Range<Time> {
     };
     let now = floor_to_tick(world.now());
 
-    // Playing on would push these faults out of the window.
+    // With recent faults, end the window now: playing ahead would push them out of it.
     let has_faults = lab.past.actions_since(ending_at(now).start).iter().any(|past| past.fault.is_some());
     if has_faults && now >= changed_at + times(2, SECOND) {
         return ending_at(now);

@@ -115,7 +115,7 @@ pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Que
     Some(Question { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
 }
 
-/// Accepts three or four answers, and sometimes two. Otherwise the right one would always be that of middle size.
+/// Accepts three or four answers, and sometimes two. Otherwise a student could always pick the medium-sized answer.
 fn are_enough(choices: &[Choice], chance: &mut Chance) -> bool {
     choices.len() > 2 || chance.once_in(3)
 }
