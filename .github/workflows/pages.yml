@@ -20,7 +20,7 @@ jobs:
     needs: site
     if: needs.site.outputs.has-pages == 'true'
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     container:
       image: rust:1-bookworm
       options: --init --shm-size=2g
