@@ -306,20 +306,22 @@ pub(crate) fn wait(wait: Wait) -> [Text; 3] {
     }
 }
 
-/// The meanings of the samples in a legend, in the order of their marks in `parts/samples.rs`.
-pub(crate) const SAMPLES: [&str; 14] = [
-    "follower, with the value that it has applied: its rim is its election timer, and its colour its term",
-    "candidate: it asks for votes",
-    "leader of its term",
-    "learner, or a server outside the cluster: it has no vote",
-    "crashed server: its disk keeps its log",
-    "votes or copies, one for each voter: the stroke follows the majority",
-    "entry that is not on disk yet",
-    "entry that is stored",
-    "entry that this server knows to be committed; solid if it is new or the caption names it",
-    "heartbeat, and a reply without news",
-    "request and reply; the heading names their exchange",
-    "delayed message, which waits near its receiver",
-    "cut link, or the place where a message is lost",
-    "partition: no message crosses this wall",
-];
+/// The meanings of the basic signs.
+pub(crate) mod legend {
+    pub const FOLLOWER: &str =
+        "follower, with the value that it has applied: its rim is its election timer, and its colour its term";
+    pub const CANDIDATE: &str = "candidate: it asks for votes";
+    pub const LEADER: &str = "leader of its term";
+    pub const LEARNER: &str = "learner, or a server outside the cluster: it has no vote";
+    pub const CRASHED: &str = "crashed server: its disk keeps its log";
+    pub const TALLY: &str = "votes or copies, one for each voter: the stroke follows the majority";
+    pub const UNSAVED: &str = "entry that is not on disk yet";
+    pub const STORED: &str = "entry that is stored";
+    pub const COMMITTED: &str =
+        "entry that this server knows to be committed; solid if it is new or the caption names it";
+    pub const HEARTBEAT: &str = "heartbeat, and a reply without news";
+    pub const EXCHANGE: &str = "request and reply; the heading names their exchange";
+    pub const DELAYED: &str = "delayed message, which waits near its receiver";
+    pub const FAULT: &str = "cut link, or the place where a message is lost";
+    pub const PARTITION: &str = "partition: no message crosses this wall";
+}

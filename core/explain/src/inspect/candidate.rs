@@ -77,6 +77,9 @@ impl Inspector<'_> {
     }
 
     /// Returns the reason why a candidate has not counted a vote. Its campaign began at the record `start`.
+    ///
+    /// The first stage that applies decides: a granted vote on its way, a recorded refusal, an obstacle in any term,
+    /// and an obstacle in this campaign. `fate` is what the records say; all else is the present state.
     fn missing_vote(&self, view: &View<'_>, voter: ServerId, start: usize) -> Option<Obstacle> {
         if view.votes.contains(&voter) {
             return None;
@@ -106,17 +109,35 @@ impl Inspector<'_> {
             Some(Obstacle::NewerLog | Obstacle::KnowsRemoval | Obstacle::HearsLeader | Obstacle::VotedForOther)
         );
         if has_refused && request.is_none() {
+            // A newer log outlasts the recorded reason, because it also costs the vote in later terms.
             return if self.accepts_log(view, voter) { fate } else { Some(Obstacle::NewerLog) };
         }
-        if let Some(obstacle) = self.lasting_refusal(view, voter) {
-            return Some(obstacle);
+        self.lasting_refusal(view, voter).or_else(|| self.campaign_obstacle(view, host, request, fate))
+    }
+
+    /// Returns the obstacle of a voter that is reachable and accepts the candidate's log. `request` is in flight now,
+    /// and `fate` is the end of the last request that arrived or was lost.
+    fn campaign_obstacle(
+        &self,
+        view: &View<'_>,
+        voter: &Server,
+        request: Option<&Flight>,
+        fate: Option<Obstacle>,
+    ) -> Option<Obstacle> {
+        // This voter has never seen the request, so what it has done since is not the reason.
+        if request.is_none() && matches!(fate, Some(Obstacle::Lost | Obstacle::Missed)) {
+            return fate;
+        }
+
+        // The voter would refuse now, wherever the request is.
+        if voter.term() > view.term {
+            return Some(Obstacle::NewerTerm);
+        }
+        if has_voted_for_rival(voter, view) {
+            return Some(Obstacle::VotedForOther);
         }
 
         Some(match (request, fate) {
-            // This voter has never seen the request, so what it has done since is not the reason.
-            (None, Some(obstacle @ (Obstacle::Lost | Obstacle::Missed))) => obstacle,
-            _ if host.term() > view.term => Obstacle::NewerTerm,
-            _ if has_voted_for_rival(host, view) => Obstacle::VotedForOther,
             (Some(request), _) => Obstacle::RequestInFlight.unless_held(request),
             // A request leaves only when the candidate's own vote is on its disk.
             (None, None) if self.world.server(view.id)?.is_writing() => Obstacle::RequestInFlight,

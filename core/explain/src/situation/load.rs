@@ -13,6 +13,7 @@ use super::Situation::Measured;
 use super::{Caption, Cluster};
 
 /// The time in which elections are counted.
+/// The text "Elections repeat" spells out this duration, so change both together.
 const ELECTION_WINDOW: Time = Time::seconds(3);
 
 /// The number of elections in that time from which they are more than a change of the leader.

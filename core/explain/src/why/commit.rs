@@ -77,13 +77,9 @@ impl Past<'_> {
         let leader = self.world.leading();
         let committed = self.world.checker.committed_entry(index);
 
-        // `is_awaited` accepts any entry of the write's term. With a broken rule, two leaders of one term can have
-        // different entries at one position, so the payload must match too, as long as the server still has it.
-        let own = server.log().entry(index).filter(|own| own.term == waiting.term);
-        let is_the_write =
-            |entry: &Entry| self.world.is_awaited(entry, waiting) && own.is_none_or(|own| own.payload == entry.payload);
+        let is_the_write = |entry: &Entry| self.is_write(entry, server, index, waiting);
 
-        // If the write is the entry that prevails at its index, the general answer applies.
+        // The committed entry prevails, or else the leader's. If that is the write, the general answer applies.
         let prevailing = committed.or_else(|| leader?.log().entry(index));
         if prevailing.is_some_and(is_the_write) {
             return self.not_committed(index);
@@ -117,6 +113,19 @@ impl Past<'_> {
             reasons.extend(self.not_counted(server, appended_at));
         }
         reasons
+    }
+
+    /// Returns true if an entry of any log is the write that `server` appended at `index` for a waiting client.
+    fn is_write(&self, entry: &Entry, server: &Server, index: Index, waiting: &Waiting) -> bool {
+        // This accepts any entry of the write's term, and in Multi-Paxos also the same request under another term.
+        if !self.world.is_awaited(entry, waiting) {
+            return false;
+        }
+
+        // With a broken rule, two leaders of one term can have different entries at one position. So the payload must
+        // match too, unless the original is gone or has a new term.
+        let original = server.log().entry(index).filter(|own| own.term == waiting.term);
+        original.is_none_or(|original| original.payload == entry.payload)
     }
 
     /// Returns the conflict of a write with the other entry that is `committed` at its index. If there is none yet,

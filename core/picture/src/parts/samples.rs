@@ -13,9 +13,18 @@ use super::servers::{self, Look};
 use crate::geometry::{Point, Rect, point};
 use crate::marks::{Colour, EntryState, Mark, Pen, Shape, hue};
 use crate::moment::ServerState;
-use crate::text;
+use crate::text::legend;
 
 const TERM: Term = Term(1);
+const ENTRY_HUE: u8 = 1;
+
+// The looks of an entry.
+const LIT: bool = true;
+const PALE: bool = false;
+
+// The looks of a dot.
+const HOLLOW: bool = true;
+const FILLED: bool = false;
 
 /// Returns a sample of each sign with its meaning. The marks of a sample fit into 56 × 32 px around the origin.
 pub fn samples() -> Vec<(Vec<Mark>, Text)> {
@@ -25,9 +34,9 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
     let leader = ServerState { role: RoleName::Leader, ..follower() };
     let crashed = ServerState { condition: Condition::Down, ..follower() };
 
-    let entry = |state| Vec::from([entries::plate(Rect::around(origin, 36.0, 24.0), 1, state, true).into()]);
+    let entry = |state| Vec::from([entries::plate(Rect::around(origin, 36.0, 24.0), ENTRY_HUE, state, LIT).into()]);
     let committed = |x, is_lit| {
-        Mark::from(entries::plate(Rect::around(point(x, 0.0), 26.0, 24.0), 1, EntryState::Committed, is_lit))
+        Mark::from(entries::plate(Rect::around(point(x, 0.0), 26.0, 24.0), ENTRY_HUE, EntryState::Committed, is_lit))
     };
 
     let colour = Colour::Term(hue(TERM));
@@ -40,24 +49,33 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
     glyphs::add_fault(&mut fault, origin);
     let wall = Shape::path("M-24-4l12 8 12-8 12 8 12-8".into()).lined(Pen::new(Colour::Fault, 2.5));
 
-    // The order is that of the meanings in `text::SAMPLES`.
-    let marks: [Vec<Mark>; text::SAMPLES.len()] = [
-        server(&follower(), Look::LIT_VOTER, None),
-        server(&candidate, Look::LIT_VOTER, None),
-        server(&leader, Look::LIT_VOTER, Some(CROWN.filled(origin, Colour::On))),
-        server(&follower(), Look { is_voteless: true, is_lit: true }, None),
-        server(&crashed, Look::LIT_VOTER, Some(NO.lined(origin, Colour::Fault, 2.4))),
-        pips,
-        entry(EntryState::Unsaved),
-        entry(EntryState::Stored),
-        Vec::from([committed(-14.0, false), committed(14.0, true)]),
-        [Dots::one(point(-13.0, 0.0), colour, false), Dots::one(point(13.0, 0.0), colour, true)].concat(),
-        Vec::from([token(-14.0, colour), token(14.0, Colour::Card), YES.lined(point(14.0, 0.0), colour, 1.8)]),
-        Vec::from([token(0.0, colour), held_sign(token_area(0.0).grown(1.0), colour)]),
-        fault,
-        Vec::from([wall.into()]),
+    let samples: [(Vec<Mark>, &'static str); 14] = [
+        (server(&follower(), Look::LIT_VOTER, None), legend::FOLLOWER),
+        (server(&candidate, Look::LIT_VOTER, None), legend::CANDIDATE),
+        (server(&leader, Look::LIT_VOTER, Some(CROWN.filled(origin, Colour::On))), legend::LEADER),
+        (server(&follower(), Look { is_voteless: true, is_lit: true }, None), legend::LEARNER),
+        (server(&crashed, Look::LIT_VOTER, Some(NO.lined(origin, Colour::Fault, 2.4))), legend::CRASHED),
+        (pips, legend::TALLY),
+        (entry(EntryState::Unsaved), legend::UNSAVED),
+        (entry(EntryState::Stored), legend::STORED),
+        (Vec::from([committed(-14.0, PALE), committed(14.0, LIT)]), legend::COMMITTED),
+        (
+            [Dots::one(point(-13.0, 0.0), colour, FILLED), Dots::one(point(13.0, 0.0), colour, HOLLOW)].concat(),
+            legend::HEARTBEAT,
+        ),
+        (
+            Vec::from([token(-14.0, colour), token(14.0, Colour::Card), YES.lined(point(14.0, 0.0), colour, 1.8)]),
+            legend::EXCHANGE,
+        ),
+        (Vec::from([token(0.0, colour), held_sign(token_area(0.0).grown(1.0), colour)]), legend::DELAYED),
+        (fault, legend::FAULT),
+        (Vec::from([wall.into()]), legend::PARTITION),
     ];
-    marks.into_iter().zip(text::SAMPLES.map(Text::from)).chain(super::mechanism_samples::all()).collect()
+    samples
+        .into_iter()
+        .map(|(marks, meaning)| (marks, Text::from(meaning)))
+        .chain(super::mechanism_samples::all())
+        .collect()
 }
 
 fn server(state: &ServerState<'_>, look: Look, sign: Option<Mark>) -> Vec<Mark> {

@@ -93,6 +93,13 @@ pub(super) struct RingRoom {
     head: f64,
 }
 
+/// The width that a ring may take beside the logs.
+struct RingShare {
+    span: f64,
+    /// The further distance between the clients and the ring.
+    for_client_lines: f64,
+}
+
 impl Seating {
     /// Sets the width of a server and the room for its words, which fits every role. The heights of a row and of a
     /// server must be set already.
@@ -185,7 +192,7 @@ impl Seating {
 
         let entries = expected_entries(moment, view);
         if self.is_compact {
-            // The last nextIndex has its flag after the longest log.
+            // The extra width is for the flag of a nextIndex that points past the end of the longest log.
             return entries as f64 * BARE_ENTRY + 6.0;
         }
         if self.width < TIGHT {
@@ -239,6 +246,8 @@ impl Seating {
     }
 
     /// Makes room for a ring left of the rows; `None` if the ring and the logs do not both fit.
+    ///
+    /// Sets `self.reserved`, the room for mechanisms, even on `None`: the caller must then discard this seating.
     pub(super) fn reserve_ring(&mut self, moment: &Moment<'_>, view: &View<'_>, logs: LogRoom) -> Option<RingRoom> {
         let seats = seat_count(moment, view);
         let (min_span, max_span) = self.span_limits(seats, logs);
@@ -249,6 +258,7 @@ impl Seating {
         let to_head = (self.half.x + self.word_gap() + 4.0).max(beside_line);
 
         let available = self.right_edge() - leftmost - to_head - self.head_width();
+        // `has_all_mechanisms` and the widths of the logs below read `self.reserved`.
         self.reserved = Reserved::of(moment, view, available - min_span);
         if logs != LogRoom::Folded && !self.has_all_mechanisms(moment, view) {
             return None;
@@ -260,21 +270,25 @@ impl Seating {
             return None;
         }
 
-        let spare_beside = |log_width: f64| (for_ring_and_logs - min_span - log_width).max(0.0);
-        let (spare, for_client_lines) = if self.client_place == ClientPlace::Above {
-            (spare_beside(needed), 0.0)
-        } else {
-            // The clients have taken width from the logs already, so only what whole logs leave is spare.
-            let spare = spare_beside(self.width_of_whole_logs(moment, view));
-            (spare, (spare * CLIENT_LINES_SHARE).min(MAX_FOR_CLIENT_LINES))
-        };
+        let RingShare { span, for_client_lines } = self.ring_share(moment, view, for_ring_and_logs, min_span, needed);
+        let span = span.min(max_span);
+        let leftmost = leftmost + for_client_lines;
+        Some(RingRoom { leftmost, span, head: leftmost + span + to_head })
+    }
+
+    /// Divides a `width` that holds at least a ring of `min_span` and the width that is `needed` for the logs.
+    fn ring_share(&self, moment: &Moment<'_>, view: &View<'_>, width: f64, min_span: f64, needed: f64) -> RingShare {
+        // Clients beside the ring have taken width from the logs already, so these then keep room for all entries.
+        let has_clients_beside = self.client_place != ClientPlace::Above;
+        let kept_for_logs = if has_clients_beside { self.width_of_whole_logs(moment, view) } else { needed };
+        let spare = (width - min_span - kept_for_logs).max(0.0);
+        let for_client_lines =
+            if has_clients_beside { (spare * CLIENT_LINES_SHARE).min(MAX_FOR_CLIENT_LINES) } else { 0.0 };
 
         // The ring takes what the logs do not want, but at least a third of the spare width, since logs can fold.
         let fair_span = min_span + (spare - for_client_lines) / 3.0;
-        let left_by_logs = for_ring_and_logs - for_client_lines - self.wanted_for_logs(moment, view);
-        let span = left_by_logs.max(fair_span).min(max_span);
-        let leftmost = leftmost + for_client_lines;
-        Some(RingRoom { leftmost, span, head: leftmost + span + to_head })
+        let left_by_logs = width - for_client_lines - self.wanted_for_logs(moment, view);
+        RingShare { span: left_by_logs.max(fair_span), for_client_lines }
     }
 
     /// Returns the least and the greatest span of a ring.

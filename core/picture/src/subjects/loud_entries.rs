@@ -2,6 +2,9 @@
 //!
 //! A picture chooses one [`Rule`]: usually the entries that the caption is about, or else the newest. The facts of a
 //! violation are loud under each rule.
+//!
+//! The *board* of the game and the *whiteboard* are played by hand, and choose their rule alike. A *sandbox* is a run
+//! that no author has prepared; it does not affect the choice. A *fork* is the first index at which logs conflict.
 
 use alloc::vec::Vec;
 
@@ -29,7 +32,7 @@ enum Rule {
     /// These entries, and those that a server has just received.
     News(Vec<Span>),
     /// None but the facts of a violation, which are always loud.
-    Conflict,
+    Violation,
 }
 
 /// The entries of one term from an index up to a position.
@@ -46,29 +49,34 @@ impl Span {
 
 impl<'s> Subjects<'s> {
     pub fn loud_entries(self) -> LoudEntries<'s> {
-        let is_by_hand = self.view.is_board || self.view.is_whiteboard;
-        let rule = if self.stressed.iter().any(is_about_entries) || (is_by_hand && self.has_sentence()) {
-            Rule::Named
-        } else if is_by_hand {
-            Rule::Ends
-        } else if self.moment.shows_violation() {
-            Rule::Conflict
-        } else if self.has_sentence() && !self.stressed.contains(&WHOLE_LOGS) {
-            // A sentence about servers leaves the logs pale, and a client stands for its write.
-            Rule::News(self.named_entries().iter().map(|held| Span { first: held.at.index, last: held.at }).collect())
-        } else {
-            Rule::News(newest(self.moment))
-        };
-
+        let rule = self.loudness_rule();
         let fork = if self.view.is_sandbox { self.moment.fork() } else { None };
         let named_fork = fork.filter(|index| self.stressed.contains(&Mention::Entries(*index, *index, None)));
         LoudEntries { subjects: self, rule, named_fork }
     }
+
+    fn loudness_rule(self) -> Rule {
+        if self.stressed.iter().any(is_about_entries) {
+            return Rule::Named;
+        }
+        if self.view.is_board || self.view.is_whiteboard {
+            return if self.has_sentence() { Rule::Named } else { Rule::Ends };
+        }
+        if self.moment.shows_violation() {
+            return Rule::Violation;
+        }
+        if !self.has_sentence() || self.stressed.contains(&WHOLE_LOGS) {
+            return Rule::News(newest(self.moment));
+        }
+
+        // For a caption without entries, `named_entries` returns the writes of the clients that it names, if any.
+        Rule::News(self.named_entries().iter().map(|held| Span { first: held.at.index, last: held.at }).collect())
+    }
 }
 
 impl LoudEntries<'_> {
-    /// Returns true if an entry of a server is loud. `caption` is its English text.
-    pub fn contains(&self, server: &ServerState<'_>, at: Position, caption: &str) -> bool {
+    /// Returns true if an entry of a server is loud. `entry_text` is in English.
+    pub fn contains(&self, server: &ServerState<'_>, at: Position, entry_text: &str) -> bool {
         let Subjects { moment, view, stressed } = self.subjects;
         let clash = moment.mechanisms.violation.as_ref();
         if clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index)))) {
@@ -83,7 +91,7 @@ impl LoudEntries<'_> {
         let is_running = server.condition != Condition::Down;
         match &self.rule {
             Rule::Named => {
-                stressed.iter().any(|mention| mention.names_entry(at, caption) && self.applies_to(mention, server))
+                stressed.iter().any(|mention| mention.names_entry(at, entry_text) && self.applies_to(mention, server))
             }
             Rule::Ends => {
                 let first_loud = if view.is_whiteboard { server.commit.next() } else { server.commit };
@@ -92,7 +100,7 @@ impl LoudEntries<'_> {
             Rule::News(spans) => {
                 is_running && (has_just_arrived(moment, server, at.index) || spans.iter().any(|span| span.contains(at)))
             }
-            Rule::Conflict => false,
+            Rule::Violation => false,
         }
     }
 

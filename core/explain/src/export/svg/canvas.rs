@@ -21,7 +21,7 @@ pub(super) const CARD: &str = light(Colour::Card);
 pub(super) const FAULT: &str = light(Colour::Fault);
 pub(super) const FAULT_TINT: &str = light(Colour::FaultTint);
 
-/// The colours of the lines and texts of a picture. Each other colour is near one between these and white.
+/// The colours of the lines and texts of a picture. Each other colour is close to a mix of these with white.
 pub const COLOURS: [&str; 11] = [
     INK,
     SOFT,
