@@ -36,7 +36,7 @@ pub(crate) struct ClusterCheck {
     /// The number of the checker's violations that `copy_violations` has seen.
     copied_violations: usize,
     pending: Vec<PendingFinding>,
-    /// The writer of the current line.
+    /// The writer of the current line. `track_line` sets it, and `report` copies it into each finding.
     writer: usize,
 
     // Elections.
@@ -199,6 +199,8 @@ impl ClusterCheck {
     }
 
     /// Copies the violations that the simulator's checker found.
+    /// Each `Conflict` becomes a `Clash`, with the earlier line that it contradicts (0 if unknown). Call this after
+    /// `track_line` and `check_event`, which set `writer` and `last_leader_doubt`.
     fn copy_violations(&mut self, line: u64) {
         let new: Vec<Conflict> =
             self.checker.violations().iter().skip(self.copied_violations).map(|found| found.clash.clone()).collect();
@@ -210,16 +212,17 @@ impl ClusterCheck {
                     (self.leaders.get(&term).map(|leader| leader.line), Clash::Leaders { term, first, second })
                 }
                 Conflict::LogsDisagree { at, server } => {
-                    let (first, line) = self.stored.get(&at).map_or((server, 0), |stored| (stored.by, stored.line));
-                    (Some(line), Clash::OtherBefore { at, server, first })
+                    let (by, earlier) = self.stored.get(&at).map_or((server, 0), |stored| (stored.by, stored.line));
+                    (Some(earlier), Clash::OtherBefore { at, server, first: by })
                 }
                 Conflict::LeaderLacks { leader, term, entry, committed_in } => {
-                    let (by, line) = self.committed.get(&entry.index).copied().unwrap_or((leader, 0));
-                    (Some(line), Clash::Lacks { leader, term, entry, committed_in, by })
+                    let (by, earlier) = self.committed.get(&entry.index).copied().unwrap_or((leader, 0));
+                    (Some(earlier), Clash::Lacks { leader, term, entry, committed_in, by })
                 }
+                // This conflict's `first` and `second` are the terms of the two entries.
                 Conflict::AppliedDifferently { index, server, first: before, second: term } if before != term => {
-                    let (first, line) = self.committed.get(&index).copied().unwrap_or((server, 0));
-                    (Some(line), Clash::OtherCommit { index, server, term, first, before })
+                    let (by, earlier) = self.committed.get(&index).copied().unwrap_or((server, 0));
+                    (Some(earlier), Clash::OtherCommit { index, server, term, first: by, before })
                 }
                 // An entry with two values is found when it is stored.
                 _ => continue,
@@ -231,12 +234,14 @@ impl ClusterCheck {
     fn doubt_about_violation(&self, clash: Clash) -> Option<Doubt> {
         match clash {
             Clash::Leaders { term, .. } => {
+                // Both leaders' lines count. `Unnamed` can be dismissed later, so it must not hide another doubt.
                 Doubt::worse(self.last_leader_doubt, self.leaders.get(&term).and_then(|leader| leader.doubt))
             }
             Clash::Lacks { leader, entry, committed_in, .. } => {
                 // Only a leader's line proves the term of a commit: a follower can be in a later term than it logged.
                 let is_commit_proven =
                     self.leader_commits.iter().any(|(term, index)| *term <= committed_in && *index >= entry.index);
+                // Unlike with `worse`, any doubt about the leader's line comes first here, even `Unnamed`.
                 self.last_leader_doubt.or((!is_commit_proven).then_some(Doubt::Order(leader)))
             }
             _ => None,

@@ -85,6 +85,7 @@ impl InteractionTest {
         }
     }
 
+    /// Example: `HardState Term:2 Vote:1 Commit:4`.
     fn read_hard_state(&mut self, line: &str, reader: &mut LogReader) -> Result<(), TraceError> {
         let Some(id) = self.server else { return Ok(()) };
         if let Some(term) = field(line, "Term:") {

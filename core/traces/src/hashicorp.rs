@@ -134,6 +134,7 @@ fn program(line: &str) -> Option<&str> {
     })
 }
 
+/// Reads `term=2` or `in term 2`.
 fn term(line: &str) -> Option<Term> {
     term_after(line, "term=").or_else(|| term_after(line, "in term "))
 }

@@ -34,6 +34,7 @@ pub(crate) fn is_message(value: &Value<'_>) -> bool {
 }
 
 /// Reads a message that follows the text `before` in its line. Returns true if it contains a fact.
+/// Example: `{"src":"n2","dest":"n1","body":{"type":"request_vote_res","term":1,"vote_granted":true}}`.
 pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> bool {
     // A journal wraps each message in an object about its sending or arrival.
     let message = value.field("message").unwrap_or(value);

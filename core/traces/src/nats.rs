@@ -53,6 +53,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
 }
 
 /// Reads the lines about leaders that a server also writes without debug output.
+/// Example: `JetStream cluster new metadata leader: b`.
 fn read_metadata_leader(line: &str, reader: &mut LogReader) -> bool {
     let Some((_, message)) = line.split_once("JetStream cluster ") else { return false };
     if let Some(leader) = message.strip_prefix("new metadata leader: ") {
@@ -101,6 +102,7 @@ fn try_record_own(name: &str, event: Event, reader: &mut LogReader) -> bool {
     reader.try_record_unsynced(name, event)
 }
 
+/// Reads the text after `RAFT [ID - GROUP]`, such as `Sending out voteRequest {term:2 lastTerm:0 …}`.
 fn read_raft_message(id: &str, message: &str, reader: &mut LogReader) -> bool {
     let term_at = |label| term_after(message, label);
     match message {

@@ -113,6 +113,7 @@ impl LogReader {
     }
 
     /// Reads a line with the time and the writer that its wrapper names. Returns true if it contains a fact.
+    /// Example: `{"log":"S1 votes for S2 at T5\n","stream":"stdout"}`.
     fn read_wrapped_line(&mut self, wrapper: &Value<'_>, line: &str, depth: usize) -> Result<bool, TraceError> {
         let time = wrapper.field("__REALTIME_TIMESTAMP").and_then(Value::text);
         self.object_stamp = time.and_then(|time| time_stamps::of_journal(&time)).or(self.object_stamp);

@@ -59,6 +59,7 @@ pub(crate) fn is_in(line: &str, peer: &str) -> bool {
 }
 
 /// Returns the ID that a member of etcd gives itself in a line.
+/// Example: `"local-member-id":"8e9e…"`.
 pub(crate) fn writer(line: &str) -> Option<&str> {
     line.split_once("local-member-id\":\"")?.1.split('"').next()
 }

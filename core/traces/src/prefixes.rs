@@ -133,6 +133,7 @@ fn syslog_host(line: &str) -> Option<(String, &str)> {
     (is_name(host) && is_name(program)).then(|| (of_host(host, program), rest.trim_start()))
 }
 
+/// Removes the priority of syslog, such as `<30>`.
 fn strip_priority(line: &str) -> Option<&str> {
     let (priority, rest) = line.strip_prefix('<')?.split_once('>')?;
     priority.parse::<u8>().is_ok().then_some(rest)

@@ -39,6 +39,7 @@ pub(crate) fn is_of_server(line: &str) -> bool {
 }
 
 /// Reads a message of etcd or its raft library. Returns true if it contains a fact.
+/// Example: `a1 became follower at term 58`.
 pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // `"msg":"published local member …","local-member-id":"8e9e…","local-member-attributes":"{Name:s1 …"`
     if let (Some(id), Some(name)) =

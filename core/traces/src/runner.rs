@@ -46,6 +46,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     true
 }
 
+/// Example: `=== RUN   TestReElection`.
 fn is_border(line: &str) -> bool {
     const GO: &[&str] = &["=== RUN", "--- PASS", "--- FAIL", "--- SKIP", "ok  \t", "FAIL\t", "exit status "];
     const GOOGLE_TEST: &[&str] = &["[ RUN      ]", "[       OK ]", "[  FAILED  ]", "[----------]", "[==========]"];
@@ -66,11 +67,13 @@ fn is_lab_border(line: &str) -> bool {
     (line.starts_with("Test") && line.ends_with("...")) || starts_with_any(line, &["Test (", "... Passed"])
 }
 
+/// Example: `running 1 test`.
 fn is_rust_border(line: &str) -> bool {
     let has_count = line.ends_with(" tests") || line.ends_with(" test");
     starts_with_any(line, &["running ", "test "]) && (has_count || ends_with_verdict(line))
 }
 
+/// Example: `===== test session starts =====`.
 fn is_python_border(line: &str) -> bool {
     let banners = [" test session starts ", " passed", " failed", " short test summary"];
     let is_banner = line.starts_with("=====") && banners.iter().any(|words| line.contains(words));
@@ -142,6 +145,7 @@ fn is_round(line: &str) -> bool {
 }
 
 /// Returns true if several tests run at the same time, so that their lines are mixed.
+/// Example: `running 2 tests`.
 fn is_parallel(line: &str) -> bool {
     let is_several = |count: &str| count.parse::<u64>().is_ok_and(|count| count > 1);
     let has_rust_threads =

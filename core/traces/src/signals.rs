@@ -119,6 +119,7 @@ pub(crate) fn read(text: &str, reader: &mut LogReader) {
     });
 }
 
+/// Example: `health check for peer a1 could not connect: <nil>`.
 fn probe_report(line: &str) -> Option<ProbeReport> {
     let has_error = if line.contains("health check for peer") {
         !line.contains("<nil>")

@@ -176,6 +176,7 @@ fn record_without_term(act: &Act, name: &str, reader: &mut LogReader) -> bool {
 }
 
 /// Returns true if a line has the format of the labs of MIT 6.5840: the time, a topic of four letters, the server.
+/// Example: `000009 VOTE S3 Granting Vote to S1 at T1`.
 pub(crate) fn is_dslog(line: &str) -> bool {
     let mut words = line.split_whitespace();
     let (Some(time), Some(topic)) = (words.next(), words.next()) else { return false };

@@ -16,6 +16,7 @@ pub(crate) struct LoggedTimers {
 
 impl LoggedTimers {
     /// Reads a line. Returns true if it names an election timeout.
+    /// Example: `… "heartbeat-interval":"100ms","election-timeout":"1s"`.
     pub(crate) fn read(&mut self, line: &str) -> bool {
         let timer = |labels: &[&str]| micros_after(line, labels).filter(|time| (1..=MAX_TIMER).contains(time));
         let election = timer(&["\"election-timeout\":\"", ": election = "]);

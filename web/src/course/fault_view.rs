@@ -80,6 +80,7 @@ fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
         }
         PictureFault::Lose(id) => Some(messages.iter().find(|message| message.id == id)?.area.grown(MESSAGE_MARGIN)),
         PictureFault::Cut(a, b) => {
+            // A cut has a target only if `a` is directly above `b`.
             let (upper, lower) = neighbours(&rows, a, b)?;
             // A band across the whole picture looks like a partition, so any other cut gets a short one.
             if !makes_wall_above(page, b, &rows, &faults) {

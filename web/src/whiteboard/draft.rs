@@ -3,6 +3,8 @@
 //! The *start* of a story is a [`Setup`]: the servers with their roles, terms and logs before the first move. It
 //! belongs to the session's editor, and the [`Draft`] has a copy for the table. The author can draw a start that no
 //! scenario can have. The table then stays open and shows the problem.
+//!
+//! A *visit* lasts from entering an activity, such as the whiteboard, until entering the next one.
 
 use std::cell::{Cell, RefCell};
 
@@ -25,6 +27,8 @@ use crate::text::common;
 #[derive(Default)]
 pub(super) struct Draft {
     /// True while the table of the start takes the place of the picture.
+    /// [`begin_visit`] sets its first value, and [`open`] and [`close`] change it. While there is a `problem`,
+    /// [`read_editor`] and even [`close`] set it to true.
     pub is_open: RwSignal<bool>,
     pub setup: RwSignal<Setup>,
     /// The reason why the run does not have this start. [`read_editor`] copies it from the editor's `refusal`.
@@ -101,6 +105,8 @@ pub(super) fn follow(page: Page, store: StoryStore) {
     });
 
     react(move || {
+        // This subscribes to the session and to `is_open`, so the effect runs again after `begin_visit`. It must
+        // precede `close`, which needs the current `problem`. Both write only changed values, so the effect settles.
         read_editor(page);
         let has_moved = page.watch(|playback| playback.run().steps_done() > steps_before_moves(playback.scenario()));
         if has_moved {
@@ -119,6 +125,7 @@ fn begin_visit(page: Page, store: StoryStore) {
     session::begin(page, store, logs.map(|logs| logs.setup));
 
     let scenario = page.scenario();
+    // Unlike `steps_before_moves`, `steps_in` does not count the steps with captions and settings after the setup.
     let has_only_start = page.now() == Time::ZERO && scenario.steps.len() == Setup::steps_in(&scenario);
     // An embed opens with the table only for a `#logs=` link.
     let may_open = !page.is_embed || shows_answers.get();

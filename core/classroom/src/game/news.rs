@@ -53,6 +53,7 @@ impl Game {
 
     /// Returns why the level is not won, if a leader lacks a saved write since the last move.
     fn near_win(&self) -> Option<Text> {
+        // The remarks below are about harm to a client, so they do not fit a level with a goal of its own.
         if self.is_won() || self.level.goal.is_some() {
             return None;
         }

@@ -229,12 +229,16 @@ impl LogTable {
             return EntryRisk { text: text.into(), is_doomed };
         }
 
-        // No winner lacks such an entry, but the outlook ignores restarts, and that a stranded leader copies its log.
+        // An entry only seems safe if no winner lacks it, but it is not certainly committed: the outlook ignores
+        // restarts, and that a stranded leader copies its log. The leader comes first, because it needs no restart.
         let only_seems_safe = fate.lost_if_wins.is_none() && fate.committed != Committed::Yes;
         let text = match (only_seems_safe, stranded) {
             (true, Some(server)) if !has_entry(&server) => text!("yes, the leader {server} lacks it", server),
+            // The leader has the entry, but its copying can change who wins, which the outlook does not cover.
             (true, Some(_)) if !winners.is_empty() => "unknown".into(),
+            // After a restart, a server without the entry can win.
             (true, _) if !after_restarts.iter().all(has_entry) => "no, unless a server returns".into(),
+            // "yes, if S2 wins" if a winner lacks it. Otherwise "no": it is committed, or also survives restarts.
             _ => outlook.loss_to(&winners.iter().copied().filter(|server| !has_entry(server)).collect::<Vec<_>>()),
         };
         EntryRisk { text, is_doomed }

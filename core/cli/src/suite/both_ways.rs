@@ -82,19 +82,23 @@ fn the_core_gives_the_same_results_as_a_program_and_as_itself() {
     assert!(differences.is_empty(), "\n{}", differences.join("\n"));
 }
 
-/// Plays a run again from its answers, in which no event has to wait, and compares the messages between the servers.
+/// Replays a run without programs, and compares the arrivals of messages between servers, as pairs of time and id.
+///
+/// In the live run, an event waits for a program's answer. `live.scenario` has recorded these answers for the replay.
 #[track_caller]
 fn check_repetition(live: &Played) {
     assert_eq!(live.problem, None, "{}", live.scenario.title);
     let mut trace = Trace::new();
     let mut run = Run::new(Arc::new(live.scenario.clone()), &mut trace);
     assert!(run.advance(live.end, 1_000_000, &mut trace));
+
+    // The engine's records include the messages of clients. The suite's records have a `What` of their own.
     let again = trace.drain().filter_map(|record| match record.what {
         event_log::What::Arrived(trip) => trip.from.server().and(trip.to.server()).map(|_| (record.at, trip.id)),
         _ => None,
     });
     let first = live.records.iter().filter_map(|record| match record.what {
-        What::Arrives(flight) => Some((record.at, flight)),
+        What::Arrives(message_id) => Some((record.at, message_id)),
         _ => None,
     });
     // More messages can arrive in the last moment, after the last step.

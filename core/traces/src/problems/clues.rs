@@ -29,10 +29,13 @@ pub(super) const UNKNOWN_ERRORS: [&str; 4] = ["fatal", "panics", "part-of-etcd",
 #[derive(Default)]
 pub(super) struct ClueReader {
     /// The line with the stored members of a server that starts, until this server names its own address.
+    /// The row `member-list` sets it, and `own-address` takes it.
     members: Option<String>,
     /// The last server that has named its own address: its name in a merged log, and this address.
+    /// The row `own-address` sets it for `votes-for-itself`.
     address: Option<(Option<String>, String)>,
     /// The node id of a server of Consul that starts, until its stored members follow.
+    /// The row `own-id` sets it, and `stored-ids` takes it.
     id: Option<String>,
     /// True if a server has started since the last stop.
     has_started: bool,
@@ -62,6 +65,7 @@ impl ClueReader {
                 (line.matches("Suffrage:Voter").count() == 2).then_some("two-voters")
             }
             "own-address" => self.read_own_address(writer, line),
+            // `Node ID: 'b2-b2'`
             "own-id" => {
                 self.id = Some(word("Node ID")?.trim_matches('\'').into());
                 None
@@ -72,11 +76,13 @@ impl ClueReader {
             "adds-to-gossip" => self.read_gossip_member(line),
 
             // Elections.
+            // `Duplicate RequestVote from candidate: 192.0.2.7:8201`
             "votes-for-itself" => {
                 let (owner, own_address) = self.address.as_ref()?;
                 let candidate = word("candidate")?.split('"').next()?;
                 (owner.as_deref() == writer && candidate == own_address).then_some("own-vote-request")
             }
+            // `a1 … sent MsgVote request to b2 at term 5`
             "asks-for-vote" => {
                 // A candidate asks all other voters in turn, so a voter that it asks twice in a row is the only one.
                 let voter = word("request to")?;
@@ -91,7 +97,9 @@ impl ClueReader {
                 self.elections = 0;
                 None
             }
+            // `raft.node: a1 changed leader from a1 to b2 at term 3`
             "leader-replaced" => (word("raft.node")? == word("changed leader from")?).then_some("own-replacement"),
+            // `a1 [logterm: 2, index: 9] sent MsgVote request to b2 at term 5`
             "names-last-term" => {
                 (number("at term")?.saturating_sub(number("logterm")?) >= MANY_TERMS).then_some("many-terms")
             }
@@ -109,18 +117,25 @@ impl ClueReader {
             "part-of-etcd" => line.contains(" C | ").then_some("fatal"),
 
             // Indexes, sizes and durations.
+            // `previous-index=7 last-index=9`, or `previous log: 7 … (last: 9)`
             "follower-behind" => {
                 let previous = number("previous-index").or(number("previous log"))?;
                 let last = number("last-index").or(number("(last"))?;
+                // The follower cannot find an entry although its log ends after it, so it is not merely behind.
                 (last > previous).then_some("longer-log")
             }
+            // `tocommit(70004) is out of range [lastIndex(70001)]`
             "lost-entries" => {
                 let (expected, last) = (number("tocommit(")?, number("lastIndex(")?);
                 (last > FEW_ENTRIES && expected.saturating_sub(last) <= FEW_ENTRIES).then_some("small-gap")
             }
+            // `failed to contact: server-id=b time=510ms`, or `Failed to contact … in 510ms`
             "late-contact" => (micros(after("time=").or(after(" in "))?)? >= LONG_SILENCE).then_some("long-silence"),
+            // `"range_response_count:9000 size:48000000" took too long (2s)`
             "reads-range" => (number(" size")? >= LARGE_READ_BYTES).then_some("large-reply"),
+            // `starting restore from snapshot: size-in-bytes=2500000000`
             "restores-snapshot" => (number("size-in-bytes")? >= LARGE_SNAPSHOT_BYTES).then_some("large-snapshot"),
+            // `finished scheduled compaction at 7 (took 12.5s)`
             "compacts" | "defragments" => (micros(after("took")?)? >= LONG_MAINTENANCE).then_some("long-maintenance"),
             _ => None,
         }

@@ -148,6 +148,7 @@ impl OpenTrouble {
         absence.was_slow |= has_row(rows, SLOW);
     }
 
+    /// Example: `peer a1 became active`.
     fn read_return(&mut self, line: &str, news: &mut NewsByLine) {
         self.removed.retain(|peer| !peer_names::is_in(line, peer));
 
@@ -165,6 +166,7 @@ impl OpenTrouble {
     }
 
     /// Finds a removed peer by its absence from the new list: a removal names an ID, and a failed heartbeat an address.
+    /// Example: `… RemoveServer … [{Suffrage:Voter ID:a Address:10.0.1.2:8300}]`.
     fn read_member_list(&mut self, line: &str, news: &mut NewsByLine) {
         // A list that is cut off has only some members.
         let Some((members, _)) = line.split_once("[{").and_then(|(_, list)| list.split_once("}]")) else { return };

@@ -36,6 +36,7 @@ impl NameReader {
     }
 
     /// Completes a start, because a server logs its name first and then the directory of its store.
+    /// Example: `[INF]   Store Directory: "/js"`.
     fn read_store(&mut self, line: &str, now: Moment) -> bool {
         let Some(store_directory) = last_value(line) else { return false };
         let Some(name) = self.name.take() else { return false };

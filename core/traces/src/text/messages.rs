@@ -1,4 +1,6 @@
 //! Reads the messages of Raft that a program in Go prints as structs, with the field names of the paper.
+//!
+//! Positions count words. `VoteGranted:true` has four: `Vote`, the *attached* `Granted`, the *sign* `:`, and `true`.
 
 use alloc::format;
 use alloc::string::String;
@@ -15,7 +17,10 @@ pub(super) struct GrantedVote {
 }
 
 impl<'a> LineWords<'a> {
-    /// Reads a vote request with its reply: `{Term:1 CandidateId:0 …} … {Term:1 VoteGranted:true}`.
+    /// Reads a vote request with its reply. In both of these lines, S2 votes for S0:
+    ///
+    /// - `{Node 2}'s state is … {Term:1, CandidateId:0, …} and RequestVoteReply {Term:1, VoteGranted:true}`
+    /// - `{Node 0} receives … {Term:1 VoteGranted:true} from {Node 2} after sending … {Term:1 CandidateId:0 …}`
     pub(super) fn granted_vote_reply(&self) -> Option<GrantedVote> {
         let granted_field = self.field_name("vote", "grant")?;
         let granted = self.all[granted_field.end..].iter().find(|word| !word.is_sign())?;
@@ -24,9 +29,9 @@ impl<'a> LineWords<'a> {
         }
 
         let candidate_field = self.field_name("candidate", "id")?;
-        let (to, _) = self.value_of_label(candidate_field.end)?;
+        let (number, _value_end) = self.value_of_label(candidate_field.end)?;
         let (_, term) = self.struct_around(candidate_field.start)?;
-        let candidate = format!("S{to}");
+        let candidate = format!("S{number}");
 
         // The candidate prints `receives … from {Node 2}`. Otherwise the voter prints the line, and comes first in it.
         let from = self.all.iter().position(|word| word.is(&["from"]));
