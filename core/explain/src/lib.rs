@@ -1,5 +1,6 @@
 //! Explanations of a run, in words and in the formats of other tools.
 //!
+//! - `facts`: the links, votes and copies of a moment, which captions, `why` and `inspect` share.
 //! - [`narration`]: the story, one line for each fact.
 //! - [`why`]: the answers to "Why?". It finds facts in the current state and in past events, and tries short sequences
 //!   of steps on copies of the world.
@@ -16,6 +17,7 @@ extern crate alloc;
 #[macro_use]
 extern crate raft_sim_scenario;
 
+mod facts;
 pub mod narration;
 #[doc(hidden)]
 pub mod situation;
