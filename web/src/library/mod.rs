@@ -1,5 +1,6 @@
 //! The sections of the library, and the links and pictures of a topic. Plain data; `view` shows it.
 
+pub mod next_story;
 pub mod search;
 pub mod search_text;
 pub mod text;

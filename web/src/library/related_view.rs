@@ -1,4 +1,4 @@
-//! The cards at the end of a story, which lead to its related items and to the library.
+//! The cards at the end of a story, which lead to the next story, to its related items and to the library.
 
 use leptos::prelude::*;
 use raft_library::levels;
@@ -9,10 +9,11 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::Section;
+use super::next_story::{LastSection, next_story};
 use super::text as texts;
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::course::Course;
 use crate::text::language::t;
 
@@ -39,11 +40,19 @@ pub fn RelatedCards() -> impl IntoView {
 
     let cards = move || {
         let story = page.library_scenario.get().and_then(Story::find);
-        let related = [story.and_then(counterpart), story.and_then(practice), story.and_then(chapter)];
+        let related = [next(page), story.and_then(counterpart), story.and_then(practice), story.and_then(chapter)];
         related.into_iter().flatten().chain([more_stories(story)]).map(link).collect_view()
     };
 
     (!page.is_embed).then(|| view! { <Anew view=cards /> })
+}
+
+/// Returns the story after the open one, which can also have come by its share link.
+fn next(page: Page) -> Option<Card> {
+    page.version.track();
+    let (name, section) = next_story(Story::told_by(&page.scenario())?, page.state::<LastSection>().0.get())?;
+    let (list, _) = section.words();
+    Some(Card { title: "Next story", about: text!("In “{list}”", list), place: Place::Demo(name.into()) })
 }
 
 fn counterpart(story: Story) -> Option<Card> {

@@ -7,6 +7,7 @@ use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use super::next_story::LastSection;
 use super::search_view::SearchField;
 use super::story_card_view::StoryCards;
 use super::trial_card_view::TrialCards;
@@ -52,6 +53,8 @@ pub fn LibraryPage(
 
     let content = move || {
         let section = open_section.get();
+        page.state::<LastSection>().0.set(Some(section));
+
         let (title, about) = section.words();
         let action = match section {
             // The topic about real clusters offers to check the reader's log, in place of a chapter.
