@@ -78,7 +78,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
     const note = (request) => fetched.push(...(LATER.exec(request.url())?.slice(1).filter(Boolean) ?? []));
     const page = await openPage(t, { url: site.url(), wait: null, prepare: (fresh) => fresh.on("request", note) });
     const figure = page.locator("raft-playground");
-    await figure.locator("iframe").contentFrame().getByRole("button", { name: "Next →" }).click();
+    await figure.locator("iframe").contentFrame().getByRole("button", { name: "Start →" }).click();
     await figure.evaluate((figure) => figure.seek(2_000_000).then(() => figure.step(5)));
     assert.deepEqual(fetched.sort(), ["leader-crash"]);
   });

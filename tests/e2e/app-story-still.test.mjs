@@ -105,14 +105,26 @@ describe("the still of a story", { skip: DRAFT }, () => {
     });
   }
 
-  test("keeps an early Next, in a frame without an origin on a host without CORS headers", async (t) => {
+  test("keeps an early Start, in a frame without an origin on a host without CORS headers", async (t) => {
     const host = await servePage({ stills: true, plain: true });
     t.after(host.close);
     const code = iframe(host.url("?embed=1#demo=pre-vote"), WITHOUT_ORIGIN);
     const { frame, arrive } = await openNotes(t, code, 640, /fetched from elsewhere|CORS policy|ERR_FAILED/);
-    await button(frame, "Next →").click();
+    await button(frame, "Start →").click();
     await arrive(frame);
     await atFirstStop(frame);
+  });
+
+  test("shows the cover of the loaded page, and keeps an early click on it", async (t) => {
+    const { page, arrive } = await openHeld(t, server.url("#demo=leader-crash"), { reducedMotion: "reduce" });
+    const servers = () => page.locator(".picture .server").allTextContents();
+    await page.locator(".boot-still .story-cover").click();
+    const ofStill = await servers();
+    await arrive(page);
+    await atFirstStop(page);
+    await button(page, "← Back").click();
+    await button(page, "Start →").waitFor();
+    assert.deepEqual(await servers(), ofStill);
   });
 
   test("keeps an early arrow key, but not a press on the disabled Back", async (t) => {
@@ -134,6 +146,8 @@ describe("the still of a story", { skip: DRAFT }, () => {
       "#demo=two-leaders",
       "?lang=zh#demo=figure-8",
       "?theme=projector#demo=figure-8",
+      "#demo=figure-8&stop=0",
+      "?embed=1&poster=0#demo=figure-8",
       "?embed=1&exam=1#demo=figure-8",
     ]) {
       await page.goto("about:blank");

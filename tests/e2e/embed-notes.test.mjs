@@ -130,7 +130,7 @@ test("an embed prints its picture and caption, and one that never loaded a link"
   const shared = component(server, `link="#text=${encodeURIComponent(STORY)}" links="0"`, fallback);
   const page = await openNotes(t, notes(loaded + FAR + named + shared));
   const embed = page.frameLocator("iframe");
-  await embed.getByRole("button", { name: "Next →" }).click();
+  await embed.getByRole("button", { name: "Start →" }).click();
   const cards = (await page.pdf()).toString("latin1").match(/\/Width 1200\s+\/Height 630/g);
   assert.equal(cards?.length, 2, "the pictures of both stories");
   await page.emulateMedia({ media: "print" });

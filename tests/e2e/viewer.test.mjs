@@ -64,7 +64,7 @@ for (const [turn, [name, { hash, first, last, right, isManual }]] of Object.entr
       await says(view(), first);
       for (let stop = 0; !(await view().locator("#story-says").innerText()).includes(last); stop++) {
         assert.ok(stop < 8, `no stop says "${last}"`);
-        await reader.press("Next →");
+        await reader.press(stop === 0 && hash !== DRAWN ? "Start →" : "Next →");
       }
       if (right) await reader.press(right).then(() => says(view(), "Right."));
 
@@ -178,7 +178,7 @@ test("Play all ends when the last write is copied, and Keep running goes on", as
 
 test("a question hides the later headings until it is skipped, and a message shows its checks", async (t) => {
   const page = await openPage(t, { hash: "#demo=double-vote&stop=2" });
-  const last = page.locator(".stop-list li").last();
+  const last = page.locator(".stop-list li:visible").last();
   await last.getByText("After the question").waitFor();
   await button(page, "Show the answer").click();
   await says(page, "The right answer is");

@@ -1,5 +1,6 @@
 //! The table of the library against its stories, the course, the game and the exercises.
 
+mod covers;
 mod recognition;
 
 use std::collections::BTreeSet;

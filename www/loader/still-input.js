@@ -53,7 +53,9 @@ function recordInput(still) {
    * @param {EventTarget | null} target
    */
   function press(event, target = event.target) {
-    const control = target instanceof Element && target.closest(CONTROLS);
+    if (!(target instanceof Element)) return;
+    // A click on a story's cover acts like *Start*.
+    const control = target.matches(".story-cover") ? still.querySelector("#story-next") : target.closest(CONTROLS);
     if (!control || control.matches(NOT_REPEATED)) return;
     event.preventDefault();
     // Only the last press counts: an impatient visitor does not want five writes.

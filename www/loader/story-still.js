@@ -4,7 +4,7 @@ import { linkHash } from "./link-hash.mjs";
 import { showUntilMount } from "./still-input.js";
 
 /**
- * @typedef {object} Recording The beginning of a story in a window of one size.
+ * @typedef {object} Recording The cover of a story in a window of one size.
  * @property {number} width
  * @property {number} height
  * @property {string} view the parts of an embed, as in its attribute `data-view`; empty for a link
@@ -17,10 +17,12 @@ const isEmbed = query.get("embed") === "1";
 /** Embed codes of earlier releases name the rows of a story that has them anyway, which only hides the title bar. */
 const namesRows = isEmbed && query.get("view") === "rows,legend";
 
-/** The options with which an embed can look like its recording. */
-const KNOWN_OPTIONS = /^(embed|lang|theme|channel)=|^(poster=0|view=rows,legend)$/;
+/** The options with which an embed can look like its recording. `poster=0` is none, as it removes the cover. */
+const KNOWN_OPTIONS = /^(embed|lang|theme|channel)=|^view=rows,legend$/;
 
 function hasRecordedLook() {
+  // `raftlab play` opens a story in the sandbox.
+  if (document.querySelector("script[data-play]")) return false;
   if (html.lang !== "en" || html.dataset.theme === "projector") return false;
   return !isEmbed || [...query].every((option) => KNOWN_OPTIONS.test(option.join("=")));
 }

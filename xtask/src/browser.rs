@@ -59,6 +59,7 @@ const MAIN_FILES: &[&str] = &[
     "trace",
     "url-released",
     "viewer",
+    "viewer-cover",
     "whiteboard",
     "why-slow",
     "workspace",

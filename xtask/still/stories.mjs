@@ -1,4 +1,4 @@
-// Records the beginning of each story, as a link and as an embed. One loaded page for each size opens all stories.
+// Records the cover of each story, as a link and as an embed. One loaded page for each size opens all stories.
 
 import { open } from "../built-page/browser.mjs";
 import { command } from "../built-page/visitor.mjs";
@@ -42,8 +42,8 @@ async function untilIdle() {
  * @param {string} name
  */
 function readStory(name) {
-  const app = document.querySelector(".app:has(#story-next):has(.picture .server)");
-  if (!app) throw new Error(`the viewer does not show "${name}"`);
+  const app = document.querySelector(".app:has(.story-cover):has(.picture .server)");
+  if (!app) throw new Error(`the viewer does not show the cover of "${name}"`);
   const link = /** @type {HTMLAnchorElement | null} */ (app.querySelector(".open-full"));
   // The page writes this link when somebody is about to follow it.
   link?.dispatchEvent(new Event("pointerenter"));

@@ -6,6 +6,7 @@
 //! - [`rule_topics`]: the rules that a scenario can switch off, by topic.
 //! - [`catalogue`]: each scenario with its title, topic and sections of the paper.
 //! - `stories`: the order of the stories, their key stops and their related items.
+//! - `cover`: the picture of a story before it begins.
 //! - `recognition`: the story from which a scenario comes.
 //! - `variant`: the plain run that a story becomes with another seed or size.
 //! - `trials`: the questions about performance of *Try this*, and their measurements.
@@ -27,6 +28,8 @@ pub mod rule_topics;
 pub mod catalogue;
 #[doc(hidden)]
 pub mod stories;
+#[doc(hidden)]
+pub mod cover;
 #[doc(hidden)]
 pub mod recognition;
 #[doc(hidden)]

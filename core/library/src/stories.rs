@@ -3,6 +3,9 @@
 //! The page runs this code at the end of every story. It uses no table with the texts of scenarios, so that the page
 //! need not download them.
 
+use raft_sim_scenario::Scenario;
+
+use crate::recognition::{has_library_captions, name_by_title};
 use crate::{catalogue, scenarios};
 
 const TABLE: &str = include_str!("../stories.txt");
@@ -109,6 +112,11 @@ impl Story {
     /// Returns the story with this name.
     pub fn find(name: &str) -> Option<Story> {
         all().find(|story| story.name == name)
+    }
+
+    /// Returns the story whose title and captions a scenario has. A share link contains the text, and not the name.
+    pub fn told_by(scenario: &Scenario) -> Option<Story> {
+        if has_library_captions(scenario) { Story::find(name_by_title(scenario)?) } else { None }
     }
 
     /// Returns the names of its related items of one kind, the closest first.

@@ -29,6 +29,7 @@ use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
+use crate::viewer::cover_view::StoryCover;
 
 /// The picture, with its children under it.
 #[component]
@@ -55,6 +56,9 @@ pub fn PictureArea() -> impl IntoView {
 
     view! {
         <ClusterPicture>
+            <When holds=move || page.is_covered()>
+                <StoryCover />
+            </When>
             <When holds=move || has_log_tools && page.arrangement() != Arrangement::Ring>
                 <LogTools />
             </When>

@@ -72,6 +72,8 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         t(page.roster.with(|roster| text!("Cluster of {servers}", servers = common::servers(roster.servers.len()))))
     };
     let is_level = page.layout.get_untracked() == Layout::Level;
+    // A lesson, a level and a story's cover have their own controls, and their own description of the picture.
+    let is_inert = move || is_level || page.lesson.with(Option::is_some) || page.is_covered();
     let menu = move || {
         if !page.is_menu_open.get() {
             return None;
@@ -82,8 +84,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
 
     view! {
         <div class="picture-box" style=("--servers", move || server_count(page))>
-            // A lesson and a level have their own buttons, and their own description of the picture.
-            <div class="picture-frame" inert=move || is_level || page.lesson.with(Option::is_some) node_ref=frame>
+            <div class="picture-frame" inert=is_inert node_ref=frame>
                 <svg
                     class=if has_only_logs { "logs-picture" } else { "picture" }
                     role="group"

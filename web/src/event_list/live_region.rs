@@ -14,7 +14,7 @@ use crate::drawing::ClusterState;
 use crate::drawing::history::main_records;
 use crate::drawing::partition::network;
 use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, use_page};
-use crate::state::playback::Playback;
+use crate::state::playback::{Playback, Reader};
 use crate::text::common;
 use crate::text::language::t;
 
@@ -42,7 +42,7 @@ pub fn PictureSummary() -> impl IntoView {
 
 fn describe_picture(page: Page, cluster: &ClusterState, playback: &Playback) -> Vec<Text> {
     let mut moment = page.shown_moment(playback);
-    // In a chapter, the buttons that follow this text name the messages.
+    // In a chapter, the controls of the picture name the messages.
     if playback.is_lesson() {
         moment.messages.clear();
     }
@@ -50,6 +50,9 @@ fn describe_picture(page: Page, cluster: &ClusterState, playback: &Playback) -> 
     // Lessons and levels are *staged*.
     if playback.is_staged() {
         [in_words(&moment), network(cluster)].concat()
+    } else if let Some(cover) = playback.reader().and_then(Reader::cover) {
+        let world = cover.walk.world();
+        [summary(&ClusterState::of(world), world), mechanisms_in_words(&moment)].concat()
     } else {
         [summary(cluster, playback.world()), mechanisms_in_words(&moment)].concat()
     }

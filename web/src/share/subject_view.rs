@@ -1,6 +1,7 @@
 //! The subject of a link, which is a whole story or chapter or else the present moment, and its preview.
 
 use leptos::prelude::*;
+use raft_library::cover::Cover;
 use raft_library::recognition::{Likeness, recognise};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::storyboard::{StopText, Walk, stops_in};
@@ -16,7 +17,7 @@ use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::link_base;
 use crate::state::mode::ByHand;
-use crate::state::playback::{self, Playback};
+use crate::state::playback::{self, Playback, Reader};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -155,7 +156,10 @@ fn preview_of_story(page: Page) -> (Picture, Text) {
     } else {
         Text::sentences(story.scenario.about.iter().cloned().map(Text::from))
     };
-    (draw(page, &walk.moment()), words)
+
+    let reader = Reader::with_cover(&story);
+    let moment = reader.cover().map_or_else(|| walk.moment(), Cover::moment);
+    (draw(page, &moment), words)
 }
 
 fn preview_of_moment(page: Page, playback: &Playback) -> (Picture, Text) {

@@ -15,8 +15,9 @@ use raft_sim_scenario::{Network, text};
 
 use super::activity::{Activity, Mode, Sandbox, Tools, stop_name};
 use super::app_state::Page;
-use super::playback::{OpenStep, StoryCommand, is_story};
+use super::playback::{CoverPhase, OpenStep, StoryCommand, is_story};
 use crate::dom::browser;
+use crate::dom::signal::WithSome as _;
 
 impl Page {
     /// Returns true if the run is in the viewer, and does not subscribe to that.
@@ -34,7 +35,28 @@ impl Page {
         self.enter(self.sandbox_or_default().in_viewer().into());
         self.poster.set(false);
         self.reset_selections();
-        self.change(|playback| playback.open_in_viewer(position, !browser::reduced_motion()));
+        self.begin_reading(position);
+    }
+
+    /// Lets the viewer drive the run from a position. Its layout must be open already.
+    pub fn begin_reading(&self, position: usize) {
+        let has_cover = !self.is_embed || self.embed_options.poster;
+        self.change(|playback| {
+            playback.open_in_viewer(position, !browser::reduced_motion());
+            if has_cover {
+                playback.add_cover();
+            }
+        });
+    }
+
+    /// Returns the state of the open story's cover, and subscribes to it.
+    pub fn cover_phase(&self) -> CoverPhase {
+        self.bookmark.with_some(|bookmark| bookmark.cover)
+    }
+
+    /// Returns true while the picture shows a cover instead of the run, and subscribes to that.
+    pub fn is_covered(&self) -> bool {
+        self.cover_phase() != CoverPhase::Hidden
     }
 
     /// Moves in the story. Returns false if it has nothing in this direction.

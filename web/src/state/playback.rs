@@ -68,7 +68,7 @@ use load::Speedometer;
 use pace::FixedClock;
 pub use pace::Pace;
 pub use printout::Printout;
-pub use reader::{Bookmark, Reader};
+pub use reader::{Bookmark, CoverPhase, Reader};
 use reading::Reading;
 use script_end::AtScriptEnd;
 pub use story::{Autoplay, OpenStep, StoryCommand, is_story};

@@ -6,12 +6,12 @@
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
-use super::contents_view::{broken_rule, read_story};
+use super::contents_view::read_story;
 use super::room_view::TextRoom;
 use super::text as texts;
 use crate::components::sentence::Sentence;
 use crate::components::stop_view::{LatestEvents, StopWords};
-use crate::dom::direction::directed;
+use crate::dom::direction::{directed, direction};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
@@ -60,18 +60,29 @@ pub fn StoryCaption(#[prop(into)] question: ViewFn) -> impl IntoView {
 fn Introduction() -> impl IntoView {
     let page = use_page();
     let about = move || {
-        let mut paragraphs: Vec<String> = page.about.get().into_iter().map(authored).collect();
-        if paragraphs.is_empty() {
-            paragraphs.push(t("Press Next to follow this story from stop to stop."));
+        let mut paragraphs = page.about.get().into_iter().map(authored);
+        let first = match paragraphs.next() {
+            Some(words) => words,
+            None if page.is_covered() => t("Press Start to follow this story from stop to stop."),
+            None => t("Press Next to follow this story from stop to stop."),
+        };
+        let (question, rest) = texts::question_and_rest(&first);
+
+        view! {
+            <p>
+                <bdi dir=direction(&first).unwrap_or("ltr")>
+                    <b>{question.to_owned()}</b>
+                    {rest.to_owned()}
+                </bdi>
+            </p>
+            {paragraphs.map(|words| view! { <p>{directed(words)}</p> }).collect_view()}
         }
-        paragraphs.into_iter().map(|words| view! { <p>{directed(words)}</p> }).collect_view()
     };
 
     view! {
         <div class="introduction">
             <p class="stop-heading">{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</p>
             {about}
-            <p class="story-warning">{move || t(broken_rule(page).unwrap_or_default())}</p>
         </div>
     }
 }

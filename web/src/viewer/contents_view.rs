@@ -22,7 +22,7 @@ pub(super) fn read_story<T: Default>(page: Page, read: impl FnOnce(&Reader) -> T
 }
 
 /// Describes the rule of Raft that the run switches off or edits, and subscribes to it.
-pub(super) fn broken_rule(page: Page) -> Option<Text> {
+fn broken_rule(page: Page) -> Option<Text> {
     page.cluster.with(|cluster| common::rules_off(&cluster.bugs).or_else(|| common::rules_edited(&cluster.rules)))
 }
 
@@ -54,7 +54,7 @@ pub fn StoryHead() -> impl IntoView {
     }
 }
 
-/// The headings of all stops. Those after an open question are hidden, because they can give its answer away.
+/// The headings of all stops. Those after an open question can give its answer away, so one line stands for them.
 #[component]
 pub fn StopList() -> impl IntoView {
     let page = use_page();
@@ -66,17 +66,20 @@ pub fn StopList() -> impl IntoView {
         scheduler::soon(reveal_current);
     });
 
-    let item = move |(heading, number): (String, usize)| {
+    let item = move |heading: String, number: usize, last: usize| {
         let is_hidden = move || revealed.get() < number;
+        let is_in_earlier_line = move || revealed.get() + 1 < number;
+        let numbers =
+            move || if is_hidden() && number < last { format!("{number}–{last}") } else { number.to_string() };
         view! {
-            <li>
+            <li hidden=is_in_earlier_line>
                 <button
                     aria-current=move || (current.get() == number).then_some("step")
                     // Tab reaches one stop, and the arrow keys reach the others.
                     tabindex=move || if current.get().max(1) == number { "0" } else { "-1" }
                     on:click=move |_| _ = page.turn(StoryCommand::To(number))
                 >
-                    <b>{number}</b>
+                    <b>{numbers}</b>
                     " "
                     <span class:hidden-heading=is_hidden>
                         {move || directed(if is_hidden() { t("After the question") } else { heading.clone() })}
@@ -89,7 +92,8 @@ pub fn StopList() -> impl IntoView {
     let items = move || {
         page.version.track();
         let headings: Vec<String> = read_story(page, |reader| reader.walk().stops().iter().map(heading).collect());
-        headings.into_iter().zip(1..).map(item).collect_view()
+        let last = headings.len();
+        headings.into_iter().zip(1..).map(|(heading, number)| item(heading, number, last)).collect_view()
     };
 
     view! {

@@ -102,6 +102,8 @@ fn next_label(page: Page) -> String {
         t("Experiment")
     } else if is_moving(page) {
         t("Skip the motion")
+    } else if page.is_covered() {
+        t("Start →")
     } else if is_asking(page) && page.read(Playback::reveals_answer) {
         t("Show the answer")
     } else if is_at_last_stop(page) {

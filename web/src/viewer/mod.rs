@@ -2,7 +2,8 @@
 //!
 //! A *story* is a scenario with captions, and a *stop* is one captioned moment. The user moves through *positions*: 0
 //! is the introduction, then come the stops, and then the end if the run continues after the last stop. The `Reader`
-//! holds this progress, and `page.bookmark` is the part of it to which views subscribe.
+//! holds this progress, and `page.bookmark` is the part of it to which views subscribe. At position 0, the picture
+//! shows the *cover*: a preview of a later stop.
 //!
 //! `state/playback/story.rs` moves the run, and `app/viewer.rs` puts these views into their frame.
 //!
@@ -17,6 +18,8 @@ pub(crate) mod card_view;
 pub(crate) mod contents_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod controls_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod cover_view;
 #[cfg(target_arch = "wasm32")]
 mod room_view;
 #[cfg(target_arch = "wasm32")]

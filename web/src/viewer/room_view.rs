@@ -10,7 +10,7 @@ use raft_sim_explain::storyboard::{StopText, Walk};
 use raft_sim_picture::mentions::{Mention, mentions};
 use raft_sim_scenario::text::Text;
 
-use super::contents_view::{broken_rule, read_story};
+use super::contents_view::read_story;
 use super::text as texts;
 use crate::components::stop_view::other_messages_label;
 use crate::dom::flow::Anew;
@@ -118,12 +118,12 @@ pub fn TextRoom() -> impl IntoView {
 
 fn introduction(page: Page) -> Vec<Paragraph> {
     let mut text = vec![Paragraph::heading("room-title", authored(page.title_or(common::UNTITLED_STORY)))];
-    for about in page.about.get() {
-        text.push(Paragraph::plain("room-about", authored(about)));
+    let mut paragraphs = page.about.get().into_iter().map(authored);
+    if let Some(first) = paragraphs.next() {
+        let (question, rest) = texts::question_and_rest(&first);
+        text.push(Paragraph { class: "room-about", bold: question.into(), rest: vec![rest.into()] });
     }
-    if let Some(rule) = broken_rule(page) {
-        text.push(Paragraph::plain("room-note room-rule", t(rule)));
-    }
+    text.extend(paragraphs.map(|words| Paragraph::plain("room-about", words)));
     text
 }
 

@@ -1,5 +1,6 @@
 //! The sentences of the viewer around the captions of a story.
 
+use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::line;
 use raft_sim_explain::storyboard::{Ending, StopText, Walk};
@@ -8,6 +9,12 @@ use raft_sim_scenario::text::Text;
 
 use crate::state::playback::Reader;
 use crate::text::common;
+
+/// Splits the first paragraph of an introduction into the question with which it opens, if any, and the rest.
+pub fn question_and_rest(paragraph: &str) -> (&str, &str) {
+    let (first_sentence, _) = heading_and_rest(paragraph);
+    paragraph.split_at(if first_sentence.ends_with(['?', '？']) { first_sentence.len() } else { 0 })
+}
 
 /// Returns the caption of a stop. After a stop that has only a question, it is the reason for the answer.
 pub fn caption(stop: &StopText, is_past: bool) -> Text {

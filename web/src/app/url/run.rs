@@ -161,11 +161,15 @@ fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -
     page.replace_run(run, Time::ZERO, false);
     restore_branches(page, left);
 
-    // The story's introduction does the job of a poster, so there is none unless the embed asks for it.
+    // The story's cover does the job of a poster, so there is none unless the embed asks for it.
     if browser::query("poster").is_none() {
         page.poster.set(false);
     }
-    page.change(|playback| playback.open_in_viewer(position, !browser::reduced_motion()));
+    page.begin_reading(position);
+    // Even `stop=0` asks for the picture of that very moment.
+    if route.stop.is_some() {
+        page.change(Playback::hide_cover);
+    }
     page.update(|model| model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() }));
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! A story on paper, where nobody can press *Next*: one stop (a captioned moment) as a picture, and the captions.
 
+use raft_library::cover::stops_until_question;
 use raft_library::recognition::name_by_title;
 use raft_library::stories::Story;
 use raft_sim_explain::storyboard::StopText;
@@ -37,8 +38,7 @@ impl Printout {
         reader.prepare(has_time);
         let (_, reached_stops) = reader.ending()?;
 
-        let first_question = reader.walk().stops()[..reached_stops].iter().position(|stop| stop.question.is_some());
-        let stop_count = first_question.map_or(reached_stops, |index| index + 1);
+        let stop_count = stops_until_question(&reader.walk().stops()[..reached_stops]);
         reader.jump_to(key_stop.unwrap_or(stop_count).min(stop_count));
         (stop_count > 0).then_some(Printout { reader, stop_count })
     }

@@ -5,6 +5,8 @@
 //! state, and the timing of the way there. A [`Walk`] is a run that advances in *moves*: one event, action or delivery
 //! each.
 
+mod cover;
+
 use raft_sim_engine::world::event_log::{Failure, Record};
 use raft_sim_explain::narration::{brief, headlines};
 use raft_sim_explain::storyboard::{Ending, StopText, Walk};
@@ -15,6 +17,8 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Quiz, text};
 
+pub use self::cover::CoverPhase;
+use self::cover::CoverState;
 use super::outline::Outline;
 use crate::state::activity::END;
 use crate::state::quiz::Asked;
@@ -66,6 +70,7 @@ pub struct Reader {
     guess: Option<Guess>,
     /// Sentences about the latest events of the animation, oldest first.
     news: Vec<Text>,
+    cover: CoverState,
 }
 
 /// The state of a reader, for the views.
@@ -87,6 +92,8 @@ pub struct Bookmark {
     pub is_outlined: bool,
     /// The latest events on the way.
     pub news: Vec<Text>,
+    /// The state of the picture that stands for the story until it begins.
+    pub cover: CoverPhase,
 }
 
 impl Reader {
@@ -101,6 +108,7 @@ impl Reader {
             passed: 0,
             guess: None,
             news: Vec::new(),
+            cover: CoverState::default(),
         };
         reader.jump_to(position);
         reader
@@ -137,6 +145,7 @@ impl Reader {
             ending: if self.is_at_end() { self.outline.ending } else { None },
             is_outlined: self.is_outlined(),
             news: if self.is_pending() { vec![text!("Simulating the story …")] } else { self.news.clone() },
+            cover: self.cover.phase,
         }
     }
 
@@ -195,6 +204,16 @@ impl Reader {
 
     /// Returns the choices for the picture, with room for the whole story.
     pub fn picture(&self, arrangement: Arrangement, translate: fn(Text) -> String) -> StopPicture<'_> {
+        let mut picture = match self.cover() {
+            Some(cover) => cover.picture(arrangement, translate),
+            None => self.picture_of_walk(arrangement, translate),
+        };
+        picture.extent = self.outline.extent;
+        picture.final_index = self.outline.longest_log;
+        picture
+    }
+
+    fn picture_of_walk(&self, arrangement: Arrangement, translate: fn(Text) -> String) -> StopPicture<'_> {
         let mut picture = self.walk.stop_picture(arrangement, translate);
         // The walk is still at the previous stop until its next move.
         if self.reached_stop().is_none() {
@@ -202,8 +221,6 @@ impl Reader {
         }
 
         picture.has_open_question = self.has_open_question();
-        picture.extent = self.outline.extent;
-        picture.final_index = self.outline.longest_log;
         picture
     }
 
@@ -258,6 +275,9 @@ impl Reader {
     }
 
     pub(super) fn moment(&self) -> Moment<'_> {
+        if let Some(cover) = self.cover() {
+            return self.without_extras(cover.moment());
+        }
         let Phase::Moving { cue, clock } = self.phase else { return self.without_extras(self.walk.moment()) };
 
         let mut moment = self.walk.moment_in_motion();
@@ -279,8 +299,9 @@ impl Reader {
         }
 
         // The messages that a script does not deliver pile up, and would hide those that it is about.
+        let pictured = self.cover().map_or(self.position, |cover| cover.position);
         if !self.walk.story().is_drawn()
-            && let Some(station) = self.outline.stations.get(self.position)
+            && let Some(station) = self.outline.stations.get(pictured)
         {
             moment.tuck_away(&|message| message.is_held && is_left_over(message.id, &station.walk));
         }
@@ -304,6 +325,7 @@ impl Reader {
         self.phase = phase;
         self.news.clear();
         self.depart();
+        self.update_cover();
     }
 
     /// Simulates more of the story, while the frame has time.
@@ -319,6 +341,10 @@ impl Reader {
 
     /// Moves the picture on. If the frames have too little time for all moves, it arrives in time with a jump.
     pub(super) fn animate(&mut self, seconds: f64, has_time: &mut dyn FnMut() -> bool) {
+        if self.cover.phase == CoverPhase::Fading {
+            return self.cover.fade(seconds);
+        }
+
         let Phase::Moving { cue, clock } = &mut self.phase else { return };
         let schedule = &self.outline.stations[self.position].schedule;
         *clock += seconds;

@@ -14,7 +14,7 @@ pub use raft_sim_explain::storyboard::is_story;
 use raft_sim_explain::storyboard::stops_in;
 use raft_sim_scenario::{Action, Answers};
 
-use super::reader::Reader;
+use super::reader::{CoverPhase, Reader};
 use super::reading::{MIN_READING_MICROS, NOTE_MICROS_PER_LETTER};
 use super::{Drive, EVENTS_PER_CLOCK_CHECK, Playback};
 use crate::state::quiz::Halt;
@@ -229,6 +229,12 @@ impl Playback {
     /// Lets a frame pass. Returns true if there is something new to draw.
     pub fn tick_story(&mut self, real_micros: u64, has_time: &mut dyn FnMut() -> bool) -> bool {
         let is_playing = self.is_playing();
+        // A pause must not leave the picture faded out.
+        if !is_playing && self.cover_phase() == CoverPhase::Fading {
+            self.hide_cover();
+            return true;
+        }
+
         let Drive::Viewer(viewer) = &mut self.drive else { return false };
 
         let has_changed = match viewer.tick(is_playing, real_micros.min(MAX_FRAME_MICROS), has_time) {
@@ -264,9 +270,17 @@ impl Playback {
     /// Reads the story again at the same position, because a written answer has changed its text.
     pub(super) fn reload_story(&mut self) {
         if let Some(viewer) = self.viewer() {
+            let has_cover = self.has_cover();
             self.open_in_viewer(viewer.reader.position(), viewer.animates);
+            if has_cover {
+                self.add_cover();
+            }
             self.continue_story_after_answer();
         }
+    }
+
+    pub(super) fn reader_mut(&mut self) -> Option<&mut Reader> {
+        if let Drive::Viewer(viewer) = &mut self.drive { Some(&mut viewer.reader) } else { None }
     }
 
     fn viewer(&self) -> Option<&ViewerState> {

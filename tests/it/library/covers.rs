@@ -1,0 +1,68 @@
+//! The covers of stories show their subject, and give nothing away.
+
+use raft_library::cover::Cover;
+use raft_library::{scenarios, stories};
+use raft_sim::explain::storyboard::{Storyboard, Walk};
+use raft_sim::scenario::labels::Labelled;
+use raft_sim::scenario::parse;
+use raft_sim_picture::stop::{StopPicture, Surface};
+use raft_sim_picture::{Arrangement, Moment, Picture};
+
+fn story_of(text: &str) -> Labelled {
+    Labelled::plain(parse(text).unwrap().scenario)
+}
+
+fn draw(moment: &Moment<'_>, choices: &StopPicture<'_>) -> Picture {
+    raft_sim_picture::picture(moment, &choices.view(moment, Surface::Viewer, (880.0, 540.0)))
+}
+
+/// Draws a stop as the viewer does before or after the answer to its question.
+fn draw_question(stop: &Walk, is_open: bool) -> Picture {
+    let mut moment = stop.moment();
+    if is_open {
+        moment.hide_verdicts();
+    }
+
+    let mut choices = stop.stop_picture(Arrangement::Rows, String::from);
+    choices.has_open_question = is_open;
+    draw(&moment, &choices)
+}
+
+#[test]
+fn no_cover_lies_behind_a_question_or_shows_a_verdict_that_the_question_hides() {
+    let mut covers_with_hidden_verdict = 0;
+    for stories::Story { name, key_stop, .. } in stories::all() {
+        let story = story_of(scenarios::find(name).unwrap().text);
+        let board = Storyboard::of(&story);
+        let position = Cover::position_for(&board.beginning).unwrap();
+
+        let has_given_logs = story.scenario.starts.iter().any(|start| !start.log.is_empty());
+        assert_eq!(position == 0, has_given_logs, "{name}");
+        let Some((pictured, earlier)) = board.stops[..position].split_last() else { continue };
+        assert!(earlier.iter().all(|stop| stop.text.question.is_none()), "{name} is behind a question");
+
+        let cover = Cover { walk: &pictured.at, position };
+        let has_question = board.stops.iter().any(|stop| stop.text.question.is_some());
+        assert!(!(has_question && cover.moment().shows_violation()), "{name} shows its violation");
+        if pictured.text.question.is_none() {
+            assert_eq!(position, key_stop, "{name}");
+            continue;
+        }
+
+        let drawn = draw(&cover.moment(), &cover.picture(Arrangement::Rows, String::from));
+        assert!(drawn == draw_question(&pictured.at, true), "{name} differs from its open question");
+        covers_with_hidden_verdict += usize::from(drawn != draw_question(&pictured.at, false));
+    }
+    assert!(covers_with_hidden_verdict > 0, "the comparison can tell an open question from an answered one");
+}
+
+#[test]
+fn an_authors_story_shows_its_first_stop_even_with_a_title_of_the_library() {
+    let position = |header: &str| {
+        let text = format!("raft 1\n{header}\nat 1s stop One.\nat 2s stop Two.\nat 3s stop Three.\n");
+        Cover::position_for(&Walk::new(&story_of(&text)))
+    };
+    assert_eq!(position("title My story"), Some(1));
+    assert_eq!(position("title Split vote"), Some(1));
+    assert_eq!(position("start S1 term 1 log 1"), Some(0));
+}
