@@ -280,9 +280,12 @@ mod tests {
     }
 
     #[test]
-    fn the_readme_installs_our_version_of_trunk() {
-        let readme = fs::read_to_string(root().join("README.md")).expect("the file is part of the repository");
-        let installation = readme.lines().find(|line| line.starts_with("$ cargo install --locked trunk "));
+    fn the_manual_installs_our_version_of_trunk() {
+        let read = |name| fs::read_to_string(root().join(name)).expect("the file is part of the repository");
+        let readme = read("README.md");
+        let help = read("docs/when-it-fails.md");
+
+        let installation = help.lines().find(|line| line.starts_with("$ cargo install --locked trunk "));
         assert_eq!(installation.and_then(version_in).as_deref(), Some(TRUNK.version));
         assert!(readme.contains(&format!("trunk/releases/tag/v{})", TRUNK.version)));
     }
