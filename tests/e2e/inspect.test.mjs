@@ -41,6 +41,7 @@ test("one click each explains the old leader and both entries, and two clicks cr
   assert.equal(await page.locator(".cell[data-lit]").count(), 3);
   await button(page, COMMIT).click();
   await showsCommit(page);
+  await button(page, "Back to 1010.0 ms").click();
 
   await clickCard(page, OLD_LEADER);
   await axe(page);
@@ -66,6 +67,8 @@ test("the keyboard reaches the same cards, and Escape returns to the picture", a
   await tabTo(page, button(page, COMMIT));
   await page.keyboard.press("Enter");
   await showsCommit(page);
+  await button(page, "Back to 1010.0 ms").press("Enter");
+  await page.locator(".inspect-card:focus").waitFor();
 
   await open(OLD_LEADER, "3");
   await tabTo(page, button(actionsOf(page, "S3"), "Crash"));

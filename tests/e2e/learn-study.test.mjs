@@ -56,7 +56,7 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
 
 test("a chapter pauses between two stops, shows what it has introduced, and replays", async (t) => {
   const page = await openPage(t, { hash: "#lesson=old-leader&stop=3" });
-  const card = page.locator(".message-card");
+  const card = page.locator(".card-place > section");
   const atStop = await state(page);
   await page.locator("#picture-summary", { hasText: "S1 is isolated." }).waitFor({ state: "attached" });
   await command(page, "speed", { value: 0.001 });
@@ -67,12 +67,12 @@ test("a chapter pauses between two stops, shows what it has introduced, and repl
   assert.ok(paused.t < atStop.t && !paused.playing);
   assert.equal(await page.locator("#stop-says").textContent(), "");
 
-  await button(page, "Inspect: S3").click();
+  await button(page, /^S3 /).click();
   assert.match(await card.innerText(), /S3 follower.*term\s1.*voted for\sS1/s);
   assert.doesNotMatch(await card.innerText(), /commit/);
   await axe(page);
   await page.keyboard.press("Escape");
-  await page.locator("[aria-label='Inspect: S3'][aria-expanded=false]:focus").waitFor();
+  await page.locator("#server-3[aria-expanded=false]:focus").waitFor();
   await button(page, "Resume").click();
   await button(page, "Pause").click();
   await button(page, "Skip the motion").click();
@@ -80,7 +80,7 @@ test("a chapter pauses between two stops, shows what it has introduced, and repl
   assert.equal((await state(page)).digest, atStop.digest);
 
   await openLink(page, "#lesson=the-log&stop=2");
-  await button(page, /^Inspect: Copy, from S1 to S2/).press("Enter");
+  await button(page, /^Copy, from S1 to S2/).press("Enter");
   assert.match(await card.innerText(), /Copy S1 to S2.*carries\sx=1/s);
   assert.doesNotMatch(await card.innerText(), /term|entr/i);
 });
@@ -127,6 +127,6 @@ test("the summary of a chapter names the RPC, and quotes its rule's place in the
 
 test("a screen reader meets each message of a chapter once", async (t) => {
   const page = await openPage(t, { hash: "#lesson=who-may-lead&stop=9" });
-  await button(page, "Inspect: Vote request, from S1 to S3").waitFor();
+  await button(page, "Vote request, from S1 to S3").waitFor();
   assert.equal((await page.getByRole("main").ariaSnapshot()).match(/from S1 to S3/g).length, 1);
 });

@@ -90,7 +90,6 @@ pub mod timeline;
 pub mod spacetime;
 pub mod event_list;
 pub mod viewer;
-pub mod following;
 pub mod inspector;
 pub mod metrics;
 pub mod highlights;

@@ -18,7 +18,7 @@ export const WALL_CARDS = [
 /**
  * Returns the card of a server, an entry, a client or a link.
  * @param {Page} page
- * @param {string} name
+ * @param {string | RegExp} name
  */
 export const cardOf = (page, name) => page.getByRole("region", { name, exact: true });
 

@@ -74,7 +74,8 @@ function findFaults(inView) {
   function obstruction(element, { x, y }, ignored) {
     // The two sliders of a range share one track, and messages pass over the servers.
     const area = element.closest(".thumbs, .picture, label") ?? element;
-    const above = document.elementsFromPoint(x, y).find((other) => other.closest(ignored)?.contains(element) ?? true);
+    const isObstacle = (other) => !ignored || (other.closest(ignored)?.contains(element) ?? true);
+    const above = document.elementsFromPoint(x, y).find(isObstacle);
     if (!above) return "leaves the window";
     if (area.contains(above)) return null;
     return above.contains(area) ? "is cut off" : `is covered by ${nameOf(above.closest(CONTROLS) ?? above)}`;
@@ -150,13 +151,11 @@ function findFaults(inView) {
   const faults = overlappingLabels();
   const report = (element, fault) => fault && faults.push(`${nameOf(element)} ${fault}`);
   const shown = (selector) => [...root.querySelectorAll(selector)].filter(isShown);
-  // In a chapter, each server and message lies under the transparent button that inspects it.
-  const TRANSPARENT = ".inspect-target";
-  for (const control of shown(`:is(${CONTROLS}):not(${TRANSPARENT})`)) report(control, controlFault(control));
+  for (const control of shown(CONTROLS)) report(control, controlFault(control));
   if (inView) {
     if (shown(inView).length === 0) faults.push(`nothing shows of ${inView}`);
     for (const part of shown(inView)) {
-      for (const point of probes(part)) report(part, obstruction(part, point, TRANSPARENT));
+      for (const point of probes(part)) report(part, obstruction(part, point));
     }
   }
   if (window.lastFocused && document.hasFocus() && document.activeElement === document.body) {

@@ -1,6 +1,6 @@
 //! Assembles the *cards*, which explain the selected server, entry, message, client or link, from their features.
 //!
-//! All their content loads on demand, except for a server's actions.
+//! All their content loads on demand, except for a server's actions and the messages of a story or a level.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
@@ -8,17 +8,21 @@ use raft_sim_explain::inspect::Subject;
 
 use super::chunks::DETAILS;
 use crate::cluster_view::server_actions::CardActions;
+use crate::components::message_card::SelectedMessage;
 use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
-use crate::following::view::FollowedMessage;
 use crate::inspector::clients_view::ClientCard;
 use crate::inspector::cluster_card::ClusterFacts;
 use crate::inspector::entry_view::EntryCard;
+use crate::inspector::exchange_view::FollowedMessage;
 use crate::inspector::frame_view::CardFrame;
 use crate::inspector::heading;
 use crate::inspector::link_panel::LinkCard;
+use crate::inspector::plain_view::{ChapterMessage, StateCard};
 use crate::inspector::server_view::ServerFacts;
-use crate::state::app_state::{Selection, use_page};
+use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::playback::Playback;
+use crate::state::reveal::Reasons;
 use crate::state::side_panel::{INSPECT, Panel, scroll_to_top};
 use crate::text::language::t;
 use crate::why::view::CardQuestions;
@@ -58,19 +62,42 @@ pub fn SelectionCard(in_panel: bool) -> impl IntoView {
         is_other_card,
     );
 
+    // The caption of a stop is about its message, however the user has opened that card.
+    let is_of_stop = move || match page.card() {
+        Some(Selection::Message(id)) => page.read(|playback| playback.reader()?.walk().followed_message()) == Some(id),
+        other => other == Some(Selection::StopMessage),
+    };
+
     let card = move || {
-        let content = match shown.get()? {
-            Selection::Server(id) => view! { <ServerCard id /> }.into_any(),
-            other => DETAILS.view(move |details| (details.card)(Some(other))),
-        };
+        let selection = shown.get()?;
+        let content = untrack(|| card_of(page, selection));
         Some(view! {
-            <div class="card-place" class:own-place=!in_panel>
+            <div
+                class="card-place"
+                class:own-place=!in_panel
+                class:of-stop=is_of_stop
+                class:only-state=move || page.hides_reasons()
+            >
                 {content}
             </div>
         })
     };
 
     view! { <Anew view=card /> }
+}
+
+fn card_of(page: Page, selection: Selection) -> AnyView {
+    // A chapter words its messages differently, and following one needs a replay.
+    let is_ready_message = selection.is_message() && !page.has_lesson() && !page.read(Playback::can_follow);
+    if is_ready_message {
+        let message = Memo::new(move |_| page.paused_message());
+        return view! { <SelectedMessage message /> }.into_any();
+    }
+
+    match selection {
+        Selection::Server(id) if page.reveal().reasons != Reasons::Never => view! { <ServerCard id /> }.into_any(),
+        _ => DETAILS.view(move |details| (details.card)(Some(selection))),
+    }
 }
 
 /// Returns true if a change of the selection needs a new card. The card of a message stays for another message, such
@@ -86,8 +113,9 @@ fn ServerCard(id: ServerId) -> impl IntoView {
     let server = Memo::new(move |_| page.cluster.with(|cluster| cluster.server(id).cloned()));
     let detail = Memo::new(move |_| server.with_some(heading::of_server));
 
-    // Outside the workspace, the server's menu has its actions.
-    let actions = page.is_in_workspace().then(|| view! { <CardActions id /> }).into_any();
+    // Beside the side panel of an embed, the server's menu has its actions.
+    let has_menu = page.is_embed && untrack(|| page.has_card_in_panel());
+    let actions = (!has_menu && !page.embed_options.readonly).then(|| view! { <CardActions id /> }).into_any();
 
     view! {
         <CardFrame name=id detail actions>
@@ -98,6 +126,13 @@ fn ServerCard(id: ServerId) -> impl IntoView {
 
 /// Returns the part of a card that is in the details chunk.
 pub(super) fn loaded_part(selection: Option<Selection>) -> AnyView {
+    let page = use_page();
+    if page.reveal().reasons == Reasons::Never
+        && let Some(subject) = selection.and_then(Selection::subject)
+    {
+        return view! { <StateCard subject /> }.into_any();
+    }
+
     let questions = |subject| view! { <CardQuestions subject /> }.into_any();
     match selection {
         None => view! { <ClusterFacts questions=questions(Subject::Cluster) /> }.into_any(),
@@ -109,6 +144,7 @@ pub(super) fn loaded_part(selection: Option<Selection>) -> AnyView {
             view! { <ClientCard chosen=id questions=questions(Subject::Client(id)) /> }.into_any()
         }
         Some(Selection::Link(a, b)) => view! { <LinkCard a b /> }.into_any(),
-        Some(Selection::Message(_)) => view! { <FollowedMessage /> }.into_any(),
+        Some(Selection::Message(_)) if page.has_lesson() => view! { <ChapterMessage /> }.into_any(),
+        Some(Selection::Message(_) | Selection::StopMessage) => view! { <FollowedMessage /> }.into_any(),
     }
 }

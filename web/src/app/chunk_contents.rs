@@ -24,7 +24,7 @@ use crate::exercise::chunks::{ExerciseCards, ExerciseTools};
 use crate::library::chunks::LibraryTools;
 use crate::state::library_texts::LibraryTexts;
 use crate::why::chunks::WhyTools;
-use crate::{answers, compare, course, following, game, grade, highlights, rules, whiteboard, why};
+use crate::{answers, compare, course, game, grade, highlights, inspector, rules, whiteboard, why};
 
 split_functions! {
     TOOLS: Tools {
@@ -87,7 +87,8 @@ split_functions! {
         ask = why::inquiry::ask;
         ask_about_speed = why::inquiry::ask_about_speed;
         toggle_questions = why::inquiry::toggle;
-        show_refusal = following::view::show_refusal;
+        show_refusal = inspector::exchange_view::show_refusal;
+        show_arrival = inspector::exchange_view::show_arrival;
         load_charts = || LoadCharts().into_any();
         impossible_start = || rules::violation_card::ImpossibleStartCard().into_any();
         repair = url::repair::repair;

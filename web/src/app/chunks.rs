@@ -98,6 +98,8 @@ split_points! {
         ask_about_speed: fn(Page);
         toggle_questions: fn(Page);
         show_refusal: fn(Page, ServerId);
+        // The number is that of a message.
+        show_arrival: fn(Page, u64);
         load_charts: fn() -> AnyView;
         impossible_start: fn() -> AnyView;
         repair: fn(Page, &str) -> Option<String>;

@@ -45,6 +45,7 @@ pub fn LevelParts() -> impl IntoView {
             <PictureArea />
             <GameBoard />
         </main>
+        <CardPlace />
         <LevelStrip />
     }
 }

@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 use raft_core::{Index, Position};
 use raft_sim_engine::world::World;
+use raft_sim_scenario::text;
 
 use super::text as texts;
 use crate::drawing::emphasis::Fact;
@@ -92,7 +93,10 @@ fn show(page: Page, at: Position) -> Fact {
         show_logs_from(page, index.saturating_sub(columns.count / 2));
     }
 
-    if let Some(text) = page.world(|world| texts::entry_on(world, at)) {
+    if page.has_lesson() {
+        // The reader may not have met terms yet.
+        page.announcement.set(text!("Entry {index}", index));
+    } else if let Some(text) = page.world(|world| texts::entry_on(world, at)) {
         page.announcement.set(text);
     }
     Fact::Entry(at)

@@ -57,8 +57,8 @@ fn MenuHead(id: ServerId, shown: ShownSection) -> impl IntoView {
     let page = use_page();
     let server = Memo::new(move |_| page.cluster.with(|cluster| cluster.server(id).cloned()));
 
-    // An exam can ask for the state, and an embed like RaftScope shows it beside the picture.
-    let has_state = !page.embed_options.exam && !page.embed_options.raftscope;
+    // An embed like RaftScope shows the state beside the picture.
+    let has_state = untrack(|| page.reveal()).has_state && !page.embed_options.raftscope;
     let fields = Memo::new(move |_| {
         if !has_state || shown.get() != Section::Main {
             return None;

@@ -16,10 +16,10 @@ use crate::text::common;
 use crate::text::language::Say;
 
 /// Names the servers and clients. A name starts with the visible words, because speech input uses them, and goes on
-/// with the facts that these lack.
+/// with the facts that these lack. In a chapter, those would use terms that the reader has not met.
 ///
 /// Wording the facts is costly. Unless `updates_all` is set, only a control with new visible words gets a new name.
-pub fn name_controls(painter: &mut Painter, moment: &Moment<'_>, picture: &Picture, updates_all: bool) {
+pub fn name_controls(painter: &mut Painter, page: Page, moment: &Moment<'_>, picture: &Picture, updates_all: bool) {
     let layers = [Layer::Servers, Layer::Clients];
     for mark in layers.into_iter().flat_map(|layer| marks_of_layer(picture, layer)) {
         let Mark::Group(group) = mark else { continue };
@@ -36,6 +36,7 @@ pub fn name_controls(painter: &mut Painter, moment: &Moment<'_>, picture: &Pictu
         }
 
         let facts = match group.subject {
+            _ if page.has_lesson() => None,
             Subject::Server(id) => moment.server(id).map(|server| texts::server_facts(moment, server)),
             Subject::Client(id) => moment.clients.iter().find(|client| client.id == id).map(texts::client_facts),
             _ => None,
@@ -65,16 +66,17 @@ fn visible_words(marks: &[Mark]) -> String {
 }
 
 /// Writes the other attributes of servers, clients and logs. The entries of a log are read out only while time is
-/// paused.
+/// paused, and a chapter leaves them to its description of the picture.
 pub fn write_states(painter: &mut Painter, page: Page, moment: &Moment<'_>, columns: Columns, is_paused: bool) {
     let selected = page.selection.get_untracked().and_then(Selection::server);
     write_server_states(painter, page, moment, selected);
 
     let has_logs = columns.count > 0;
+    let names_entries = is_paused && !page.has_lesson();
     if has_logs {
         for server in &moment.servers {
             let id = format!("log-{}", server.id.0);
-            let name = if is_paused { texts::log_name(moment, server, columns) } else { server.id.into() };
+            let name = if names_entries { texts::log_name(moment, server, columns) } else { server.id.into() };
             painter.write(&id, "class", if selected == Some(server.id) { "log-row selected" } else { "log-row" });
             painter.write(&id, "aria-label", name);
         }
@@ -82,8 +84,8 @@ pub fn write_states(painter: &mut Painter, page: Page, moment: &Moment<'_>, colu
 
     for client in &moment.clients {
         let id = format!("client-{}", client.id.0);
-        painter.write(&id, "role", if page.is_embed { "img" } else { "button" });
-        painter.write(&id, "tabindex", if page.is_embed { "-1" } else { "0" });
+        painter.write(&id, "role", if page.embed_options.exam { "img" } else { "button" });
+        painter.write(&id, "tabindex", if page.embed_options.exam { "-1" } else { "0" });
     }
 }
 

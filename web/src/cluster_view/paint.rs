@@ -9,7 +9,7 @@
 use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
-use raft_sim_picture::description::message_in_words;
+use raft_sim_picture::description::{message_in_words, message_name};
 use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View};
@@ -73,7 +73,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     publish_layout(page, playback, screen, &moment, &view);
 
     if screen.is_visible() && (updates_states || pass.has_servers) {
-        names::name_controls(painter, &moment, &screen.picture, updates_states || !playback.is_playing());
+        names::name_controls(painter, page, &moment, &screen.picture, updates_states || !playback.is_playing());
     }
     if updates_states {
         let is_paused = !playback.is_playing();
@@ -116,7 +116,7 @@ fn publish_layout(page: Page, playback: &Playback, screen: &Screen, moment: &Mom
     }
     page.state::<OtherMessages>().count.set_if_new(moment.other_messages);
 
-    let targets = if playback.is_playing() { Vec::new() } else { targets(moment, &screen.picture) };
+    let targets = if playback.is_playing() { Vec::new() } else { targets(playback, moment, &screen.picture) };
     if !targets.is_empty() {
         server_middles::follow(page);
     }
@@ -125,9 +125,13 @@ fn publish_layout(page: Page, playback: &Playback, screen: &Screen, moment: &Mom
 
 /// Returns true if a picture that is too high shrinks. Otherwise, it scrolls.
 fn shrinks_to_fit(page: Page, playback: &Playback) -> bool {
+    // The controls that lie over these pictures would not shrink with them.
+    if playback.is_staged() || playback.is_by_hand() {
+        return false;
+    }
+
     let has_fixed_area = match page.layout.get_untracked() {
-        Layout::Answer => true,
-        Layout::Present => !playback.is_lesson(),
+        Layout::Answer | Layout::Present => true,
         Layout::Tools => page.embed_options.has(Control::Faults),
         _ => false,
     };
@@ -207,10 +211,15 @@ fn choose_details(view: &mut View<'_>, page: Page, playback: &Playback, moment: 
     let is_plain_whiteboard = playback.is_by_hand() && !moment.has_lost_entry();
     view.has_facts = !could_reveal_answer && observer.is_none() && !playback.is_won_level() && !is_plain_whiteboard;
 
-    // Like a lesson, an embed with rows leaves out the progress, unless its options ask for the logs.
-    let has_plain_rows = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
-    let has_tools = page.layout.get_untracked() == Layout::Tools && !has_plain_rows;
-    let wants_progress = has_tools || playback.is_by_hand();
+    // An embed with rows leaves out the progress, unless it is a sandbox or its options ask for the logs.
+    let is_sandbox = page.embed_options.has(Control::Faults) && !page.embed_options.exam;
+    let has_plain_rows = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs) && !is_sandbox;
+    let layout_has_progress = match page.layout.get_untracked() {
+        Layout::Tools => !has_plain_rows,
+        Layout::Present => !playback.is_lesson(),
+        _ => false,
+    };
+    let wants_progress = layout_has_progress || playback.is_by_hand();
     view.has_progress = wants_progress && observer.is_none_or(|id| playback.world().leader() == Some(id));
 }
 
@@ -253,10 +262,11 @@ fn message_notes(playback: &Playback, selection: Option<Selection>, focus: Optio
 }
 
 /// Returns the messages that keyboard and pointer can select while time is paused.
-fn targets(moment: &Moment<'_>, picture: &Picture) -> Vec<Target> {
+fn targets(playback: &Playback, moment: &Moment<'_>, picture: &Picture) -> Vec<Target> {
     let target = |(id, area): &(u64, _)| {
         let message = moment.messages.iter().find(|message| message.id == *id)?;
-        Some(Target { id: *id, name: message_in_words(common::kind(message.kind).into(), message), area: *area })
+        let name = if playback.is_lesson() { message_name(moment, message) } else { common::kind(message.kind).into() };
+        Some(Target { id: *id, name: message_in_words(name, message), area: *area })
     };
     picture.messages.iter().take(MAX_TARGETS).filter_map(target).collect()
 }

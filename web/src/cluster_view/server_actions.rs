@@ -24,15 +24,10 @@ pub fn MenuActions(id: ServerId, shown: ShownSection) -> impl IntoView {
 
     // On the whiteboard, each action is a move of the story, so none is folded away.
     let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
-    let leads_to_card = !is_whiteboard && !page.is_embed;
+    let server = Selection::Server(id);
+    let leads_to_card = page.has_card_for(server) && untrack(|| page.card()) != Some(server);
 
-    let inspect = move |_| {
-        // A presentation has the card under its picture.
-        if page.layout.get_untracked() != Layout::Present {
-            page.show_tools();
-        }
-        page.inspect(Selection::Server(id));
-    };
+    let inspect = move |_| page.inspect(server);
     let section = move || match shown.get() {
         _ if page.embed_options.raftscope => Section::RaftScope,
         Section::Main if is_whiteboard => Section::More,

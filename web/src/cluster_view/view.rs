@@ -16,7 +16,7 @@ use super::menu::ServerMenu;
 use super::{server_middles, text as texts, wall_gesture};
 use crate::dom::browser;
 use crate::dom::direction::directed;
-use crate::dom::flow::{Anew, Each, When};
+use crate::dom::flow::{Anew, Each};
 use crate::dom::icons::PlayIcon;
 use crate::dom::resize::watch_box;
 use crate::dom::signal::{WithSome as _, react};
@@ -24,10 +24,10 @@ use crate::drawing::canvas::Access;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::{fact_of, point_in};
 use crate::drawing::screen::Screen;
-use crate::state::activity::Layout;
 use crate::state::app_state::{PICTURE_SUMMARY, Page, Selection, use_page};
 use crate::state::embed_options::{Control, Part};
 use crate::state::playback::Playback;
+use crate::state::reveal::Checks;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -71,9 +71,8 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         }
         t(page.roster.with(|roster| text!("Cluster of {servers}", servers = common::servers(roster.servers.len()))))
     };
-    let is_level = page.layout.get_untracked() == Layout::Level;
-    // A lesson, a level and a story's cover have their own controls, and their own description of the picture.
-    let is_inert = move || is_level || page.lesson.with(Option::is_some) || page.is_covered();
+    // A story's cover has its own control, and its own description of the picture.
+    let is_inert = move || page.is_covered();
     let menu = move || {
         if !page.is_menu_open.get() {
             return None;
@@ -95,9 +94,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
                     on:keydown=move |event| handle_server_key(page, &event)
                 >
                     <g node_ref=group />
-                    <When holds=move || page.lesson.with(Option::is_none)>
-                        <MessageTargets />
-                    </When>
+                    <MessageTargets />
                 </svg>
             </div>
             <Anew view=menu />
@@ -163,7 +160,7 @@ fn opens_before_start(page: Page, pressed: Option<Selection>, event: &MouseEvent
     match pressed {
         Some(Selection::Server(_)) => page.embed_options.has(Control::Faults),
         Some(_) => true,
-        None => browser::target(event).is_some_and(|target| browser::closest(&target, ".cell").is_some()),
+        None => browser::target(event).is_some_and(|target| browser::closest(&target, ".cell, .client").is_some()),
     }
 }
 
@@ -188,8 +185,8 @@ fn click_beside_servers(page: Page, svg: &Element, event: &MouseEvent) {
 pub fn refusal_under(page: Page, svg: &Element, event: &MouseEvent) -> Option<ServerId> {
     let at = point_in(svg, event.client_x(), event.client_y());
     let voter = page.with(|model| model.cluster_screen.picture.refusal_at(at))?;
-    let has_card = page.read(|playback| playback.can_follow() && !page.has_open_question(playback));
-    (has_card && !page.embed_options.exam).then_some(voter)
+    let has_checks = page.read(Playback::can_follow) && untrack(|| page.reveal()).checks == Checks::Shown;
+    has_checks.then_some(voter)
 }
 
 /// Returns the message that a press in the picture hits.

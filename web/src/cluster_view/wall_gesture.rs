@@ -66,7 +66,8 @@ pub fn begin(page: Page, picture: &Element, event: &PointerEvent) {
     is_drawn.set(false);
 
     let is_finger = event.pointer_type() == "touch";
-    if event.button() != 0 || page.is_embed || (is_finger && !page.is_drawing.get_untracked()) {
+    let allows_walls = !page.is_embed && !page.has_lesson() && !page.has_level();
+    if event.button() != 0 || !allows_walls || (is_finger && !page.is_drawing.get_untracked()) {
         return;
     }
 

@@ -7,13 +7,14 @@ use raft_sim_picture::card::Check;
 use raft_sim_scenario::text::Text;
 
 use super::board::BoardState;
-use crate::dom::flow::Anew;
+use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
 use crate::dom::widgets::{CloseButton, Expander};
 use crate::dom::{browser, scheduler};
 use crate::drawing::tint;
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Selection, use_page};
 use crate::state::facts::{Facts, deciding_check};
+use crate::state::reveal::Reasons;
 use crate::text::language::t;
 
 /// The number of characters above which a value needs a row of its own.
@@ -23,9 +24,9 @@ const MAX_SHORT_VALUE: usize = 17;
 #[component]
 pub fn MessageCard(
     #[prop(into)] facts: Signal<Facts>,
-    /// Closes a card that the user has opened. Without it, the card is a fixed part of the page.
-    #[prop(optional_no_strip)]
-    close: Option<Callback<()>>,
+    /// True for the card of the selection, which the user can close. Any other is a fixed part of the page.
+    #[prop(optional)]
+    is_selected: bool,
     /// The content between the verdict and the notes.
     #[prop(optional)]
     more: Option<AnyView>,
@@ -53,26 +54,30 @@ pub fn MessageCard(
         facts.track();
         scheduler::soon(reveal_deciding_check);
     });
+    if is_selected {
+        page.focus_card_with(focus_card);
+    }
     // The whiteboard draws a line from the deciding check, which must follow it.
     let report_scrolling = move |_| page.state::<BoardState>().deciding.notify();
 
     view! {
         <section
             class=move || format!("message-card hue{}", facts.with(|facts| tint(facts.term)))
-            role=close.map(|_| "dialog")
+            role=is_selected.then_some("dialog")
             aria-labelledby="card-title"
             tabindex="-1"
         >
             <div class="message-head">
                 <h2 id="card-title">{text(|facts| &facts.name)} " " <small>{text(|facts| &facts.detail)}</small></h2>
                 <Expander name="Show all" open=is_unfolded class="card-fold" />
-                {close.map(|close| view! { <CloseButton name="Close" close=move || close.run(()) /> })}
+                {is_selected.then(|| view! { <CloseButton name="Close" close=move || page.close_card() /> })}
             </div>
             <div class="card-body" class:unfolded=move || is_unfolded.get() tabindex="0" on:scroll=report_scrolling>
                 <Anew view=fields_and_checks />
                 <p class="check-verdict" role="status" data-empty=move || facts.with(|facts| facts.verdict.is_empty())>
                     {text(|facts| &facts.verdict)}
                 </p>
+                <AfterAnswerNote />
                 {more}
                 <div class="card-notes">
                     <Anew view=notes />
@@ -80,6 +85,40 @@ pub fn MessageCard(
             </div>
             {children.map(|buttons| view! { <div class="card-buttons">{buttons()}</div> })}
         </section>
+    }
+}
+
+fn focus_card() {
+    if let Some(main_button) = browser::find(".message-card .first") {
+        browser::focus_on(&main_button);
+    } else if let Some(card) = browser::find(".message-card") {
+        browser::focus_in_place(&card);
+    }
+}
+
+/// The card of the selected message at one moment. It closes when the run moves on without that message.
+#[component]
+pub fn SelectedMessage(message: Memo<Option<Facts>>) -> impl IntoView {
+    let page = use_page();
+    let facts = Memo::new(move |_| message.get().unwrap_or_default());
+
+    react(move || {
+        if message.with(Option::is_none) && untrack(|| page.card()).is_some_and(Selection::is_message) {
+            page.forget_card();
+        }
+    });
+
+    view! { <MessageCard facts is_selected=true /> }
+}
+
+/// The sentence that any card has in place of its reason during a question.
+#[component]
+pub fn AfterAnswerNote() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <When holds=move || page.reveal().reasons == Reasons::AfterAnswer>
+            <p class="after-answer">{t("The reason appears after you answer the question.")}</p>
+        </When>
     }
 }
 

@@ -11,7 +11,7 @@ use raft_sim_scenario::Quiz;
 use raft_sim_scenario::text::Text;
 
 use super::essay_view::{ChapterEssay, EssayButton};
-use super::inspection_view::MotionButton;
+use super::motion_view::MotionButton;
 use super::navigation::{advance, go_back, try_rule, watch_control_run};
 use super::text as course_text;
 use crate::components::place_link::PlaceLink;

@@ -4,7 +4,6 @@
 //! contents is in `state/course.rs`.
 
 pub mod essay;
-pub mod inspection;
 pub mod lecture;
 pub mod lesson_link;
 pub mod next_step;
@@ -22,11 +21,11 @@ pub(crate) mod fault_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod found_rules_view;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod inspection_view;
-#[cfg(target_arch = "wasm32")]
 pub mod lesson_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod list_view;
+#[cfg(target_arch = "wasm32")]
+mod motion_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod navigation;
 #[cfg(target_arch = "wasm32")]

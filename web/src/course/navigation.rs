@@ -16,7 +16,7 @@ use raft_sim_scenario::labels::Labelled;
 
 use super::{lesson_link, text as course_text};
 use crate::dom::browser;
-use crate::dom::signal::{SetIfNew as _, react};
+use crate::dom::signal::react;
 use crate::state::activity::Activity;
 use crate::state::app_state::Page;
 use crate::state::chapter_link::{self, go};
@@ -127,7 +127,7 @@ fn show(page: Page, lesson: OpenLesson, motion: Motion) {
         page.replace_run(Labelled::plain(stop.run.scenario().clone()), Time::ZERO, false);
     }
 
-    page.selection.set_if_new(None);
+    page.clear_selection();
     let animates = motion == Motion::Play && is_same_run && !browser::reduced_motion();
     page.change(|playback| if animates { playback.play_to_stop(stop) } else { playback.jump_to_stop(stop) });
 
@@ -171,7 +171,7 @@ pub fn advance(page: Page, answer: Option<usize>) {
 /// Pauses or resumes the run between two stops. At a stop, it replays the events that led there.
 pub fn toggle_motion(page: Page) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
-    page.selection.set_if_new(None);
+    page.clear_selection();
 
     page.change(|playback| {
         if playback.is_playing() {
@@ -183,14 +183,6 @@ pub fn toggle_motion(page: Page) {
             playback.play_to_stop(lesson.stop());
         }
     });
-}
-
-/// Closes the card of a server or message, and returns the focus to its button.
-pub fn close_card(page: Page) {
-    if let Some(button) = browser::find(".inspect-target[aria-expanded=true]") {
-        browser::focus_on(&button);
-    }
-    page.clear_selection();
 }
 
 /// Tries a wrong rule of the open lesson.
@@ -235,7 +227,6 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
         Command::Play if page.read(|playback| playback.is_between_stops() && !playback.is_playing()) => {
             toggle_motion(page)
         }
-        Close if page.selection.get_untracked().is_some() => close_card(page),
         Command::Play | Command::StepForward | Command::NextSection => advance(page, None),
         Command::StepBack | Command::PreviousSection => go_back(page),
         Close | FullScreen | Help | Present | SavedWork | Scenarios | Share => return None,

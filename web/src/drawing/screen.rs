@@ -7,6 +7,7 @@
 
 use leptos::web_sys::Element;
 use raft_sim_picture::geometry::{path, tenths};
+use raft_sim_picture::moment::RaftPart;
 use raft_sim_picture::{Arrangement, Layer, Moment, Picture, Seating, View};
 
 use super::canvas::{Access, Canvas};
@@ -160,7 +161,7 @@ impl Screen {
         let picture = raft_sim_picture::draw(moment, view, seating, pass.has_logs);
         self.replace_picture(picture, pass);
         if has_moved {
-            self.update_svg(view);
+            self.update_svg(moment, view);
         }
     }
 
@@ -208,7 +209,7 @@ impl Screen {
     }
 
     /// Writes the attributes of the SVG element that depend on the seating.
-    fn update_svg(&self, view: &View<'_>) {
+    fn update_svg(&self, moment: &Moment<'_>, view: &View<'_>) {
         let Some(svg) = self.canvas.as_ref().and_then(|canvas| canvas.element().parent_element()) else { return };
         let Seating { width, height, .. } = self.picture.seating;
         let scale = self.scale();
@@ -220,9 +221,9 @@ impl Screen {
         // Only a picture that is higher than its box has a height of its own.
         browser::set(&svg, "height", &if height > view.height { tenths(height / scale) } else { "100%".into() });
 
-        // The logs are one control, and a ring has none.
+        // The logs are one control, which a ring and the first chapters lack.
         if let Ok(Some(logs)) = svg.query_selector(".matrix") {
-            let has_logs = view.arrangement != Arrangement::Ring;
+            let has_logs = view.arrangement != Arrangement::Ring && moment.parts.has(RaftPart::Logs);
             for (name, value) in [("role", "group"), ("tabindex", "0"), ("aria-label", &text::ROWS_OF_LOGS.said())] {
                 browser::set_or_remove(&logs, name, has_logs.then_some(value));
             }

@@ -5,7 +5,6 @@ use raft_core::ServerId;
 use raft_sim_classroom::game::{Game, Move};
 use raft_sim_scenario::text::Text;
 
-use super::card_view::DeliveredCard;
 use super::hint::suggested;
 use super::pile_view::{self, OpenPile};
 use super::table::{self, with_game};
@@ -28,7 +27,6 @@ pub fn GameBoard() -> impl IntoView {
             <When holds=move || !with_game(page, Game::is_won) fallback=|| view! { <WinCard /> }>
                 <BoardRows actions=pile_view::ACTIONS buttons=|id| view! { <ServerMoves id /> }.into_any() />
                 <OpenPile />
-                <DeliveredCard />
             </When>
         </Board>
     }

@@ -18,8 +18,6 @@ pub(crate) mod board_view;
 #[cfg(target_arch = "wasm32")]
 mod pile_view;
 #[cfg(target_arch = "wasm32")]
-mod card_view;
-#[cfg(target_arch = "wasm32")]
 mod win_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod map_view;

@@ -4,24 +4,27 @@
 
 use leptos::prelude::*;
 use raft_core::ServerId;
-use raft_sim_classroom::game::{Handling, Move};
+use raft_sim_classroom::game::{Game, Handling, Move};
 use raft_sim_classroom::whiteboard::{WaitingMessage, WaitingPile};
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::text::Text;
 
 use super::board_view::play;
-use super::card_view::{self, FoldedFields};
 use super::hint::suggested;
 use super::table::{table, with_game};
 use super::text as texts;
 use crate::components::board::{MessageWords, PileActions, pile_id, pixels, row};
+use crate::components::message_card::CardFields;
 use crate::dom::browser;
 use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
-use crate::dom::widgets::CloseButton;
-use crate::state::app_state::{Page, use_page};
+use crate::dom::widgets::{CloseButton, Expander};
+use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::facts::Facts;
+use crate::state::paused_message;
+use crate::state::reveal::Checks;
 use crate::text::language::t;
 
 /// The effect of a pile in a level.
@@ -29,7 +32,7 @@ pub(super) const ACTIONS: PileActions = PileActions { press: toggle, is_open, is
 
 fn toggle(page: Page, pile: &WaitingPile) {
     let link = link_of(pile);
-    table(page).delivered.set_if_new(None);
+    page.clear_selection();
     table(page).pile.update(|open| *open = if *open == link { None } else { link });
     browser::enter(".pile-card");
 }
@@ -67,7 +70,6 @@ pub(super) fn OpenPile() -> impl IntoView {
     on_window("pointerdown", move |event| {
         if browser::target(&event).is_some_and(|target| browser::closest(&target, ".pile, .pile-place").is_none()) {
             open.set_if_new(None);
-            table(page).delivered.set_if_new(None);
         }
     });
 
@@ -113,7 +115,7 @@ fn PileCard(from: ServerId, to: ServerId, messages: Vec<WaitingMessage>) -> impl
         let on_press = Callback::new(move |next: Move| match next {
             // A player who has unfolded the fields also gets the receiver's checks.
             Move::Message { how: Handling::Deliver, .. } if is_unfolded.get_untracked() => {
-                card_view::deliver(page, next, id, to)
+                deliver_with_card(page, next, id, to)
             }
             _ => play(page, next, to),
         });
@@ -147,5 +149,38 @@ fn PileCard(from: ServerId, to: ServerId, messages: Vec<WaitingMessage>) -> impl
                 {messages.into_iter().enumerate().rev().map(message_row).collect_view()}
             </div>
         </div>
+    }
+}
+
+/// The button that unfolds a waiting message, and its fields.
+#[component]
+fn FoldedFields(id: u64, is_unfolded: RwSignal<bool>) -> impl IntoView {
+    let page = use_page();
+    let body = move || {
+        if !is_unfolded.get() {
+            return None;
+        }
+        let Facts { fields, notes, .. } = page.read(|playback| paused_message::by_id(playback, id, Checks::Hidden))?;
+        Some(view! {
+            <CardFields fields />
+            {notes.into_iter().map(|note| view! { <p class="card-notes">{t(note)}</p> }).collect_view()}
+        })
+    };
+
+    view! {
+        <section class="card-extra">
+            <Expander name="Fields" open=is_unfolded />
+            <Anew view=body />
+        </section>
+    }
+}
+
+/// Delivers a message, and opens its card unless that of a win appears.
+fn deliver_with_card(page: Page, delivery: Move, id: u64, receiver: ServerId) {
+    play(page, delivery, receiver);
+
+    let has_card = untrack(|| !with_game(page, Game::is_won) && page.reveal().checks != Checks::Hidden);
+    if has_card {
+        page.inspect(Selection::Message(id));
     }
 }

@@ -9,9 +9,10 @@ use std::sync::Arc;
 use raft_core::{Index, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::{Call, Client, Verdict};
-use raft_sim_engine::world::kv_store::{ClientId, Outcome};
+use raft_sim_engine::world::kv_store::{ClientId, Operation, Outcome};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::intervals::End;
+use raft_sim_scenario::{Action, Scenario};
 
 pub use self::proof::{Answer, MAX_WORK, Placement, Proof, Step, WORK_PER_PIECE, prove};
 pub use self::signs::{Signs, diamonds, signs};
@@ -99,6 +100,14 @@ pub fn locks(client: &Client, world: &World) -> Vec<Lock> {
     };
 
     client.locks().map(|(key, token)| Lock { key: key.to_owned(), token, lost: !is_held(key, token) }).collect()
+}
+
+/// Returns true if a step of the scenario takes a lock or writes with a fencing token.
+pub fn uses_locks(scenario: &Scenario) -> bool {
+    scenario.steps.iter().flat_map(|step| &step.actions).any(|action| {
+        let Action::Request { operation, .. } = action else { return false };
+        matches!(operation, Operation::Lock { .. } | Operation::SetWith { token: Some(_), .. })
+    })
 }
 
 /// Returns the key of the lock that the clients use, and `lock` before one of them took a lock.

@@ -16,6 +16,7 @@ use super::reason_view::{ReasonBox, explanation};
 pub use super::signs_view::{light, paint};
 use super::text as texts;
 use crate::dom::flow::{Each, Repeat, When};
+use crate::dom::widgets::Expander;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::spacetime::ENDS;
 use crate::state::app_state::{Page, Selection, use_page};
@@ -118,6 +119,11 @@ fn ClientActions(chosen: ClientId) -> impl IntoView {
     let page = use_page();
     let is_paused =
         move || page.cluster.with(|cluster| cluster.clients.iter().any(|client| client.id == chosen && client.paused));
+    let uses_locks = Memo::new(move |_| {
+        page.version.track();
+        clients::uses_locks(&page.scenario())
+    });
+    let is_unfolded = RwSignal::new(false);
 
     let toggle_pause = move |_| {
         page.act(if untrack(is_paused) { Action::ResumeClient(chosen) } else { Action::PauseClient(chosen) });
@@ -133,8 +139,13 @@ fn ClientActions(chosen: ClientId) -> impl IntoView {
     view! {
         <div class="client-actions">
             <button on:click=toggle_pause>{move || t(if is_paused() { texts::RESUME } else { texts::PAUSE })}</button>
-            <button on:click=lock>{t(texts::LOCK)}</button>
-            <button on:click=write>{t(texts::WRITE_WITH_TOKEN)}</button>
+            <When holds=move || !uses_locks.get()>
+                <Expander name="More …" open=is_unfolded />
+            </When>
+            <When holds=move || uses_locks.get() || is_unfolded.get()>
+                <button on:click=lock>{t(texts::LOCK)}</button>
+                <button on:click=write>{t(texts::WRITE_WITH_TOKEN)}</button>
+            </When>
         </div>
     }
 }

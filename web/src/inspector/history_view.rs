@@ -1,7 +1,4 @@
-//! The history on a card. A line's time goes to its moment, and one button returns from there.
-//!
-//! The moment that the user leaves in this way is the *departure*. Until the run is back there, the card keeps the
-//! history of that moment, so that the lines after the clicked one do not vanish.
+//! The history on a card. A line's time goes to its moment, and its envelope to its message.
 
 use leptos::prelude::*;
 use raft_sim_explain::exchange::EventTime;
@@ -9,48 +6,28 @@ use raft_sim_explain::inspect::{Explanation, HistoryLine, Subject};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use super::departure::{ReturnButton, depart, departure};
 use super::reason_view::{NameStyle, with_names};
 use super::text as texts;
-use crate::dom::flow::{Each, When};
-use crate::dom::signal::{WithSome as _, react};
-use crate::state::app_state::{Page, Selection, use_page};
+use crate::dom::flow::Each;
+use crate::state::app_state::{Selection, use_page};
 use crate::state::embed_options::Control;
-use crate::state::playback::Playback;
-use crate::text::common;
 use crate::text::language::t;
 
 /// The number of latest lines that fit between a server's state and its actions.
 const LINES_OF_SERVER: usize = 3;
 
-#[derive(Clone, PartialEq)]
-struct Departure {
-    moment: EventTime,
-    version: u64,
-    subject: Subject,
-    explanation: Explanation,
-}
-
-/// The departure outlives a card, so that the user can inspect other things in the past.
-#[derive(Default)]
-struct LastDeparture(RwSignal<Option<Departure>>);
-
-fn departure(page: Page) -> RwSignal<Option<Departure>> {
-    page.state::<LastDeparture>().0
-}
-
 /// The history under its title, unless it is empty.
 #[component]
 pub fn HistoryList(subject: Subject, explanation: RwSignal<Explanation>) -> impl IntoView {
     let page = use_page();
-    react(move || forget_passed_departure(page));
-
     let shown = Memo::new(move |_| match departure(page).get() {
         Some(departure) if departure.subject == subject && !page.hides_reasons() => departure.explanation,
         _ => explanation.get(),
     });
     let is_empty = move || shown.with(|shown| shown.history.is_empty() && shown.gap.is_none());
     let has_departed = move || departure(page).with(Option::is_some);
-    let go_to = Callback::new(move |target| depart(page, target, subject, shown.get_untracked()));
+    let before_jump = Callback::new(move |()| depart(page, subject, shown.get_untracked()));
 
     let shows_all = RwSignal::new(!matches!(subject, Subject::Server(_)));
     let folded_count = move || if shows_all.get() { 0 } else { shown.with(foldable_lines) };
@@ -58,18 +35,14 @@ pub fn HistoryList(subject: Subject, explanation: RwSignal<Explanation>) -> impl
 
     view! {
         <div class="card-history" hidden=move || is_empty() && !has_departed()>
-            <div class="history-head">
-                {title(subject)} <When holds=has_departed>
-                    <ReturnButton />
-                </When>
-            </div>
+            <div class="history-head">{title(subject)} <ReturnButton /></div>
             {gap_note(shown, folded_count)}
             <button class="inspect-fold" hidden=move || folded_count() == 0 on:click=move |_| shows_all.set(true)>
                 {t("Earlier events")}
             </button>
             <ol>
                 <Each items=lines let:line>
-                    <HistoryRow line subject go_to />
+                    <HistoryRow line subject before_jump />
                 </Each>
             </ol>
         </div>
@@ -103,49 +76,8 @@ fn foldable_lines(explanation: &Explanation) -> usize {
     }
 }
 
-/// Goes to the moment of a line. After several such jumps, the way back still leads to where the first one began.
-fn depart(page: Page, target: EventTime, subject: Subject, explanation: Explanation) {
-    let present = page.world(|world| EventTime { event: world.events(), time: world.now() });
-    let moment = departure(page).with_untracked(|first| first.as_ref().map_or(present, |first| first.moment));
-    let version = page.read(Playback::version);
-
-    departure(page).set(Some(Departure { moment, version, subject, explanation }));
-    page.change(|playback| playback.go_to_event(target));
-}
-
-/// Forgets the departure once the run has reached it again, or has become another run.
-fn forget_passed_departure(page: Page) {
-    let is_passed = departure(page).with_some(|Departure { moment, version, .. }| {
-        page.watch(|playback| {
-            let is_reached = (playback.world().events(), playback.now()) >= (moment.event, moment.time);
-            is_reached || playback.version() != *version
-        })
-    });
-    if is_passed {
-        departure(page).set(None);
-    }
-}
-
 #[component]
-fn ReturnButton() -> impl IntoView {
-    let page = use_page();
-    let moment = move || departure(page).with(|departure| Some(departure.as_ref()?.moment));
-
-    let go_back = move |_| {
-        if let Some(moment) = untrack(moment) {
-            page.change(|playback| playback.go_to_event(moment));
-        }
-    };
-
-    view! {
-        <button class="small" on:click=go_back>
-            {move || moment().map(|moment| t(text!("Back to {time}", time = common::moment(moment.time))))}
-        </button>
-    }
-}
-
-#[component]
-fn HistoryRow(line: HistoryLine, subject: Subject, go_to: Callback<EventTime>) -> impl IntoView {
+fn HistoryRow(line: HistoryLine, subject: Subject, before_jump: Callback<()>) -> impl IntoView {
     let page = use_page();
     let moment = EventTime { event: line.event, time: line.at };
     let time = texts::rounded(line.at);
@@ -153,10 +85,16 @@ fn HistoryRow(line: HistoryLine, subject: Subject, go_to: Callback<EventTime>) -
     // A story moves only from stop to stop, and the author of an embed decides whether the user moves its time.
     let is_story = page.bookmark.with_untracked(Option::is_some);
     let has_time_controls = page.embed_options.has(Control::Play) || page.embed_options.has(Control::Step);
-    let time = if has_time_controls && !is_story {
+    let can_jump = has_time_controls && !is_story;
+
+    let go_to_moment = move |_| {
+        before_jump.run(());
+        page.change(|playback| playback.go_to_event(moment));
+    };
+    let time = if can_jump {
         let label = t(text!("Go to {time}", time = time.clone()));
         view! {
-            <button class="history-time" aria-label=label on:click=move |_| go_to.run(moment)>
+            <button class="history-time" aria-label=label on:click=go_to_moment>
                 {t(Text::verbatim(&time))}
             </button>
         }
@@ -167,8 +105,11 @@ fn HistoryRow(line: HistoryLine, subject: Subject, go_to: Callback<EventTime>) -
 
     let message = if is_story { None } else { line.message };
     let open_message = move |_| {
-        if let Some(message) = message {
-            page.inspect(Selection::Message(message.id));
+        let Some(message) = message else { return };
+        page.inspect(Selection::Message(message.id));
+        if can_jump {
+            before_jump.run(());
+            page.change(|playback| playback.go_to_followed(moment));
         }
     };
     let message_link = message.is_some().then(|| {

@@ -8,6 +8,7 @@ use raft_sim_picture::mentions::Look;
 use raft_sim_scenario::text::Text;
 
 use super::{content, names};
+use crate::components::message_card::AfterAnswerNote;
 use crate::components::sentence::chip_class;
 use crate::dom::direction::direction;
 use crate::dom::events::on_enter;
@@ -95,7 +96,10 @@ pub fn ReasonBox(subject: Subject, explanation: RwSignal<Explanation>) -> impl I
         })
     };
 
-    view! { <Anew view=content /> }
+    view! {
+        <AfterAnswerNote />
+        <Anew view=content />
+    }
 }
 
 /// The look of a server's name.

@@ -1,20 +1,22 @@
-//! The card of the selection: when it is open, where it appears, and what it may say.
+//! The card of the selection: when it is open, and where it appears. `reveal.rs` says what it may show.
 //!
 //! A *card* shows the details of the selected server, entry, message, client or link. `page.selection` says whose card
-//! it is, and the workspace whether it is open. While the card of a message is open, the playback *follows* that
-//! message to its arrival, and on to its reply.
+//! it is, and the workspace whether it is open. Where the clock moves the run, the playback *follows* the message of an
+//! open card to its arrival, and on to its reply.
 
 use leptos::prelude::*;
 use raft_sim_explain::inspect::Subject;
 
 use super::activity::Layout;
 use super::app_state::{Page, Selection};
+use super::facts::Facts;
 use super::keymap::Command;
+use super::paused_message;
 use super::playback::Playback;
-use super::quiz::Halt;
+use super::reveal::{Reasons, Reveal};
 use super::workspace::{Card, INSPECT};
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, js, scheduler};
 
 impl Page {
     /// Returns the selection if its card is open, and subscribes to that.
@@ -45,21 +47,42 @@ impl Page {
         self.has_side_panel() && self.card().is_some_and(|card| !is_under_picture(card))
     }
 
-    /// Returns true if the open activity has a card for a selection.
-    pub(super) fn has_card_for(&self, selection: Selection) -> bool {
-        if selection.message().is_some() {
-            return self.read(Playback::can_follow);
-        }
-
-        let has_own_cards = matches!(self.layout.get_untracked(), Layout::Lesson | Layout::Level | Layout::Whiteboard);
-        !has_own_cards && !self.embed_options.exam
+    /// Returns true if the home page or the viewer has a column for cards. That depends on the size and the zoom of
+    /// their box, so `www/styles/card-place.css` decides it.
+    pub fn has_card_column(&self) -> bool {
+        let Some(stage) = browser::find(".stage") else { return false };
+        let style = js::call(&browser::window(), "getComputedStyle", &[stage.into()]);
+        js::call(&style, "getPropertyValue", &["--has-card-column".into()]).is_truthy()
     }
 
-    /// Returns true while a reason or a history could give the answer to a question away, and subscribes to that.
-    pub fn hides_reasons(&self) -> bool {
+    /// Returns true if the open activity has a card for a selection.
+    pub fn has_card_for(&self, selection: Selection) -> bool {
+        // On the whiteboard, a click on anything but a message chooses a move, or what a stop points at.
+        let is_whiteboard = self.layout.get_untracked() == Layout::Whiteboard;
+        selection.is_message() || (!is_whiteboard && untrack(|| self.reveal()).has_state)
+    }
+
+    /// Returns what a card may reveal now, and subscribes to that.
+    pub fn reveal(&self) -> Reveal {
         self.bookmark.track();
-        let is_answered = self.halt.with(|halt| matches!(halt, Some(Halt::Asked(asked)) if asked.given));
-        !is_answered && self.read(|playback| self.has_open_question(playback))
+        self.halt.track();
+        self.layout.track();
+        self.lesson.with(|lesson| self.read(|playback| Reveal::of(playback, lesson.as_ref(), self.embed_options.exam)))
+    }
+
+    /// Returns true while cards have neither a reason nor a history, and subscribes to that.
+    pub fn hides_reasons(&self) -> bool {
+        self.reveal().reasons != Reasons::Shown
+    }
+
+    /// Returns the card of the selected message, or else that of the present stop, and subscribes to it.
+    pub fn paused_message(&self) -> Option<Facts> {
+        let checks = self.reveal().checks;
+        match self.chosen_message() {
+            Some(_) if self.playing.get() => None,
+            Some(id) => self.watch(|playback| paused_message::by_id(playback, id, checks)),
+            None => self.watch(|playback| paused_message::of_stop(playback, checks)),
+        }
     }
 
     /// Returns true if a card has more questions under its reason, and subscribes to that.
@@ -92,11 +115,15 @@ impl Page {
         self.is_menu_open.set_if_new(false);
         self.arrange(|workspace| workspace.card = Some(Card::Selection));
 
-        if let Selection::Message(id) = selection {
-            self.poster.set(false);
-            self.change(|playback| playback.open_card(id));
-        } else {
-            self.refresh();
+        match selection {
+            Selection::Message(id) if self.read(Playback::can_follow) => {
+                self.poster.set(false);
+                self.change(|playback| playback.open_card(id));
+            }
+            // A pause would skip to the chapter's next stop.
+            _ if self.has_lesson() => self.change(Playback::stand_still),
+            Selection::Message(_) if self.read(Playback::is_playing) => self.pause(),
+            _ => self.refresh(),
         }
     }
 
@@ -117,7 +144,7 @@ impl Page {
         let Some(selection) = untrack(|| self.card()) else { return };
         let has_focus = browser::find(".card-place:focus-within").is_some();
         let focus_target = match selection {
-            Selection::Message(id) => self.stop_following(id),
+            Selection::Message(id) if self.read(Playback::can_follow) => self.stop_following(id),
             _ => has_focus.then_some(selection),
         };
 
@@ -143,7 +170,7 @@ impl Page {
 
     /// Closes the card because something else needs its place. Only a message is then no longer selected.
     pub fn forget_card(&self) {
-        if untrack(|| self.card()).and_then(Selection::message).is_some() {
+        if untrack(|| self.card()).is_some_and(Selection::is_message) {
             self.selection.set(None);
         }
         self.update(|model| model.playback.forget_card());
@@ -159,12 +186,19 @@ impl Page {
     }
 
     /// Keeps the selection on the followed message, which goes on to its reply or can leave the run.
-    pub(crate) fn select_followed(&self, followed: Option<u64>) {
-        let is_open = self.workspace.get_untracked().card == Some(Card::Selection);
-        if let Some(id) = followed {
+    pub(crate) fn select_followed(&self, playback: &Playback) {
+        if let Some(id) = playback.followed_message() {
             self.selection.set_if_new(Some(Selection::Message(id)));
             self.arrange(|workspace| workspace.card = Some(Card::Selection));
-        } else if is_open && matches!(self.selection.get_untracked(), None | Some(Selection::Message(_))) {
+            return;
+        }
+
+        let is_open = self.workspace.get_untracked().card == Some(Card::Selection);
+        let has_lost_subject = match self.selection.get_untracked() {
+            Some(selection) => selection.is_message() && playback.can_follow(),
+            None => true,
+        };
+        if is_open && has_lost_subject {
             self.selection.set_if_new(None);
             self.arrange(|workspace| workspace.close_card(Card::Selection));
         }

@@ -1,16 +1,16 @@
-//! The content of the card of a message, which a chapter also shows for a server.
+//! The content of the card of a message.
 
 use raft_core::Term;
-use raft_sim_picture::card::{Check, MessageFacts};
+use raft_sim_picture::card::{Check, DecidingEntry, MessageFacts};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 /// The content of a card.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Facts {
-    /// The name of the message or server.
+    /// The name of the message.
     pub name: Text,
-    /// The route of a message, or the role of a server.
+    /// Its route.
     pub detail: Text,
     /// The term that gives the card its colour.
     pub term: Term,
@@ -22,6 +22,10 @@ pub struct Facts {
     pub checks: Vec<Check>,
     /// Their result; may be empty.
     pub verdict: Text,
+    /// The success that the receiver's reply reports, if it sends one.
+    pub is_accepted: Option<bool>,
+    /// The entry that has decided the checks, which the picture marks.
+    pub deciding: Option<DecidingEntry>,
     /// The footnotes.
     pub notes: Vec<Text>,
 }
@@ -42,6 +46,8 @@ impl From<MessageFacts> for Facts {
             condition: Text::default(),
             checks: card.checks,
             verdict: card.verdict,
+            is_accepted: card.is_accepted,
+            deciding: card.deciding,
             notes: card.notes,
         }
     }

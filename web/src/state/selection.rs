@@ -30,6 +30,8 @@ pub enum Selection {
     Entry(Position),
     /// A message, by its number.
     Message(u64),
+    /// The message that the present stop of a story is about.
+    StopMessage,
     /// A client.
     Client(ClientId),
     /// The link between two servers.
@@ -59,7 +61,7 @@ impl Selection {
             Selection::Entry(at) => Some(Fact::Entry(at)),
             Selection::Message(id) => Some(Fact::Message(id)),
             Selection::Client(id) => Some(Fact::Client(id)),
-            Selection::Link(..) => None,
+            Selection::StopMessage | Selection::Link(..) => None,
         }
     }
 
@@ -73,6 +75,7 @@ impl Selection {
         match self {
             Selection::Server(id) => browser::focus(&format!("server-{}", id.0)),
             Selection::Message(id) => browser::focus(&format!("flight-{id}")),
+            Selection::StopMessage => browser::focus_soon("show-checks"),
             Selection::Client(id) => browser::focus(&format!("client-{}", id.0)),
             Selection::Entry(_) => {
                 if let Some(logs) = browser::find(".matrix[tabindex]") {
@@ -83,7 +86,12 @@ impl Selection {
         }
     }
 
-    /// Returns the message, if it is one.
+    /// Returns true if its card is that of a message.
+    pub fn is_message(self) -> bool {
+        matches!(self, Selection::Message(_) | Selection::StopMessage)
+    }
+
+    /// Returns the number of the message, if it has one.
     pub fn message(self) -> Option<u64> {
         if let Selection::Message(id) = self { Some(id) } else { None }
     }
@@ -135,8 +143,9 @@ impl Page {
     }
 
     fn select_with_card(&self, selection: Selection, input: Input) {
-        // In the workspace, the card of a server has its actions. Elsewhere, they need the menu.
-        let opens_menu = input == Input::Press && self.has_menu(selection) && !self.is_in_workspace();
+        // The side panel of an embed is too low for a server's actions, so they need the menu.
+        let is_in_low_panel = self.is_embed && untrack(|| self.has_side_panel());
+        let opens_menu = input == Input::Press && self.has_menu(selection) && is_in_low_panel;
 
         self.set_selection(Some(selection));
         self.open_card();
@@ -153,10 +162,6 @@ impl Page {
 
         self.forget_card();
         self.set_selection(Some(selection));
-        if selection.message().is_some() {
-            // A moving message is hard to select, so the run pauses.
-            self.pause();
-        }
 
         self.card_wants_focus.set(false);
         self.is_menu_open.set(opens_menu);
@@ -164,17 +169,33 @@ impl Page {
     }
 
     fn opens_card(&self, selection: Selection, input: Input) -> bool {
-        let has_side_panel = untrack(|| self.has_side_panel());
-        let workspace = self.workspace.get_untracked();
-        // A server's card needs the side panel, and an arrow key must not unfold that. An embed has room under its
-        // picture only for the card of a message or an entry.
-        let has_room = match selection {
-            Selection::Server(_) if input == Input::Move && !workspace.is_panel_open() => false,
-            Selection::Server(_) => has_side_panel && workspace.takes_server_card(),
-            Selection::Client(_) | Selection::Link(..) => has_side_panel || !self.is_embed,
-            Selection::Message(_) | Selection::Entry(_) => true,
-        };
-        has_room && self.has_card_for(selection)
+        if !self.has_card_for(selection) {
+            return false;
+        }
+
+        match selection {
+            Selection::Server(_) => self.opens_server_card(selection, input),
+            Selection::Link(..) => !self.is_embed || untrack(|| self.has_side_panel()),
+            Selection::Entry(_) | Selection::Client(_) | Selection::Message(_) | Selection::StopMessage => true,
+        }
+    }
+
+    /// Returns true if a server opens its card. Otherwise a press opens its menu, which moves nothing.
+    fn opens_server_card(&self, server: Selection, input: Input) -> bool {
+        if untrack(|| self.has_side_panel()) {
+            // An arrow key must not unfold the panel.
+            let workspace = self.workspace.get_untracked();
+            return workspace.takes_server_card() && (input == Input::Press || workspace.is_panel_open());
+        }
+
+        // An embed like RaftScope has the state beside its picture.
+        if self.embed_options.raftscope {
+            return false;
+        }
+        match input {
+            Input::Press => self.has_card_column() || !self.has_menu(server),
+            Input::Move => untrack(|| self.card()).is_some(),
+        }
     }
 
     /// Changes the selection, with the emphasis that outlines the copies of an entry.
@@ -231,7 +252,8 @@ impl Page {
     }
 
     fn has_menu(&self, selection: Selection) -> bool {
-        if self.embed_options.readonly {
+        // A chapter and a level allow only their own moves.
+        if self.embed_options.readonly || self.has_lesson() || self.has_level() {
             return false;
         }
         selection.server().is_some() && self.area_of(selection).is_some()
@@ -244,7 +266,7 @@ impl Page {
             match selected {
                 Selection::Server(id) => seating.seat(id).map(|seat| seating.body(seat)),
                 Selection::Message(id) => messages.iter().find(|(other, _)| *other == id).map(|(_, area)| *area),
-                Selection::Entry(_) | Selection::Client(_) | Selection::Link(..) => None,
+                Selection::Entry(_) | Selection::StopMessage | Selection::Client(_) | Selection::Link(..) => None,
             }
         })
     }

@@ -29,7 +29,7 @@ pub(crate) mod draft;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
-mod card_view;
+mod panel_view;
 #[cfg(target_arch = "wasm32")]
 mod decision_view;
 #[cfg(target_arch = "wasm32")]

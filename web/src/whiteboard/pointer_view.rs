@@ -1,8 +1,8 @@
 //! The selection on the whiteboard, and the button that makes it the *pointer* of a stop: the message, entry or server
 //! that the stop points at.
 //!
-//! The author can select in three ways: open the card of a waiting message, pin a fact with a click, or select a
-//! server. The way that has changed last decides.
+//! The author can select a waiting message or a server, or pin a fact with a click. The one that has changed last
+//! decides.
 
 use leptos::prelude::*;
 use raft_sim_scenario::pointer::Pointer;
@@ -10,7 +10,7 @@ use raft_sim_scenario::text;
 
 use super::caption::Caption;
 use super::session;
-use super::story::{OpenCard, position, story};
+use super::story::position;
 use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::drawing::emphasis::Fact;
@@ -24,7 +24,6 @@ struct Inputs {
     position: (u64, u64),
     selection: Option<Selection>,
     pinned: Option<Fact>,
-    card: OpenCard,
 }
 
 /// Returns the thing that the author has selected last at the present moment.
@@ -32,12 +31,8 @@ pub(super) fn selection(page: Page) -> RwSignal<Option<Pointer>> {
     let selected = RwSignal::new(None);
     let position = position(page);
     let pinned = Memo::new(move |_| page.focus.with(|focus| focus.pinned));
-    let read_inputs = move || Inputs {
-        position: position.get(),
-        selection: page.selection.get(),
-        pinned: pinned.get(),
-        card: story(page).card.get(),
-    };
+    let read_inputs =
+        move || Inputs { position: position.get(), selection: page.selection.get(), pinned: pinned.get() };
 
     let mut latest = untrack(read_inputs);
     react(move || {
@@ -52,24 +47,21 @@ pub(super) fn selection(page: Page) -> RwSignal<Option<Pointer>> {
             // The next run of this effect must not mistake the removed pin for a click.
             latest.pinned = None;
             selected.set_if_new(None);
-        } else if new.card != old.card || new.pinned != old.pinned {
-            selected.set_if_new(newly_opened_or_pinned(page, old, new));
-        } else if new.selection != old.selection
-            && let Some(Selection::Server(id)) = new.selection
-        {
-            selected.set_if_new(Some(Pointer::Server(id)));
+        } else if new.pinned != old.pinned && (new.pinned.is_some() || new.selection == old.selection) {
+            // A pin that only ends with its selection leaves the choice to the new selection.
+            selected.set_if_new(pointer_to(page, new.pinned));
+        } else if new.selection != old.selection {
+            selected.set_if_new(pointer_to(page, new.selection.and_then(Selection::fact)));
         }
     });
     selected
 }
 
-fn newly_opened_or_pinned(page: Page, old: Inputs, new: Inputs) -> Option<Pointer> {
-    match (new.card, new.pinned) {
-        (OpenCard::Waiting(id), _) if new.card != old.card => {
-            page.world(|world| world.select(id)).map(Pointer::Message)
-        }
-        (_, Some(Fact::Entry(at))) if new.pinned != old.pinned => Some(Pointer::Entry(at)),
-        (_, Some(Fact::Server(id))) if new.pinned != old.pinned => Some(Pointer::Server(id)),
+fn pointer_to(page: Page, fact: Option<Fact>) -> Option<Pointer> {
+    match fact? {
+        Fact::Message(id) => page.world(|world| world.select(id)).map(Pointer::Message),
+        Fact::Entry(at) => Some(Pointer::Entry(at)),
+        Fact::Server(id) => Some(Pointer::Server(id)),
         _ => None,
     }
 }

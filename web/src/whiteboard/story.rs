@@ -1,4 +1,4 @@
-//! The state of the whiteboard beside its run: the open card, and the effect of each key.
+//! The state of the whiteboard beside its run: its position, and the effect of each key.
 
 use leptos::prelude::*;
 use raft_sim_picture::moment::Pointed;
@@ -6,53 +6,15 @@ use raft_sim_scenario::{Scenario, text};
 
 use super::session::{self, StoryStore};
 use super::{draft, stops};
-use crate::components::board::pile_id;
-use crate::dom::browser;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::state::actions::message_action;
-use crate::state::app_state::{Dialog, Page};
+use crate::state::app_state::{Dialog, Page, Selection};
 use crate::state::keymap::Command;
 use crate::state::mode::ByHand;
+use crate::state::playback::Playback;
 
 /// The directions for [`stops::neighbour`].
 const FORWARD: bool = true;
 const BACKWARD: bool = false;
-
-/// The message whose card is open.
-#[derive(Clone, Copy, PartialEq, Eq, Default)]
-pub(super) enum OpenCard {
-    /// The one that the last move has delivered, if it has.
-    #[default]
-    Delivered,
-    /// A waiting one, by its number.
-    Waiting(u64),
-    /// None, because the user has closed the card.
-    Closed,
-}
-
-/// The state of the whiteboard.
-#[derive(Default)]
-pub(super) struct StoryState {
-    pub card: RwSignal<OpenCard>,
-}
-
-pub(super) fn story(page: Page) -> &'static StoryState {
-    page.state()
-}
-
-/// Closes the card, and returns the focus to the pile of its message.
-pub(super) fn close_card(page: Page) {
-    let open = story(page).card.get_untracked();
-    let pile = page.world(|world| {
-        let flight = world.flights().into_iter().find(|flight| open == OpenCard::Waiting(flight.id))?;
-        Some(pile_id(flight.from, flight.to))
-    });
-    if let Some(pile) = pile {
-        browser::focus(&pile);
-    }
-
-    story(page).card.set(OpenCard::Closed);
-}
 
 /// Returns the number of finished steps, and subscribes to it.
 pub(super) fn steps_done(page: Page) -> usize {
@@ -84,27 +46,22 @@ pub(super) fn position(page: Page) -> Memo<(u64, u64)> {
 
 /// Executes the command of a key, and returns true if it was used. Returns `None` if the key has its usual effect.
 pub fn command(page: Page, command: Command) -> Option<bool> {
-    let open = story(page).card.get_untracked();
     let show_neighbour = |is_forward| {
         let Some(stop) = untrack(|| stops::neighbour(page, is_forward)) else { return false };
         stops::show(page, &stop);
         true
     };
 
-    match (command, open) {
-        (Command::Play | Command::StepForward | Command::NextSection | Command::NextListedEvent, _) => {
+    match command {
+        Command::Play | Command::StepForward | Command::NextSection | Command::NextListedEvent => {
             return Some(show_neighbour(FORWARD));
         }
-        (Command::StepBack | Command::PreviousSection, _) => return Some(show_neighbour(BACKWARD)),
-        (Command::End, _) => show_end(page),
-        (Command::Deliver | Command::Drop | Command::Duplicate, OpenCard::Waiting(id)) => {
-            let is_held = false;
-            page.act_on_message(id, message_action(command, is_held));
-        }
-        (Command::Close, OpenCard::Waiting(_)) if !page.is_menu_open.get_untracked() => close_card(page),
-        (Command::Close | Command::FullScreen | Command::Help | Command::Scenarios | Command::Share, _) => return None,
-        (Command::Server(_) | Command::Crash | Command::Pause | Command::Timeout | Command::Write, _) => return None,
-        (Command::Heal | Command::Isolate | Command::SavedWork, _) => return None,
+        Command::StepBack | Command::PreviousSection => return Some(show_neighbour(BACKWARD)),
+        Command::End => show_end(page),
+        Command::Close | Command::FullScreen | Command::Help | Command::Scenarios | Command::Share => return None,
+        Command::Server(_) | Command::Crash | Command::Pause | Command::Timeout | Command::Write => return None,
+        Command::Deliver | Command::Drop | Command::Duplicate => return None,
+        Command::Heal | Command::Isolate | Command::SavedWork => return None,
         _ => return Some(false),
     }
     Some(true)
@@ -112,7 +69,6 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
 
 /// Keeps the state of the whiteboard in step with the run, while the current owner exists.
 pub fn follow(page: Page, store: StoryStore) {
-    let card = story(page).card;
     draft::follow(page, store);
     page.state::<ByHand>().make_move.set(Some(session::make_move));
     session::follow(page);
@@ -121,8 +77,7 @@ pub fn follow(page: Page, store: StoryStore) {
     let position = position(page);
     react(move || {
         position.get();
-        let pointed = page.read(|playback| playback.pointed().and_then(Pointed::message));
-        card.set_if_new(pointed.map_or(OpenCard::Delivered, OpenCard::Waiting));
+        untrack(|| open_pointed_message(page));
     });
 
     react(move || {
@@ -140,4 +95,17 @@ pub fn follow(page: Page, store: StoryStore) {
             page.poster.set(false);
         }
     });
+}
+
+/// Opens the card of the message that the present stop points at, and closes any other.
+fn open_pointed_message(page: Page) {
+    // The whiteboard's views outlive it by a frame, in which the card already belongs to the next layout.
+    if !page.read(Playback::is_by_hand) {
+        return;
+    }
+
+    match page.read(|playback| playback.pointed().and_then(Pointed::message)) {
+        Some(id) => page.select(Selection::Message(id)),
+        None => page.forget_card(),
+    }
 }

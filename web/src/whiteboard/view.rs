@@ -2,12 +2,11 @@
 
 use leptos::prelude::*;
 
-use super::card_view::MessagePanel;
 use super::decision_view::LineToEntry;
 use super::moves_view::{ServerButtons, WhiteboardMoves};
+use super::panel_view::MessagePanel;
 use super::revise_view::leave_field;
 use super::setup_view::{SetupPanel, SetupTable};
-use super::story::{OpenCard, story};
 use super::{draft, session, text as texts};
 use crate::components::board::{Board, BoardRows, PileActions};
 use crate::components::modal::DialogButton;
@@ -15,7 +14,7 @@ use crate::dom::events::on_window;
 use crate::dom::flow::When;
 use crate::dom::signal::react;
 use crate::dom::{browser, focus};
-use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::app_state::{Dialog, Page, Selection, use_page};
 use crate::text::language::t;
 
 /// The number of entries that fit beside a wide card.
@@ -23,11 +22,11 @@ const LONG_LOG: usize = 8;
 
 const PILES: PileActions = PileActions {
     press: |page, pile| {
-        let latest = pile.messages.last().map(|message| OpenCard::Waiting(message.id));
-        story(page).card.set(latest.unwrap_or_default());
-        browser::enter(".message-panel");
+        if let Some(latest) = pile.messages.last() {
+            page.inspect(Selection::Message(latest.id));
+        }
     },
-    is_open: |page, pile| pile.messages.iter().any(|message| story(page).card.get() == OpenCard::Waiting(message.id)),
+    is_open: |page, pile| pile.messages.iter().any(|message| page.chosen_message() == Some(message.id)),
     is_suggested: |_, _| false,
 };
 

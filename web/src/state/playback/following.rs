@@ -98,6 +98,20 @@ impl Playback {
         }
     }
 
+    /// Goes to the end of the followed message, or to `fallback` if no replay can find that end.
+    pub fn go_to_followed(&mut self, fallback: EventTime) {
+        self.find_leg();
+        let end = self.leg().and_then(|leg| leg.end).unwrap_or(fallback);
+        self.go_to_event(end);
+
+        // A step back must show the message in flight, and not the later moment of the click.
+        if let Some(following) = &mut self.following
+            && following.start.event >= end.event
+        {
+            following.start = EventTime { event: end.event.saturating_sub(1), time: end.time };
+        }
+    }
+
     /// Opens the card of the message that the present stop follows. Returns false if it follows none.
     pub fn open_kept_card(&mut self) -> bool {
         let Some((step, Followed { id, since, .. })) = self.kept_message() else { return false };

@@ -2,10 +2,12 @@
 
 use leptos::prelude::*;
 use raft_core::ServerId;
+use raft_sim_explain::exchange::EventTime;
 use raft_sim_explain::inspect::refused_request;
 use raft_sim_scenario::text::Text;
 
-use super::{FollowedCard, Onward};
+use super::departure::ReturnButton;
+use super::exchange::{FollowedCard, Onward};
 use crate::components::board::mark_deciding;
 use crate::components::message_card::{CheckList, MessageCard};
 use crate::dom::browser;
@@ -23,13 +25,11 @@ pub fn FollowedMessage() -> impl IntoView {
     let page = use_page();
     let card = present_card(page);
     let facts = Memo::new(move |_| card.with(|card| card.facts.clone()));
-
-    let close = Callback::new(move |()| page.close_card());
     let more = view! { <BeforeArrival card /> }.into_any();
-    page.focus_card_with(focus_card);
 
     view! {
-        <MessageCard facts close=Some(close) more>
+        <MessageCard facts is_selected=true more>
+            <ReturnButton />
             <CardButtons card />
         </MessageCard>
     }
@@ -41,6 +41,13 @@ pub fn show_refusal(page: Page, voter: ServerId) {
     page.activate(request.map_or(Selection::Server(voter), |request| Selection::Message(request.id)));
 }
 
+/// Opens the card of a message that has arrived, and goes to that moment, so that the picture shows it too.
+pub fn show_arrival(page: Page, id: u64) {
+    let present = page.world(|world| EventTime { event: world.events(), time: world.now() });
+    page.inspect(Selection::Message(id));
+    page.change(|playback| playback.go_to_followed(present));
+}
+
 /// Returns the content of the card, which follows the run.
 fn present_card(page: Page) -> RwSignal<FollowedCard> {
     let card = RwSignal::new(FollowedCard::default());
@@ -48,24 +55,18 @@ fn present_card(page: Page) -> RwSignal<FollowedCard> {
         page.selection.track();
         page.moment.track();
         page.playing.track();
-        page.halt.track();
+        let checks = page.reveal().checks;
 
         // A leg is the trip of one message of the exchange. `find_leg` updates it, and returns false if it was up to
         // date. It must run before `FollowedCard::of`, which reads the leg.
         if page.update(|model| model.playback.find_leg()) {
             page.redraw_soon();
         }
-        if let Some(content) = page.read(|playback| FollowedCard::of(playback, page.embed_options)) {
+        if let Some(content) = page.read(|playback| FollowedCard::of(playback, page.embed_options, checks)) {
             card.set_if_new(content);
         }
     });
     card
-}
-
-fn focus_card() {
-    if let Some(target) = browser::find(".message-card .first").or_else(|| browser::find(".message-card")) {
-        browser::focus_on(&target);
-    }
 }
 
 /// The time until the arrival, and two folded parts: the checks that the receiver would make now, and the meanings.
@@ -76,7 +77,7 @@ fn BeforeArrival(card: RwSignal<FollowedCard>) -> impl IntoView {
     let forecast = move || if shows_forecast.get() { card.with(|card| card.forecast.clone()) } else { None };
 
     // The picture marks the entry that has decided the checks, or would decide them now.
-    mark_deciding(use_page(), move || card.with(|card| card.deciding).or_else(|| forecast()?.deciding));
+    mark_deciding(use_page(), move || card.with(|card| card.facts.deciding).or_else(|| forecast()?.deciding));
 
     let checks = move || {
         let forecast = forecast()?;

@@ -4,6 +4,7 @@ use raft_core::Time;
 use raft_sim_scenario::{Action, Select, parse};
 
 use super::*;
+use crate::state::reveal::Reveal;
 
 const ELECTION: &str = "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\n";
 
@@ -21,7 +22,7 @@ fn opened(more_steps: &str, plays: bool) -> Playback {
 
 fn card(playback: &mut Playback) -> FollowedCard {
     playback.find_leg();
-    FollowedCard::of(playback, EmbedOptions::WHOLE).expect("an open card")
+    FollowedCard::of(playback, EmbedOptions::WHOLE, Checks::Shown).expect("an open card")
 }
 
 fn follow(playback: &mut Playback, frame_micros: u64) {
@@ -128,7 +129,7 @@ fn an_exam_has_only_fields_and_an_embed_without_controls_gains_none() {
     playback.follow(false);
     let with = |option: &str, value: &str| {
         let options = EmbedOptions::read(|name| (name == option).then(|| value.to_owned()));
-        FollowedCard::of(&playback, options).expect("an open card")
+        FollowedCard::of(&playback, options, Reveal::of(&playback, None, options.exam).checks).expect("an open card")
     };
     let exam = with("exam", "1");
     assert!(!exam.facts.fields.is_empty() && exam.facts.checks.is_empty() && exam.facts.verdict.is_empty());

@@ -2,9 +2,6 @@
 //!
 //! This file decides what the card says and offers. `state/playback/following.rs` moves the run.
 
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod view;
-
 #[cfg(test)]
 mod tests;
 
@@ -12,7 +9,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::exchange::{Fate, Leg, NextKind};
 use raft_sim_explain::{figure_2, message};
-use raft_sim_picture::card::{DecidingEntry, MessageFacts};
+use raft_sim_picture::card::MessageFacts;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_suite::readable::readable_value;
@@ -21,7 +18,7 @@ use crate::state::embed_options::{Control, EmbedOptions};
 use crate::state::facts::Facts;
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
-use crate::state::quiz::Halt;
+use crate::state::reveal::Checks;
 use crate::text::common;
 
 /// The content of the card at one moment.
@@ -29,8 +26,6 @@ use crate::text::common;
 pub struct FollowedCard {
     /// The fields, and after the arrival the checks.
     pub facts: Facts,
-    /// The entry that the picture marks.
-    pub deciding: Option<DecidingEntry>,
     /// The sentence about the time of the arrival; may be empty.
     pub timing: Text,
     /// The checks that the receiver would make now.
@@ -56,49 +51,74 @@ pub enum Onward {
 
 impl FollowedCard {
     /// Returns the card of the followed message.
-    pub fn of(playback: &Playback, options: EmbedOptions) -> Option<FollowedCard> {
+    pub fn of(playback: &Playback, options: EmbedOptions, checks: Checks) -> Option<FollowedCard> {
         let leg = playback.leg()?;
         let world = playback.world();
-        let has_ended = leg.has_ended(world);
-        let flight = world.flights().into_iter().find(|flight| flight.id == leg.flight.id && flight.lost.is_none());
+        let in_flight = world.flights().into_iter().find(|flight| flight.id == leg.flight.id && flight.lost.is_none());
+
         let mut card = FollowedCard { facts: facts(leg, &leg.sent), ..FollowedCard::default() };
-        if let Some(flight) = flight
+        if let Some(flight) = in_flight
             && !playback.is_gliding()
         {
             card.moves = moves(flight, options);
         }
-        // Anything but the fields could be the answer to a question.
-        if options.exam || matches!(playback.halt(), Some(Halt::Asked(_))) {
+
+        // Even the time of the arrival, or the label of a button, tells the fate of the message.
+        if checks == Checks::Hidden {
             return Some(card);
         }
-        if has_ended {
-            card.facts = facts(leg, &leg.ended);
-            match playback.time_of_passed_end() {
-                Some(time) => card.facts.condition = text!("Earlier, at {time}:", time = common::moment(time)),
-                None => card.deciding = leg.ended.deciding,
-            }
+
+        if leg.has_ended(world) {
+            card.add_result(playback, leg);
         } else {
-            card.timing = leg.outlook(world);
-            // A forecast copies the world, which is too slow for each frame.
-            if !playback.is_playing() {
-                let forecast = flight.map(|flight| figure_2::on_arrival(world, flight));
-                card.forecast = forecast.filter(|forecast| !forecast.checks.is_empty());
-                card.explanations = explanations(world, &leg.flight);
-            }
+            card.add_outlook(playback, leg, in_flight);
         }
         if options.has(Control::Play) || options.has(Control::Step) {
-            let names_request = playback.leads_back_to_request() && !playback.is_gliding();
-            let back = if names_request { text!("← Its request") } else { text!("← Back") };
-            card.back = playback.can_follow_back().then_some(back);
-            let play_on = options.has(Control::Play).then_some(Onward::PlayOn);
-            card.onward = follow_label(leg, has_ended).map(Onward::Follow).or(play_on);
+            card.add_steps(playback, leg, options);
         }
         Some(card)
+    }
+
+    fn add_result(&mut self, playback: &Playback, leg: &Leg) {
+        self.facts = facts(leg, &leg.ended);
+
+        if let Some(time) = playback.time_of_passed_end() {
+            self.facts.condition = text!("Earlier, at {time}:", time = common::moment(time));
+            // The logs may have changed since.
+            self.facts.deciding = None;
+        }
+    }
+
+    fn add_outlook(&mut self, playback: &Playback, leg: &Leg, in_flight: Option<&Flight>) {
+        let world = playback.world();
+        self.timing = leg.outlook(world);
+
+        // A forecast copies the world, which is too slow for each frame.
+        if !playback.is_playing() {
+            let forecast = in_flight.map(|flight| figure_2::on_arrival(world, flight));
+            self.forecast = forecast.filter(|forecast| !forecast.checks.is_empty());
+            self.explanations = explanations(world, &leg.flight);
+        }
+    }
+
+    /// Adds the buttons that go back and forward in the exchange.
+    fn add_steps(&mut self, playback: &Playback, leg: &Leg, options: EmbedOptions) {
+        if playback.can_follow_back() {
+            let names_request = playback.leads_back_to_request() && !playback.is_gliding();
+            self.back = Some(if names_request { text!("← Its request") } else { text!("← Back") });
+        }
+
+        self.onward = match follow_label(leg, leg.has_ended(playback.world())) {
+            Some(label) => Some(Onward::Follow(label)),
+            None => options.has(Control::Play).then_some(Onward::PlayOn),
+        };
     }
 }
 
 fn facts(leg: &Leg, message: &MessageFacts) -> Facts {
     let mut facts = Facts::from(message.clone());
+
+    // The only field of a program's message is its body.
     if let (Some(body), [(_, value)]) = (leg.flight.parcel.of_program(), &mut facts.fields[..]) {
         *value = Text::verbatim(readable_value(body));
     }
@@ -121,6 +141,7 @@ fn moves(flight: &Flight, options: EmbedOptions) -> Vec<(Command, Text)> {
         moves.push((Command::Duplicate, text!("Duplicate")));
         moves.push((Command::Deliver, text!("Deliver now")));
     }
+
     moves.retain(|(command, _)| options.allows(*command));
     moves
 }
@@ -133,6 +154,7 @@ fn follow_label(leg: &Leg, has_ended: bool) -> Option<Text> {
             NextKind::Retry => text!("Follow the next request →"),
         });
     }
+
     leg.end.map(|_| match leg.fate {
         Fate::Lost => text!("Follow it →"),
         _ => text!("Follow it to {receiver} →", receiver = leg.flight.to),

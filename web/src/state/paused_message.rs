@@ -1,0 +1,116 @@
+//! The card of a message in a run that moves by stops or moves: a story, a chapter, a level or the whiteboard.
+//!
+//! Such a card describes one moment. Where the clock moves the run, `inspector/exchange.rs` follows the message instead.
+
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::network::Flight;
+use raft_sim_explain::figure_2;
+use raft_sim_picture::card::MessageFacts;
+use raft_sim_scenario::{Action, Step, text};
+
+use super::facts::Facts;
+use super::playback::{Playback, Reader};
+use super::reveal::Checks;
+
+/// Returns the card of a message; `None` if it is not part of the present moment.
+pub fn by_id(playback: &Playback, id: u64, checks: Checks) -> Option<Facts> {
+    let is_followed = playback.reader().is_some_and(|reader| reader.walk().followed_message() == Some(id));
+    if is_followed && let Some(facts) = of_stop(playback, checks) {
+        return Some(facts);
+    }
+
+    let world = shown_world(playback);
+    if let Some(flight) = in_flight(world, id) {
+        return Some(forecast(world, flight, checks).unwrap_or_else(|| figure_2::fields(world, flight).into()));
+    }
+    if checks == Checks::AfterDelivery {
+        return delivered(playback, id);
+    }
+    Some(figure_2::fields(world, flight(playback, id)?).into())
+}
+
+/// Returns the card of the message that a story's stop is about, or that the whiteboard's last move has delivered.
+pub fn of_stop(playback: &Playback, checks: Checks) -> Option<Facts> {
+    if checks == Checks::Hidden {
+        return None;
+    }
+
+    let card = match playback.reader() {
+        Some(reader) => card_of_story(reader),
+        None => last_delivery(playback),
+    };
+    card.map(Facts::from)
+}
+
+/// Returns a message that is in flight, or whose end has caused the present stop.
+pub fn flight(playback: &Playback, id: u64) -> Option<&Flight> {
+    let world = shown_world(playback);
+    let cause = match playback.reader() {
+        Some(reader) => reader.walk().cause(),
+        None => playback.lesson_run().and_then(|run| run.cause(world)),
+    };
+    in_flight(world, id).or_else(|| cause?.ended_flight(id))
+}
+
+fn shown_world(playback: &Playback) -> &World {
+    playback.reader().map_or(playback.world(), |reader| reader.walk().world())
+}
+
+fn in_flight(world: &World, id: u64) -> Option<&Flight> {
+    world.flights().into_iter().find(|flight| flight.id == id)
+}
+
+/// Returns the card with the checks that the receiver would make now, if they may appear.
+fn forecast(world: &World, flight: &Flight, checks: Checks) -> Option<Facts> {
+    if matches!(checks, Checks::AfterDelivery | Checks::Hidden) {
+        return None;
+    }
+
+    let mut facts = Facts::from(figure_2::on_arrival(world, flight));
+    if checks == Checks::UnlessBroken && facts.checks.iter().any(|check| check.is_broken) {
+        return None;
+    }
+    if !facts.checks.is_empty() || !facts.verdict.is_empty() {
+        facts.condition = text!("If it arrives now:");
+    }
+    Some(facts)
+}
+
+/// Returns the card of a message that a move has delivered, from the world before that move.
+fn delivered(playback: &Playback, id: u64) -> Option<Facts> {
+    let mut records = playback.records().iter();
+    let end = records.rfind(|record| record.what.ended_trip().is_some_and(|(trip, _)| trip.id == id))?;
+    let before = playback.timeline().run_at(end.event.checked_sub(1)?);
+    let flight = in_flight(before.world(), id)?;
+
+    let mut facts = Facts::from(figure_2::on_arrival(before.world(), flight));
+    if !facts.checks.is_empty() {
+        facts.detail = text!("has reached {receiver}", receiver = flight.to);
+    }
+    Some(facts)
+}
+
+fn card_of_story(reader: &Reader) -> Option<MessageFacts> {
+    if !reader.has_arrived() {
+        return None;
+    }
+
+    // A delivery without checks gets a card only if the author has asked for it.
+    let card = reader.walk().card()?;
+    let has_only_verdict = card.checks.is_empty() && !card.verdict.is_empty();
+    let is_followed = reader.walk().followed_message().is_some();
+    (is_followed || !has_only_verdict).then(|| card.clone())
+}
+
+/// Returns the card of the message that the last move has delivered, unless something else has happened since.
+fn last_delivery(playback: &Playback) -> Option<MessageFacts> {
+    let done = playback.scenario().steps.get(..playback.run().steps_done())?;
+
+    // Remarks, such as captions, change nothing, so the last move is the step before them. Each step is an event.
+    let is_remark = |step: &&Step| step.actions.iter().all(Action::is_remark);
+    let remarks = done.iter().rev().take_while(is_remark).count();
+    let before = playback.timeline().run_at(playback.timeline().events().checked_sub(remarks as u64 + 1)?);
+
+    let only_steps_followed = before.steps_done() + remarks + 1 == done.len();
+    if only_steps_followed { figure_2::next_delivery(&before) } else { None }
+}
