@@ -173,13 +173,15 @@ describe("the first chunk", { skip: DRAFT }, () => {
     });
   }
 
-  test("has the actions of a server while the details load", async (t) => {
-    const { page, fetched } = await openCounting(t, { hash: SANDBOX, held: ["details"] });
-    await page.locator("#server-2").click();
-    await page.locator(".server-actions button", { hasText: "Crash" }).first().click();
-    await page.locator("#server-2", { hasText: /down|crashed/ }).waitFor();
-    assert.deepEqual(fetched, []);
-  });
+  for (const [place, hash] of Object.entries({ "the sandbox": SANDBOX, "a story": `${SHARE_LINK}&stop=1` })) {
+    test(`has the actions of a server in ${place} while the details load`, async (t) => {
+      const { page, fetched } = await openCounting(t, { hash, held: ["details"] });
+      await page.locator("#server-2").click();
+      await page.locator(".server-actions button", { hasText: "Crash" }).first().click();
+      await page.locator("#server-2", { hasText: /down|crashed/ }).waitFor();
+      assert.deepEqual(fetched, []);
+    });
+  }
 
   test("tells an embedding page that a link is wrong, also after a wait for its scenario", async (t) => {
     const { page } = await openCounting(t, { query: "?embed=1" });

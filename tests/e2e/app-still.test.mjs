@@ -46,7 +46,7 @@ describe("the still", { skip: DRAFT }, () => {
       (page) => button(page, "Write x=2").dblclick({ force: true }),
       ".picture:has-text('x=2')",
     ],
-    "a click on a server": [(page) => page.locator("#server-2").click(), ".menu:has-text('S2')"],
+    "a click on a server": [(page) => page.locator("#server-2").click(), ".inspect-card[aria-label=S2]"],
     "the Enter key on an entry": [(page) => page.locator(".way-on").first().press("Enter"), "#lesson-name"],
     "a typed question": [(page) => searchField(page).fill("split vote"), "[role=search]:focus-within [role=option]"],
     "a pasted log": [pasteLog, "[role=option]:has-text('Check this log for violations')"],

@@ -16,7 +16,7 @@ const LATE_MICROS = 30_000_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-  const [write, followReply, playOn, crash, library, topic, next, toEnd, ...untried] = new Set(
+  const [write, followReply, backTo, crash, library, topic, next, toEnd, ...untried] = new Set(
     [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
   );
   assert.deepEqual(untried, []);
@@ -36,9 +36,11 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   const card = page.locator(".message-card");
   await card.getByText("x=2, term").waitFor();
   await card.getByText("Is term at least currentTerm?").waitFor();
+  await page.locator(".flight.selected").waitFor();
   await button(card, followReply).click();
   await card.getByText(`Is ${first.id} still the leader?`).waitFor();
-  await button(card, playOn).click();
+  await button(card, backTo.replace(" …", "")).click();
+  await button(page.locator(".inspect-card"), "Close").click();
 
   await button(page, crash).click();
   await caption("still has x=2");

@@ -108,7 +108,6 @@ test("a stop keeps the followed message with its card, for its author, a reader 
   await embed.evaluate(() => dispatchEvent(new Event("beforeprint")));
   assert.match(await embed.locator("#story-sheet ol").textContent(), /S2 votes\..*has reached S2.*S1 counts\./s);
   await embed.evaluate(() => dispatchEvent(new Event("afterprint")));
-  await button(embed, "Show the checks").click();
   await verdict(embed);
 });
 

@@ -18,7 +18,6 @@ const read = (page) => hurried(page, "read");
 const play = (name) => (page) => read(page).then(() => hurried(page, "playTo", endOf(texts.get(name)), 0.4));
 async function inspect(page) {
   await page.locator("#server-1").click();
-  await page.getByRole("button", { name: "Inspect" }).click();
   await page.locator("#inspect-reason").waitFor();
 }
 

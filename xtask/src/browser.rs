@@ -52,6 +52,7 @@ const MAIN_FILES: &[&str] = &[
     "program",
     "readme",
     "round-trip",
+    "same-click",
     "saved",
     "saved-released",
     "share-link",
