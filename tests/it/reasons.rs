@@ -1,6 +1,8 @@
 //! The reasons and histories of servers, entries and clients. A true fact need not be the reason, so these tests act
 //! on what a reason says.
 
+mod aftermath;
+mod causes;
 mod claims;
 mod histories;
 mod planted;

@@ -3,18 +3,28 @@
 //! A reason comes from the present world and the stored records, and never from the future of the run. Its first
 //! sentence is a state with its cause. Whatever waits for a majority gets that cause from `obstacle.rs`, and passes it
 //! on: a client waits for what its entry waits for. No text has a countdown, so it changes only with its facts.
-//! `tests/it/reasons.rs` checks the reasons by acting on them.
+//!
+//! A fault that still blocks the subject is named before what led to its state, and one that blocks nothing is left
+//! out. `tests/it/reasons.rs` checks the reasons by acting on them.
 
 mod reason;
 mod inspector;
 mod obstacle;
+mod past_faults;
+mod timing;
+mod succession;
 mod server;
+mod leader;
+mod follower;
+mod lag;
 mod candidate;
 mod no_leader;
 mod failed_election;
 mod entry;
 mod replication;
 mod client;
+mod attempts;
+mod outcome;
 mod stale_reads;
 mod history;
 mod entry_history;
@@ -102,6 +112,7 @@ pub fn answer(question: Question, timeline: &Timeline) -> Option<Reason> {
             Some(inspector.knowledge(world.server(server)?, entry_at_index(world, index)))
         }
         Question::Waits(client, Some(serial)) => inspector.request(world.client(client)?, serial),
+        Question::NoLeader if world.leading().is_some() => inspector.stuck_leader(),
         _ => inspector.reason(Subject::of(question, world)),
     })
 }

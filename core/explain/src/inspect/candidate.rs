@@ -3,14 +3,17 @@
 //! Each missing vote has an [`Obstacle`], and a [`Shortfall`] names those that cost the majority. A *fault* is an
 //! obstacle that lasts until somebody repairs it, such as a crash or a cut. `view` is always the candidate's state.
 
-use raft_core::{Envelope, Message, Note, RoleName, RuleSet, ServerId, View, VoteRefusal};
+use raft_core::{Envelope, Message, Note, RoleName, ServerId, StepDown, View, VoteRefusal};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
 
 use super::obstacle::{Obstacle, Shortfall};
+use super::server::has_not_heard_of;
 use super::{Claim, Inspector, Reason};
+use crate::facts::votes::{accepts_log, vote_in};
 
 /// The recorded end of a request for a vote or pre-vote: it was granted, refused, ignored or lost.
 pub(super) struct Fate {
@@ -37,18 +40,53 @@ impl Inspector<'_> {
             && let Some(winner) = self.world.leading().filter(|leader| leader.term() == term)
         {
             let state = text!("{server} has lost, but is still a candidate", server);
-            let cause = text!("it has not heard that {leader} leads term {term}", leader = winner.id, term);
-            return Reason::new(Claim::Defeated, state, cause).see("§5.2");
+            let reason = Reason::new(Claim::Defeated, state, has_not_heard_of(winner));
+            return reason.and(self.behind_candidacy(view)).see("§5.2");
         } else if deciding.rules_out_vote() {
             let claim = if deciding.is_fault() { Claim::Blocked } else { Claim::Defeated };
             Reason::new(claim, text!("{server} cannot win term {term}", server, term), cause).see("§5.2")
         } else {
             let state = text!("{server} waits for votes in term {term}", server, term);
-            Reason::new(Claim::Waiting, state, cause).and(self.bad_timing().unwrap_or_default()).see("§5.2")
+            Reason::new(Claim::Waiting, state, cause).see("§5.2")
         };
 
-        let reason = reason.and(self.majority_size(view.members));
-        if deciding == Obstacle::NewerLog { reason.see("§5.4.1") } else { reason }
+        let reason = match deciding {
+            _ if deciding.is_fault() => reason.and(self.quorum_loss(server).unwrap_or_default()),
+            Obstacle::NewerLog => {
+                let loss = self.loss_of(server, view.last.index.next());
+                let loss = loss.map(|cause| text!("{server} is behind because {cause}.", server, cause));
+                reason.and(self.behind_candidacy(view)).and(loss.unwrap_or_default()).see("§5.4.1")
+            }
+            Obstacle::HearsLeader => reason.and(self.behind_candidacy(view)).see("thesis §4.2.3"),
+            _ => reason.and(self.behind_candidacy(view)),
+        };
+        reason.and(self.majority_size(view.members))
+    }
+
+    /// Returns the sentences about the fault that outlasts a candidacy, or else about what led to it.
+    fn behind_candidacy(&self, view: &View<'_>) -> Text {
+        let server = view.id;
+        if let Some(fact) = self.isolation(view) {
+            return text!("Besides, {fact}.", fact);
+        }
+        if let Some(leader) = self.world.leader()
+            && let Some(cause) = self.silence(server, leader)
+        {
+            let state = text!("{server} does not hear the leader {leader}", server, leader);
+            return text!("{state}: {cause}.", state, cause);
+        }
+
+        let term = if view.role == RoleName::PreCandidate { view.term.next() } else { view.term };
+        Text::sentences([self.timing_remark(view), self.campaign_cause(term)])
+    }
+
+    /// Returns a sentence if CheckQuorum has ended a server's leadership, and it has followed no leader since.
+    fn quorum_loss(&self, server: ServerId) -> Option<Text> {
+        let is_change =
+            |note: &Note| matches!(note, Note::StepsDown { led: true, .. } | Note::Follows { .. } | Note::Leads { .. });
+        let (_, change) = self.last_decision(server, &is_change)?;
+        matches!(change, Note::StepsDown { reason: StepDown::LostQuorum { .. }, .. })
+            .then(|| text!("{server} led until CheckQuorum made it step down.", server))
     }
 
     pub(super) fn missing_votes(&self, view: &View<'_>) -> Option<Shortfall> {
@@ -65,15 +103,7 @@ impl Inspector<'_> {
 
     /// Returns what keeps a voter from electing a server in any term.
     pub(super) fn lasting_refusal(&self, view: &View<'_>, voter: ServerId) -> Option<Obstacle> {
-        self.fault(view.id, voter).or_else(|| (!self.accepts_log(view, voter)).then_some(Obstacle::NewerLog))
-    }
-
-    fn accepts_log(&self, view: &View<'_>, voter: ServerId) -> bool {
-        let rules = &self.world.in_force().rules;
-        // This is the end of the log as the candidate reports it, which differs only with a broken rule.
-        let candidate_last = rules.last_told(view.last, view.term);
-        voter == view.id
-            || self.world.server(voter).is_some_and(|host| rules.up_to_date(candidate_last, host.log().last()))
+        self.fault(view.id, voter).or_else(|| (!accepts_log(self.world, voter, view.id)).then_some(Obstacle::NewerLog))
     }
 
     /// Returns the reason why a candidate has not counted a vote. Its campaign began at the record `start`.
@@ -102,15 +132,16 @@ impl Inspector<'_> {
             return Some(Obstacle::Disk);
         }
 
-        // A refusal comes before the faults, because a fault after it has cost no vote.
+        // A fault after a refusal has cost no vote, but an older one would have cost it anyway.
+        let has_older_fault = !can_reply && self.are_faults_older_than(start);
         let request = self.vote_request_in_flight(view, voter);
         let has_refused = matches!(
             fate,
             Some(Obstacle::NewerLog | Obstacle::KnowsRemoval | Obstacle::HearsLeader | Obstacle::VotedForOther)
         );
-        if has_refused && request.is_none() {
+        if has_refused && request.is_none() && !has_older_fault {
             // A newer log outlasts the recorded reason, because it also costs the vote in later terms.
-            return if self.accepts_log(view, voter) { fate } else { Some(Obstacle::NewerLog) };
+            return if accepts_log(self.world, voter, view.id) { fate } else { Some(Obstacle::NewerLog) };
         }
         self.lasting_refusal(view, voter).or_else(|| self.campaign_obstacle(view, host, request, fate))
     }
@@ -133,7 +164,8 @@ impl Inspector<'_> {
         if voter.term() > view.term {
             return Some(Obstacle::NewerTerm);
         }
-        if has_voted_for_rival(voter, view) {
+        let has_voted_for_rival = vote_in(self.world, voter.id, view.term).is_some_and(|chosen| chosen != view.id);
+        if has_voted_for_rival && view.role == RoleName::Candidate {
             return Some(Obstacle::VotedForOther);
         }
 
@@ -184,12 +216,6 @@ pub(super) fn fate_of_request(what: &What) -> Option<Fate> {
         }
         _ => return None,
     })
-}
-
-/// Returns true if a voter has voted for another server in a candidate's term. That does not matter for a pre-vote.
-fn has_voted_for_rival(voter: &Server, candidate: &View<'_>) -> bool {
-    let is_same_election = candidate.role == RoleName::Candidate && voter.term() == candidate.term;
-    is_same_election && voter.voted_for().is_some_and(|chosen| chosen != candidate.id)
 }
 
 /// Returns true if a candidate would count this message.

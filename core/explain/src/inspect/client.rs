@@ -1,4 +1,4 @@
-//! The reason for a client's wait, or the outcome of its request (§8, thesis §6.3, §6.4).
+//! The reason for a client's wait (§8, thesis §6.4). `outcome.rs` explains a request that has ended.
 //!
 //! A *call* is one operation of a client, and an *attempt* is one sending of it to a server. While that server works on
 //! the request, the client gets the cause of the entry or the read that it waits for.
@@ -6,20 +6,18 @@
 //! An attempt that is not `open` was refused, and its client is about to retry. A reason starts with two clauses,
 //! "state: cause", and `explaining` replaces the state but keeps the cause.
 
-use alloc::vec::Vec;
-
-use raft_core::{Note, Position, ServerId, Time};
-use raft_sim_engine::world::client::{Attempt, Call, Client, Verdict};
-use raft_sim_engine::world::event_log::{Trip, What};
-use raft_sim_engine::world::kv_store::{ClientId, Outcome};
-use raft_sim_engine::world::network::{Flight, Loss, Parcel, Place, Reply};
+use raft_core::{Note, Position, ServerId};
+use raft_sim_engine::world::client::{Attempt, Call, Client};
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_engine::world::network::{Flight, Parcel, Place, Reply};
 use raft_sim_engine::world::node_host::{Reading, Server};
 use raft_sim_scenario::Reads;
 use raft_sim_scenario::text::Text;
 
+use super::attempts::lost;
 use super::obstacle::both;
 use super::{Claim, Inspector, Reason};
-use crate::narration::{outcome, quoted};
+use crate::narration::quoted;
 
 impl Inspector<'_> {
     pub(super) fn client(&self, client: &Client) -> Reason {
@@ -36,12 +34,25 @@ impl Inspector<'_> {
         let call = client.calls(serial).last()?;
         let reason = match &call.result {
             Some((ended, verdict)) => self.result(client, call, *ended, verdict),
-            None => self.wait(client, client.waits_for()?)?,
+            None => self.wait(client, client.waits_for()?)?.and(self.earlier_attempts(client.id, call)),
         };
-        Some(match call.tries {
-            ..=1 => reason,
-            count => reason.and(text!("{client} has sent this request {count} times.", client = client.id, count)),
-        })
+        Some(self.brief(reason))
+    }
+
+    /// Returns the sentence about the failed attempts of an open call. It is empty during the first attempt.
+    fn earlier_attempts(&self, client: ClientId, call: &Call) -> Text {
+        let count = call.tries;
+        if count <= 1 {
+            return Text::default();
+        }
+
+        let mut failed = self.attempts(client, call, self.records.len());
+        failed.pop();
+        match self.most_telling_failure(&failed) {
+            // A fault that lasts is named already.
+            Some(cause) if self.lasting_trouble().is_none() => text!("Earlier, {cause}.", cause),
+            _ => text!("{client} has sent this request {count} times.", client, count),
+        }
     }
 
     fn wait(&self, waiting: &Client, attempt: &Attempt) -> Option<Reason> {
@@ -79,16 +90,28 @@ impl Inspector<'_> {
         let cause = self.stalled_attempt(waiting, attempt, answer);
         let needs_majority =
             !attempt.wish.operation.is_read() || matches!(self.world.settings().all().reads, Reads::Log | Reads::Index);
-        Some(match self.nobody_can_win() {
-            // No server would do better, so the fate of this attempt is not the reason.
-            Some(reason) if needs_majority => {
-                reason.explaining(text!("{client} finds no leader with a majority for {request}", client, request))
-            }
-            None if self.world.leading().is_none() && needs_majority => {
-                Reason::new(Claim::Waiting, state, text!("{cause}, while no server leads", cause)).see("§8")
-            }
-            _ => Reason::new(Claim::Waiting, state, cause).see("§8"),
-        })
+        let reason = Reason::new(Claim::Waiting, state, cause).see("§8");
+        if !needs_majority {
+            return Some(reason);
+        }
+
+        // No server would do better, so the fate of this attempt is not the reason.
+        if let Some(blocked) = self.nobody_can_win() {
+            let state = text!("{client} finds no leader with a majority for {request}", client, request);
+            return Some(blocked.explaining(state));
+        }
+        Some(reason.and(self.leader_trouble(server).unwrap_or_default()))
+    }
+
+    /// Returns a sentence if the cluster has no working leader, or the server that a client has asked hears none.
+    fn leader_trouble(&self, server: ServerId) -> Option<Text> {
+        let Some(leader) = self.world.leader() else { return Some(self.no_leader().first) };
+        if let Some(stuck) = self.stuck_leader() {
+            return Some(stuck.first);
+        }
+
+        let state = text!("{server} does not hear the leader {leader}", server, leader);
+        Some(text!("{state}: {cause}.", state, cause = self.silence(server, leader)?))
     }
 
     /// Says why no server works on an attempt. `refusal` is the server's answer, if one is in flight.
@@ -180,141 +203,19 @@ impl Inspector<'_> {
                 in_flight(flight, text!("its request to {server}", server))
             }
             Some(flight) => in_flight(flight, text!("the answer of {server}", server)),
-            None => self.silence_until(client.id, self.records.len()),
+            None => {
+                let last = client.last_call().and_then(|call| self.attempts(client.id, call, self.records.len()).pop());
+                last.and_then(|last| self.mishap(&last)).unwrap_or_else(|| text!("no answer has arrived"))
+            }
         }
     }
 
-    /// Says why a client's last attempt before the record `end` got no answer.
-    fn silence_until(&self, client: ClientId, end: usize) -> Text {
-        let asked = self.records[..end].iter().enumerate().rev().find_map(|(record_index, record)| match record.what {
-            What::Asks { client: id, server, .. } if id == client => Some((record_index, server)),
-            _ => None,
-        });
-        let Some((start, server)) = asked else { return text!("no answer has arrived") };
-
-        let link = (Place::Client(client), Place::Server(server));
-        let is_request = |trip: Trip| (trip.from, trip.to) == link;
-        let is_answer = |trip: Trip| (trip.to, trip.from) == link;
-        let cause = self.records[start..end].iter().find_map(|record| match record.what {
-            What::Lost(trip, Loss::Down) if is_request(trip) => {
-                Some(text!("{server} was down when the request arrived", server))
-            }
-            What::Waits(trip) if is_request(trip) => {
-                Some(text!("{server} was paused when the request arrived", server))
-            }
-            What::Lost(trip, _) if is_request(trip) => Some(lost(text!("its request to {server}", server))),
-            What::Lost(trip, _) if is_answer(trip) => Some(lost(text!("the answer of {server}", server))),
-            What::Crashed(id, _) if id == server => Some(text!("{server} crashed before it answered", server)),
-            What::Decided(id, Note::StepsDown { led: true, .. }) if id == server => {
-                Some(text!("{server} stepped down before it answered", server))
-            }
-            What::Arrived(trip) if is_answer(trip) => Some(text!("{server} refused the request", server)),
-            _ => None,
-        });
-        cause.unwrap_or_else(|| text!("{server} did not answer in time", server))
-    }
-
-    /// Explains a call that has ended.
-    fn result(&self, caller: &Client, call: &Call, ended: Time, verdict: &Verdict) -> Reason {
-        let client = caller.id;
-        let request = quoted(&call.operation);
-
-        let end = self.end_record(client, call, ended);
-        let answerer = end.and_then(|end| self.trigger(end)?.from.server());
-        let applied = self.world.checker().first_applied(client, call.serial);
-        let summary = outcome(client, &call.operation, verdict);
-
-        let reason = match (verdict, applied) {
-            (Verdict::Expired, _) => Reason::plain(summary).see("thesis §6.3"),
-            (Verdict::Ok(Outcome::Done), Some(index)) => {
-                let state = text!("{client} has heard that {request} is saved", client, request);
-                Reason::new(Claim::State, state, text!("it was committed as entry {index}", index)).see("§8")
-            }
-            (Verdict::Ok(_), _) => {
-                let state = text!("{client} has its answer to {request}", client, request);
-                let cause = match (applied, answerer) {
-                    (Some(index), _) => text!("it was committed as entry {index}", index),
-                    (None, Some(server)) => self.read_source(caller, server, call, ended),
-                    (None, None) => return Reason::plain(summary),
-                };
-                Reason::new(Claim::State, state, cause).and(summary).see("§8")
-            }
-            (Verdict::Failed | Verdict::Unknown, _) => {
-                let cause = match answerer {
-                    Some(server) => {
-                        text!("it asked only {server}, which was not a leader that accepts requests", server)
-                    }
-                    None => self.silence_until(client, end.unwrap_or(0)),
-                };
-                let state = match call.tries {
-                    ..=1 => text!("{client} has given up on {request}", client, request),
-                    _ => text!("{client} has given up on {request} after its last attempt", client, request),
-                };
-                self.with_fate(Reason::new(Claim::State, state, cause), client, call).see("§8")
-            }
-        };
-
-        match applied.and_then(|index| self.committed_at(index)) {
-            Some(entry) => reason.naming(entry),
-            None => reason,
+    /// Returns a sentence if a fault or the timing keeps the cluster from having a leader with a majority.
+    pub(super) fn lasting_trouble(&self) -> Option<Text> {
+        match self.stuck_leader().or_else(|| self.nobody_can_win()) {
+            Some(reason) => Some(reason.first),
+            None => Some(text!("Elections tend to repeat, because {cause}.", cause = self.bad_timing()?)),
         }
-    }
-
-    /// Returns the index of the record with which a call has ended at a time.
-    fn end_record(&self, caller: ClientId, call: &Call, ended: Time) -> Option<usize> {
-        let until = self.records.partition_point(|record| record.at <= ended);
-        self.records[..until].iter().rposition(|record| match &record.what {
-            What::Ended { client, operation, .. } => *client == caller && *operation == call.operation,
-            _ => false,
-        })
-    }
-
-    /// Says where the answer to a read without an entry came from.
-    fn read_source(&self, client: &Client, server: ServerId, call: &Call, ended: Time) -> Text {
-        let is_this_call = |(position, _): &(usize, _)| client.history().nth(*position) == Some(call);
-        let missed = self.stale_reads(client).into_iter().find(is_this_call).map(|(_, index)| index);
-
-        let mut meanwhile = self.records.iter().filter(|record| (call.invoked..=ended).contains(&record.at));
-        let is_confirmed = meanwhile.any(|record| matches!(record.what, What::Decided(_, Note::AnswersRead { .. })));
-        let source = match is_confirmed {
-            true => text!("{server} read its own state, without a log entry", server),
-            false => text!("{server} read locally, without checking with a majority", server),
-        };
-
-        match missed {
-            Some(index) => {
-                text!("{source}, and this stale answer lacks the committed write at index {index}", source, index)
-            }
-            None => source,
-        }
-    }
-
-    /// Adds what became of a request whose client has given up.
-    fn with_fate(&self, reason: Reason, client: ClientId, call: &Call) -> Reason {
-        if let Some(index) = self.world.checker().first_applied(client, call.serial) {
-            return reason.and(text!("It has taken effect all the same, as entry {index}.", index));
-        }
-
-        let entries = self.entries_of_request(client, call.serial);
-        let Some(&last) = entries.last() else { return reason };
-        let fate = self.entry(last);
-        // Another attempt may still be in flight, or in another log.
-        if fate.claim == Claim::Lost && entries.len() == 1 && call.tries == 1 {
-            let state = text!("{client}'s request {request} is lost", client, request = quoted(&call.operation));
-            return fate.explaining(state).and(reason.first);
-        }
-        reason.and(fate.first).naming(last)
-    }
-
-    /// Returns the recorded entries of a request, the oldest first.
-    pub(super) fn entries_of_request(&self, client: ClientId, serial: u64) -> Vec<Position> {
-        let is_own = |entry| {
-            self.request_in(entry).is_some_and(|request| (request.client, request.serial) == (Some(client), serial))
-        };
-        Vec::from_iter(self.records.iter().filter_map(|record| match record.what {
-            What::Decided(_, Note::AppendsCommand { at }) if is_own(at) => Some(at),
-            _ => None,
-        }))
     }
 }
 
@@ -345,8 +246,4 @@ fn in_flight(flight: &Flight, message: Text) -> Text {
         (None, Some(_)) => text!("the network holds {message}", message),
         (None, None) => text!("{message} is still on its way", message),
     }
-}
-
-fn lost(message: Text) -> Text {
-    text!("the network lost {message}", message)
 }

@@ -7,14 +7,14 @@ use alloc::vec::Vec;
 
 use raft_core::{Membership, Note, RoleName, ServerId, Term};
 use raft_sim_engine::world::event_log::{Trip, What};
-use raft_sim_engine::world::network::{Loss, Place};
+use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
 use super::Inspector;
 use super::candidate::fate_of_request;
-use super::obstacle::Obstacle;
+use super::obstacle::{Obstacle, Shortfall};
 use crate::narration::names;
 
 /// The number of records after the start of an election in which its messages are looked for.
@@ -74,50 +74,63 @@ impl Inspector<'_> {
         }));
 
         // The greatest obstacle is the most fleeting one.
-        match candidates.iter().map(|server| (self.defeat(*server, election), *server)).max() {
-            Some((Obstacle::VotedForOther, _)) if candidates.len() > 1 => {
+        let defeats = candidates.iter().map(|server| (self.defeat(*server, election.term, election.start), *server));
+        let Some((defeat, server)) = defeats.max_by_key(|(defeat, server)| (defeat.deciding, *server)) else {
+            return text!("too few votes arrived in time");
+        };
+        match defeat.deciding {
+            Obstacle::VotedForOther if candidates.len() > 1 => {
                 text!("{candidates} split the vote", candidates = names(&candidates))
             }
-            Some((Obstacle::Down, server)) => text!("{server} reached no majority", server),
-            Some((Obstacle::NewerLog, server)) => text!("the log of {server} was too old", server),
-            Some((Obstacle::KnowsRemoval, server)) => text!("{server} was no longer a voter", server),
-            Some((Obstacle::HearsLeader, _)) => text!("voters still trusted a leader"),
-            Some((Obstacle::Lost, _)) => text!("the network lost vote requests or votes"),
-            _ => text!("too few votes arrived in time"),
+            Obstacle::NewerLog => text!("the log of {server} was too old", server),
+            Obstacle::KnowsRemoval => text!("{server} was no longer a voter", server),
+            Obstacle::HearsLeader => text!("voters still trusted a leader"),
+            Obstacle::Lost => text!("the network lost vote requests or votes"),
+            _ => defeat.cause,
         }
     }
 
-    /// Returns the obstacle that has cost a candidate its majority. Any unreachable voter is [`Obstacle::Down`].
-    fn defeat(&self, candidate: ServerId, election: FailedElection) -> Obstacle {
-        let fates = self.fates_of_votes(candidate, election);
+    /// Returns the sentence about a server's lost election, whose candidacy is the record `start`.
+    pub(super) fn lost_election(&self, server: ServerId, term: Term, start: usize) -> Text {
+        let cause = self.defeat(server, term, start).cause;
+        text!("{server} lost the election of term {term}: {cause}.", server, term, cause)
+    }
+
+    /// Returns the obstacles that have cost a candidate its majority in an election that began at the record `start`.
+    fn defeat(&self, candidate: ServerId, term: Term, start: usize) -> Shortfall {
+        let fates = self.fates_of_votes(candidate, term, start);
         let worst_fate = |voter| fates.iter().filter(|(id, _)| *id == voter).map(|(_, obstacle)| *obstacle).min();
 
         // The configuration of that time is gone, but the candidate has asked each of its voters.
         let voters = self.world.ids().filter(|id| *id == candidate || worst_fate(*id).is_some()).collect();
         let members = Membership { voters, ..Membership::default() };
-        self.shortfall(candidate, &members, &worst_fate)
-            .map_or(Obstacle::RequestInFlight, |shortfall| shortfall.deciding)
+        match self.past_shortfall(candidate, &members, &worst_fate) {
+            Some(shortfall) if shortfall.deciding.rules_out_vote() => shortfall,
+            _ => Shortfall { deciding: Obstacle::RequestInFlight, cause: text!("too few votes arrived in time") },
+        }
     }
 
     /// Returns what became of a candidate's requests and their replies. A voter can occur several times.
-    fn fates_of_votes(&self, candidate: ServerId, election: FailedElection) -> Vec<(ServerId, Obstacle)> {
+    fn fates_of_votes(&self, candidate: ServerId, term: Term, start: usize) -> Vec<(ServerId, Obstacle)> {
         let mut fates = Vec::new();
-        for (record_index, record) in self.records.iter().enumerate().skip(election.start).take(MAX_RECORDS) {
-            let (trip, obstacle) = match (&record.what, fate_of_request(&record.what)) {
-                (What::Lost(trip, Loss::Cut | Loss::Down) | What::Waits(trip), _) => (Some(trip), Obstacle::Down),
-                (What::Lost(trip, _), _) => (Some(trip), Obstacle::Lost),
-                (_, Some(fate)) => (self.trigger(record_index), fate.obstacle),
-                _ => continue,
+        for (record_index, record) in self.records.iter().enumerate().skip(start).take(MAX_RECORDS) {
+            let (trip, obstacle) = match (self.stopped_message(record_index), fate_of_request(&record.what)) {
+                (Some((trip, obstacle)), _) if trip.kind == MessageKind::VoteReply => (Some(trip), obstacle.of_reply()),
+                (Some((trip, obstacle)), _) => (Some(trip), Some(obstacle)),
+                (None, Some(fate)) => (self.trigger(record_index), Some(fate.obstacle)),
+                (None, None) => continue,
             };
-            if let Some(voter) = trip.and_then(|trip| voter_of(trip, candidate, election.term)) {
-                fates.push((voter, obstacle));
+            if let Some(voter) = trip.and_then(|trip| voter_of(trip, candidate, term))
+                && let Some(obstacle) = obstacle
+            {
+                fates.push((voter, self.widen_cut(obstacle, candidate, voter, record_index)));
             }
         }
 
         for request in self.flights.iter().filter(|flight| flight.from == Place::Server(candidate)) {
             let trip = request.trip();
             if trip.kind == MessageKind::Vote
-                && let Some(voter) = voter_of(&trip, candidate, election.term)
+                && let Some(voter) = voter_of(&trip, candidate, term)
             {
                 fates.push((voter, Obstacle::RequestInFlight));
             }

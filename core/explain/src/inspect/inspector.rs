@@ -15,8 +15,11 @@ use raft_sim_scenario::budget::Fault;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, Start, Step, format_action};
 
+use super::reason::MAX_SENTENCES;
 use super::{Reason, Subject};
 use crate::exchange::Followed;
+use crate::facts;
+use crate::facts::links::loss_in_flight;
 
 /// A moment of a run with its past.
 pub(super) struct Inspector<'a> {
@@ -76,6 +79,16 @@ impl<'a> Inspector<'a> {
         })
     }
 
+    /// Shortens the reason of a server or client to its most important sentences, which come first.
+    pub fn brief(&self, reason: Reason) -> Reason {
+        let reason = reason.shortened(MAX_SENTENCES);
+
+        // A section would bring the caveat of `qualified`. These reasons rely on the rules, but not on intact disks.
+        let keeps_rules = self.world.edited_rules().is_empty() && self.world.bugs().is_empty();
+        let has_needless_caveat = reason.is_full() && keeps_rules && self.deviation().is_some();
+        if has_needless_caveat { Reason { section: None, ..reason } } else { reason }
+    }
+
     /// Returns the way in which this run leaves the assumptions of the paper, as a clause.
     pub fn deviation(&self) -> Option<Text> {
         if let Some(edited) = self.world.edited_rules().first() {
@@ -100,7 +113,7 @@ impl<'a> Inspector<'a> {
     }
 
     pub fn tally(&self, members: &Membership, agrees: &dyn Fn(ServerId) -> bool) -> Tally {
-        members.tally(&self.world.in_force().rules, agrees)
+        facts::tally(self.world, members, agrees)
     }
 
     pub fn committed_at(&self, index: Index) -> Option<Position> {
@@ -109,16 +122,19 @@ impl<'a> Inspector<'a> {
 
     /// Returns a matching message that no loss and no cut keeps from its receiver. It is held only if all of them are.
     pub fn flight(&self, from: Place, to: Place, is_match: &dyn Fn(&Flight) -> bool) -> Option<&'a Flight> {
-        let is_cut = self.world.network().is_cut(from, to);
         let on_link = self.flights.iter().copied().filter(|flight| (flight.from, flight.to) == (from, to));
-        let mut matching =
-            on_link.filter(|flight| flight.lost.is_none() && (flight.waited || !is_cut) && is_match(flight));
+        let mut matching = on_link.filter(|flight| loss_in_flight(self.world, flight).is_none() && is_match(flight));
         matching.clone().find(|flight| flight.held.is_none()).or_else(|| matching.next())
     }
 
     /// Returns the index of the last matching record.
     pub fn last_record(&self, is_match: &dyn Fn(&What) -> bool) -> Option<usize> {
         self.records.iter().rposition(|record| is_match(&record.what))
+    }
+
+    /// Returns the index of the first matching record from `start` on.
+    pub fn next_record(&self, start: usize, is_match: &dyn Fn(&What) -> bool) -> Option<usize> {
+        Some(start + self.records[start..].iter().position(|record| is_match(&record.what))?)
     }
 
     /// Returns the last matching decision of a server, with the index of its record.

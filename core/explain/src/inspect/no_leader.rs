@@ -6,15 +6,15 @@
 use alloc::vec::Vec;
 
 use raft_core::{Election, Note, RoleName, View};
-use raft_sim_engine::checks::stability::Unstable;
-use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
 use super::obstacle::{Obstacle, Shortfall, both};
-use super::server::stepped_down;
+use super::succession::began_election;
+use super::timing::advice;
 use super::{Claim, Inspector, Reason};
-use crate::narration::{names, stalls};
+use crate::facts::votes::is_split;
+use crate::narration::names;
 
 /// A server that may campaign, and cannot win.
 struct Contender<'a> {
@@ -37,39 +37,36 @@ impl Inspector<'_> {
         }
 
         let state = text!("No server leads");
-        if let Some(unstable) = self.world.unstable() {
-            let cause = match unstable {
-                Unstable::EqualTimeouts(_) => text!("equal election timeouts split the vote again and again"),
-                Unstable::SlowNetwork { .. } => text!("a round trip takes longer than the election timeout"),
-                Unstable::SlowHeartbeat { .. } => text!("followers time out between two heartbeats"),
-            };
-            return Reason::new(Claim::State, state, cause).and(stalls::unstable(&unstable)).see("§5.6");
+        let last = self.newest_leadership(self.records.len(), &|_| true);
+        let end = last.and_then(|last| self.end_of_office(last));
+        let failed = self.failed_elections().pop().filter(|election| Some(election.end) > end);
+        let election_cause = last.map(|last| self.election_cause(last.term.next())).unwrap_or_default();
+
+        // The timing is to blame only once somebody has tried to win.
+        let unstable = self.world.unstable();
+        let has_candidate = self.running().iter().any(|view| view.role != RoleName::Follower);
+        if let Some(cause) = self.bad_timing()
+            && (unstable.is_some() || failed.is_some() || has_candidate)
+        {
+            let advice = unstable.as_ref().map(advice).unwrap_or_default();
+            return Reason::new(Claim::State, state, cause).and(election_cause).and(advice).see("§5.6");
         }
 
         // The cause is whichever came later: the end of the last leadership, or the last failed election.
-        let (ended_at, ending) = self.end_of_leadership().unwrap_or_default();
-        let failed = self.failed_elections().pop().filter(|election| election.end > ended_at);
-        let cause = match failed {
-            Some(failed) => {
-                text!("term {term} had no winner because {cause}", term = failed.term, cause = self.failure(failed))
+        let (cause, earlier) = match (failed, last.zip(end)) {
+            (Some(failed), _) => {
+                let cause = self.failure(failed);
+                (text!("term {term} had no winner because {cause}", term = failed.term, cause), election_cause)
             }
-            None => ending.clone(),
+            (None, Some((last, end))) => {
+                (self.departure(last.leader, end), self.challenge(last).map(began_election).unwrap_or_default())
+            }
+            (None, None) => Default::default(),
         };
-
-        let reason = Reason::new(Claim::Waiting, state, both(cause, self.present_election())).see("§5.2");
-        if failed.is_some() && !ending.is_empty() {
-            reason.and(text!("Besides, {fact}.", fact = ending))
-        } else {
-            reason
-        }
+        Reason::new(Claim::Waiting, state, both(cause, self.present_election())).and(earlier).see("§5.2")
     }
 
-    /// Returns the sentences about settings under which no leader lasts.
-    pub(super) fn bad_timing(&self) -> Option<Text> {
-        self.world.unstable().as_ref().map(stalls::unstable)
-    }
-
-    fn running(&self) -> Vec<View<'_>> {
+    pub(super) fn running(&self) -> Vec<View<'_>> {
         self.world.servers().iter().filter(|server| server.runs()).filter_map(Server::view).collect()
     }
 
@@ -125,32 +122,6 @@ impl Inspector<'_> {
             && !matches!(self.last_decision(view.id, &is_relevant), Some((_, Note::DoesNotStand)))
     }
 
-    /// Returns the index of the record with which the newest leadership ended, and the cause as a clause.
-    fn end_of_leadership(&self) -> Option<(usize, Text)> {
-        let mut leader = None;
-        let mut end = None;
-        for (record_index, record) in self.records.iter().enumerate() {
-            match record.what {
-                What::Decided(server, Note::Leads { .. }) => leader = Some(server),
-                // The first leader's election may be older than the records, so its heartbeats identify it.
-                What::Heartbeats(server) if leader.is_none() && end.is_none() => leader = Some(server),
-                What::Crashed(server, _) | What::Decided(server, Note::StepsDown { led: true, .. })
-                    if leader == Some(server) =>
-                {
-                    leader = None;
-                    end = Some((record_index, server));
-                }
-                _ => {}
-            }
-        }
-
-        let (record_index, server) = end?;
-        Some(match self.records[record_index].what {
-            What::Decided(_, Note::StepsDown { reason, .. }) => (record_index, stepped_down(server, reason)),
-            _ => (record_index, text!("the leader {server} crashed", server)),
-        })
-    }
-
     /// Describes the most promising candidacy, as a clause.
     fn present_election(&self) -> Text {
         let mut candidates = self.running();
@@ -166,7 +137,7 @@ impl Inspector<'_> {
         let rivals = candidates.iter().filter(|rival| (rival.role, rival.term) == (view.role, view.term));
         let rivals = Vec::from_iter(rivals.map(|rival| rival.id));
         match shortfall.deciding {
-            Obstacle::VotedForOther if rivals.len() > 1 => {
+            Obstacle::VotedForOther if is_split(self.world, view.term) => {
                 text!("{candidates} have split the vote of term {term}", candidates = names(&rivals), term = view.term)
             }
             // Refusals, losses and held messages are worth naming. The later obstacles pass by themselves.

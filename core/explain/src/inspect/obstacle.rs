@@ -7,12 +7,14 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Membership, ServerId};
+use raft_core::{Membership, ServerId, View};
 use raft_sim_engine::world::network::{Flight, Loss};
 use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_scenario::text::Text;
 
 use super::{Claim, Inspector};
+use crate::facts::links::{Link, link};
+use crate::facts::runs;
 use crate::narration::names;
 
 /// The reason why a server lacks the agreement of a voter, from the most lasting to the most fleeting.
@@ -57,6 +59,12 @@ pub(super) struct Shortfall {
     pub cause: Text,
 }
 
+/// A [`Shortfall`] before it is put into words.
+struct Missing {
+    deciding: Obstacle,
+    voters: Vec<(ServerId, Obstacle)>,
+}
+
 impl Obstacle {
     /// Returns the obstacle that a lost message leaves.
     pub fn of_loss(loss: Loss) -> Obstacle {
@@ -79,6 +87,37 @@ impl Obstacle {
 
     pub fn unless_held(self, flight: &Flight) -> Obstacle {
         if flight.held.is_some() { Obstacle::Held } else { self }
+    }
+
+    /// Returns what it means for a server that the reply to its request met this obstacle; `None` if the server itself
+    /// was down or paused.
+    pub fn of_reply(self) -> Option<Obstacle> {
+        match self {
+            Obstacle::Down | Obstacle::Paused => None,
+            Obstacle::CutThere => Some(Obstacle::CutBack),
+            _ => Some(self),
+        }
+    }
+
+    /// Says that this obstacle stood between a server and some voters at an earlier time.
+    pub fn past_clause(self, server: ServerId, voters: &[ServerId]) -> Text {
+        let is_one = voters.len() == 1;
+        let others = names(voters);
+        match self {
+            Obstacle::Down if is_one => text!("{others} was down", others),
+            Obstacle::Down => text!("{others} were down", others),
+            Obstacle::Paused if is_one => text!("{others} was paused", others),
+            Obstacle::Paused => text!("{others} were paused", others),
+            Obstacle::Cut => text!("{server} was cut off from {others}", server, others),
+            Obstacle::CutThere => text!("the way from {server} to {others} was cut", server, others),
+            Obstacle::CutBack => text!("the way from {others} to {server} was cut", others, server),
+            Obstacle::NewerLog => text!("the log of {server} was too old for {others}", server, others),
+            Obstacle::KnowsRemoval => text!("{server} was no longer a voter for {others}", server, others),
+            Obstacle::NewerTerm => text!("a newer term had begun on {others}", others),
+            Obstacle::VotedForOther => text!("{others} had voted for another candidate", others),
+            Obstacle::HearsLeader | Obstacle::Missed | Obstacle::Lost => self.clause(server, voters),
+            _ => text!("no reply of {others} arrived in time", others),
+        }
     }
 
     /// Says that this obstacle stands between a server and some voters.
@@ -135,22 +174,35 @@ impl Inspector<'_> {
             Some(Condition::Up) => {}
         }
 
-        let loss = world.settings().loss_percent(server, other).max(world.settings().loss_percent(other, server));
-        match (world.is_cut(server, other), world.is_cut(other, server)) {
-            (true, true) => Some(Obstacle::Cut),
-            (true, false) => Some(Obstacle::CutThere),
-            (false, true) => Some(Obstacle::CutBack),
-            (false, false) => (loss >= 100).then_some(Obstacle::TotalLoss),
-        }
+        let is_dead = link(world, server, other).min(link(world, other, server)) == Link::Dead;
+        is_dead.then(|| match (world.is_cut(server, other), world.is_cut(other, server)) {
+            (true, true) => Obstacle::Cut,
+            (true, false) => Obstacle::CutThere,
+            (false, true) => Obstacle::CutBack,
+            (false, false) => Obstacle::TotalLoss,
+        })
     }
 
     /// Returns the fault that keeps new messages of a sender from a server, as a clause.
     pub(super) fn silence(&self, server: ServerId, sender: ServerId) -> Option<Text> {
-        match self.fault(server, sender)? {
-            Obstacle::CutThere => None,
-            Obstacle::TotalLoss if self.world.settings().loss_percent(sender, server) < 100 => None,
-            fault => Some(fault.clause(server, &[sender])),
+        if runs(self.world, sender) && link(self.world, sender, server) != Link::Dead {
+            return None;
         }
+
+        let fault = match self.fault(server, sender)? {
+            // A cut in the other direction is not what stops these messages.
+            Obstacle::CutThere => Obstacle::TotalLoss,
+            fault => fault,
+        };
+        Some(fault.clause(server, &[sender]))
+    }
+
+    /// Returns the faults that keep a voter from a majority in any new election, as a clause.
+    pub(super) fn isolation(&self, view: &View<'_>) -> Option<Text> {
+        if !view.members.votes(view.id) {
+            return None;
+        }
+        Some(self.shortfall(view.id, view.members, &|voter| self.fault(view.id, voter))?.cause)
     }
 
     /// Returns the most lasting obstacles that leave a server without a majority; `None` if it has one.
@@ -166,6 +218,27 @@ impl Inspector<'_> {
             return Some(Shortfall { deciding: Obstacle::Down, cause });
         }
 
+        let mut missing = self.costly_obstacles(members, obstacle_of)?;
+        self.add_hidden_cuts(server, &mut missing.voters);
+        Some(Shortfall { deciding: missing.deciding, cause: list_obstacles(server, missing.voters, Obstacle::clause) })
+    }
+
+    /// Like [`Self::shortfall`], for the obstacles of an earlier time.
+    pub(super) fn past_shortfall(
+        &self,
+        server: ServerId,
+        members: &Membership,
+        obstacle_of: &dyn Fn(ServerId) -> Option<Obstacle>,
+    ) -> Option<Shortfall> {
+        let Missing { deciding, voters } = self.costly_obstacles(members, obstacle_of)?;
+        Some(Shortfall { deciding, cause: list_obstacles(server, voters, Obstacle::past_clause) })
+    }
+
+    fn costly_obstacles(
+        &self,
+        members: &Membership,
+        obstacle_of: &dyn Fn(ServerId) -> Option<Obstacle>,
+    ) -> Option<Missing> {
         let mut missing: Vec<(ServerId, Obstacle)> =
             members.all_voters().into_iter().filter_map(|voter| Some((voter, obstacle_of(voter)?))).collect();
         let deciding = self.deciding_obstacle(members, &missing)?;
@@ -179,9 +252,7 @@ impl Inspector<'_> {
         } else {
             missing.retain(|(_, obstacle)| *obstacle <= deciding);
         }
-
-        self.add_hidden_cuts(server, &mut missing);
-        Some(Shortfall { deciding, cause: list_obstacles(server, missing) })
+        Some(Missing { deciding, voters: missing })
     }
 
     /// Returns the first obstacle that costs the majority together with all more lasting ones.
@@ -226,14 +297,18 @@ impl Inspector<'_> {
 }
 
 /// Joins one clause for each kind of obstacle, the most fleeting first, in the form `a, b, and c`.
-fn list_obstacles(server: ServerId, mut missing: Vec<(ServerId, Obstacle)>) -> Text {
+fn list_obstacles(
+    server: ServerId,
+    mut missing: Vec<(ServerId, Obstacle)>,
+    clause_of: fn(Obstacle, ServerId, &[ServerId]) -> Text,
+) -> Text {
     let mut list = Text::default();
     while let Some(next) = missing.iter().map(|(_, obstacle)| *obstacle).max() {
         let voters: Vec<ServerId> =
             missing.iter().filter(|(_, obstacle)| *obstacle == next).map(|(id, _)| *id).collect();
         missing.retain(|(_, obstacle)| *obstacle != next);
 
-        let clause = next.clause(server, &voters);
+        let clause = clause_of(next, server, &voters);
         let is_in_middle = !list.is_empty() && !missing.is_empty();
         list =
             if is_in_middle { text!("{first}, {second}", first = list, second = clause) } else { both(list, clause) };

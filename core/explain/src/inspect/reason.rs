@@ -6,7 +6,10 @@
 use alloc::vec::Vec;
 
 use raft_core::Position;
-use raft_sim_scenario::text::Text;
+use raft_sim_scenario::text::{Form, Text};
+
+/// The length of a reason for a server or client. The rest is history.
+pub(super) const MAX_SENTENCES: usize = 3;
 
 /// The reason why a subject is in its state.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -79,7 +82,21 @@ impl Reason {
 
     /// Adds a sentence, which may be empty.
     pub(super) fn and(self, sentence: Text) -> Reason {
-        Reason { rest: Text::sentences([self.rest, sentence]), ..self }
+        Reason { rest: Text::sentences([sentences_of(&self.rest), sentences_of(&sentence)].concat()), ..self }
+    }
+
+    /// Keeps the first `count` sentences.
+    pub(super) fn shortened(self, count: usize) -> Reason {
+        Reason { rest: Text::sentences(sentences_of(&self.rest).iter().take(count - 1).cloned()), ..self }
+    }
+
+    /// Drops the last sentences if one more would not fit.
+    pub(super) fn leaving_room(self) -> Reason {
+        self.shortened(MAX_SENTENCES - 1)
+    }
+
+    pub(super) fn is_full(&self) -> bool {
+        1 + sentences_of(&self.rest).len() >= MAX_SENTENCES
     }
 
     pub(super) fn see(self, section: &'static str) -> Reason {
@@ -93,6 +110,13 @@ impl Reason {
     pub(super) fn naming(mut self, entry: Position) -> Reason {
         self.entries.push(entry);
         self
+    }
+}
+
+fn sentences_of(text: &Text) -> &[Text] {
+    match text.form() {
+        Form::Sentences(all) => all,
+        _ => core::slice::from_ref(text),
     }
 }
 

@@ -46,20 +46,33 @@ pub fn unstable(cause: &Unstable) -> Text {
         Unstable::EqualTimeouts(timeout) => text!(
             "All servers have the same election timeout ({timeout}). They start elections at the same time and split the votes. Use a range: set election-timeout {range}.",
             timeout = time(*timeout),
-            range = timeout_range(*timeout),
+            range = better_value(cause),
         ),
         Unstable::SlowHeartbeat { heartbeat, timeout } => text!(
             "Followers start an election after {timeout} without a heartbeat, but a leader sends a heartbeat only every {heartbeat}. Use a shorter interval: set heartbeat {shorter}.",
             timeout = time(timeout.start),
             heartbeat = time(*heartbeat),
-            shorter = time(whole_millis(Time(timeout.start.0 / HEARTBEATS_PER_TIMEOUT))),
+            shorter = better_value(cause),
         ),
         Unstable::SlowNetwork { latency, timeout } => text!(
             "A message takes {latency} or longer. With an election timeout of at most {timeout}, a candidate never gets its votes in time. Use a longer timeout: set election-timeout {range}.",
             latency = time(latency.start),
             timeout = time(whole_millis(timeout.end)),
-            range = timeout_range(Time(whole_millis(latency.end).0 * LATENCIES_PER_TIMEOUT)),
+            range = better_value(cause),
         ),
+    }
+}
+
+/// Returns a value for the heartbeat interval if that is too long, and otherwise for the election timeout.
+pub(crate) fn better_value(cause: &Unstable) -> Text {
+    match cause {
+        Unstable::EqualTimeouts(timeout) => timeout_range(*timeout),
+        Unstable::SlowHeartbeat { timeout, .. } => {
+            Text::verbatim(whole_millis(Time(timeout.start.0 / HEARTBEATS_PER_TIMEOUT)))
+        }
+        Unstable::SlowNetwork { latency, .. } => {
+            timeout_range(Time(whole_millis(latency.end).0 * LATENCIES_PER_TIMEOUT))
+        }
     }
 }
 

@@ -1,0 +1,105 @@
+//! The reasons of servers and clients keep what led to their state, also when the fault is over.
+
+use raft_sim::explain::inspect::{Subject, answer, explain};
+use raft_sim::explain::why::Question;
+use raft_sim::world::kv_store::ClientId;
+
+use super::{at, check, server};
+
+const CLIENT: Subject = Subject::Client(ClientId(1));
+
+/// Returns a scenario in which S1 leads three servers and has saved a=1. S2 times out long before S3.
+fn after(settings: &str, steps: &str) -> String {
+    let header = "servers 3\nset latency 10ms\nset election-timeout 5s on S3";
+    format!("{header}\n{settings}\nat 0ms timeout S1\nat 100ms write a=1\nat 300ms {steps}")
+}
+
+#[test]
+fn a_new_leader_says_what_ended_the_last_leadership() {
+    for (steps, cause) in [
+        ("crash S1\nat 1s restart S1", "the leader S1 crashed"),
+        ("pause S1\nat 1s resume S1", "the leader S1 was paused"),
+        ("isolate S1\nat 1s heal", "the leader S1 was cut off from S2"),
+        ("cut S1->S2\nat 1s heal", "the way from the leader S1 to S2 was cut"),
+        ("set loss 100% on S1->S2", "the network lost the heartbeats of the leader S1 to S2"),
+        ("set latency 400ms on S1->S2", "the network delayed the heartbeats of the leader S1 to S2"),
+        ("timeout S2", "the election timer of S2 was made to expire early"),
+        ("transfer to S2", "S1 transferred its leadership to S2"),
+        ("remove S1", "S1 stepped down after its removal from the voters"),
+    ] {
+        check(&after("", steps), 1500, server(2), &format!("voted for it. An election began because {cause}."));
+    }
+}
+
+#[test]
+fn a_leader_says_why_its_shorter_log_could_win() {
+    let given = "servers 2\nstart S1 term 2 log 1 1 1\nstart S2 term 2 log 2\nat 0ms timeout S2";
+    check(given, 500, server(2), "S1 had a longer log, but that of S2 was more up to date");
+    check(&after("", "isolate S1\nwrite b=1 to S1"), 1500, server(2), "S2 lacked entries of S1, but");
+}
+
+#[test]
+fn a_follower_keeps_the_cause_of_its_last_setback() {
+    check(&after("", "crash S1\nat 1s restart S1"), 1500, server(1), "S1 led term 1 until it crashed");
+    check(&after("", "isolate S1\nat 1s heal"), 1500, server(1), "because the leader S1 was cut off from S2");
+    let behind = after("", "isolate S3\nwrite b=1\nat 400ms crash S1\nheal\ntimeout S3");
+    check(&behind, 1500, server(3), "S3 lost the election of term 2: the log of S3 was too old for S2");
+}
+
+#[test]
+fn a_restart_or_a_wipe_explains_a_missing_value() {
+    check(&after("", "crash S3"), 310, server(3), "Its values were in memory");
+    check(&after("", "crash S3\nrestart S3"), 301, server(3), "so it applies a=1 from its log only when");
+    check(&after("", "wipe S3"), 310, server(3), "S3 is down, and its disk was wiped.");
+    check(&after("", "wipe S3\nrestart S3"), 335, server(3), "it lost its log when its disk was wiped");
+    check(&after("", "wipe S1\nwipe S2\nwipe S3"), 310, CLIENT, "Entry 2 is lost");
+}
+
+#[test]
+fn a_read_says_what_made_it_safe() {
+    for (mode, source) in [
+        ("log", "orders it after all earlier writes"),
+        ("index", "in a round of heartbeats that S1 still led"),
+        ("lease", "under the lease of S1"),
+        ("local", "without checking with a majority"),
+    ] {
+        let settings = format!("set check-quorum on\nset reads {mode}");
+        check(&after(&settings, "read a"), 500, CLIENT, source);
+        if mode != "log" {
+            check(&after(&settings, "read a from S2"), 500, CLIENT, source);
+        }
+    }
+}
+
+#[test]
+fn a_client_keeps_the_cause_of_its_failure_or_delay() {
+    let read = after("set reads index", "isolate S1\nread a from S1\nat 1s heal");
+    check(&read, 2000, CLIENT, "no majority confirmed S1 as the leader while S1 was cut off from S2 and S3");
+    let outage = after("", "crash S1\ncrash S3\nwrite b=1\nat 10s restart S1");
+    check(&outage, 12_000, CLIENT, "after 20 attempts: no leader was elected while S1 and S3 were down");
+    check(&after("", "crash S1\nwrite b=1"), 2000, CLIENT, "It had to wait, because S1 was down");
+
+    let harmless = explain(CLIENT, &at(&after("", "crash S3\nwrite b=1"), 2000)).reason.unwrap();
+    assert!(harmless.rest.is_empty(), "{}", harmless.text());
+}
+
+#[test]
+fn a_paused_or_isolated_leader_is_the_reason_for_no_leader() {
+    let said = |steps| answer(Question::NoLeader, &at(&after("", steps), 350)).map(|reason| reason.first);
+    assert!(said("pause S1").unwrap().ends_with("S1 is paused."));
+    assert!(said("isolate S1").unwrap().ends_with("S1 is cut off from S2 and S3."));
+    assert_eq!(said("isolate S3"), None);
+}
+
+#[test]
+fn each_extension_cites_its_section_of_the_thesis() {
+    for (settings, steps, subject, section) in [
+        ("set check-quorum on", "isolate S1", server(1), "thesis §6.2"),
+        ("learners S4", "mark now", server(4), "thesis §4.2.1"),
+        ("", "transfer to S2", server(2), "thesis §3.10"),
+        ("set check-quorum on", "cut S1->S2\ntimeout S2", server(2), "thesis §4.2.3"),
+    ] {
+        let reason = explain(subject, &at(&after(settings, steps), 350)).reason.unwrap();
+        assert_eq!(reason.section, Some(section), "{}", reason.text());
+    }
+}
