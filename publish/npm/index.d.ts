@@ -6,6 +6,8 @@ export interface RaftPlayground extends HTMLElement {
   next(): Promise<boolean>;
   /** Goes to the previous stop. Returns false at the start. */
   back(): Promise<boolean>;
+  /** Plays the way to a stop, counted from 1. Fails if the story has no such stop. */
+  goToStop(stop: number | "end"): Promise<{ stop: number | "end"; stops: number }>;
   /** Executes `n` events, or 1. A negative number steps back. */
   step(n?: number): Promise<unknown>;
   /** Shows the cluster at this simulated time, in microseconds. */

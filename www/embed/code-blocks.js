@@ -8,7 +8,7 @@
   const AROUND = `${MARKED}, .highlight, .codehilite, .sourceCode`;
 
   /** The attributes that a block can set. Its author may be a stranger to the site, so none of them runs or loads anything. */
-  const OPTIONS = "at event seed servers select speed view controls charts settings theme lang links readonly exam like poster height caption slide".split(" ");
+  const OPTIONS = "at event seed servers select speed view controls charts settings theme lang links readonly exam like poster height caption slide inline stop".split(" ");
 
   /** Only the site can decide about this permission, on the tag of `v1.js`. */
   const sameOrigin = globalThis.document?.querySelector('script[src*="embed/v1.js"][data-same-origin]')?.dataset.sameOrigin;
@@ -49,6 +49,10 @@
     const figure = document.createElement("raft-playground");
     const [, options = ""] = /^# figure:(.*)/m.exec(text) ?? /^# embed:(.*)/m.exec(text) ?? [];
     for (const [, name, value] of options.matchAll(/(\w+)=(\S+)/g)) if (OPTIONS.includes(name)) figure.setAttribute(name, value);
+    // Any other id could take the place of an element or a global variable of the site.
+    const id = /(?:^|\s)id=(\S+)/.exec(options)?.[1];
+    if (id && /^raft-[\w-]+$/.test(id) && !document.getElementById(id) && !document.getElementsByName(id).length) figure.id = id;
+    else if (id) console.warn(`raft-playground: "# embed: id=${id}" is ignored. Write an unused id that starts with "raft-", such as raft-split.`);
     // The ring would hide the logs that the author has given.
     if (!figure.hasAttribute("view") && /^start .*\blog +\d/m.test(text)) figure.setAttribute("view", "rows,legend");
     if (sameOrigin) figure.setAttribute("same-origin", sameOrigin);

@@ -3,13 +3,12 @@
 (() => {
   const script = document.currentScript ?? document.querySelector('script[src*="embed/v1.js"]');
   const playground = new URL("..", script.src);
-  const addScript = (name) => document.head.appendChild(make("script", { src: new URL(name, script.src), nonce: script.nonce }));
-  const loadClicker = () => addScript("clicker.js");
+  const addScript = (name) => new Promise((done) => document.head.append(make("script", { src: new URL(name, script.src), nonce: script.nonce, onload: done, onerror: done })));
   if (script.matches('[data-code-blocks],[src$="?code-blocks"]')) addScript("code-blocks.js");
-  let clicker;
+  let clicker, links, theme;
   // `allow-same-origin` lets embeds share their downloads. From another origin, it gives no access to this page.
   const isElsewhere = /^http/.test(playground.protocol) && playground.origin !== origin;
-  const inLink = ["at", "event", "seed", "servers", "select", "speed"];
+  const inLink = ["at", "event", "seed", "servers", "select", "speed", "stop"];
   const what = ["scenario", "src", "link"];
   const notAsked = /^(id|class|style|slot|part|hidden|title|height|picture|clicker|role|is|tabindex)$|^on|\W|_/;
   // A distant figure is not loaded.
@@ -64,11 +63,13 @@
         style.aspectRatio = "16/9";
         style.marginInline = "auto";
       }
-      // A story will ask for this height: see `story_height` in `web/src/state/embed_options.rs`.
+      // A story will ask for this height: see `web/src/state/embed_options/height.rs`.
       const width = this.clientWidth;
-      const height = this.getAttribute("height") ?? (isSlide ? 0 : width < 560 ? 600 : Math.max(Math.floor((width * 62) / 100) + 78, 474));
+      const inlineHeight = this.#isOn("caption") ? (width < 560 ? 520 : 460) : width < 560 ? 400 : 380;
+      const height = this.getAttribute("height") ?? (isSlide ? 0 : this.#isOn("inline") ? inlineHeight : width < 560 ? 600 : Math.max(Math.floor((width * 62) / 100) + 78, 474));
       if (height > 0) style.height = `${height}px`;
-      if (this.#isOn("clicker")) clicker ??= loadClicker();
+      if (this.#isOn("clicker")) clicker ??= addScript("clicker.js");
+      if (this.id) links ??= addScript("links.js");
       // Nobody scrolls through the PDF view of reveal.js before printing it.
       if (this.closest(".pdf-page")) return this.show();
       const src = this.getAttribute("picture");
@@ -107,6 +108,13 @@
       });
       this.#frame = frame;
       frame.src = await this.#address();
+      if (this.#isOn("inline") || this.getAttribute("theme") === "page") {
+        await (theme ??= addScript("theme.js"));
+        // `theme.js` adds this method.
+        if (frame === this.#frame) this._theme?.(frame);
+      }
+      // The links must hear of the first stop.
+      await links;
       if (frame === this.#frame) this.#root.replaceChildren(frame, this.#standIn);
     }
 
@@ -121,6 +129,9 @@
     }
     back() {
       return this.#ask("back");
+    }
+    goToStop(stop) {
+      return this.#ask("go-to-stop", { stop });
     }
     step(n = 1) {
       return this.#ask("step", { n });

@@ -35,13 +35,14 @@ copyFileSync(join(folder, "raft-playground.html"), join(target, "playground.htm"
 // The component finds the page beside itself, and bundlers find it by the same line. A server that renders pages has no
 // elements. There is no script tag that asks for code blocks, so they are an import of their own.
 const component = read("www/embed/v1.js");
-const [address] = found(component, / *const script = .*\n *const playground = .*\n *const addScript = .*\n *const loadClicker = .*\n *if \(script\..*\n/);
+const [address] = found(component, / *const script = .*\n *const playground = .*\n *const addScript = .*\n *if \(script\..*\n/);
 const [begin] = found(component, /^\(\(\) => \{$/m);
 write(
   "index.js",
   component
-    .replace(address, () => `  const playground = new URL("./playground.htm", import.meta.url);\n  const loadClicker = () => import("./clicker.js");\n`)
+    .replace(address, () => `  const playground = new URL("./playground.htm", import.meta.url);\n`)
+    .replace(/addScript\("(.*?)"\)/g, 'import("./$1").catch(console.error)')
     .replace(begin, () => `if (globalThis.customElements) ${begin}`),
 );
-write("clicker.js", read("www/embed/clicker.js"));
+for (const name of ["clicker.js", "links.js", "theme.js"]) write(name, read(`www/embed/${name}`));
 write("code-blocks.js", `import "./index.js";\n\n${read("www/embed/code-blocks.js")}`);

@@ -53,7 +53,8 @@ fn printout(page: Page) -> Option<Printout> {
     let link_names_moment = page.with(|model| {
         model.origin.as_ref().is_none_or(|origin| origin.route.stop.is_some() || has_moment(&origin.route.view))
     });
-    if link_names_moment || !is_untouched(page) || !page.embed_options.has_caption {
+    let tells_story = page.embed_options.has_caption && !page.embed_options.is_inline;
+    if link_names_moment || !is_untouched(page) || !tells_story {
         return None;
     }
 

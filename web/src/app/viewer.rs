@@ -13,6 +13,7 @@ use crate::components::place_link::BackLink;
 use crate::dom::direction::directed;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
+use crate::embed::inline_view::{InlineControls, PassedQuestion};
 use crate::exercise::quiz_view::StoryQuestion;
 use crate::library::related_view::RelatedCards;
 use crate::library::search_text;
@@ -31,9 +32,19 @@ use crate::viewer::controls_view::StoryControls;
 #[component]
 pub fn ViewerParts(layout: Layout) -> impl IntoView {
     let page = use_page();
+    let is_inline = page.embed_options.is_inline && layout == Layout::Viewer;
+    let hides_caption = is_inline && !page.embed_options.has_caption;
+
     let parts = match layout {
         Layout::Answer => view! {
             {TOOLS.view(|tools| (tools.answer_parts)())}
+            <CardPlace />
+        }
+        .into_any(),
+        _ if is_inline => view! {
+            <StoryCaption question=PassedQuestion />
+            <InlineControls />
+            <StoryMargin />
             <CardPlace />
         }
         .into_any(),
@@ -57,7 +68,7 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
 
     view! {
         {header}
-        <main class="viewer" aria-label=t(texts::CLUSTER)>
+        <main class="viewer" class:is-inline=is_inline class:hides-caption=hides_caption aria-label=t(texts::CLUSTER)>
             <StoryHead />
             <div class="stage">
                 // The menus have headings of the next level.
@@ -106,13 +117,15 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
 fn SlimHeader() -> impl IntoView {
     let page = use_page();
     let end = move || presentation::toggle(page);
+    // An inline embed has this link among its controls.
+    let has_link = page.is_embed && page.embed_options.links && !page.embed_options.is_inline;
     let hides_title = !page.embed_options.has_story_title;
     let title = move || directed(authored(page.title_or(common::UNTITLED_STORY)));
 
     view! {
         <header class="viewer-title">
             <h1 class:unseen=hides_title>{title}</h1>
-            {(page.is_embed && page.embed_options.links).then(|| view! { <PlaygroundLink /> })}
+            {has_link.then(|| view! { <PlaygroundLink /> })}
             {(!page.is_embed).then(|| view! { <CloseButton name="End the presentation" close=end /> })}
         </header>
     }

@@ -6,6 +6,7 @@
 use raft_core::Time;
 use raft_sim_scenario::MAX_BYTES;
 
+use crate::state::activity::stop_position;
 use crate::state::playback::Pace;
 
 #[cfg(test)]
@@ -39,18 +40,22 @@ pub enum Request {
     Next,
     /// Go to the previous stop.
     Back,
+    /// Go to a position of the story.
+    GoToStop(usize),
     /// Go this many events forward, or back.
     Step(i64),
     /// Go to a time.
     Seek(Time),
     /// Change the speed.
     Speed(Pace),
+    /// Change the colours to `light` or `dark`.
+    Theme(String),
     /// Return the state of the run.
     State,
 }
 
 /// The types of messages that the page sends. [`kind`] ignores them, so that a reply never gets a reply.
-pub const OUTGOING_TYPES: [&str; 6] = ["ready", "reply", "state", "event", "resize", "error"];
+pub const OUTGOING_TYPES: [&str; 7] = ["ready", "reply", "state", "current-stop", "event", "resize", "error"];
 
 /// The maximum number of events in one step.
 const MAX_STEPS: f64 = 4_000.0;
@@ -77,6 +82,11 @@ pub fn read(kind: &str, field: &dyn Fn(&str) -> Field) -> Result<Request, String
         "pause" => Ok(Request::Pause),
         "next" => Ok(Request::Next),
         "back" => Ok(Request::Back),
+        "go-to-stop" => {
+            let position =
+                position(&field("stop")).ok_or("go-to-stop: stop must be a number, such as 4, or \"end\"")?;
+            Ok(Request::GoToStop(position))
+        }
         "step" => match field("n") {
             Field::Missing => Ok(Request::Step(1)),
             n => {
@@ -93,6 +103,10 @@ pub fn read(kind: &str, field: &dyn Fn(&str) -> Field) -> Result<Request, String
             let pace = if let Field::Number(value) = field("value") { Pace::from_number(value) } else { None };
             Ok(Request::Speed(pace.ok_or("speed: value must be a positive number, such as 0.05")?))
         }
+        "theme" => match field("value") {
+            Field::Text(name) if name == "light" || name == "dark" => Ok(Request::Theme(name)),
+            _ => Err("theme: value must be \"light\" or \"dark\"".into()),
+        },
         "get-state" => Ok(Request::State),
         other => Err(format!("unknown command {other:.40}")),
     }
@@ -104,6 +118,17 @@ fn load(field: &dyn Fn(&str) -> Field) -> Result<Request, String> {
         (Field::Text(text), _) => Ok(Request::LoadText(text)),
         (_, Field::Text(link)) => Ok(Request::LoadLink(link)),
         _ => Err("load: text or link is wanted".into()),
+    }
+}
+
+/// Reads a stop, as a number or as the text that follows `&stop=` in a link.
+fn position(field: &Field) -> Option<usize> {
+    // Each stop takes some bytes of its scenario.
+    const MAX_STOP: usize = MAX_BYTES;
+
+    match field {
+        Field::Text(name) => stop_position(name, MAX_STOP),
+        _ => integer(field).filter(|stop| (0.0..=MAX_STOP as f64).contains(stop)).map(|stop| stop as usize),
     }
 }
 

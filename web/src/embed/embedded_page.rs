@@ -77,6 +77,9 @@ fn preferred_height(page: Page, width: f64) -> i32 {
     if browser::root().has_attribute("data-slide") {
         // A slide has the aspect ratio 16:9.
         width as i32 * 9 / 16
+    } else if page.embed_options.is_inline && !page.has_lesson() && page.can_open_in_viewer() {
+        // An experiment with the story must not move the text around it either.
+        page.embed_options.inline_height(width as i32)
     } else if page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Whiteboard {
         STAGED_HEIGHT as i32
     } else if page.is_in_viewer() {

@@ -4,7 +4,11 @@ pub mod commands;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embedded_page;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod inline_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod post_message;
 pub mod raftscope;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod raftscope_view;
+#[cfg(target_arch = "wasm32")]
+mod stops;

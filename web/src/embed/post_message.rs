@@ -1,5 +1,6 @@
 //! The embed protocol, version 1: the messages between the page and the page that embeds it. Commands: `load play pause
-//! next back step seek speed get-state`; messages: `ready state event resize error reply`. Times are microseconds.
+//! next back go-to-stop step seek speed theme get-state`; messages: `ready state current-stop event resize error reply`.
+//! Times are microseconds.
 //!
 //! Every message has the envelope `{raftPlayground: 1, channel, type, …}`. A command can have an `id`, which its reply
 //! repeats. The page accepts commands only from the embedding page, from its opener, and, if it is not embedded, from
@@ -18,6 +19,7 @@ use raft_sim_explain::state::State;
 use serde::Serialize;
 
 use super::commands::{Field, Request};
+use super::stops::{self, CurrentStop};
 use super::{commands, embedded_page};
 use crate::dom::events::on_window;
 use crate::dom::{browser, js, loading, scheduler};
@@ -42,6 +44,7 @@ struct Conversation {
     sent_state: Cell<Option<StateKey>>,
     /// The number of records of the run at the last update.
     sent_records: Cell<usize>,
+    sent_stop: Cell<Option<CurrentStop>>,
     sent_height: Cell<i32>,
     next_update_micros: Cell<u64>,
 }
@@ -125,12 +128,21 @@ fn execute(page: Page, request: Request, reply: Reply) {
         Request::Pause => page.pause(),
         Request::Next => return reply(Ok(JsValue::from(page.dispatch(Task::NextStop)))),
         Request::Back => return reply(Ok(JsValue::from(page.dispatch(Task::PreviousStop)))),
+        Request::GoToStop(position) => {
+            let outcome = stops::go_to(page, position);
+            return reply(outcome.map(|()| js::object(&stops::message_fields(CurrentStop::of(page)))));
+        }
         Request::Step(events) => return reply(Ok(JsValue::from(page.step(events) as f64))),
         Request::Seek(to) => {
             page.poster.set(false);
             page.seek(to);
         }
         Request::Speed(pace) => page.set_pace(Some(pace)),
+        Request::Theme(name) => {
+            browser::set(&browser::root(), "data-theme", &name);
+            page.measure_window();
+            page.repaint();
+        }
         Request::State => {}
     }
     reply(Ok(state(page)));
@@ -186,6 +198,11 @@ pub fn send_changes(page: &Page, is_forced: bool) {
     }
 
     let conversation = page.state::<Conversation>();
+    let stop = CurrentStop::of(*page);
+    if conversation.sent_stop.replace(stop) != stop {
+        post(*page, "current-stop", &stops::message_fields(stop));
+    }
+
     let real_micros = scheduler::clock();
     let (key, record_count) = page.read(|playback| {
         let key = StateKey { is_playing: playback.is_playing(), now: playback.now(), version: playback.version() };

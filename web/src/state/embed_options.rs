@@ -15,7 +15,7 @@ pub mod dashboard;
 #[cfg(test)]
 mod table;
 
-pub use height::{STAGED_HEIGHT, TALL_STORY, rows_fit, story_height};
+pub use height::{INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS, STAGED_HEIGHT, TALL_STORY, rows_fit, story_height};
 pub use query::view_error;
 
 /// A visible part of the page.
@@ -128,6 +128,8 @@ pub struct EmbedOptions {
     pub raftscope: bool,
     /// True if the viewer can replace the controls: the options ask for nothing that it lacks.
     pub uses_viewer: bool,
+    /// True if the viewer has no box, no introduction and no questions, because the page around it tells the story.
+    pub is_inline: bool,
     /// True if the viewer shows the title.
     pub has_story_title: bool,
     /// True if the embed has the charts of a load; `None` shows them only for a trial.
@@ -150,6 +152,7 @@ impl EmbedOptions {
         poster: false,
         raftscope: false,
         uses_viewer: true,
+        is_inline: false,
         has_story_title: true,
         charts: None,
         has_settings: false,

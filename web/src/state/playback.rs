@@ -120,6 +120,8 @@ pub struct Playback {
     pub has_live_program: bool,
     /// True if the run was opened from a log file or a recording, which no URL contains.
     pub is_recording: bool,
+    /// True in an inline embed, whose viewer skips the introduction and the questions.
+    pub is_inline: bool,
 }
 
 impl Default for Playback {
@@ -159,6 +161,7 @@ impl Playback {
             halts: Halts::default(),
             has_live_program: false,
             is_recording: false,
+            is_inline: false,
         };
 
         playback.sync_history();

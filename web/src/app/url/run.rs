@@ -14,19 +14,17 @@ use raft_library::variant::{Variant, shrink};
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
 use raft_sim_engine::timeline::Branch;
-use raft_sim_explain::storyboard::{stops_in, without_stale_choices};
+use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{self as scenario, Scenario};
 
-use super::refusal::Refusal;
 use super::request::{Obstacle, require_chunk, require_scenario, require_trial};
+use super::stop;
 use crate::app::chunks::{TOOLS, WHITEBOARD};
 use crate::app::history::LeftRun;
 use crate::dom::browser;
 use crate::program;
-use crate::state::activity::{
-    Activity, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_position,
-};
+use crate::state::activity::{Activity, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario};
 use crate::state::app_state::{Model, Page, Selection};
 use crate::state::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
@@ -100,11 +98,13 @@ pub(super) fn changes_run(view: &View) -> bool {
 
 /// Shows a run outside the viewer.
 fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
-    let view = route.view;
     let sandbox = sandbox_of(page, &route)?;
+    let mut unknown_stop = None;
     if page.is_embed {
         route.frame = page.embed_options.frame(route.frame, run.is_drawn());
+        unknown_stop = stop::add_moment(&mut route, &run).err();
     }
+    let view = route.view;
 
     // All downloads come before the first change of the screen.
     let opens_comparison = view.compare.is_some() && !page.is_embed;
@@ -127,7 +127,10 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
         (tools.compare_clusters)(page, contrast);
     }
 
-    if lacks_program {
+    if let Some(refusal) = unknown_stop {
+        // Published embeds open in spite of such a stop, so the error appears beside the run.
+        refusal.show(page);
+    } else if lacks_program {
         page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");
     } else if !page.with(Model::is_seeking) {
         page.compare_with_link(&view);
@@ -150,10 +153,7 @@ fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
 fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let route = Route { answer: None, frame: None, ..route };
     let sandbox = Sandbox { mode: Mode::Viewer, ..sandbox_of(page, &route)? };
-    let stops = stops_in(&run).len();
-    let stop = route.stop.as_deref().unwrap_or("0");
-    let position =
-        stop_position(stop, stops).ok_or_else(|| Obstacle::Refused(Refusal::Stop { found: stop.into(), stops }))?;
+    let position = stop::linked_position(&route, &run).map_err(Obstacle::Refused)?;
 
     page.notice.set(None);
     page.set_edits_story(false);

@@ -1,6 +1,7 @@
 //! Tests of allowed and refused commands.
 
 use super::*;
+use crate::state::activity::END;
 
 fn message(fields: &[(&str, Field)]) -> impl Fn(&str) -> Field {
     let fields: Vec<(String, Field)> = fields.iter().map(|(name, field)| ((*name).to_owned(), field.clone())).collect();
@@ -59,4 +60,23 @@ fn a_load_has_a_text_or_a_link() {
 fn unknown_commands_are_named_and_shortened() {
     assert_eq!(asked("erase", &[]), Err("unknown command erase".into()));
     assert_eq!(asked(&"é".repeat(5_000), &[]).expect_err("unknown").chars().count(), "unknown command ".len() + 40);
+}
+
+#[test]
+fn a_stop_is_a_whole_number_or_the_end() {
+    let go = |stop| asked("go-to-stop", &[("stop", stop)]);
+    assert_eq!(go(Field::Number(4.0)), Ok(Request::GoToStop(4)));
+    assert_eq!(go(Field::Text("4".into())), Ok(Request::GoToStop(4)));
+    assert_eq!(go(Field::Text("end".into())), Ok(Request::GoToStop(END)));
+    for wrong in [Field::Missing, Field::Number(-1.0), Field::Number(1.5), Field::Number(1e15), Field::Text("x".into())]
+    {
+        assert!(go(wrong.clone()).is_err(), "{wrong:?}");
+    }
+}
+
+#[test]
+fn a_theme_is_light_or_dark() {
+    let theme = |name: &str| asked("theme", &[("value", Field::Text(name.into()))]);
+    assert_eq!(theme("dark"), Ok(Request::Theme("dark".into())));
+    assert!(theme("page").is_err());
 }

@@ -118,6 +118,7 @@ impl Page {
             model.origin = None;
             model.linked_end = Time::ZERO;
             model.playback = Playback::new(run);
+            model.playback.is_inline = self.embed_options.is_inline;
             model.unedited = Some(model.playback.labelled());
             model.painter.forget();
             model.cluster_screen.settle();

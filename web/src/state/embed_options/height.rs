@@ -8,6 +8,16 @@ pub const STAGED_HEIGHT: u32 = 680;
 /// The height that suits a story with logs in a column of text, and any story on a phone.
 pub const TALL_STORY: i32 = 600;
 
+/// The height of an inline embed's row of controls. `styles/inline.css` has this value and the next two.
+pub const INLINE_CONTROLS: i32 = 32;
+
+/// The height of an inline embed's caption below the width of 560 px.
+pub const INLINE_CAPTION_ON_PHONE: i32 = 120;
+const INLINE_CAPTION: i32 = 80;
+
+/// The width below which a caption has more lines, and a row of logs is higher.
+const NARROW_WIDTH: i32 = 560;
+
 /// The height of the ring of servers, in percent of its width.
 const RING_HEIGHT_PERCENT: i32 = 62;
 
@@ -42,12 +52,17 @@ impl EmbedOptions {
         let bar = if self.has_bar() { BAR_HEIGHT } else { 0 };
         if_shown(Part::Title, TITLE_HEIGHT) + picture_and_events + if_shown(Part::Time, DIAGRAM_HEIGHT) + bar
     }
+
+    /// Returns the height of an inline embed. `www/embed/v1.js` has the same numbers, to reserve the room.
+    pub fn inline_height(self, width: i32) -> i32 {
+        let (bare, caption) = if width < NARROW_WIDTH { (400, INLINE_CAPTION_ON_PHONE) } else { (380, INLINE_CAPTION) };
+        if self.has_caption { bare + caption } else { bare }
+    }
 }
 
 /// Returns the height of an embed in the viewer. In a narrow one, the caption has more lines. `www/embed/v1.js` has the
 /// same formula, because it reserves the room before anything loads.
 pub fn story_height(width: i32) -> i32 {
-    const NARROW_WIDTH: i32 = 560;
     const HEIGHT_AROUND_RING: i32 = 78;
     const MIN_HEIGHT: i32 = 474;
 

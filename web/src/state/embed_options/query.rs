@@ -26,6 +26,8 @@ struct Defaults {
 const DEFAULTS: Defaults =
     Defaults { view: "ring,legend", controls: "step,play,clock,scrub", caption: true, poster: true };
 
+const INLINE_DEFAULTS: Defaults = Defaults { caption: false, poster: false, ..DEFAULTS };
+
 const RAFTSCOPE_DEFAULTS: Defaults =
     Defaults { view: "ring,logs,events", controls: "step,play,clock,scrub,speed", caption: false, poster: false };
 
@@ -37,7 +39,12 @@ impl EmbedOptions {
         let controls = query("controls");
         let exam = flag("exam").unwrap_or(false);
         let raftscope = query("like").as_deref() == Some("raftscope");
-        let defaults = if raftscope { RAFTSCOPE_DEFAULTS } else { DEFAULTS };
+        let is_inline = flag("inline").unwrap_or(false);
+        let defaults = match (raftscope, is_inline) {
+            (true, _) => RAFTSCOPE_DEFAULTS,
+            (false, true) => INLINE_DEFAULTS,
+            (false, false) => DEFAULTS,
+        };
 
         let choice = match (view.as_deref(), &controls) {
             (None, None) => Choice::Nothing,
@@ -56,7 +63,8 @@ impl EmbedOptions {
             poster: flag("poster").unwrap_or(defaults.poster),
             raftscope,
             uses_viewer: !raftscope && controls.is_none(),
-            has_story_title: view.is_none(),
+            is_inline,
+            has_story_title: view.is_none() && !is_inline,
             charts: flag("charts"),
             has_settings: query("settings").is_some_and(|names| !names.is_empty()),
         };
@@ -99,8 +107,15 @@ impl EmbedOptions {
             self.choice = Choice::Own;
         }
         let needs_tools = self.shows(Part::Logs) || self.shows(Part::EventList) || self.shows(Part::Time);
-        if needs_tools || !self.has_caption {
+        // An inline embed hides its captions only from the eye, which is not enough for an exam.
+        let tells_story = self.has_caption || (self.is_inline && !self.exam && self.shows(Part::Ring));
+        if needs_tools || !tells_story {
             self.uses_viewer = false;
+        }
+
+        self.is_inline &= self.uses_viewer;
+        if self.is_inline {
+            self.poster = false;
         }
     }
 }

@@ -21,10 +21,11 @@ pub const OPTIONS: &[Row] = &[
     &["settings", "names of settings, with commas", "a slider or switch for each, in this order", "none"],
     &[
         "theme",
-        "`light`, `dark`, `projector`",
-        "colours; `projector` also has thick lines and large type",
-        "the reader's system setting",
+        "`page`, `light`, `dark`, `system`, `projector`",
+        "colours. `page` follows the page around a component, and `projector` also has thick lines and large type",
+        "`page` for an inline component, otherwise the reader's system setting",
     ],
+    &["inline", "`1`", "only a story's picture and one row of controls, on your page's background", "off"],
     &["slide", "`1`", "16:9 with large type, for a slide", "off"],
     &["lang", "`en`, `zh`", "language", "the reader's browser setting"],
     &["links", "`0`", "no link to the full page, no sharing and no other scenarios", "a link"],
@@ -41,8 +42,13 @@ pub const OPTIONS: &[Row] = &[
         "off",
     ],
     &["like", "`raftscope`", "autoplay, with the parts, menus, keys and speed of RaftScope", "off"],
-    &["caption", "`0`", "no caption under the picture", "a caption, except with `exam` and `like`"],
-    &["poster", "`0`", "no title and play button above the picture", "shown until the first play"],
+    &["caption", "`1`, `0`", "the caption under the picture", "a caption, except with `inline`, `exam` and `like`"],
+    &[
+        "poster",
+        "`0`",
+        "no cover of a story, and no title and play button above the picture",
+        "shown until the first play",
+    ],
     &["channel", "a name", "added to every message, to tell several embeds apart", "empty"],
 ];
 
@@ -51,6 +57,7 @@ pub const SHOWN: &[Row] = &[
     &["scenario", "name of a built-in scenario", "`#demo=NAME`"],
     &["src", "URL of a scenario file, relative to your page, which fetches it with the reader's cookies", "`#src=URL`"],
     &["link", "a share link", "the part of the link from `#` on"],
+    &["stop", "number of a story's stop, or `end`", "`&stop=2`"],
     &["at", "simulated time, such as `1.2s`", "`&at=1.2s`"],
     &["event", "the embed opens after this number of events", "`&event=87`"],
     &["seed", "another seed for the random numbers", "`&seed=7`"],
@@ -80,6 +87,12 @@ pub const COMMANDS: &[Row] = &[
     &["next", "", "goes to the next stop, and returns false at the end", "`next()`"],
     &["back", "", "goes to the previous stop, and returns false at the start", "`back()`"],
     &[
+        "go-to-stop",
+        "`stop`: a number, or `end`",
+        "plays the way to that stop, and at once returns `stop` and `stops`",
+        "`goToStop(stop)`",
+    ],
+    &[
         "step",
         "`n`: whole number, default 1, negative to go back",
         "moves by `n` events, and returns how many it moved",
@@ -87,6 +100,7 @@ pub const COMMANDS: &[Row] = &[
     ],
     &["seek", "`t`: microseconds", "goes to that time", "`seek(t)`"],
     &["speed", "`value`: simulated seconds per second, 0.001 to 100", "sets the speed", ""],
+    &["theme", "`value`: `light` or `dark`", "changes the colours without a restart", ""],
     &["get-state", "", "returns the state", "`state()`"],
 ];
 
@@ -95,6 +109,11 @@ pub const MESSAGES: &[Row] = &[
     &["ready", "`version`", "once, when the embed accepts commands"],
     &["reply", "`id`, `ok`, and `value` or `error`", "after every command"],
     &["state", "`state`: see below", "after changes, a few times per second"],
+    &[
+        "current-stop",
+        "`stop`: a number (0 at the beginning) or `end`, and `stops`: their count",
+        "when the viewer opens or leaves for a stop. Both fields are `null` once the reader leaves the viewer",
+    ],
     &["event", "`t`, `text`", "at each line of the event list"],
     &["resize", "`height`: pixels", "when the height of the content changes"],
     &["error", "`message`", "when the embed cannot open a run or execute a command"],

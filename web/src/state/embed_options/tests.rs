@@ -123,6 +123,18 @@ fn the_height_of_a_figure_depends_on_its_parts() {
     assert_eq!(embed("view=logs&controls=0&links=0").height(640), 290);
 }
 
+#[test]
+fn an_inline_embed_is_the_viewer_unless_an_option_rules_that_out() {
+    for query in ["inline=1", "inline", "inline=1&caption=0", "inline=1&caption=1&poster=1", "inline=1&view=ring"] {
+        let options = embed(query);
+        assert!(options.is_inline && options.uses_viewer && !options.poster && !options.has_story_title, "{query}");
+        assert_eq!(options.has_caption, query.contains("caption=1"), "{query}");
+    }
+    for query in ["", "inline=0", "inline=1&exam=1", "inline=1&controls=play", "inline=1&view=logs"] {
+        assert!(!embed(query).is_inline, "{query}");
+    }
+}
+
 fn rows(head: &str, rows: impl Iterator<Item = Vec<String>>) -> String {
     let columns = head.matches('|').count() - 1;
     let rows = rows.map(|row| format!("| {} |\n", row.join(" | ")));

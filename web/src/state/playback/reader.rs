@@ -66,6 +66,8 @@ pub struct Reader {
     phase: Phase,
     /// The position up to which the user has answered or skipped all questions.
     passed: usize,
+    /// True if the story has neither an introduction nor questions, because the page around it has the text.
+    is_inline: bool,
     /// Only the latest guess is kept, because the run decides each question before it asks the next.
     guess: Option<Guess>,
     /// Sentences about the latest events of the animation, oldest first.
@@ -106,6 +108,7 @@ impl Reader {
             position: 0,
             phase: Phase::Arrived,
             passed: 0,
+            is_inline: false,
             guess: None,
             news: Vec::new(),
             cover: CoverState::default(),
@@ -257,6 +260,9 @@ impl Reader {
     }
 
     pub(super) fn question(&self) -> Option<Asked> {
+        if self.is_inline {
+            return None;
+        }
         let quiz = self.reached_stop()?.question.as_ref()?;
         Some(self.asked(quiz))
     }
@@ -264,6 +270,13 @@ impl Reader {
     fn question_at(&self, position: usize) -> Option<Asked> {
         let quiz = self.walk.stops()[position - 1].question.as_ref()?;
         Some(self.asked(quiz))
+    }
+
+    /// Leaves the introduction, and counts all questions as done.
+    pub(super) fn make_inline(&mut self) {
+        self.is_inline = true;
+        self.passed = END;
+        self.jump_to(self.position);
     }
 
     /// Counts the present question as done. `guess` is the answer to one that the run decides.
@@ -311,6 +324,13 @@ impl Reader {
     /// Shows a position without an animation.
     pub(super) fn jump_to(&mut self, position: usize) {
         self.head_for(position, Phase::Pending { animates: false });
+    }
+
+    /// Starts the animation to any position, from the one before it.
+    pub(super) fn animate_to(&mut self, position: usize) {
+        // The author of a story that opens at its first stop has hidden the way there.
+        let animates = position > usize::from(self.walk.story().opens_at_first_stop());
+        self.head_for(position, Phase::Pending { animates });
     }
 
     /// Starts the animation to the next position.
@@ -393,7 +413,8 @@ impl Reader {
 
         match self.outline.stations.get(self.position) {
             Some(station) if animates && station.schedule.length() > 0.0 => {
-                // `walk` is still at the previous station, where the schedule begins.
+                // The schedule begins at the previous station.
+                self.walk = self.outline.stations[self.position - 1].walk.clone();
                 self.phase = Phase::Moving { cue: 0, clock: 0.0 };
             }
             Some(station) => {
@@ -407,7 +428,7 @@ impl Reader {
 
     /// Returns 1 for a story that skips its beginning, and otherwise 0.
     fn first_position(&self) -> usize {
-        usize::from(self.walk.story().opens_at_first_stop())
+        usize::from(self.is_inline || self.walk.story().opens_at_first_stop())
     }
 
     /// Returns a question of the story before its answer.

@@ -34,6 +34,10 @@ pub enum StoryCommand {
     Back,
     /// Go to a position.
     To(usize),
+    /// Go to a position, and show the way from the one before it.
+    PlayTo(usize),
+    /// Show the way to the present position again.
+    Replay,
 }
 
 /// The stops that a story leaves by itself, after the time to read them. It always waits for an answer.
@@ -113,7 +117,11 @@ impl Playback {
     /// Makes the run a story, at a position.
     pub fn open_in_viewer(&mut self, position: usize, animates: bool) {
         self.seek_event(0);
-        let reader = Reader::new(&self.labelled(), position);
+        let mut reader = Reader::new(&self.labelled(), position);
+        if self.is_inline {
+            reader.make_inline();
+        }
+
         self.drive = Drive::Viewer(Box::new(ViewerState {
             reader,
             animates,
@@ -180,7 +188,10 @@ impl Playback {
             StoryCommand::Back if reader.bookmark().is_first => return false,
             // Until the story is fully simulated, the position can be `END`, far beyond the last stop.
             StoryCommand::Back => reader.jump_to((reader.position() - 1).min(reader.walk().stops().len())),
-            StoryCommand::To(position) => reader.jump_to(position),
+            StoryCommand::PlayTo(position) if *animates => reader.animate_to(position),
+            StoryCommand::To(position) | StoryCommand::PlayTo(position) => reader.jump_to(position),
+            // The motion is all that this command asks for, so it also plays if motion is reduced.
+            StoryCommand::Replay => reader.animate_to(reader.position()),
         }
 
         self.follow_reader();

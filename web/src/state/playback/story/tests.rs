@@ -36,6 +36,33 @@ fn rest(playback: &mut Playback) -> u64 {
     real
 }
 
+#[test]
+fn an_inline_story_starts_at_its_first_stop_and_asks_nothing() {
+    let mut playback = told(find("minority-leader-and-heal").expect("a story").text);
+    playback.is_inline = true;
+    playback.open_in_viewer(0, true);
+    assert_eq!(bookmark(&playback).position, 1);
+    assert!(playback.halt().is_none() && !reader(&playback).has_open_question());
+    assert!(!playback.turn(StoryCommand::Back));
+
+    playback.turn(StoryCommand::Next);
+    assert_eq!(bookmark(&playback).position, 2);
+}
+
+#[test]
+fn the_way_to_any_stop_begins_at_the_stop_before_it() {
+    let mut playback = told(find("leader-crash").expect("a story").text);
+    rest(&mut playback);
+    let events: Vec<u64> = reader(&playback).positions().map(|walk| walk.world().events()).collect();
+
+    for (command, stop) in [(StoryCommand::PlayTo(4), 4), (StoryCommand::PlayTo(3), 3), (StoryCommand::Replay, 3)] {
+        playback.turn(command);
+        assert_eq!(playback.world().events(), events[stop - 1]);
+        rest(&mut playback);
+        assert_eq!(playback.world().events(), events[stop]);
+    }
+}
+
 fn texts_of(scenario: &Scenario) -> Vec<String> {
     let text = |action: &Action| match action {
         Action::Ask(quiz) => Some(quiz.question.clone()),
