@@ -7,6 +7,7 @@ import { join } from "node:path";
 
 import { atRest } from "../../xtask/built-page/visitor.mjs";
 import { launch, open } from "./lib/browser.mjs";
+import { EXAMPLE_NOTES, readPartition } from "./lib/inline.mjs";
 import { serveLab } from "./lib/lab.mjs";
 import { picturesDrawn } from "./lib/library.mjs";
 import { examples } from "./lib/manual.mjs";
@@ -303,6 +304,13 @@ const PICTURES = {
     hash: "#demo=leader-crash&stop=3",
     viewport: { width: 640, height: 475 },
     shows: ["#log-1 .cell", "text=/^3 of \\d/"],
+  },
+  notes: {
+    ...EXAMPLE_NOTES,
+    viewport: { width: 760, height: 630 },
+    reducedMotion: "reduce",
+    act: readPartition,
+    shows: ['a[href="#partition"][aria-current]', "#partition", "text=entry is overwritten"],
   },
   diagnosis: {
     hash: "#library",

@@ -57,8 +57,9 @@ export async function servePage({
     }
     const { pathname, search } = new URL(request.url, "http://any");
     const path = decodeURIComponent(pathname);
+    const hasEmbeds = path in beside || path === `${prefix}embed/notes.html`;
+    if (hasEmbeds && policy && !plain) response.setHeader("Content-Security-Policy", `${policy}; frame-src 'self'`);
     if (path in beside) {
-      if (policy && !plain) response.setHeader("Content-Security-Policy", `${policy}; frame-src 'self'`);
       response.writeHead(200, { "Content-Type": TYPES[extname(path)] }).end(beside[path]);
       return;
     }

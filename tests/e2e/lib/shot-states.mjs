@@ -1,5 +1,6 @@
 // The states of the page that `shots.mjs` shows, and its screens.
 
+import { EXAMPLE_NOTES, readPartition } from "./inline.mjs";
 import { openLibrary, picturesDrawn } from "./library.mjs";
 import { button, command, openSettings, raftlab, until } from "./play.mjs";
 import { PROGRAM_STATES } from "./program-shots.mjs";
@@ -147,6 +148,9 @@ export const STATES = {
   "embed-streaming": { screens: ["embed"], hash: "#demo=streaming-heartbeats&at=2.950s" },
   "embed-joint": { screens: ["embed"], hash: "#demo=joint-consensus&at=230ms" },
   "embed-paxos": { screens: ["embed"], hash: "#demo=paxos-old-log&at=370ms" },
+  "embed-inline": { screens: ["embed"], query: "?embed=1&inline=1&caption=1", hash: "#demo=write-and-commit&stop=4" },
+  notes: EXAMPLE_NOTES,
+  "notes-partition": { ...EXAMPLE_NOTES, act: readPartition },
   "print-run": { screens: ["desktop", "embed"], hash: SPLIT, act: (page) => page.emulateMedia({ media: "print" }) },
   "print-exam": printed("sheet"),
   "print-key": printed("key"),

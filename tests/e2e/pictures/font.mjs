@@ -28,14 +28,17 @@ export const addInter = (page) =>
   }, FACES);
 
 /**
- * Fails unless Chromium has drawn most letters of the buttons and of the picture in Inter.
+ * Fails unless Chromium has drawn most letters of the buttons, the title and the picture in Inter.
  * @param {Page} page
  */
 export async function requireInter(page) {
   const tools = await page.context().newCDPSession(page);
   const { root } = await tools.send("DOM.getDocument");
   await tools.send("CSS.enable");
-  const { nodeIds } = await tools.send("DOM.querySelectorAll", { nodeId: root.nodeId, selector: "button, svg text" });
+  const { nodeIds } = await tools.send("DOM.querySelectorAll", {
+    nodeId: root.nodeId,
+    selector: "button, h1, svg text",
+  });
   const answers = await Promise.all(nodeIds.map((nodeId) => tools.send("CSS.getPlatformFontsForNode", { nodeId })));
   await tools.detach();
   const fonts = answers.flatMap(({ fonts }) => fonts);
