@@ -6,6 +6,7 @@ use raft_sim_explain::export::Until;
 use raft_sim_scenario::labels::Labelled;
 
 use super::embed_snippets::{Run, Theme};
+use super::inline_embed::InlineChoice;
 use crate::state::embed_options::STAGED_HEIGHT;
 use crate::state::embed_options::dashboard::Dashboard;
 
@@ -28,7 +29,7 @@ pub enum Source {
 /// The moment at which an embed opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Opening {
-    /// The beginning of the story or the chapter.
+    /// The beginning of the story or the chapter, or the stop of an inline embed.
     Story,
     /// The present move of the whiteboard, or stop of the chapter.
     Present,
@@ -63,6 +64,12 @@ pub struct EmbedForm {
     pub is_block: bool,
     /// True for the shape of a slide.
     pub is_slide: bool,
+    /// The stop that the author sees, from 1; `None` if the run is no story.
+    pub stop_in_view: Option<usize>,
+    /// True for an inline embed.
+    pub is_inline: bool,
+    /// True if an inline embed shows its captions.
+    pub has_captions: bool,
     /// The colours.
     pub theme: Theme,
     /// The settings that readers can change.
@@ -77,12 +84,23 @@ impl EmbedForm {
 
     /// Returns true if the embed opens the sandbox, which alone has charts and settings.
     pub fn takes_dashboard(&self) -> bool {
-        !self.is_staged() && !self.is_story
+        !self.is_staged() && self.opening() != Opening::Story
     }
 
     /// Returns true if the embed can have the shape of a slide.
     pub fn takes_slide(&self) -> bool {
-        self.is_component && !self.is_block
+        self.is_component && !self.is_block && !self.is_inline
+    }
+
+    /// Returns true if the embed can be inline.
+    pub fn takes_inline(&self) -> bool {
+        self.stop_in_view.is_some() && !self.is_slide
+    }
+
+    /// Returns the choices for an inline embed, if the author wants one.
+    pub fn inline_choice(&self) -> Option<InlineChoice> {
+        let has_logs = self.has_logs || self.is_staged();
+        self.is_inline.then_some(InlineChoice { stop: self.stop_in_view?, has_logs, has_captions: self.has_captions })
     }
 
     /// Returns true if a code block can stand for the run. It lacks the card of a trial and the other runs of a
@@ -94,7 +112,7 @@ impl EmbedForm {
     /// Returns the moment at which the embed opens.
     pub fn opening(&self) -> Opening {
         match self.source {
-            _ if self.is_story => Opening::Story,
+            _ if self.is_story || self.is_inline => Opening::Story,
             Source::Whiteboard | Source::Chapter => Opening::Present,
             Source::Trial(trial) if self.restarts_trial => Opening::Trial(trial),
             Source::Trial(_) | Source::Run | Source::Sandbox => Opening::Moment,
@@ -136,9 +154,9 @@ impl EmbedForm {
     /// Returns the code for a run with these options. A code block needs its text and the chosen time.
     pub fn code(&self, run: &Run, text: &str, at: Time) -> String {
         if !self.is_component {
-            run.frame(if self.is_staged() { STAGED_HEIGHT as i32 } else { run.height() })
+            run.frame(if self.is_staged() && !self.is_inline { STAGED_HEIGHT as i32 } else { run.height() })
         } else if self.is_block {
-            let opens_after_start = !self.is_story && at > Time::ZERO;
+            let opens_after_start = self.opening() != Opening::Story && at > Time::ZERO;
             run.code_block(text, opens_after_start.then(|| at.to_string()))
         } else {
             run.component()

@@ -5,6 +5,7 @@ use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 
+use super::inline_embed::{InlineEmbed, element_id};
 use crate::state::embed_options::dashboard::Dashboard;
 use crate::state::embed_options::{EmbedOptions, TALL_STORY};
 
@@ -33,9 +34,11 @@ pub struct Run {
     pub picture: Option<&'static str>,
     /// The charts and controls under the picture.
     pub dashboard: Dashboard,
+    /// The details of an inline embed; `None` for one with a box.
+    pub inline: Option<InlineEmbed>,
 }
 
-/// The colours of an embed. It cannot see those of the page around it, so its author chooses.
+/// The colours of an embed. An iframe cannot see those of the page around it, so its author chooses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Theme {
     /// For a light page.
@@ -45,6 +48,8 @@ pub enum Theme {
     Dark,
     /// For a page that follows the reader's system.
     System,
+    /// Those of the page around a component.
+    Page,
 }
 
 impl Theme {
@@ -54,6 +59,7 @@ impl Theme {
             Theme::Light => Some("light"),
             Theme::Dark => Some("dark"),
             Theme::System => None,
+            Theme::Page => Some("page"),
         }
     }
 }
@@ -101,16 +107,28 @@ impl Run {
             is_slide: false,
             picture: None,
             dashboard: Dashboard::default(),
+            inline: None,
         }
     }
 
     /// Returns the URL of the run as an embed.
     pub fn embed_url(&self) -> String {
-        format!("{}?embed=1{}#{}", self.page, self.options("&", ""), self.fragment)
+        format!("{}?embed=1{}#{}", self.page, self.options("&", ""), self.fragment_with_stop())
+    }
+
+    fn fragment_with_stop(&self) -> String {
+        match &self.inline {
+            Some(inline) => format!("{}&stop={}", self.fragment, inline.choice.stop),
+            None => self.fragment.clone(),
+        }
     }
 
     /// Returns the height that the embed needs.
     pub fn height(&self) -> i32 {
+        if let Some(inline) = &self.inline {
+            return inline.height();
+        }
+
         let embed = EmbedOptions::read(|name| (name == "view" && self.has_logs).then(|| WITH_LOGS.into()));
         // A trial has no texts in its run.
         let room_for_text = if self.has_logs && self.dashboard.trial.is_none() { ROOM_FOR_TEXT } else { 0 };
@@ -131,30 +149,52 @@ impl Run {
     pub fn component(&self) -> String {
         let link = escape_attribute(&self.fragment);
         let title = escape_attribute(&self.title);
-        let options = self.options(" ", "\"");
+        let options = self.options(" ", "\"") + &self.inline_attributes("\"");
         let clicker = if self.is_slide { " clicker=\"1\"" } else { "" };
 
         // The default height squeezes the logs of a story, but it cannot change, because published pages rely on it.
-        let needs_height = self.is_story && self.has_logs && !self.is_slide;
+        let needs_height = self.is_story && self.has_logs && !self.is_slide && self.inline.is_none();
         let height = if needs_height { format!(" height=\"{TALL_STORY}\"") } else { String::new() };
 
         let attributes = format!("title=\"{title}\"{options}{height}{clicker} same-origin=\"1\" link=\"#{link}\"");
         format!("{}\n<raft-playground {attributes}>{}</raft-playground>", self.script(""), self.fallback())
     }
 
+    /// Returns the attributes of an inline component that an iframe does not have in its query.
+    fn inline_attributes(&self, quote: &str) -> String {
+        let Some(inline) = &self.inline else { return String::new() };
+        let attributes =
+            [("id", self.id()), ("stop", inline.choice.stop.to_string()), ("height", inline.height().to_string())];
+        attributes.iter().flat_map(|(name, value)| [" ", name, "=", quote, value, quote]).collect()
+    }
+
+    fn id(&self) -> String {
+        element_id(&self.title, &self.fragment_with_stop())
+    }
+
+    /// Returns an example of a link that moves an inline component. HTML also passes strict Markdown tools.
+    pub fn stop_link(&self) -> Option<String> {
+        let InlineEmbed { example_stop, example_words, .. } = self.inline.as_ref()?;
+        Some(format!("<a href=\"#{}\" data-stop=\"{example_stop}\">{}</a>", self.id(), escape_content(example_words)))
+    }
+
     /// Returns the content of the element, for print and for readers without JavaScript.
     fn fallback(&self) -> String {
-        let url = escape_attribute(&format!("{}#{}", self.page, self.fragment));
+        let url = escape_attribute(&format!("{}#{}", self.page, self.fragment_with_stop()));
         let link = format!("<a href=\"{url}\">{}</a>", escape_content(&self.title));
         let Some(name) = self.picture else { return link };
 
         // Outside `noscript`, the picture would load before the script hides it. MDX needs the closing slash.
-        format!("{link}<noscript><img src=\"{}/s/{name}.png\" alt=\"\" width=\"100%\" /></noscript>", self.folder())
+        // Without `nostretch`, Quarto moves the only picture of a slide out of its element.
+        format!(
+            "{link}<noscript><img src=\"{}/s/{name}.png\" alt=\"\" width=\"100%\" class=\"nostretch\" /></noscript>",
+            self.folder()
+        )
     }
 
     /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
     pub fn code_block(&self, text: &str, at: Option<String>) -> String {
-        let mut options = self.options(" ", "");
+        let mut options = self.options(" ", "") + &self.inline_attributes("");
         if let Some(at) = at {
             options.extend([" at=", &at]);
         }
@@ -173,6 +213,15 @@ impl Run {
         let mut options = Vec::new();
         if let Some(theme) = self.theme.option() {
             options.push(("theme", String::from(theme)));
+        } else if self.inline.is_some() {
+            // An inline component would follow its page.
+            options.push(("theme", "system".into()));
+        }
+        if let Some(inline) = &self.inline {
+            options.push(("inline", "1".into()));
+            if inline.choice.has_captions {
+                options.push(("caption", "1".into()));
+            }
         }
         if self.names_view {
             let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };

@@ -9,9 +9,11 @@ use raft_sim_scenario::labels;
 
 use super::embed_form::{EmbedForm, Opening, Source};
 use super::embed_snippets::{Run, Theme};
+use super::export::MAX_EVENTS;
+use super::inline_embed::InlineEmbed;
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
-use super::preview_view::EmbedPreview;
+use super::preview_view::{EmbedPreview, ExampleNotesLink};
 use super::settings_view::SettingsChoice;
 use super::{subject_view, text as texts};
 use crate::dom::copy_and_save::CopyField;
@@ -27,7 +29,7 @@ use crate::state::link_base;
 use crate::state::playback::Playback;
 use crate::state::share_form::{ChosenForm, Form};
 use crate::text::common;
-use crate::text::language::t;
+use crate::text::language::{in_language, t};
 
 /// The forms, each with its name and its use.
 const FORMS: [(Form, &str, &str); 4] = [
@@ -118,6 +120,8 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
         has_charts: page.layout.get_untracked() == Layout::Tools && page.read(Playback::has_load_series),
         has_actions: true,
         restarts_trial: true,
+        stop_in_view: stop_in_view(page),
+        theme: themes(is_component)[0].0,
         ..EmbedForm::default()
     });
 
@@ -143,13 +147,19 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
                     <TickBox name="Without my changes" is_on=field(form, |form| &mut form.restarts_trial) />
                 </When>
             </When>
+            <When holds=move || form.with(EmbedForm::takes_inline)>
+                <TickBox name=texts::INLINE is_on=field(form, |form| &mut form.is_inline) />
+            </When>
+            <When holds=move || form.with(|form| form.is_inline)>
+                <TickBox name=texts::WITH_CAPTIONS is_on=field(form, |form| &mut form.has_captions) />
+            </When>
             <When holds=move || form.with(EmbedForm::takes_slide)>
                 <TickBox name=texts::FOR_SLIDE is_on=field(form, |form| &mut form.is_slide) />
             </When>
             <When holds=move || form.with(EmbedForm::takes_block)>
                 <TickBox name=texts::AS_BLOCK is_on=field(form, |form| &mut form.is_block) />
             </When>
-            <ThemeField theme=field(form, |form| &mut form.theme) />
+            <ThemeField is_component theme=field(form, |form| &mut form.theme) />
         </div>
         <When holds=move || form.with(EmbedForm::takes_dashboard)>
             <SettingsChoice chosen=field(form, |form| &mut form.settings) />
@@ -187,10 +197,23 @@ fn source(page: Page) -> Source {
     }
 }
 
+/// Returns the stop that the author sees or has passed last, from 1; `None` if the run is no story.
+fn stop_in_view(page: Page) -> Option<usize> {
+    if subject_view::stops(page).is_empty() {
+        return None;
+    }
+
+    let stop = match page.bookmark.get_untracked() {
+        Some(bookmark) => bookmark.stop,
+        None => page.read(Playback::stops_passed),
+    };
+    Some(stop.max(1))
+}
+
 fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<AnyView> {
     let moment = moments.get(form.moment)?;
     let link = match form.opening() {
-        Opening::Story | Opening::Present => subject_view::link(page, form.is_story),
+        opening @ (Opening::Story | Opening::Present) => subject_view::link(page, opening == Opening::Story),
         Opening::Trial(trial) => Route::from(Place::Trial(trial.name.into())).to_string(),
         Opening::Moment => page.link_at(moment.at, moment.digest),
     };
@@ -204,15 +227,33 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<
         None => (page.labelled(), form.preview_until(moment.at, moment.until, &page.labelled())),
     };
 
+    let inline = form.inline_choice().map(|choice| InlineEmbed::of(&story, choice, MAX_EVENTS, in_language));
+    let until = inline.as_ref().map_or(until, |inline| Until::Event(inline.event));
+
     let linked = Run::of_link(link_base::get(), &link, page.shared_title(common::NAME));
-    let run = form.applied_to(Run { picture: hosted_picture(page), ..linked });
+    let run = form.applied_to(Run { picture: hosted_picture(page), inline, ..linked });
     let code = form.code(&run, &page.text(), moment.at);
+
+    // Only the component's script can make a link move an embed.
+    let stop_link = if form.is_component { run.stop_link() } else { None };
+    let stop_link = stop_link.map(|link| {
+        view! {
+            <CopyField
+                id="share-stop-link"
+                name=texts::STOP_LINK
+                rows=1
+                text=move || link.clone()
+                notes=ExampleNotesLink
+            />
+        }
+    });
 
     let lacks_script = form.is_component && link_base::is_single_file(&run.page);
     let rows = if form.is_block { 5 } else { 2 };
     let parts = view! {
         <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() />
         {lacks_script.then(|| view! { <p role="note">{t(texts::NEEDS_FOLDER)}</p> })}
+        {stop_link}
         <EmbedPreview story until run />
     };
     Some(parts.into_any())
@@ -225,20 +266,29 @@ fn hosted_picture(page: Page) -> Option<&'static str> {
     if is_release { subject_view::library_story(page) } else { None }
 }
 
+/// Returns the themes with their names, the default first. An iframe cannot follow its page.
+fn themes(is_component: bool) -> &'static [(Theme, &'static str)] {
+    const THEMES: &[(Theme, &str)] = &[
+        (Theme::Page, texts::PAGES_THEME),
+        (Theme::Light, "light"),
+        (Theme::Dark, "dark"),
+        (Theme::System, texts::READERS_THEME),
+    ];
+    if is_component { THEMES } else { &THEMES[1..] }
+}
+
 /// The choice of an embed's colours.
 #[component]
-fn ThemeField(theme: RwSignal<Theme>) -> impl IntoView {
-    const THEMES: [(Theme, &str); 3] =
-        [(Theme::Light, "light"), (Theme::Dark, "dark"), (Theme::System, texts::READERS_THEME)];
-
+fn ThemeField(is_component: bool, theme: RwSignal<Theme>) -> impl IntoView {
+    let themes = themes(is_component);
     let choice = |(index, (_, name)): (usize, (Theme, &'static str))| {
         view! { <Choice value=index.to_string() name is_chosen=index == 0 /> }
     };
-    let choices = THEMES.into_iter().enumerate().map(choice).collect_view();
+    let choices = themes.iter().copied().enumerate().map(choice).collect_view();
 
     view! {
         <Labelled name="Theme">
-            <select on:change=on_number(move |index| theme.set(THEMES[index as usize].0))>{choices}</select>
+            <select on:change=on_number(move |index| theme.set(themes[index as usize].0))>{choices}</select>
         </Labelled>
     }
 }

@@ -3,6 +3,7 @@
 pub mod qr_code;
 pub mod embed_form;
 pub mod embed_snippets;
+pub mod inline_embed;
 pub mod preview;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod export;

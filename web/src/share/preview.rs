@@ -7,6 +7,9 @@ use raft_sim_picture::{Arrangement, Picture, Seating};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
+use super::inline_embed::InlineEmbed;
+use crate::state::embed_options::INLINE_CONTROLS;
+
 /// The height that an embed has for its picture. More rows make it grow.
 const HEIGHT: f64 = 350.0;
 
@@ -14,13 +17,20 @@ const HEIGHT: f64 = 350.0;
 pub struct Preview {
     excerpt: Excerpt,
     arrangement: Arrangement,
+    /// The height of an inline embed's picture; `None` for an embed with a box.
+    inline_height: Option<f64>,
 }
 
 impl Preview {
     /// Plays a run up to that position. Returns `None` if this takes more than `max_events`.
     pub fn of(story: &Labelled, until: Until, has_logs: bool, max_events: usize) -> Option<Preview> {
         let arrangement = if has_logs { Arrangement::Rows } else { Arrangement::Ring };
-        Some(Preview { excerpt: Excerpt::of_story(story, None, until, max_events)?, arrangement })
+        Some(Preview { excerpt: Excerpt::of_story(story, None, until, max_events)?, arrangement, inline_height: None })
+    }
+
+    /// Makes it the preview of an inline embed, which has its own height and no open question.
+    pub fn make_inline(&mut self, inline: &InlineEmbed) {
+        self.inline_height = Some(f64::from(inline.bare_height - INLINE_CONTROLS));
     }
 
     /// Returns its world.
@@ -31,14 +41,15 @@ impl Preview {
     /// Draws the position, without the verdicts that would answer an open question.
     pub fn picture(&self, width: f64, translate: fn(Text) -> String) -> Picture {
         let position = self.excerpt.end();
-        let stop = position.stop_picture(self.arrangement, translate);
+        let mut stop = position.stop_picture(self.arrangement, translate);
+        stop.has_open_question &= self.inline_height.is_none();
 
         let mut moment = position.moment();
         if stop.has_open_question {
             moment.hide_verdicts();
         }
 
-        let mut view = stop.view(&moment, Surface::Embed, (width, HEIGHT));
+        let mut view = stop.view(&moment, Surface::Embed, (width, self.inline_height.unwrap_or(HEIGHT)));
         view.height = Seating::of(&moment, &view).height;
         raft_sim_picture::picture(&moment, &view)
     }

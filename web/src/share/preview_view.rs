@@ -12,6 +12,7 @@ use super::export::MAX_EVENTS;
 use super::preview::Preview;
 use super::text as texts;
 use crate::components::load_charts::StillCharts;
+use crate::dom::browser;
 use crate::dom::icons::PlayIcon;
 use crate::dom::widgets::OuterLink;
 use crate::drawing::still::WidePicture;
@@ -29,9 +30,13 @@ const MIN_WIDTH: f64 = 280.0;
 pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] is_thumbnail: bool) -> impl IntoView {
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
-    let Run { has_logs, theme, dashboard, .. } = run;
+    let Run { has_logs, theme, dashboard, inline, .. } = run;
 
-    let preview = Preview::of(&story, until, has_logs, MAX_EVENTS);
+    let mut preview = Preview::of(&story, until, has_logs, MAX_EVENTS);
+    if let Some((preview, inline)) = preview.as_mut().zip(inline) {
+        preview.make_inline(&inline);
+    }
+
     let charts = match &preview {
         Some(preview) if dashboard.has_charts => {
             Some(view! { <StillCharts writes=preview.world().metrics().writes().cloned() /> })
@@ -80,4 +85,11 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
             </span>
         </OuterLink>
     }
+}
+
+/// The link to the example of lecture notes with inline embeds. The single-file page does not have them.
+#[component]
+pub fn ExampleNotesLink() -> impl IntoView {
+    (!browser::is_one_file())
+        .then(|| view! { <OuterLink href="embed/notes.html">{t("Example lecture notes")}</OuterLink> })
 }

@@ -56,6 +56,14 @@ pub const WITH_LOGS: &str = "With the logs";
 pub const AS_BLOCK: &str = "As a Markdown code block";
 /// The tick box for an embed in 16:9, which a clicker steps through.
 pub const FOR_SLIDE: &str = "For a reveal.js slide";
+/// The tick box for an inline embed.
+pub const INLINE: &str = "Inline in my text";
+/// The tick box for the captions of an inline embed.
+pub const WITH_CAPTIONS: &str = "With the captions";
+/// The name of the example link to a stop.
+pub const STOP_LINK: &str = "A link for your text, which moves the embed to a stop";
+/// The theme of a component that follows the page around it.
+pub const PAGES_THEME: &str = "same as my page";
 /// The theme of an embed that follows the system.
 pub const READERS_THEME: &str = "same as the reader's system";
 /// The note under a component whose links start with the single-file page.

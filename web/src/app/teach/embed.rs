@@ -14,7 +14,7 @@ use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::share::embed_snippets::{Run, Theme};
-use crate::share::preview_view::EmbedPreview;
+use crate::share::preview_view::{EmbedPreview, ExampleNotesLink};
 use crate::state::answer_link;
 use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::STAGED_HEIGHT;
@@ -116,6 +116,7 @@ fn EmbedOffer(name: &'static str, base: String) -> impl IntoView {
                 <button aria-haspopup="dialog" on:click=move |_| page.leave_dialog(open_share_dialog)>
                     {t(texts::OTHER_FORMS)}
                 </button>
+                <ExampleNotesLink />
             </div>
         </div>
     })

@@ -4,6 +4,7 @@ use raft_library::scenarios;
 use raft_sim_scenario::parse;
 
 use super::*;
+use crate::share::inline_embed::InlineChoice;
 
 fn run(title: &str, has_logs: bool) -> Run {
     Run {
@@ -18,6 +19,7 @@ fn run(title: &str, has_logs: bool) -> Run {
         is_slide: false,
         picture: None,
         dashboard: Dashboard::default(),
+        inline: None,
     }
 }
 
@@ -56,7 +58,7 @@ fn each_snippet_has_the_run_and_its_parts() {
 }
 
 #[test]
-fn each_new_snippet_is_light() {
+fn each_snippet_names_its_theme() {
     let run = Run::of_link("https://host/raft/".into(), "#demo=terms", "Terms".into());
     assert!(run.frame(474).contains("?embed=1&theme=light#demo=terms"));
     assert!(run.component().contains(" theme=\"light\" "));
@@ -69,6 +71,7 @@ fn a_slide_has_a_clicker_and_a_library_story_its_picture() {
     assert!(run.embed_url().contains("?embed=1&slide=1#"));
     assert!(run.component().contains(r#" slide="1" clicker="1" "#));
     assert!(run.component().contains(r#"Terms</a><noscript><img src="https://host/raft/s/terms.png" "#));
+    assert!(run.component().contains(r#" class="nostretch" /></noscript>"#), "Quarto would show it on the slide");
 }
 
 #[test]
@@ -106,4 +109,18 @@ fn the_component_of_a_story_with_logs_asks_for_their_height_except_on_a_slide() 
         let story = Run { is_story: true, is_slide, ..run("A story", has_logs) };
         assert_eq!(story.component().contains(" height=\"600\" "), has_height, "{story:?}");
     }
+}
+
+#[test]
+fn each_inline_snippet_has_its_stop_and_height_and_the_id_of_its_link() {
+    let choice = InlineChoice { stop: 2, has_logs: true, has_captions: false };
+    let inline = InlineEmbed { choice, event: 0, bare_height: 340, example_stop: 3, example_words: "a <b>".into() };
+    let linked = Run::of_link("https://host/raft/".into(), "#demo=terms", "Terms".into());
+    let run = Run { inline: Some(inline), is_story: true, has_logs: true, ..linked };
+    let id = run.id();
+
+    assert!(run.component().contains(&format!(r#" inline="1" id="{id}" stop="2" height="340" same-origin"#)));
+    assert!(run.code_block("raft 1\n", None).contains(&format!(" inline=1 id={id} stop=2 height=340\n")));
+    assert!(run.embed_url().ends_with("&inline=1#demo=terms&stop=2"));
+    assert_eq!(run.stop_link(), Some(format!(r##"<a href="#{id}" data-stop="3">a &lt;b&gt;</a>"##)));
 }
