@@ -3,6 +3,7 @@
 //! The stories of the library have such lines, and released programs read them with [`parse`](crate::parse()). So the
 //! choice is an action, unlike the other forms of `point`.
 
+use alloc::format;
 use alloc::vec::Vec;
 use core::fmt;
 
@@ -12,7 +13,7 @@ use crate::keywords::{self, KINDS};
 use crate::lex::{Line, Result};
 use crate::operation::ClientId;
 use crate::units::named;
-use crate::{End, MessageKind, Problem, Who};
+use crate::{End, MessageKind, ParseError, Problem, Who};
 
 /// One line `point messages`. It chooses one matching message on each link, or all that are in flight.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -88,6 +89,10 @@ impl MessageChoice {
         };
 
         let followed = if is_followed { Some(line.take_nth()?.map_or(1, |(_, nth)| nth)) } else { None };
+        if let Some(error) = link_with_arrow(line) {
+            return Err(error);
+        }
+
         let from = ends_after("from", line)?;
         let to = ends_after("to", line)?;
         Ok(MessageChoice { kind: Some(kind), is_first, fate, from, to, followed })
@@ -119,6 +124,14 @@ fn take_fate(line: &mut Line<'_>) -> Option<Fate> {
         }
     }
     None
+}
+
+/// Returns the error for `S1->S2`, which other statements accept, with the form that this one needs.
+fn link_with_arrow(line: &Line<'_>) -> Option<ParseError> {
+    let word = line.peek()?;
+    let (from, to) = word.text.split_once("->")?;
+    let nearest = format!("from {} to {}", stored_end(from)?, stored_end(to)?);
+    Some(ParseError { nearest: Some(nearest), ..line.error(word, Problem::Leftover) })
 }
 
 /// Parses a keyword with its servers and clients, if it is next.

@@ -16,6 +16,7 @@ use crate::nodes::Who;
 use crate::operation::ClientId;
 use crate::predicate::{Compare, Got, On, Predicate, State, all_of, any_of};
 use crate::property::SafetyProperty;
+use crate::units::number;
 use crate::{MAX_CONDITIONS, MAX_LOG, MAX_NUMBER, MAX_SERVERS};
 
 /// The description of a condition in errors.
@@ -178,6 +179,10 @@ fn unknown_condition(line: &Line<'_>, word: Word<'_>) -> ParseError {
         return line.error(word, Problem::Expected("a condition without parentheses"));
     }
 
+    if let Some(error) = committed_entry(*line) {
+        return error;
+    }
+
     // The first word of the condition may be missing.
     let suggest = |nearest| ParseError { nearest: Some(nearest), ..line.error(word, Problem::Expected(A_CONDITION)) };
     if SafetyProperty::find(word.text).is_some() {
@@ -190,6 +195,23 @@ fn unknown_condition(line: &Line<'_>, word: Word<'_>) -> ParseError {
     // Otherwise the word is misspelt, or a key.
     let error = line.unknown(word, Problem::Expected(A_CONDITION), STARTS.iter().copied());
     if error.nearest.is_none() { without_server(*line, word, error) } else { error }
+}
+
+/// Returns the error for `entry 2 is committed`, with the comparison of a commit index that means this.
+fn committed_entry(mut line: Line<'_>) -> Option<ParseError> {
+    let first = line.take().filter(|word| matches!(word.text, "entry" | "index"))?;
+    let entry = line.take()?.text;
+    let index = number(entry.split_once('@').map_or(entry, |(index, _)| index))?;
+    line.take_if("is");
+    let comparison = if line.take_if("not") { "<" } else { ">=" };
+    if !line.take_if("committed") {
+        return None;
+    }
+
+    let error = line.error(line.since(first.at), Problem::Expected(A_CONDITION));
+    let names_servers = line.take_if("on");
+    let subject = if names_servers { "commit" } else { "leader commit" };
+    Some(ParseError { nearest: Some(format!("{subject} {comparison} {index}")), ..error })
 }
 
 /// Returns the error of a key without a server, with the right form: `S1 x` for `x`, or `S2 x = 1` for `x = 1 on S2`.

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use raft_core::Time;
 
 use super::{Change, Scope, Scopes, Set, Setting, TABLE, Takes};
+use crate::characters::shown;
 use crate::error::{ParseError, Problem};
 use crate::lex::{Line, Link, Result, Roster, split_link};
 use crate::sites;
@@ -99,6 +100,9 @@ pub(crate) fn parse_set(line: &mut Line<'_>) -> Result<Vec<Set>> {
     // This only serves completion, which offers the default as a value.
     line.looks_for(line.peek().map_or("", |word| word.text), [setting.default]);
     let changes = values(setting, line)?;
+    if let Some(error) = link_with_between(setting, *line) {
+        return Err(error);
+    }
     let scopes = if line.take_if("on") { scopes(setting, line)? } else { Vec::from([Scope::All]) };
 
     let all = changes.iter().flat_map(|change| scopes.iter().map(|on| Set { change: change.clone(), on: *on }));
@@ -126,6 +130,21 @@ fn values(setting: &Setting, line: &mut Line<'_>) -> Result<Vec<Change>> {
         changes.push(slow(line.time(Time::ZERO)?));
     }
     Ok(changes)
+}
+
+/// Returns the error for `between a b` or `between a and b`, with the right form `on a-b`.
+fn link_with_between(setting: &Setting, mut line: Line<'_>) -> Option<ParseError> {
+    let between = line.take().filter(|word| word.text == "between")?;
+    let one = line.take()?;
+    line.take_if("and");
+    let other = line.take()?;
+
+    let found = line.since(between.at);
+    if setting.scopes != Scopes::Links {
+        return Some(line.error(found, Problem::NoScope(setting.scopes.describe())));
+    }
+    let nearest = shown(&format!("on {}-{}", one.text, other.text));
+    Some(ParseError { nearest: Some(nearest), ..line.error(found, Problem::Leftover) })
 }
 
 /// Reads the links or servers after `on`.
