@@ -74,10 +74,12 @@ fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call]) {
 
     history.push(entry(first_call, Some((answered_at, first_outcome.clone()))));
 
-    // A retry with another answer took effect again, and counts as its own request.
+    // A retry with a new answer took effect again, and counts as its own request. A session can repeat any earlier one.
+    let mut earlier_outcomes = Vec::from([first_outcome]);
     for (retry, (answered_at, outcome)) in answers {
-        if outcome != first_outcome {
-            history.push(entry(retry, Some((answered_at, outcome))));
+        if !earlier_outcomes.contains(&outcome) {
+            history.push(entry(retry, Some((answered_at, outcome.clone()))));
+            earlier_outcomes.push(outcome);
         }
     }
 }
