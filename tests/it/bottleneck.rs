@@ -389,3 +389,25 @@ fn the_question_is_known_in_several_wordings() {
         assert_eq!(is_asked(text), is_it, "{text}");
     }
 }
+
+#[test]
+fn without_a_leader_the_sending_limits_get_no_blame() {
+    let diagnosis = diagnosis_of("set fsync 200ms, set batch 1, set load 100/s", 3_000);
+    assert_eq!(diagnosis.causes, [Cause::Disk], "{diagnosis:?}");
+}
+
+#[test]
+fn a_batch_that_its_bytes_limit_is_named_with_its_real_number_of_entries() {
+    let diagnosis = diagnosis_of("servers 3, set latency 50ms, set batch-bytes 1KiB, set load 600/s", 3_000);
+    assert!(
+        diagnosis.headline.ends_with("only 48 entries (the batch limit of 1 KiB) per round trip."),
+        "{diagnosis:?}"
+    );
+    assert_eq!(diagnosis.evidence[0], "At 48 entries per round trip of 100 ms, that is 480 per second.");
+}
+
+#[test]
+fn check_quorum_cures_a_leader_that_gets_no_replies() {
+    let report = answer_to("servers 3, set load 20/s, at 0ms timeout S1, at 1s cut S2->S1; cut S3->S1", 4_000);
+    assert!(names(&report).contains(&"CheckQuorum"), "{:?}", names(&report));
+}

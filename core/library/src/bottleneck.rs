@@ -11,6 +11,28 @@
 //! These steps read as if the results of all experiments were known. A function that lacks one returns a `Need` as its
 //! error. `lab.rs` then runs the experiment in slices, and the function is called again from its start.
 //!
+//! # Method
+//!
+//! - **Period.** The later half of the time since the load, a setting or the members changed, up to about 5,000 writes.
+//!   If too little time has passed, the copy first runs on. If a fault of the last second costs writes, the period is
+//!   the second after it. If writes are still missing after a failover, it begins then.
+//! - **Cause.** The period is replayed with one factor made ideal: faults, rules, loss, bandwidth, disks or the
+//!   leader's sending limits. That factor is the cause if 90 % of the missing writes now commit. When at most 2 % are
+//!   missing, it must instead cut the latency by a third. If no factor does, the answer tries the election timeout,
+//!   several factors together, the simulator's limits and the network latency. A factor is tried only if its values can
+//!   produce the symptom. The answer blames it only if commits wait for it, or if it makes the leader step down.
+//!   Without a leader, it blames the sending limits only if lifting them alone helps.
+//! - **Faults.** Once a connected majority has had time to elect, the search goes on with the fault left in. The answer
+//!   names the obstacle that it finds, and the fault too if it still lasts.
+//! - **Cures.** Each change is applied now, and measured after queued work is done. If the cluster recovers from its
+//!   faults by itself, the period is replayed with the change instead.
+//! - **Ranking.** Cures are ranked by throughput. Within 5 %, settings come before faster hardware and repairs, and
+//!   then the lower latency wins. The answer warns if a change would depose the leader, or if its figures vary. An
+//!   experiment counts as not measured after a million events, or once all together have had ten million. So does a
+//!   transfer that is cancelled.
+//!
+//! # Example
+//!
 //! ```
 //! use raft_library::bottleneck::{Analysis, Cause};
 //! use raft_sim_engine::timeline::Timeline;

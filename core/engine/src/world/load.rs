@@ -219,6 +219,14 @@ impl World {
     pub fn refused_load(&self) -> Option<(ServerId, u64)> {
         self.load.refused
     }
+
+    /// Returns the size of the load's commands. Each contains its serial number, so they grow, most of all in the first
+    /// second. This is their size a second from now.
+    #[doc(hidden)]
+    pub fn load_command_bytes(&self) -> usize {
+        let settings = self.settings.all();
+        request_of(self.load.serial + u64::from(settings.load)).encode(settings.entry_size).len()
+    }
 }
 
 /// Returns the write of the load with this serial number.

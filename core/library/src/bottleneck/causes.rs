@@ -180,7 +180,12 @@ impl Search<'_> {
     }
 
     /// Collects the figures and the faults that support these causes.
-    pub(super) fn finding(&self, causes: Vec<Cause>) -> Result<Finding, Need> {
+    pub(super) fn finding(&self, mut causes: Vec<Cause>) -> Result<Finding, Need> {
+        let has_unreached_limits = self.has_unreached_limits(&causes)?;
+        if has_unreached_limits {
+            causes.retain(|cause| *cause != Cause::Limits);
+        }
+
         let mut removable = causes.clone();
         removable.retain(|cause| !matches!(cause, Cause::Simulator | Cause::Unknown));
 
@@ -192,11 +197,15 @@ impl Search<'_> {
             alone.extend(outcome.map(|outcome| (*cause, outcome.figures)));
         }
 
-        let mut joint: &[Cause] = &[];
+        let mut joint = Vec::new();
         let mut together = None;
         if removable.len() > 1 && !one_is_enough {
-            joint = &removable;
-            together = self.replay_without(joint)?.map(|outcome| outcome.figures);
+            joint = removable;
+            together = self.replay_without(&joint)?.map(|outcome| outcome.figures);
+        }
+        // The limits get no blame, but a replay that keeps them is no cure.
+        if has_unreached_limits {
+            joint.push(Cause::Limits);
         }
 
         let blames_faults = causes.contains(&Cause::Faults);
@@ -204,11 +213,22 @@ impl Search<'_> {
             symptom: self.symptom,
             alone,
             together,
-            incidents: if blames_faults { self.guilty_incidents(joint)? } else { Vec::new() },
+            incidents: if blames_faults { self.guilty_incidents(&joint)? } else { Vec::new() },
             is_aftermath: !causes.is_empty() && !blames_faults && self.is_aftermath()?,
             is_incomplete: self.lab.is_cut_short(),
             causes,
         })
+    }
+
+    /// Returns true if the sending limits would cost writes only once the other causes let a leader last.
+    fn has_unreached_limits(&self, causes: &[Cause]) -> Result<bool, Need> {
+        let has_other_cause = causes.iter().any(|cause| !matches!(cause, Cause::Limits | Cause::Simulator));
+        if !causes.contains(&Cause::Limits) || !has_other_cause || !self.suspects().lacks_leader() {
+            return Ok(false);
+        }
+
+        let unlimited = self.replay_without(&[Cause::Limits])?;
+        Ok(unlimited.is_some_and(|outcome| !outcome.figures.commits_more_than(self.actual.figures)))
     }
 
     /// Returns true if the symptom is gone when the latest settings hold from the origin on.

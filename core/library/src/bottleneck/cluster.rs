@@ -10,9 +10,6 @@ use raft_sim_scenario::{Scoped, Settings};
 /// The bytes of an entry on the wire, besides its padding.
 const ENTRY_OVERHEAD: u64 = 32;
 
-/// The approximate size of a command of the load without padding.
-const COMMAND_BYTES: u64 = 16;
-
 /// Returns the settings of each server, and of each link that has its own.
 pub(super) fn everywhere(world: &World) -> impl Iterator<Item = &Settings> {
     let settings = world.settings();
@@ -49,6 +46,7 @@ pub(super) fn trip_to_majority(world: &World, from: ServerId) -> Option<Time> {
     trips.iter().copied().filter(covers_majority).min()
 }
 
+/// Returns true if no fault separates two servers. Even a total loss is no fault here, but a factor of its own.
 pub(super) fn is_in_reach(world: &World, from: ServerId, to: ServerId) -> bool {
     world.server(to).is_some_and(Server::runs) && !world.is_cut(from, to) && !world.is_cut(to, from)
 }
@@ -78,8 +76,9 @@ pub(super) fn lowest_bandwidth(world: &World) -> Option<u32> {
 }
 
 /// Returns the number of entries in a full message.
-pub(super) fn entries_per_message(settings: &Settings) -> u64 {
-    u64::from(settings.batch).min(entries_in(settings.batch_bytes, settings))
+pub(super) fn entries_per_message(world: &World) -> u64 {
+    let settings = world.settings().all();
+    u64::from(settings.batch).min(entries_in(settings.batch_bytes, world))
 }
 
 /// The number of entries in flight to one follower that each limit of the leader's window allows.
@@ -89,12 +88,13 @@ pub(super) struct WindowCapacity {
 }
 
 impl WindowCapacity {
-    pub(super) fn of(settings: &Settings) -> WindowCapacity {
-        let batch = entries_per_message(settings);
+    pub(super) fn of(world: &World) -> WindowCapacity {
+        let settings = world.settings().all();
+        let batch = entries_per_message(world);
         WindowCapacity {
             by_messages: u64::from(settings.window) * batch,
             // The first message leaves whatever its size.
-            by_bytes: entries_in(settings.window_bytes, settings).max(batch),
+            by_bytes: entries_in(settings.window_bytes, world).max(batch),
         }
     }
 
@@ -105,8 +105,8 @@ impl WindowCapacity {
 }
 
 /// Returns the number of entries that a limit in bytes allows. It counts only their commands.
-fn entries_in(bytes: u32, settings: &Settings) -> u64 {
-    (u64::from(bytes) / u64::from(settings.entry_size).max(COMMAND_BYTES)).max(1)
+fn entries_in(bytes: u32, world: &World) -> u64 {
+    (u64::from(bytes) / world.load_command_bytes() as u64).max(1)
 }
 
 /// Returns true if lost messages or rare stalls make one period differ from the next.

@@ -158,7 +158,7 @@ impl Reasons<'_> {
 
     fn limits(&self) -> Option<Text> {
         let all = self.world.settings().all();
-        let batch = entries(entries_per_message(all));
+        let batch = self.full_batch();
         let bytes = size(&Change::WindowBytes(all.window_bytes));
         let count = grouped(all.window.into());
         let messages = match all.window {
@@ -179,6 +179,18 @@ impl Reasons<'_> {
             Limit::Messages if all.window == 1 => window(text!("1 message")),
             Limit::Messages => window(text!("{count} messages", count)),
         })
+    }
+
+    /// Counts the entries of a full message, and names the limit in bytes if that is the lower one.
+    fn full_batch(&self) -> Text {
+        let all = self.world.settings().all();
+        let count = entries_per_message(self.world);
+        if count == u64::from(all.batch) {
+            return entries(count);
+        }
+
+        let size = size(&Change::BatchBytes(all.batch_bytes));
+        text!("{entries} (the batch limit of {size})", entries = entries(count), size)
     }
 
     fn timers(&self) -> Option<Text> {
@@ -221,7 +233,6 @@ impl Reasons<'_> {
     }
 
     fn evidence_for(&self, cause: Cause) -> Option<Text> {
-        let all = self.world.settings().all();
         match cause {
             Cause::Disk => {
                 self.outlasts_timeout(text!("A slow disk write"), self.suspects().parts(cause).slowest_write())
@@ -229,12 +240,12 @@ impl Reasons<'_> {
             // All other evidence is about throughput.
             _ if self.finding.symptom != Symptom::MissingWrites => None,
             Cause::Limits => match self.suspects().limit()? {
-                Limit::Batch => self.per_round_trip(entries_per_message(all)),
+                Limit::Batch => self.per_round_trip(entries_per_message(self.world)),
                 Limit::Messages => Some(text!(
                     "The messages are not full. Writes wait for room in the window, until the simulator refuses more than {count} uncommitted entries.",
                     count = grouped(MAX_UNCOMMITTED)
                 )),
-                _ => self.per_round_trip(WindowCapacity::of(all).entries()),
+                _ => self.per_round_trip(WindowCapacity::of(self.world).entries()),
             },
             Cause::Simulator if self.actual.is_full => {
                 Some(text!("More entries would need too much memory. Snapshots keep the log short."))
@@ -320,7 +331,7 @@ impl Reasons<'_> {
             ));
         }
 
-        let count = entries_per_message(all);
+        let count = entries_per_message(self.world);
         let transmission = Time(Time::seconds(count * entry_bytes(all)).0 / bandwidth);
         self.outlasts_timeout(text!("A full message of {batch}", batch = entries(count)), transmission)
     }

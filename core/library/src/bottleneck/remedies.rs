@@ -48,6 +48,7 @@ pub(super) enum Subject {
     LongerTimeout,
     ShorterTimeout,
     PreVote,
+    CheckQuorum,
     Elections,
     LogRepair,
     Leader,
@@ -78,6 +79,7 @@ impl Subject {
             Subject::LongerTimeout => text!("a longer election timeout"),
             Subject::ShorterTimeout => text!("a shorter election timeout"),
             Subject::PreVote => text!("PreVote"),
+            Subject::CheckQuorum => text!("CheckQuorum"),
             Subject::LogRepair => text!("log repair by term"),
             Subject::Leader => text!("another leader"),
             Subject::Latency => text!("half the network latency"),
@@ -140,7 +142,7 @@ impl RemedyList<'_> {
         if let Some(bandwidth) = lowest_bandwidth(self.world) {
             let half_timeout = half(self.timing.timeouts(self.world.settings()).start);
             let fitting = u64::from(bandwidth) * half_timeout.0 / Time::seconds(1).0 / entry_bytes(all);
-            let step_smaller = smaller(entries_per_message(all) as u32);
+            let step_smaller = smaller(entries_per_message(self.world) as u32);
             counts.push(fitting.clamp(1, step_smaller.into()) as u32);
         }
 
@@ -220,6 +222,12 @@ impl RemedyList<'_> {
     }
 
     fn add_switches(&mut self) {
+        // The heartbeats of a leader that gets too few replies keep the others from replacing it (thesis §6.2).
+        let has_dead_link =
+            !self.world.network().cuts.is_empty() || everywhere(self.world).any(|link| link.loss_percent >= 100);
+        if has_dead_link {
+            self.set(Subject::CheckQuorum, Subject::CheckQuorum.name(), Change::CheckQuorum(true));
+        }
         if lacks_candidate(self.world) {
             self.set(Subject::Elections, text!("Allow elections"), Change::NeverLeads(false));
         }

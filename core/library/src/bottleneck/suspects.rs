@@ -134,7 +134,11 @@ impl<'a> Suspects<'a> {
             Cause::Bandwidth => parts.bandwidth().is_some_and(|rate| {
                 let is_pipelined = all.replication == Replication::Pipelined;
                 // A heartbeat can wait behind this many entries. That is a risk from half the timeout on.
-                let burst = if is_pipelined { WindowCapacity::of(all).entries() } else { entries_per_message(all) };
+                let burst = if is_pipelined {
+                    WindowCapacity::of(self.world).entries()
+                } else {
+                    entries_per_message(self.world)
+                };
                 Time::seconds(2 * burst * entry_bytes(all)).0 / u64::from(rate) > timeout.0
             }),
             Cause::Loss => parts.loss_percent() >= DEPOSING_LOSS_PERCENT,
@@ -155,12 +159,12 @@ impl<'a> Suspects<'a> {
 
         if all.replication == Replication::StopAndWait {
             return match self.symptom {
-                Symptom::MissingWrites => (entries_per_message(all) < needed).then_some(Limit::Batch),
+                Symptom::MissingWrites => (entries_per_message(self.world) < needed).then_some(Limit::Batch),
                 Symptom::Latency | Symptom::Tail => Some(Limit::Reply),
             };
         }
 
-        let WindowCapacity { by_messages, by_bytes } = WindowCapacity::of(all);
+        let WindowCapacity { by_messages, by_bytes } = WindowCapacity::of(self.world);
         if by_messages.max(by_bytes) < under_way {
             Some(Limit::BothWindows)
         } else if by_messages.min(by_bytes) < needed {

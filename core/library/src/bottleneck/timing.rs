@@ -120,7 +120,7 @@ fn transmission(world: &World, bandwidth: Option<u32>, round_trip: Time) -> Time
 
     // A message has the writes of one round trip, or is full if the link cannot carry the load.
     let is_saturated = entry * u64::from(all.load) >= bandwidth;
-    let full = entries_per_message(all);
+    let full = entries_per_message(world);
     let entries = if is_saturated { full } else { writes_in(round_trip, all).min(full) };
     Time(entries.max(1) * entry * Time::seconds(1).0 / bandwidth).min(MAX_TRANSMISSION)
 }
