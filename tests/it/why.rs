@@ -363,7 +363,7 @@ fn what_a_request_waited_for_is_told_when_it_has_ended() {
             &read,
             &[
                 "C1 sends \"read x\" to S1.",
-                "Then it answers the read with the state after entry 2",
+                "Then it answers the read with a state that includes entry 2",
                 "a majority answered",
             ],
         ),
@@ -433,4 +433,16 @@ fn servers_that_leave_or_never_lead_have_their_own_reasons() {
         let said = Text::sentences(answer.reasons.iter().map(|reason| narration::why::fact(&reason.fact).0));
         assert!(said.contains(reason), "{question}: {said}");
     }
+}
+
+#[test]
+fn a_session_that_repeats_its_answer_to_an_earlier_retry_raises_no_alarm() {
+    // The first read bypasses the log, so the session has only the answer to the first retry.
+    let text = "raft 1\nclients 2\nset reads index\nat 0ms timeout S1\nat 300ms read k\nat 600ms write k=a by C2\n\
+                set reads log\nat 900ms retry C1\nat 1200ms write k=b by C2\nat 1500ms retry C1\n\
+                at 2s expect C1 got a\nexpect linearizable\n";
+    let mut timeline = Timeline::new(parse(text).unwrap().scenario);
+    timeline.seek(Time::seconds(3));
+    assert!(timeline.run().is_over());
+    assert_eq!(timeline.run().failures(), []);
 }

@@ -244,12 +244,13 @@ pub fn holds(s: &Sentence, m: &Moment, history: &History) -> Option<bool> {
         }
 
         // Reads.
-        "{leader} waits until a majority has answered heartbeat round {round}. Then it answers the read with the state after entry {index}." => {
+        "{leader} waits until a majority has answered heartbeat round {round}. Then it answers the read with a state that includes entry {index}." => {
             reads()? && s.index("index")? >= was.commit
         }
         "{leader} delays the read: {reason}." => is.reads > was.reads && reason()?,
         "Until then, a new leader does not know the latest committed entry." => is.role == Leader,
-        "{leader} answers the read with the state after entry {index}: a majority answered heartbeat round {round}." => {
+        "{leader} answers the read with a state that includes entry {index}: a majority answered heartbeat round {round}." =>
+        {
             let round = s.number("round")?;
             let answered = |id| {
                 id == me || [&was, &is].iter().any(|view| progress(view, id).is_some_and(|it| it.answered >= round))

@@ -449,9 +449,10 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         ))
         .see("thesis §4.2.1"),
 
-        // Reads without a log entry (thesis §6.4).
+        // Reads without a log entry (thesis §6.4). Later entries can be applied during a round of heartbeats, so the
+        // read index is then only a lower bound.
         Note::HoldsRead { index, round } => detail(text!(
-            "{leader} waits until a majority has answered heartbeat round {round}. Then it answers the read with the state after entry {index}.",
+            "{leader} waits until a majority has answered heartbeat round {round}. Then it answers the read with a state that includes entry {index}.",
             leader = id,
             round,
             index
@@ -475,7 +476,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         ))
         .see("thesis §6.4"),
         Note::AnswersRead { index, by: Confirmed::Round(round) } => story(text!(
-            "{leader} answers the read with the state after entry {index}: a majority answered heartbeat round {round}.",
+            "{leader} answers the read with a state that includes entry {index}: a majority answered heartbeat round {round}.",
             leader = id,
             index,
             round
