@@ -1,7 +1,7 @@
 //! Sequence diagrams for Mermaid and PlantUML. Each message is an arrow at the time of its arrival or loss, and the
 //! story is shown as notes. Only the order of the events is visible.
 
-use alloc::collections::BTreeSet;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -111,6 +111,7 @@ fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
 
     let mut items = Vec::new();
     let mut heartbeats = Heartbeats::default();
+    let duplicates = duplicates(excerpt);
     for (index, record) in paced.as_ref().unwrap_or(excerpt).records.iter().enumerate() {
         let Some((trip, lost)) = record.what.ended_trip() else {
             items.extend(note(excerpt, index));
@@ -124,7 +125,10 @@ fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
             }
         }
 
-        let text = label(trip, operation(excerpt, trip).as_deref());
+        let mut text = label(trip, operation(excerpt, trip).as_deref());
+        if duplicates.contains(&trip.id) {
+            text.push_str(" (duplicate)");
+        }
         items.push(Item::Message { from: trip.from, to: trip.to, text, lost });
     }
 
@@ -132,6 +136,38 @@ fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
         items.push(Item::Note(None, format!("… and {} more", excerpt.left_out)));
     }
     items
+}
+
+/// Returns the IDs of the messages that the network has added, which would look as if their senders had retried.
+fn duplicates(excerpt: &Excerpt) -> BTreeSet<u64> {
+    let mut duplicates = BTreeSet::new();
+    let mut ended: BTreeMap<u64, (usize, Trip)> = BTreeMap::new();
+    let mut has_setting_changed = false;
+    for (order, record) in excerpt.records.iter().enumerate() {
+        match &record.what {
+            What::Duplicated(copy) => _ = duplicates.insert(copy.id),
+            What::Arrived(trip) | What::Lost(trip, _) => _ = ended.insert(trip.id, (order, *trip)),
+            What::Changed(line) if line.starts_with("set duplicate") => has_setting_changed = true,
+            _ => {}
+        }
+    }
+
+    // A copy that the setting `duplicate` makes has no record. It has the next ID, and equals its original otherwise.
+    while let Some((id, (order, trip))) = ended.pop_first() {
+        let (Place::Server(from), Place::Server(to)) = (trip.from, trip.to) else { continue };
+        let may_have_copy = has_setting_changed || excerpt.world().settings().of_link(from, to).duplicate_percent > 0;
+
+        if may_have_copy
+            && let Some(&(copy_order, copy)) = ended.get(&(id + 1))
+            && copy == (Trip { id: copy.id, ..trip })
+            && !duplicates.contains(&copy.id)
+        {
+            // A copy can overtake its original, and the receiver takes the later one for the duplicate.
+            duplicates.insert(if copy_order > order { copy.id } else { id });
+            ended.remove(&copy.id);
+        }
+    }
+    duplicates
 }
 
 /// Returns the operation in a client's request. The client may have sent others since.

@@ -45,6 +45,20 @@ fn mermaid_has_one_arrow_for_each_message_and_escaped_text() {
 }
 
 #[test]
+fn a_sequence_diagram_tells_a_duplicate_from_a_retry() {
+    for (steps, arrow, duplicates) in [
+        ("at 100ms write x=1\nduplicate C1->S1", "C1->>S1: x=1", 1),
+        ("at 100ms write x=1\nat 200ms retry C1", "C1->>S1: x=1", 0),
+        ("at 100ms set duplicate 100%\ntimeout S2", "S2->>S3: vote request, term 2", 1),
+    ] {
+        let text =
+            mermaid(&excerpt(&format!("raft 1\nservers 3\nat 0ms timeout S1\n{steps}\nat 300ms mark end")), false);
+        assert_eq!(text.matches(arrow).count(), 2, "{text}");
+        assert_eq!(text.matches(&format!("{arrow} (duplicate)")).count(), duplicates, "{text}");
+    }
+}
+
+#[test]
 fn plantuml_begins_and_ends_and_has_no_markup_of_its_own() {
     let text = plantuml(&excerpt(STORY), false);
     assert!(text.starts_with("@startuml\ntitle A <U+003C>b<U+003E>bold") && text.ends_with("@enduml\n"), "{text}");
