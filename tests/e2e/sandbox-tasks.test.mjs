@@ -56,9 +56,7 @@ const TASKS = {
       await button(actionsOf(page, `S${id}`), /^Time out/).click();
     }
     await press("Close");
-    await caption(page, "4 candidates compete for the votes of term 2.");
-    await press("Play");
-    await caption(page, "Split vote");
+    await caption(page, "Split vote: 4 candidates have too few votes in term 2.");
   },
   async "drop one message and read another"(page, press) {
     await press(/^S1 /, /^Time out/, "Step forward");

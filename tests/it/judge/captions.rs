@@ -4,13 +4,14 @@ use std::sync::Arc;
 
 use raft_core::{Index, ServerId, Time};
 use raft_library::scenarios::{self, BROKEN, EXERCISES, FIXES, RULES, SHIPPED};
+use raft_sim::explain::inspect::{Subject, explain};
 use raft_sim::explain::narration::{brief, headline_between, line};
 use raft_sim::explain::situation::without_notes;
 use raft_sim::explore::Chance;
 use raft_sim::scenario::{Action, Scenario, Step, Trigger, parse};
 use raft_sim::text;
 use raft_sim::text::Text;
-use raft_sim::timeline::is_routine;
+use raft_sim::timeline::{Timeline, is_routine};
 use raft_sim::world::World;
 use raft_sim::world::event_log::{Record, Trace};
 use raft_sim::world::run::Run;
@@ -38,7 +39,7 @@ const WAITING: &str = "raft 1\nservers 5\nclients 2\nat 0ms timeout S3\nat 100ms
     at 1700ms isolate S3\nwrite x=5 to S3\nat 3s heal\nat 3100ms mark end";
 
 /// Experiments in the sandbox while S3 leads, each with the captions that tell its outcome. The last one ends the run.
-const EXPERIMENTS: [(&str, &[&str]); 4] = [
+const EXPERIMENTS: [(&str, &[&str]); 10] = [
     (
         "partition S1 S3 | S2 S4 S5\nwrite x=1\nat 1200ms",
         &[
@@ -52,6 +53,24 @@ const EXPERIMENTS: [(&str, &[&str]); 4] = [
         "crash S1\nwrite x=1\nwrite x=2\nwrite x=3\nat 890ms crash S3\nrestart S1\ntimeout S1\nwhen leader",
         &["S1 has too few votes: its log is too old to win.", "C1 asks S3, which is down."],
     ),
+    (
+        "partition S1 S3 | S2 S4 S5\nwrite x=1\nat 1200ms write x=2 to S3\nat 2s heal\nat 2500ms",
+        &["x=2 is stuck on S3, which reaches no majority.", "has lost x=2, which was never confirmed"],
+    ),
+    (
+        "isolate S3\nwrite x=1 to S3\nwrite y=2 to S3\nat 1500ms heal\nat 2s",
+        &["y=2 is stuck on S3", "S3 has lost x=1 and y=2, which were never confirmed"],
+    ),
+    (
+        "remove S3\nat 1500ms",
+        &["S3 is no longer a voter, and has stepped down. No", "has stepped down. S", "is the leader"],
+    ),
+    (
+        "crash S1\ncrash S3\nat 1500ms",
+        &["S1 and S3 have crashed, and no server leads.", "S1 and S3 have crashed. S", "S1 and S3 are down, but"],
+    ),
+    ("crash S1\npause S2\nat 400ms", &["S1 and S2 are not running, but the leader S3"]),
+    ("crash S3\ntimeout S1\ntimeout S2\ndrop all\nat 280ms", &["S1 and S2 have too few votes to win term 2."]),
 ];
 
 fn experiment(steps: &str) -> Scenario {
@@ -349,5 +368,25 @@ fn a_caption_says_what_each_client_waits_for() {
         "S3 still leads an old term. Its log conflicts with that of",
     ] {
         assert!(said.iter().any(|caption| caption.contains(expected)), "{expected}: {said:#?}");
+    }
+}
+
+#[test]
+fn a_caption_and_a_card_agree_on_a_split_vote() {
+    for fsync in ["0ms", "3ms"] {
+        let text = format!(
+            "raft 1\nservers 4\nset fsync {fsync}\nset latency 10ms\nset latency 20ms on S1-S4\n\
+             set latency 20ms on S2-S3\nat 0ms timeout S1\ntimeout S2"
+        );
+        let mut timeline = Timeline::new(parse(&text).unwrap().scenario);
+        for millis in (1..100).step_by(2) {
+            timeline.seek(Time::millis(millis));
+            let caption = without_notes(timeline.run().world(), &mut timeline.records().iter().rev()).text;
+            let card = explain(Subject::Cluster, &timeline).reason.unwrap().text();
+
+            let is_split = caption.starts_with("Split vote");
+            assert_eq!(is_split, card.contains("split the vote"), "at {millis} ms: {caption} {card}");
+            assert!(is_split || millis < 15, "at {millis} ms: {caption}");
+        }
     }
 }

@@ -63,6 +63,12 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         let accepts = |id| world.server(id).is_some_and(|voter| voter.log().last() <= own.last);
         Some(campaigns("candidate")? && !m.is_majority(own.members, accepts))
     };
+    let are_exactly = |is_meant: &dyn Fn(&Server) -> bool| {
+        let meant = world.servers().iter().filter(|server| is_meant(server)).map(|server| server.id);
+        Some(BTreeSet::from_iter(s.servers("servers")?) == meant.collect())
+    };
+    let are_down = || are_exactly(&|server| !server.is_up());
+    let is_removed = || Some(nobody_leads && !named("old")?.view()?.members.votes(s.server("old")?));
     let is_learner = || Some(view()?.members.listens(s.server("server")?));
     let is_joint = || {
         let members = world.cluster();
@@ -117,6 +123,12 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{server} is paused, but the leader {leader} still reaches a majority." => {
             is("server", Condition::Paused)? && has_majority("leader")?
         }
+        "{servers} are down, but the leader {leader} still reaches a majority." => {
+            are_down()? && has_majority("leader")?
+        }
+        "{servers} are not running, but the leader {leader} still reaches a majority." => {
+            are_exactly(&|server| !server.runs())? && has_majority("leader")?
+        }
         "{leader} reaches {have} of {all} voters, which the changed rule counts as a majority." => {
             let (leader, voters) = (view()?.id, view()?.members.all_voters());
             let have = voters.iter().filter(|voter| answers(world, leader, **voter)).count();
@@ -141,6 +153,12 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{server} has crashed. {candidate} asks for votes." => {
             is("server", Condition::Down)? && campaigns("candidate")?
         }
+        "{servers} have crashed, and no server leads. Who times out first?" => nobody_leads && are_down()?,
+        "{servers} have crashed. {candidate} asks for votes." => are_down()? && campaigns("candidate")?,
+        "{old} is no longer a voter, and has stepped down. No server leads." => is_removed()?,
+        "{old} is no longer a voter, and has stepped down. {candidate} asks for votes." => {
+            is_removed()? && campaigns("candidate")?
+        }
         "{candidate} asks for votes to become leader." => campaigns("candidate")?,
         "{candidate} has too few votes to win term {term}." => {
             campaigns("candidate")? && named("candidate")?.term() == s.term("term")?
@@ -152,6 +170,7 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
             has_old_log()? && nobody_leads && (has_slow_disk || named("old")?.term() >= named("candidate")?.term())
         }
         "{candidates} compete for the votes of term {term}."
+        | "{candidates} have too few votes to win term {term}."
         | "Split vote: {candidates} have too few votes in term {term}." => {
             let of_term = candidates().filter(|server| Some(server.term()) == s.term("term"));
             let all: Vec<ServerId> = of_term.map(|server| server.id).collect();
@@ -191,6 +210,12 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         }
         "{old} and {leader} both lead, but only {leader} has a majority. Logs conflict at entry {index}." => {
             has_conflict()? && has_majority("leader")? && !has_majority("old")?
+        }
+        "{old} and {leader} both lead. {write} is stuck on {old}, which reaches no majority." => {
+            let old = named("old")?;
+            let uncommitted = Index::all(old.commit().next()..=old.log().last_index());
+            let mut requests = uncommitted.filter_map(|index| Request::of_entry(old.log().entry(index)?));
+            is_old_leader()? && !has_majority("old")? && requests.any(|request| s.says("write", &request.operation))
         }
         "{old} still leads an old term. Its log conflicts with that of {leader} at entry {index}." => has_conflict()?,
         "{leader} is the leader. Its followers wait for its heartbeats." => {
@@ -277,19 +302,11 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
             own == leaders && past.range((id, index, Term(0))..(id, index.next(), Term(0))).count() > 1
         }
         "{server} has lost {write}, which was never confirmed: the leader's log has replaced it." => {
+            has_lost(world, follower()?, s.gap("write")?, past)
+        }
+        "{server} has lost {writes}, which were never confirmed: the leader's log has replaced them." => {
             let server = follower()?;
-            let is_unconfirmed = |&(_, index, term): &(ServerId, Index, Term)| {
-                let Payload::Command(command) = world.checker().created_payload(Position { term, index })? else {
-                    return None;
-                };
-                let request = Request::decode(command).filter(|it| s.says("write", &it.operation))?;
-                let mut calls = world.client(request.client?)?.calls(request.serial);
-                Some(
-                    server.log().term(index) != Some(term)
-                        && !calls.any(|it| matches!(it.result, Some((_, Verdict::Ok(_))))),
-                )
-            };
-            past.iter().any(|entry| entry.0 == server.id && is_unconfirmed(entry) == Some(true))
+            s.gap("writes")?.replace(" and ", ", ").split(", ").all(|write| has_lost(world, server, write, past))
         }
         "{old} could not commit {write}, so {client} retries on the other side of the partition." => {
             is_stranded()? && world.is_cut(s.server("old")?, client()?.waits_for()?.asked)
@@ -343,12 +360,25 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
     })
 }
 
+/// Returns true if a server once had an entry with a write whose client has never heard of a success.
+fn has_lost(world: &World, server: &Server, write: &str, past: &PastEntries) -> bool {
+    let is_unconfirmed = |&(_, index, term): &(ServerId, Index, Term)| {
+        let Payload::Command(command) = world.checker().created_payload(Position { term, index })? else {
+            return None;
+        };
+        let request = Request::decode(command).filter(|it| it.operation.to_string() == write)?;
+        let mut calls = world.client(request.client?)?.calls(request.serial);
+        Some(server.log().term(index) != Some(term) && !calls.any(|it| matches!(it.result, Some((_, Verdict::Ok(_))))))
+    };
+    past.iter().any(|entry| entry.0 == server.id && is_unconfirmed(entry) == Some(true))
+}
+
 fn carries(world: &World, from: ServerId, to: ServerId) -> bool {
     !world.is_cut(from, to) && world.settings().of_link(from, to).loss_percent < 100
 }
 
 /// Returns true if a request and its reply can get through. A server answers itself.
-fn answers(world: &World, asker: ServerId, other: ServerId) -> bool {
+pub fn answers(world: &World, asker: ServerId, other: ServerId) -> bool {
     let is_connected = asker == other || carries(world, asker, other) && carries(world, other, asker);
     is_connected && world.server(other).is_some_and(Server::runs)
 }

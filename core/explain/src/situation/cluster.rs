@@ -1,12 +1,16 @@
 //! The facts of a moment that several captions need. The rules of the run define a majority, and each server counts
 //! it in its own configuration.
 
-use raft_core::{Index, Membership, ServerId, Tally};
+use alloc::vec::Vec;
+
+use raft_core::{Index, Membership, ServerId};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::network::Place;
-use raft_sim_engine::world::node_host::Server;
+use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_picture::moment::first_conflict;
 use raft_sim_scenario::Protocol;
+
+use crate::facts::links::{Link, round_trip};
+use crate::facts::tally;
 
 /// A cluster at a moment.
 pub struct Cluster<'w> {
@@ -15,19 +19,6 @@ pub struct Cluster<'w> {
     pub down: Option<ServerId>,
     /// True if a link is cut.
     pub has_cuts: bool,
-}
-
-/// The state of a connection, from worst to best.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Link {
-    /// No new message gets through.
-    Dead,
-    /// Messages wait until somebody releases them.
-    Held,
-    /// Chance decides which messages get through.
-    Lossy,
-    /// Each message gets through.
-    Clear,
 }
 
 impl Cluster<'_> {
@@ -44,30 +35,8 @@ impl Cluster<'_> {
         self.world.server(id).is_some_and(Server::is_up)
     }
 
-    pub(super) fn runs(&self, id: ServerId) -> bool {
-        self.world.server(id).is_some_and(Server::runs)
-    }
-
-    pub(super) fn link(&self, from: ServerId, to: ServerId) -> Link {
-        let ends = (Place::Server(from), Place::Server(to));
-        let loss_percent = self.world.settings().of_link(from, to).loss_percent;
-
-        if from == to {
-            Link::Clear
-        } else if loss_percent >= 100 || self.world.is_cut(from, to) {
-            Link::Dead
-        } else if self.world.network().holds.iter().any(|hold| hold.link.is_none_or(|link| link == ends)) {
-            Link::Held
-        } else if loss_percent > 0 {
-            Link::Lossy
-        } else {
-            Link::Clear
-        }
-    }
-
-    /// Returns the worse state of the links that a request and its reply take.
-    pub(super) fn round_trip(&self, from: ServerId, to: ServerId) -> Link {
-        if self.runs(from) && self.runs(to) { self.link(from, to).min(self.link(to, from)) } else { Link::Dead }
+    pub(super) fn servers_that_are(&self, condition: Condition) -> Vec<ServerId> {
+        self.world.servers().iter().filter(|server| server.condition() == condition).map(|server| server.id).collect()
     }
 
     /// Returns the best state in which a server has connections to a majority.
@@ -77,7 +46,9 @@ impl Cluster<'_> {
         }
 
         let Some(members) = configuration(server) else { return Link::Dead };
-        let suffices = |state: &Link| self.tally(members, &|voter| self.round_trip(server.id, voter) >= *state).agreed;
+        let suffices = |state: &Link| {
+            tally(self.world, members, &|voter| round_trip(self.world, server.id, voter) >= *state).agreed
+        };
         [Link::Clear, Link::Lossy, Link::Held].into_iter().find(suffices).unwrap_or(Link::Dead)
     }
 
@@ -89,10 +60,6 @@ impl Cluster<'_> {
     pub(super) fn conflict(&self, one: &Server, other: &Server) -> Option<Index> {
         // A leader of Multi-Paxos gives old entries its own term, which is no conflict.
         if self.world.protocol() == Protocol::Raft { first_conflict(one.log(), other.log()) } else { None }
-    }
-
-    pub(super) fn tally(&self, members: &Membership, agrees: &dyn Fn(ServerId) -> bool) -> Tally {
-        members.tally(&self.world.in_force().rules, agrees)
     }
 
     /// Returns true if no server can commit without the majority that it needs now. A broken rule or somebody's

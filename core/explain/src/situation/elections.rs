@@ -8,16 +8,17 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{RoleName, ServerId, Tally, Term, Time, View};
-use raft_sim_engine::world::event_log::Record;
-use raft_sim_engine::world::network::Flight;
-use raft_sim_engine::world::node_host::Server;
-use raft_sim_scenario::MessageKind;
+use raft_core::{Note, RoleName, ServerId, StepDown, Tally, Term, View};
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_scenario::text::Text;
 
 use super::Situation::{NeedsHealing, TooFewUp, UnderWay};
-use super::cluster::{Link, configuration};
+use super::cluster::configuration;
 use super::{Caption, Cluster, Situation};
+use crate::facts::links::{Link, hears};
+use crate::facts::votes::{are_votes_under_way, is_split};
+use crate::facts::{runs, tally};
 use crate::narration::names;
 
 /// The greatest number of candidates that a caption names.
@@ -40,7 +41,8 @@ impl<'w> Cluster<'w> {
         }
 
         let Some(leader) = self.world.leading() else {
-            return Err(UnderWay.says(self.hopeless_candidate(recent).unwrap_or_else(|| self.election())));
+            let text = self.hopeless_candidate(recent).unwrap_or_else(|| self.election(self.removed_leader(recent)));
+            return Err(UnderWay.says(text));
         };
         match self.dispute(leader) {
             Some(caption) => Err(caption),
@@ -75,9 +77,9 @@ impl<'w> Cluster<'w> {
             }));
         };
 
-        let runs: &dyn Fn(ServerId) -> bool = &|id| self.runs(id);
+        let runs: &dyn Fn(ServerId) -> bool = &|id| runs(self.world, id);
         // In joint consensus, this is the tally of the set of voters that is worse off.
-        let worst @ Tally { have: up, of: all, need, agreed } = self.tally(members, runs);
+        let worst @ Tally { have: up, of: all, need, agreed } = tally(self.world, members, runs);
         // An edited rule can refuse the majorities of both sets of voters.
         if agreed || up >= need {
             return None;
@@ -94,32 +96,70 @@ impl<'w> Cluster<'w> {
         }))
     }
 
-    /// Describes a moment without a leader, or with several rivals of the leader.
-    fn election(&self) -> Text {
-        let Some((term, candidates)) = self.latest_candidates() else {
-            return match (self.with_role(RoleName::PreCandidate).next(), self.down) {
-                (Some(_), _) => "No server leads. An election starts when a majority grants pre-votes.".into(),
-                (None, Some(server)) => {
-                    text!("{server} has crashed, and no server leads. Who times out first?", server)
+    /// Returns the last leader if it has stepped down because it is no longer a voter (§6).
+    fn removed_leader(&self, recent: &[&Record]) -> Option<ServerId> {
+        for record in recent {
+            match record.what {
+                What::Decided(old, Note::StepsDown { led: true, reason: StepDown::Removed }) => {
+                    let members = configuration(self.world.server(old)?)?;
+                    return (!members.votes(old)).then_some(old);
                 }
-                (None, None) => "No server leads. Who times out first?".into(),
-            };
-        };
+                What::Decided(_, Note::Leads { .. }) => break,
+                _ => {}
+            }
+        }
+        None
+    }
 
-        let names = match candidates.len() {
-            ..=MAX_NAMED_CANDIDATES => names(&candidates),
+    /// Describes a moment without a leader, or with several rivals of the leader.
+    fn election(&self, removed_leader: Option<ServerId>) -> Text {
+        let Some((term, candidates)) = self.latest_candidates() else { return self.vacancy(removed_leader) };
+        let [candidate] = candidates[..] else { return self.competition(term, &candidates) };
+        if !are_votes_under_way(self.world) {
+            return text!("{candidate} has too few votes to win term {term}.", candidate, term);
+        }
+
+        match (removed_leader, &self.servers_that_are(Condition::Down)[..]) {
+            (Some(old), _) => {
+                text!("{old} is no longer a voter, and has stepped down. {candidate} asks for votes.", old, candidate)
+            }
+            (None, []) => text!("{candidate} asks for votes to become leader.", candidate),
+            (None, [server]) => text!("{server} has crashed. {candidate} asks for votes.", server, candidate),
+            (None, down) => {
+                text!("{servers} have crashed. {candidate} asks for votes.", servers = names(down), candidate)
+            }
+        }
+    }
+
+    /// Describes a moment without a leader and without a candidate.
+    fn vacancy(&self, removed_leader: Option<ServerId>) -> Text {
+        if self.with_role(RoleName::PreCandidate).next().is_some() {
+            return "No server leads. An election starts when a majority grants pre-votes.".into();
+        }
+
+        match (removed_leader, &self.servers_that_are(Condition::Down)[..]) {
+            (Some(old), _) => text!("{old} is no longer a voter, and has stepped down. No server leads.", old),
+            (None, []) => "No server leads. Who times out first?".into(),
+            (None, [server]) => text!("{server} has crashed, and no server leads. Who times out first?", server),
+            (None, down) => {
+                text!("{servers} have crashed, and no server leads. Who times out first?", servers = names(down))
+            }
+        }
+    }
+
+    /// Describes several candidates of one term.
+    fn competition(&self, term: Term, candidates: &[ServerId]) -> Text {
+        let candidates = match candidates.len() {
+            ..=MAX_NAMED_CANDIDATES => names(candidates),
             count => text!("{count} candidates", count),
         };
-        match (&candidates[..], self.are_votes_under_way(), self.down) {
-            ([candidate], true, Some(server)) => {
-                text!("{server} has crashed. {candidate} asks for votes.", server, candidate)
-            }
-            ([candidate], true, None) => text!("{candidate} asks for votes to become leader.", candidate),
-            ([candidate], false, _) => text!("{candidate} has too few votes to win term {term}.", candidate, term),
-            (_, true, _) => text!("{candidates} compete for the votes of term {term}.", candidates = names, term),
-            (_, false, _) => {
-                text!("Split vote: {candidates} have too few votes in term {term}.", candidates = names, term)
-            }
+
+        if is_split(self.world, term) {
+            text!("Split vote: {candidates} have too few votes in term {term}.", candidates, term)
+        } else if are_votes_under_way(self.world) {
+            text!("{candidates} compete for the votes of term {term}.", candidates, term)
+        } else {
+            text!("{candidates} have too few votes to win term {term}.", candidates, term)
         }
     }
 
@@ -153,7 +193,9 @@ impl<'w> Cluster<'w> {
     fn two_leaders(&self, outdated: &Server, newest: &Server, link: Link) -> Caption {
         let is_stuck = outdated.runs() && self.is_cut_off(outdated);
         let situation = if is_stuck { self.trouble_with_links() } else { UnderWay };
-        if is_stuck && let Some(text) = self.retry_elsewhere(outdated, newest) {
+        if is_stuck
+            && let Some(text) = self.retry_elsewhere(outdated, newest).or_else(|| self.stuck_write(outdated, newest))
+        {
             return situation.says(text);
         }
 
@@ -201,12 +243,12 @@ impl<'w> Cluster<'w> {
                 rival,
                 leader
             ),
-            [rival] if self.link(leader, rival) == Link::Dead => {
+            [rival] if !hears(self.world, rival, leader) => {
                 text!("{rival} cannot hear {leader}, and asks for votes in a new term.", rival, leader)
             }
             [rival] => text!("{rival} asks for votes in a new term, while {leader} still leads.", rival, leader),
             _ if is_stuck => text!("Several candidates are cut off from a majority, and {leader} still leads.", leader),
-            _ => self.election(),
+            _ => self.election(None),
         })
     }
 
@@ -220,15 +262,5 @@ impl<'w> Cluster<'w> {
     fn with_role(&self, role: RoleName) -> impl Iterator<Item = &Server> {
         let has_role = move |server: &&Server| server.runs() && server.view().is_some_and(|view| view.role == role);
         self.world.servers().iter().filter(has_role)
-    }
-
-    /// Returns true if a candidate may still get a vote. A vote can also wait for a disk, or be a program's message.
-    pub(super) fn are_votes_under_way(&self) -> bool {
-        let is_vote = |flight: &Flight| {
-            matches!(flight.kind(), MessageKind::Vote | MessageKind::VoteReply) || flight.parcel.of_program().is_some()
-        };
-        let held = self.world.network().held.iter().map(|flight| &**flight);
-        self.world.arrivals().chain(held).any(is_vote)
-            || self.world.ids().any(|id| self.world.settings().fsync(id) > Time::ZERO)
     }
 }

@@ -5,7 +5,7 @@ use raft_sim_picture::text::payload;
 use raft_sim_scenario::text::Text;
 
 use super::Cluster;
-use super::cluster::Link;
+use crate::facts::links::{Link, round_trip};
 use crate::narration::names;
 
 impl Cluster<'_> {
@@ -50,7 +50,7 @@ impl Cluster<'_> {
     }
 
     fn catch_up(&self, leader: ServerId, server: ServerId) -> Text {
-        match self.round_trip(leader, server) {
+        match round_trip(self.world, leader, server) {
             _ if !self.is_up(server) => {
                 text!("The learner {server} is down, so it cannot catch up with {leader}.", server, leader)
             }

@@ -1,17 +1,25 @@
-//! The captions that tell the outcome of a partition: a retry on its other side, a lost write, or a deposed leader.
+//! The captions that tell the outcome of a partition: a stuck, retried or lost write, or a deposed leader.
 //!
 //! `recent` has the latest record first.
 
-use raft_core::{Note, Payload, Position, RuleSet, ServerId, StepDown};
-use raft_sim_engine::world::client::Verdict;
+use alloc::vec::Vec;
+
+use raft_core::{Index, Note, Payload, Position, ServerId, StepDown, Term};
+use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_engine::world::kv_store::{Operation, Request};
+use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
-use super::Cluster;
 use super::replication::index_of_write;
+use super::{Cluster, RECENT};
+use crate::facts::copies::holds;
+use crate::facts::tally;
+use crate::facts::votes::{accepts_log, are_votes_under_way};
+
+/// The greatest number of lost writes that a caption names.
+const MAX_NAMED_WRITES: usize = 3;
 
 impl Cluster<'_> {
     /// Describes a client that retries a write which a cut-off leader could not commit. Without this caption, the entry
@@ -55,33 +63,106 @@ impl Cluster<'_> {
         })
     }
 
-    /// Describes a client's write that a server has removed, and that has taken effect nowhere.
-    pub(super) fn lost_write(&self, server: ServerId, removed: Position) -> Option<Text> {
-        let checker = self.world.checker();
-        let Payload::Command(command) = checker.created_payload(removed)? else { return None };
-        let request = Request::decode(command).filter(|request| !request.operation.is_read())?;
-        // A filler only builds a log that was drawn on the whiteboard, so it is nobody's write.
-        if request.operation == Operation::filler() {
+    /// Describes the latest write that a cut-off leader has appended in vain.
+    pub(super) fn stuck_write(&self, outdated: &Server, newest: &Server) -> Option<Text> {
+        let first_conflict = self.conflict(outdated, newest)?;
+        let is_stuck = |(client, call): &(ClientId, &Call)| {
+            let Some(index) = index_of_write(outdated, *client, call) else { return false };
+            let is_open_write = !call.operation.is_read()
+                && index > outdated.commit()
+                && self.world.checker().first_applied(*client, call.serial).is_none();
+
+            // Once its client has left, the first conflicting entry has the caption about the conflict.
+            let attempt = self.world.client(*client).and_then(Client::waits_for);
+            let is_awaited = attempt.is_some_and(|attempt| attempt.asked == outdated.id);
+            is_open_write && (index > first_conflict || (index == first_conflict && is_awaited))
+        };
+
+        let (_, call) = self.calls().filter(is_stuck).max_by_key(|(_, call)| call.invoked)?;
+        self.is_predictable().then(|| {
+            text!(
+                "{old} and {leader} both lead. {write} is stuck on {old}, which reaches no majority.",
+                old = outdated.id,
+                leader = newest.id,
+                write = Text::verbatim(&call.operation)
+            )
+        })
+    }
+
+    /// Describes the latest writes that have taken effect nowhere, among the entries that a server has removed.
+    pub(super) fn lost_writes(&self, server: ServerId, first: Position, last: Index) -> Option<Text> {
+        // A committed entry in the place of the first one also rules out all later ones.
+        let is_ruled_out = self.world.checker().committed_term(first.index)? != first.term;
+        if !is_ruled_out || !self.is_predictable() {
             return None;
         }
 
-        let client = request.client?;
-        let is_lost = checker.committed_term(removed.index)? != removed.term
-            && checker.first_applied(client, request.serial).is_none();
-        (is_lost && self.is_predictable()).then(|| {
-            text!(
+        let mut lost: Vec<Request> = Vec::new();
+        for index in (first.index.0..=last.0).rev().take(RECENT) {
+            if lost.len() < MAX_NAMED_WRITES
+                && let Some(entry) = self.removed_entry(first, Index(index))
+                && let Some(write) = self.unapplied_write(entry)
+                && !lost.contains(&write)
+            {
+                lost.insert(0, write);
+            }
+        }
+
+        let writes = Text::list(lost.iter().map(|write| Text::verbatim(&write.operation)));
+        match lost.len() {
+            0 => None,
+            1 => Some(text!(
                 "{server} has lost {write}, which was never confirmed: the leader's log has replaced it.",
                 server,
-                write = request.operation
-            )
-        })
+                write = writes
+            )),
+            _ => Some(text!(
+                "{server} has lost {writes}, which were never confirmed: the leader's log has replaced them.",
+                server,
+                writes
+            )),
+        }
+    }
+
+    /// Returns the entry that a server had at an index before it removed all from `first` on, if that is certain. The
+    /// record has no term for it, so it must be the only entry there that can follow `first`.
+    fn removed_entry(&self, first: Position, index: Index) -> Option<Position> {
+        if index == first.index {
+            return Some(first);
+        }
+
+        let leader = self.world.leading()?;
+        if leader.term().0.saturating_sub(first.term.0) > RECENT as u64 {
+            return None;
+        }
+
+        let mut possible =
+            (first.term.0..leader.term().0).map(|term| Position { term: Term(term), index }).filter(|entry| {
+                self.world.checker().created_payload(*entry).is_some() && !holds(self.world, leader, *entry)
+            });
+        let entry = possible.next()?;
+        possible.next().is_none().then_some(entry)
+    }
+
+    /// Returns the client's write in an entry, unless it has taken effect through any entry.
+    fn unapplied_write(&self, entry: Position) -> Option<Request> {
+        let checker = self.world.checker();
+        let Payload::Command(command) = checker.created_payload(entry)? else { return None };
+        let request = Request::decode(command)?;
+
+        // A filler only builds a log that was drawn on the whiteboard, so it is nobody's write.
+        let is_write = !request.operation.is_read() && request.operation != Operation::filler();
+        let is_applied = checker.first_applied(request.client?, request.serial).is_some();
+        (is_write && !is_applied).then_some(request)
     }
 
     /// Describes a lost write until a request or an election follows, because the repair itself is over in a moment.
     pub(super) fn latest_loss(&self, recent: &[&Record]) -> Option<Text> {
         for record in recent {
             match record.what {
-                What::Decided(server, Note::Truncates { from, .. }) => return self.lost_write(server, from),
+                What::Decided(server, Note::Truncates { from, last, .. }) => {
+                    return self.lost_writes(server, from, last);
+                }
                 What::Asks { .. } | What::Wants(..) | What::Restarted(_) | What::Decided(_, Note::Leads { .. }) => {
                     break;
                 }
@@ -97,9 +178,8 @@ impl Cluster<'_> {
         let [candidate] = candidates[..] else { return None };
         let view = self.world.server(candidate)?.view()?;
 
-        let rules = &self.world.in_force().rules;
-        let accepts = |voter: &Server| rules.up_to_date(view.last, voter.log().last());
-        let can_win = self.tally(view.members, &|id| self.world.server(id).is_none_or(accepts)).agreed;
+        let may_vote = |voter| self.world.server(voter).is_none() || accepts_log(self.world, voter, candidate);
+        let can_win = tally(self.world, view.members, &may_vote).agreed;
         if can_win || self.world.protocol() != Protocol::Raft || !self.is_predictable() {
             return None;
         }
@@ -116,7 +196,7 @@ impl Cluster<'_> {
                 candidate,
                 old
             )),
-            None if self.are_votes_under_way() => None,
+            None if are_votes_under_way(self.world) => None,
             None => Some(text!("{candidate} has too few votes: its log is too old to win.", candidate)),
         }
     }

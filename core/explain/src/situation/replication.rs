@@ -6,11 +6,11 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Note, Payload, Position, Progress, ServerId, State, View};
+use raft_core::{Index, Note, Payload, Progress, ServerId, State, View};
 use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
-use raft_sim_engine::world::node_host::Server;
+use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_picture::moment::first_conflict;
 use raft_sim_picture::text::payload;
 use raft_sim_scenario::Protocol;
@@ -18,8 +18,11 @@ use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 
 use super::Situation::{Calm, Elected, UnderWay};
-use super::cluster::{Link, configuration};
+use super::cluster::configuration;
 use super::{Caption, Cluster, RECENT};
+use crate::facts::links::{Link, reaches};
+use crate::facts::tally;
+use crate::narration::names;
 
 /// The number of missing committed entries from which a follower is behind. The slowest one often lacks one.
 const MIN_LAG: u64 = 2;
@@ -97,12 +100,8 @@ impl Cluster<'_> {
             return None;
         }
 
-        if let Some((server, removed)) = recent.iter().find_map(|record| self.overwritten_entry(leader, view, record)) {
-            return self.lost_write(server, removed).or(Some(text!(
-                "{server} has overwritten its log from entry {index} on with the leader's entries.",
-                server,
-                index = removed.index
-            )));
+        if let Some(text) = recent.iter().find_map(|record| self.overwritten_log(leader, view, record)) {
+            return Some(text);
         }
 
         self.followers(view).find_map(|(follower, _)| {
@@ -115,22 +114,30 @@ impl Cluster<'_> {
         })
     }
 
-    /// Returns a follower and the first entry that it has removed in this record, if the leader's entry has replaced
-    /// that entry and the leader has no acknowledgement of it yet.
-    fn overwritten_entry(&self, leader: &Server, view: &View<'_>, record: &Record) -> Option<(ServerId, Position)> {
-        let What::Decided(server, Note::Truncates { from: removed, .. }) = record.what else { return None };
+    /// Describes the entries that a follower has removed in this record, if the leader's entry has replaced the first
+    /// one and the leader has no acknowledgement of it yet.
+    fn overwritten_log(&self, leader: &Server, view: &View<'_>, record: &Record) -> Option<Text> {
+        let What::Decided(server, Note::Truncates { from: removed, last, .. }) = record.what else { return None };
         let (follower, progress) = self.followers(view).find(|(follower, _)| follower.id == server)?;
 
         // The new entry can be that of an earlier leader, or with a broken rule the same one again.
         let new_term = follower.log().term(removed.index)?;
         let is_from_leader = new_term != removed.term && leader.log().term(removed.index) == Some(new_term);
-        (is_from_leader && progress.matched < removed.index).then_some((server, removed))
+        if !is_from_leader || progress.matched >= removed.index {
+            return None;
+        }
+
+        self.lost_writes(server, removed, last).or(Some(text!(
+            "{server} has overwritten its log from entry {index} on with the leader's entries.",
+            server,
+            index = removed.index
+        )))
     }
 
     /// Returns the followers that the leader reaches and whose logs are known.
     fn followers<'a>(&'a self, view: &'a View<'_>) -> impl Iterator<Item = (&'a Server, &'a Progress)> {
         let is_seen = |progress: &&Progress| {
-            self.round_trip(view.id, progress.server) != Link::Dead && !self.world.hides_log(progress.server)
+            reaches(self.world, view.id, progress.server) && !self.world.hides_log(progress.server)
         };
         view.followers
             .iter()
@@ -201,7 +208,7 @@ impl Cluster<'_> {
         let term = leader.term();
         let has_entry = |server: &Server| server.log().term(index) == Some(term) || server.log().base().index > index;
         let stores = |id| self.world.server(id).is_some_and(has_entry);
-        has_entry(leader) && configuration(leader).is_some_and(|members| self.tally(members, &stores).agreed)
+        has_entry(leader) && configuration(leader).is_some_and(|members| tally(self.world, members, &stores).agreed)
     }
 
     /// Describes a cluster in which nothing is under way.
@@ -243,15 +250,28 @@ impl Cluster<'_> {
     /// Describes a fault that has not cut the leader off.
     pub fn fault(&self, leading: &Server) -> Option<Text> {
         let leader = leading.id;
-        let tolerated = match self.down {
+        let down = self.servers_that_are(Condition::Down);
+        let paused = self.servers_that_are(Condition::Paused);
+
+        let tolerated = match (&down[..], &paused[..]) {
             _ if self.has_cuts => text!("Links are cut, but the leader {leader} still reaches a majority.", leader),
-            Some(server) => {
+            ([], []) => return None,
+            ([server], []) => {
                 text!("{server} is down, but the leader {leader} still reaches a majority.", server, leader)
             }
-            None => {
-                let server = self.world.ids().find(|id| !self.runs(*id))?;
+            ([], [server]) => {
                 text!("{server} is paused, but the leader {leader} still reaches a majority.", server, leader)
             }
+            (_, []) => text!(
+                "{servers} are down, but the leader {leader} still reaches a majority.",
+                servers = names(&down),
+                leader
+            ),
+            _ => text!(
+                "{servers} are not running, but the leader {leader} still reaches a majority.",
+                servers = names(&[down, paused].concat()),
+                leader
+            ),
         };
         Some(self.doubtful_majority(leading).unwrap_or(tolerated))
     }
@@ -260,7 +280,7 @@ impl Cluster<'_> {
     fn doubtful_majority(&self, leading: &Server) -> Option<Text> {
         let leader = leading.id;
         let members = configuration(leading)?;
-        let answers: &dyn Fn(ServerId) -> bool = &|voter| self.round_trip(leader, voter) != Link::Dead;
+        let answers: &dyn Fn(ServerId) -> bool = &|voter| reaches(self.world, leader, voter);
 
         Some(match self.link_to_majority(leading) {
             Link::Held => text!("{leader} leads, but the network holds messages back.", leader),

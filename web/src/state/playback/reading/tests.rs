@@ -25,8 +25,9 @@ fn check_captions(text: &str, parts: &[&str]) -> Vec<String> {
 fn an_election_names_all_its_candidates() {
     check_captions(
         "servers 3\nat 0ms timeout S1\ntimeout S2\ntimeout S3",
-        &["S1, S2 and S3 compete for the votes of term 1", "Split vote: S1, S2 and S3", "asks for votes", "is elected"],
+        &["Split vote: S1, S2 and S3", "asks for votes", "is elected"],
     );
+    check_captions("at 0ms timeout S1\ntimeout S2\ntimeout S3", &["S1, S2 and S3 compete for the votes of term 1"]);
     check_captions("servers 1", &["No server leads", "S1 is the only member"]);
 }
 
