@@ -4,8 +4,10 @@
 mod aftermath;
 mod causes;
 mod claims;
+mod entries;
 mod histories;
 mod planted;
+mod promises;
 mod runs;
 mod stories;
 
@@ -166,7 +168,7 @@ fn retries_and_joint_consensus_are_counted_as_raft_does() {
         &format!("{start} write x=1"),
         125,
         entry(2, 1),
-        "on a majority, but not committed: the replies of S2 and S3",
+        "is safe on a majority, but the leader S1 does not know that yet: the replies of S2 and S3",
     );
     check(&format!("{start} reconfigure S1 S4 S5"), 500, entry(2, 1), "of 3 old and 2 of 3 new voters");
 }

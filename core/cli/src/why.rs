@@ -1,5 +1,6 @@
 //! `raftlab why`: explains a server, an entry or a client, and finds the steps that would end its wait.
 
+mod older_records;
 mod report;
 mod slow_writes;
 
@@ -38,6 +39,7 @@ const QUESTIONS: &str = "\
 Questions:
   why is S3 the leader?
   why is S3 not leader?
+  why did S3 step down?
   why is nobody leader?
   why is entry 3 committed?
   why is entry 4 not committed?
@@ -72,9 +74,9 @@ impl Why {
         };
 
         if self.json {
-            writeln!(out, "{}", report.as_json(world))?;
+            writeln!(out, "{}", report.as_json())?;
         } else {
-            out.write_all(report.as_text(world).as_bytes())?;
+            report.print(out)?;
         }
         Ok(ExitCode::SUCCESS)
     }

@@ -21,6 +21,8 @@ mod candidate;
 mod no_leader;
 mod failed_election;
 mod entry;
+mod safe_entry;
+mod dashed_entry;
 mod replication;
 mod client;
 mod attempts;
@@ -28,6 +30,7 @@ mod outcome;
 mod stale_reads;
 mod history;
 mod entry_history;
+mod older_history;
 
 use alloc::vec::Vec;
 
@@ -37,14 +40,16 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Client;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::kv_store::ClientId;
-use raft_sim_engine::world::node_host::Server;
 use raft_sim_picture::mentions::Mention;
+use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
 pub use self::history::HistoryLine;
 use self::inspector::Inspector;
 pub use self::reason::{Claim, Reason};
 use crate::exchange::Followed;
+pub use crate::facts::copies::holders;
+use crate::facts::copies::holds;
 use crate::why::{Question, entry_at_index};
 
 /// Something that has a reason and a history.
@@ -64,7 +69,7 @@ pub enum Subject {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Explanation {
-    /// The reason; `None` for a cluster with a leader, and for servers that do not run this project's Raft.
+    /// The reason; `None` for a cluster with a leader, and for most subjects outside this project's Raft.
     pub reason: Option<Reason>,
     /// The latest events, the oldest first.
     pub history: Vec<HistoryLine>,
@@ -95,12 +100,25 @@ pub fn explain(subject: Subject, timeline: &Timeline) -> Explanation {
 pub fn explain_in(subject: Subject, world: &World, timeline: &Timeline) -> Explanation {
     let inspector = Inspector::within(world, timeline);
     let (history, gap) = inspector.history(subject);
-    Explanation { reason: inspector.qualified(inspector.reason(subject)), history, gap }
+    let reason = match subject {
+        Subject::Entry(entry) if world.protocol() == Protocol::MultiPaxos => inspector.replaced_in_paxos(entry),
+        _ => inspector.qualified(inspector.reason(subject)),
+    };
+    Explanation { reason, history, gap }
 }
 
-/// Fills the cluster's history up from records that the timeline no longer stores, which come the latest first.
-pub fn add_older(history: &mut Vec<HistoryLine>, older: &mut dyn Iterator<Item = &Record>, timeline: &Timeline) {
-    Inspector::new(timeline).add_older(history, older);
+/// Fills a history up from records that the timeline no longer stores. They come the latest first, and need not include
+/// the routine ones.
+pub fn add_older(
+    explanation: &mut Explanation,
+    subject: Subject,
+    older: &mut dyn Iterator<Item = &Record>,
+    world: &World,
+    timeline: &Timeline,
+) {
+    if timeline.first_record() > 0 {
+        Inspector::within(world, timeline).add_older(explanation, subject, older);
+    }
 }
 
 /// Returns the reason that answers a question; `None` if only the facts of [`Answer`](crate::why::Answer) do.
@@ -134,17 +152,6 @@ pub fn named(mention: &Mention, entries: &[Position]) -> Option<Subject> {
         }
         _ => None,
     }
-}
-
-/// Returns the servers that have an entry in their logs or snapshots.
-pub fn holders(world: &World, entry: Position) -> Vec<ServerId> {
-    world.servers().iter().filter(|server| holds(world, server, entry)).map(|server| server.id).collect()
-}
-
-fn holds(world: &World, server: &Server, entry: Position) -> bool {
-    let is_committed = world.checker().committed_term(entry.index) == Some(entry.term);
-    let is_in_snapshot = is_committed && entry.index < server.log().base().index;
-    server.log().term(entry.index) == Some(entry.term) || is_in_snapshot
 }
 
 /// Returns the last request for a vote or pre-vote that a server has refused or ignored.

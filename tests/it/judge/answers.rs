@@ -240,7 +240,7 @@ fn counts(s: &Sentence, asked: &Asked) -> Option<bool> {
             "{voters} that are up" => server.runs(),
             "{voters} that are up and connected to {server}" => {
                 let other = which.server("server")?;
-                server.runs() && !world.is_cut(id, other) && !world.is_cut(other, id)
+                super::situations::answers(world, other, id)
             }
             _ => return None,
         })

@@ -39,7 +39,12 @@ fn check(subject: Subject, timeline: &Timeline, kinds: &mut BTreeSet<&'static st
         let of_entry = if let Subject::Entry(entry) = subject { of_entry(line, entry, before, after) } else { None };
         let (kind, holds) = of_entry.unwrap_or_else(|| of_any_subject(line, timeline, before, after));
         let is_in_flight = |id, world: &World| world.flights().iter().any(|flight| flight.id == id);
-        let has_arrived = line.message.is_none_or(|it| is_in_flight(it.id, before) && !is_in_flight(it.id, after));
+        let has_arrived = line.message.is_none_or(|message| {
+            // A line about several copies can open an earlier one than its last.
+            let event = if kind == "copy" { message.since + 1 } else { line.event };
+            let flies = [event - 1, event].map(|event| is_in_flight(message.id, timeline.run_at(event).world()));
+            flies == [true, false] && event <= line.event
+        });
         assert!(holds && has_arrived && after.now() == line.at, "{subject:?}: {line:?} {}", runs::replay(timeline));
         assert!(!line.text.contains('@'), "{line:?}");
         kinds.insert(kind);

@@ -1,8 +1,11 @@
 //! The answer to a question about one moment, as text or JSON.
 
+use std::cell::LazyCell;
+use std::io::{self, Write};
+use std::iter;
+
 use raft_core::Position;
 use raft_sim_engine::timeline::Timeline;
-use raft_sim_engine::world::World;
 use raft_sim_explain::export::millis;
 use raft_sim_explain::inspect::{self, Explanation, Subject};
 use raft_sim_explain::narration::answer::{AnswerLine, lines};
@@ -11,32 +14,45 @@ use raft_sim_explain::why::{Answer, Asked, Found, Goal, Question, Search, Step};
 use raft_sim_scenario::format_action;
 use serde_json::{Value, json};
 
+use super::older_records;
+
 /// Everything that the command says about a question.
-pub struct Report {
+pub struct Report<'a> {
+    timeline: &'a Timeline,
+    subject: Subject,
     question: String,
     /// False if the question assumes something untrue, as "why is S3 the leader?" does about a follower.
     premise_holds: bool,
     explanation: Explanation,
     /// The facts behind the explanation; `None` if they would be about another entry at the same index.
     facts: Option<Answer>,
-    /// The result of the search for steps that end the wait. Only a "why not" question has one.
-    found: Option<Found>,
+    /// The goal of the search for steps that end the wait. Only a "why not" question has one.
+    goal: Option<Goal>,
 }
 
-impl Report {
+impl<'a> Report<'a> {
     /// Answers a question such as "why is entry 4 not committed?".
-    pub fn why_not(question: Question, timeline: &Timeline) -> Report {
+    pub fn why_not(question: Question, timeline: &'a Timeline) -> Report<'a> {
         let world = timeline.run().world();
         let facts = Answer::to(question, world, timeline.records());
-        let mut explanation = inspect::explain(Subject::of(question, world), timeline);
+        let subject = Subject::of(question, world);
+        let mut explanation = inspect::explain(subject, timeline);
         explanation.reason = inspect::answer(question, timeline);
 
-        let found = Some(Search::new(Goal::of(question, world), world).finish());
-        Report { question: question.to_string(), premise_holds: facts.so, explanation, facts: Some(facts), found }
+        let goal = Some(Goal::of(question, world));
+        Report {
+            timeline,
+            subject,
+            question: question.to_string(),
+            premise_holds: facts.so,
+            explanation,
+            facts: Some(facts),
+            goal,
+        }
     }
 
     /// Answers a question such as "why is entry 3 committed?".
-    pub fn why(asked: Asked, timeline: &Timeline) -> Report {
+    pub fn why(asked: Asked, timeline: &'a Timeline) -> Report<'a> {
         let world = timeline.run().world();
         // Term 0 means that the question has no term, and that no log has the entry or the protocol is Multi-Paxos.
         let name = |entry: Position| if entry.term.0 == 0 { entry.index.to_string() } else { entry.to_string() };
@@ -60,40 +76,57 @@ impl Report {
         // one. They are then left out, unless there is no reason to show instead.
         let has_facts = explanation.reason.is_none() || Subject::of(opposite, world) == subject;
         let facts = has_facts.then(|| Answer::to(opposite, world, timeline.records()));
-        Report { question, premise_holds, explanation, facts, found: None }
+        Report { timeline, subject, question, premise_holds, explanation, facts, goal: None }
     }
 
-    /// Returns the reason and the history. A "why not" question with a true premise also gets the facts, and the steps
-    /// that would end the wait.
-    pub fn as_text(&self, world: &World) -> String {
-        let Explanation { reason, history, gap, .. } = &self.explanation;
-        let mut rows = vec![format!("{} (at {})", self.question, millis(world.now()))];
-        match reason {
+    /// Prints the reason and the history. A "why not" question with a true premise also gets the facts, and the steps
+    /// that would end the wait. The history and the steps can take seconds, so each part appears when it is ready.
+    pub fn print(&self, out: &mut dyn Write) -> io::Result<()> {
+        print_rows(out, self.reason_rows())?;
+        print_rows(out, self.history_rows())?;
+        if !self.premise_holds || self.goal.is_none() {
+            return Ok(());
+        }
+
+        // Without a reason, the facts are at the top already.
+        if self.explanation.reason.is_some() {
+            writeln!(out, "Facts")?;
+            print_rows(out, self.fact_rows())?;
+        }
+        print_rows(out, self.remedy_rows())
+    }
+
+    fn reason_rows(&self) -> Vec<String> {
+        let mut rows = vec![format!("{} (at {})", self.question, millis(self.timeline.now()))];
+        match &self.explanation.reason {
             Some(reason) => rows.push(format!("  {}{}", reason.text(), cited(reason.section))),
             None => rows.extend(self.fact_rows()),
         }
+        rows
+    }
 
+    fn history_rows(&self) -> Vec<String> {
         // `gap` is a sentence about what the history lacks.
-        if !history.is_empty() || gap.is_some() {
-            rows.push("History".into());
-            rows.extend(gap.iter().map(|gap| format!("  {gap}")));
-            rows.extend(history.iter().map(|line| format!("  {:>10}  {}", millis(line.at), line.text)));
+        let Explanation { history, gap, .. } = self.with_older_history();
+        if history.is_empty() && gap.is_none() {
+            return Vec::new();
         }
 
-        if self.premise_holds
-            && let Some(found) = &self.found
-        {
-            // Without a reason, the facts are at the top already.
-            if reason.is_some() {
-                rows.push("Facts".into());
-                rows.extend(self.fact_rows());
-            }
-            rows.push(format!("What would it take? {}", text::found(found)));
-            for (index, step) in self.remedy_steps().iter().enumerate() {
-                rows.push(format!("  {}. {}  [{}]", index + 1, text::step(world, step), script(step)));
-            }
+        let mut rows = vec!["History".into()];
+        rows.extend(gap.iter().map(|gap| format!("  {gap}")));
+        rows.extend(history.iter().map(|line| format!("  {:>10}  {}", millis(line.at), line.text)));
+        rows
+    }
+
+    fn remedy_rows(&self) -> Vec<String> {
+        let Some(found) = self.search() else { return Vec::new() };
+        let world = self.timeline.run().world();
+
+        let mut rows = vec![format!("What would it take? {}", text::found(&found))];
+        for (index, step) in steps_of(&found).iter().enumerate() {
+            rows.push(format!("  {}. {}  [{}]", index + 1, text::step(world, step), script(step)));
         }
-        rows.join("\n") + "\n"
+        rows
     }
 
     fn fact_rows(&self) -> impl Iterator<Item = String> {
@@ -104,8 +137,11 @@ impl Report {
     }
 
     /// Returns the same keys for every question.
-    pub fn as_json(&self, world: &World) -> Value {
-        let Explanation { reason, history, gap, .. } = &self.explanation;
+    pub fn as_json(&self) -> Value {
+        let world = self.timeline.run().world();
+        let Explanation { reason, history, gap, .. } = self.with_older_history();
+        let found = self.search();
+
         let answer = reason.as_ref().map(|reason| json!({ "text": reason.text(), "section": reason.section }));
         let history = history.iter().map(|line| json!({ "text": line.text, "event": line.event, "at_us": line.at.0 }));
         let reasons = self.facts.iter().flat_map(|facts| &facts.reasons).map(|reason| {
@@ -114,8 +150,10 @@ impl Report {
             let at = reason.since.map(|since| since.at.0);
             json!({ "text": text, "section": section, "event": event, "at_us": at })
         });
-        let steps =
-            self.remedy_steps().iter().map(|step| json!({ "text": text::step(world, step), "script": script(step) }));
+        let steps = found
+            .iter()
+            .flat_map(steps_of)
+            .map(|step| json!({ "text": text::step(world, step), "script": script(step) }));
 
         json!({
             "question": self.question,
@@ -125,16 +163,38 @@ impl Report {
             "history": history.collect::<Vec<_>>(),
             "history_gap": gap,
             "reasons": reasons.collect::<Vec<_>>(),
-            "found": matches!(self.found, Some(Found::Way(_))),
+            "found": matches!(found, Some(Found::Way(_))),
             "takes": steps.collect::<Vec<_>>(),
         })
     }
 
-    fn remedy_steps(&self) -> &[Step] {
-        match &self.found {
-            Some(Found::Way(steps)) => steps,
-            _ => &[],
-        }
+    fn with_older_history(&self) -> Explanation {
+        let Report { timeline, subject, .. } = *self;
+        let older = LazyCell::new(|| older_records::replay(timeline));
+        // A history that is full asks for no older record, and so needs no replay.
+        let mut latest_first = iter::once(&older).flat_map(|older| older.iter().rev());
+
+        let mut explanation = self.explanation.clone();
+        inspect::add_older(&mut explanation, subject, &mut latest_first, timeline.run().world(), timeline);
+        explanation
+    }
+
+    fn search(&self) -> Option<Found> {
+        Some(Search::new(self.goal.clone()?, self.timeline.run().world()).finish())
+    }
+}
+
+fn print_rows(out: &mut dyn Write, rows: impl IntoIterator<Item = String>) -> io::Result<()> {
+    for row in rows {
+        writeln!(out, "{row}")?;
+    }
+    out.flush()
+}
+
+fn steps_of(found: &Found) -> &[Step] {
+    match found {
+        Found::Way(steps) => steps,
+        _ => &[],
     }
 }
 

@@ -5,13 +5,15 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Note, Payload, Position, RuleSet, ServerId};
+use raft_core::{Index, Note, Payload, Position, ServerId};
+use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::{Request, Sessions};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
 use super::{Claim, Inspector, Reason, holders, holds};
+use crate::facts::votes::accepts_log;
 use crate::narration::names;
 
 impl Inspector<'_> {
@@ -19,7 +21,7 @@ impl Inspector<'_> {
         let Position { index, term } = entry;
         let checker = self.world.checker();
         let committed = self.committed_at(index);
-        let exists = checker.created_payload(entry).is_some() || !holders(self.world, entry).is_empty();
+        let exists = self.has_existed(entry);
 
         let reason = if committed == Some(entry) {
             self.committed(entry)
@@ -37,11 +39,36 @@ impl Inspector<'_> {
             self.open(entry)
         };
 
-        let reason = reason.naming(entry);
-        match self.duplicate(entry) {
-            Some(sentence) => reason.and(sentence),
-            None => reason,
+        let content = if self.is_no_op(entry) {
+            text!("It is a no-op: a new leader appends this empty entry to commit any entries of earlier terms.")
+        } else {
+            self.duplicate(entry).unwrap_or_default()
+        };
+        reason.naming(entry).and(content)
+    }
+
+    /// Returns true if an entry is known to have been in a log.
+    pub(super) fn has_existed(&self, entry: Position) -> bool {
+        self.world.checker().created_payload(entry).is_some() || !holders(self.world, entry).is_empty()
+    }
+
+    /// Returns true for a leader's no-op (§8). An empty entry of a given log only stands for some command.
+    fn is_no_op(&self, entry: Position) -> bool {
+        self.world.checker().created_payload(entry) == Some(&Payload::Noop) && self.initial_holders(entry).is_empty()
+    }
+
+    /// Explains an entry of Multi-Paxos whose index is committed with other content. The terms do not decide this,
+    /// because each leader gives its own term to the entries that it takes over.
+    pub(super) fn replaced_in_paxos(&self, entry: Position) -> Option<Reason> {
+        let Position { index, term } = entry;
+        let checker = self.world.checker();
+        // Term 0 stands for any entry at the index.
+        if term.0 == 0 || *checker.created_payload(entry)? == checker.committed_entry(index)?.payload {
+            return None;
         }
+
+        let state = text!("Entry {index} of term {term} is not committed", index, term);
+        Some(Reason::new(Claim::State, state, text!("another entry is committed in its place")))
     }
 
     fn committed(&self, entry: Position) -> Reason {
@@ -59,11 +86,12 @@ impl Inspector<'_> {
         }
 
         let reason = reason.claiming(Claim::Committed);
-        let reason = reason.and(text!("Every future leader has it, because no majority votes for a log without it."));
-        match self.world.servers().iter().any(|server| server.commit() >= index) {
-            true => reason,
-            false => reason.and(text!("No running server knows of this commit.")),
-        }
+        // Nobody fears for a no-op, which gets a sentence about its purpose instead.
+        let guarantee = match self.is_no_op(entry) {
+            true => Text::default(),
+            false => text!("Every future leader has it, because no majority votes for a log without it."),
+        };
+        reason.and(guarantee).and(self.dashed_copies(entry))
     }
 
     /// Adapts the reason for a commit to a run with a deviation, in which the entry may be gone or in danger.
@@ -182,7 +210,19 @@ impl Inspector<'_> {
             }
             None => self.no_leader().explaining(text!("Entry {index} has no leader that could commit it", index)),
         };
-        reason.and(self.removal(entry))
+        if !self.is_safe(entry) {
+            return reason.and(self.removal(entry));
+        }
+
+        // The cause stays, because the leader and the client still wait for the same thing.
+        reason.explaining(match self.world.leading().filter(|leader| leader.term() >= entry.term) {
+            Some(leader) => text!(
+                "Entry {index} is safe on a majority, but the leader {leader} does not know that yet",
+                index,
+                leader = leader.id
+            ),
+            None => text!("Entry {index} is safe on a majority, but has no leader that could find that out", index),
+        })
     }
 
     /// Returns the voters whose logs could win an election without an entry.
@@ -190,8 +230,7 @@ impl Inspector<'_> {
         let world = self.world;
         let can_win = |rival: &&Server| {
             let members = rival.view().map_or(world.cluster(), |view| view.members);
-            let accepts = |voter: &Server| world.in_force().rules.up_to_date(rival.log().last(), voter.log().last());
-            members.votes(rival.id) && self.tally(members, &|id| world.server(id).is_some_and(accepts)).agreed
+            members.votes(rival.id) && self.tally(members, &|voter| accepts_log(world, voter, rival.id)).agreed
         };
 
         world
@@ -249,7 +288,12 @@ impl Inspector<'_> {
         let client = client?;
 
         // Prefer the entry through which a write has taken effect, and otherwise name the request's first entry.
-        let applied = self.world.checker().first_applied(client, serial).and_then(|index| self.committed_at(index));
+        // With a broken rule, the committed entry at that index can be another one than the applied write.
+        let checker = self.world.checker();
+        let has_request =
+            |index: &Index| checker.committed_entry(*index).is_some_and(|entry| Request::is_in(entry, client, serial));
+        let applied =
+            checker.first_applied(client, serial).filter(has_request).and_then(|index| self.committed_at(index));
         let Some(applied) = applied.filter(|applied| *applied != entry && !operation.is_read()) else {
             let first = *self.entries_of_request(client, serial).first()?;
             let Position { index, term } = first;
@@ -263,11 +307,29 @@ impl Inspector<'_> {
             false if applied > entry => {
                 text!("{client}'s retry was saved as entry {index} of term {term}.", client, index, term)
             }
-            false => text!("It repeats the request in entry {index} of term {term}.", index, term),
             true if sessions == Sessions::Off => {
                 text!("It repeats entry {index} of term {term}, and without sessions both take effect.", index, term)
             }
-            true => text!("It repeats entry {index} of term {term}, so sessions skip it as a duplicate.", index, term),
+            true if let Some(server) = self.applied_again_by(entry.index) => {
+                text!(
+                    "It repeats entry {index} of term {term}, and {server} has applied it again.",
+                    index,
+                    term,
+                    server
+                )
+            }
+            true if self.deviation().is_none() => {
+                text!("It repeats entry {index} of term {term}, so sessions skip it as a duplicate.", index, term)
+            }
+            _ => text!("It repeats the request in entry {index} of term {term}.", index, term),
+        })
+    }
+
+    /// Returns a server that is known to have applied a request for the second time at an index.
+    fn applied_again_by(&self, index: Index) -> Option<ServerId> {
+        self.world.checker().violations().iter().find_map(|violation| match violation.clash {
+            Conflict::DoneTwice { server, second, .. } if second == index => Some(server),
+            _ => None,
         })
     }
 }

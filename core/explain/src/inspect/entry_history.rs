@@ -14,15 +14,20 @@ use super::Inspector;
 impl Inspector<'_> {
     /// Returns the indexes of the records about an entry, in order.
     pub(super) fn events_of_entry(&self, entry: Position) -> Vec<usize> {
+        let creation = self.creation_of(entry);
+        if creation.is_none() && !self.has_existed(entry) && self.initial_holders(entry).is_empty() {
+            return Vec::new();
+        }
+
         // The commit of the entry settles its fate, or else the commit of one that rules it out.
         let is_committed = self.committed_at(entry.index) == Some(entry);
         let winner = if is_committed { Some(entry) } else { self.ruled_out_by(entry) };
         let deciding_commit = winner.and_then(|winner| self.commit_of(winner));
 
-        let creation = self.creation_of(entry);
         let mut tracker = Tracker {
             entry,
             is_committed,
+            has_recorded_commit: is_committed && deciding_commit.is_some(),
             holders: self.initial_holders(entry),
             leader_terms: Vec::from([entry.term]),
             informed: self
@@ -76,6 +81,32 @@ impl Inspector<'_> {
         matches!(self.records[record_index].what, What::Decided(..)).then_some(record_index)
     }
 
+    /// Returns the one of these records that stores the copy whose acknowledgement has completed an entry's majority.
+    pub(super) fn deciding_copy(&self, entry: Position, record_indexes: &[usize]) -> Option<usize> {
+        if self.committed_at(entry.index) != Some(entry) {
+            return None;
+        }
+
+        let follower = self.trigger(self.commit_of(entry)?)?.from.server()?;
+        record_indexes.iter().copied().rfind(|record_index| {
+            matches!(self.records[*record_index].what, What::Decided(server, Note::Stores { .. }) if server == follower)
+        })
+    }
+
+    /// Returns the term of the leader whose message has caused a follower's decision.
+    pub(super) fn leader_term_at(&self, record_index: usize) -> Option<Term> {
+        if let Some(request) = self.trigger(record_index) {
+            return Some(request.gist.term());
+        }
+
+        // The records of `older_history.rs` have no arrivals.
+        let follower = self.records[record_index].what.subject()?.server()?;
+        self.records[..record_index].iter().rev().find_map(|record| match record.what {
+            What::Decided(server, Note::Follows { term, .. }) if server == follower => Some(term),
+            _ => None,
+        })
+    }
+
     /// Returns the client of an entry, unless it had given up before the entry was appended.
     fn waiting_client(&self, entry: Position, appended: Time) -> Option<ClientId> {
         let request = self.request_in(entry)?;
@@ -91,6 +122,8 @@ struct Tracker {
     entry: Position,
     /// True if the entry is committed at the inspected moment.
     is_committed: bool,
+    /// True if the records have its first commit, so that any later one is a repetition.
+    has_recorded_commit: bool,
     /// The servers that have the entry.
     holders: Vec<ServerId>,
     /// The terms whose leaders have the entry: its own, and each term that a holder has won since.
@@ -112,9 +145,8 @@ impl Tracker {
 
         match *what {
             What::Decided(server, Note::Stores { first, last }) if (first..=last).contains(&index) => {
-                // `trigger` returns the message whose arrival has caused the record.
-                let request = inspector.trigger(record_index);
-                let is_copy = request.is_some_and(|request| self.leader_terms.contains(&request.gist.term()));
+                let term = inspector.leader_term_at(record_index);
+                let is_copy = term.is_some_and(|term| self.leader_terms.contains(&term));
                 set_membership(&mut self.holders, server, is_copy);
                 is_copy
             }
@@ -164,9 +196,10 @@ impl Tracker {
                 set_membership(&mut self.holders, server, is_holder);
                 is_holder != was_holder
             }
+            // A new leader that nobody has told of the commit finds it out by committing the entry again.
             Note::Commits { index: commit, .. } if commit >= index => {
-                insert(&mut self.informed, server);
-                false
+                let is_news = insert(&mut self.informed, server);
+                is_news && was_holder && self.has_recorded_commit
             }
             // Only the first time that a holder learns of the commit is news.
             Note::LearnsCommit { index: commit } if self.is_committed && was_holder && commit >= index => {
@@ -179,7 +212,7 @@ impl Tracker {
 }
 
 /// Returns the leader and the entry if an event creates one.
-fn appended(what: &What) -> Option<(ServerId, Position)> {
+pub(super) fn appended(what: &What) -> Option<(ServerId, Position)> {
     match *what {
         What::Decided(
             leader,

@@ -9,7 +9,7 @@ use core::mem::discriminant;
 use raft_core::{Cause, Index, Note, Position, ServerId, Term, Time};
 use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::client::Verdict;
-use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::{Loss, Place};
 use raft_sim_scenario::text::Text;
@@ -21,9 +21,10 @@ use crate::exchange::Followed;
 use crate::narration::{line, line_at, names, quoted};
 
 /// The maximum number of lines of a history.
-const MAX_LINES: usize = 12;
+pub(super) const MAX_LINES: usize = 12;
 
-/// One line of a history. If it joins several events, its time and message are those of the last one.
+/// One line of a history. If it joins several events, its time and message are those of the last one. Only a line
+/// about copies prefers the message whose copy has completed the majority.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct HistoryLine {
@@ -53,13 +54,11 @@ impl Inspector<'_> {
         };
 
         let selected = match subject {
-            Subject::Cluster => {
-                self.select_records(&|index| self.is_turning_point(index) || failed_at(index).is_some())
-            }
-            Subject::Server(server) => self.select_records(&|index| self.concerns_server(index, server)),
-            Subject::Client(client) => self.select_records(&|index| self.concerns_client(index, client)),
             Subject::Entry(entry) if self.runs_own_raft() => self.events_of_entry(entry),
             Subject::Entry(entry) => self.creation_of(entry).into_iter().collect(),
+            _ => (0..self.records.len())
+                .filter(|index| self.concerns(*index, subject) || failed_at(*index).is_some())
+                .collect(),
         };
 
         let mut latest_groups = selected.chunk_by(|first, second| self.are_similar(*first, *second, subject)).rev();
@@ -72,20 +71,14 @@ impl Inspector<'_> {
         (lines, self.gap(subject, is_shortened))
     }
 
-    /// Fills the cluster's history up with the turning points among older records, which come the latest first.
-    pub(super) fn add_older(&self, lines: &mut Vec<HistoryLine>, older: &mut dyn Iterator<Item = &Record>) {
-        while lines.len() < MAX_LINES
-            && let Some(record) = older.next()
-        {
-            let alone = Inspector { records: core::slice::from_ref(record), flights: Vec::new(), ..*self };
-            if alone.is_turning_point(0) {
-                lines.insert(0, alone.line(&[0], Subject::Cluster, None));
-            }
+    /// Returns true if a record belongs to a subject's history. One record cannot show that for an entry.
+    pub(super) fn concerns(&self, record_index: usize, subject: Subject) -> bool {
+        match subject {
+            Subject::Cluster => self.is_turning_point(record_index),
+            Subject::Server(server) => self.concerns_server(record_index, server),
+            Subject::Client(client) => self.concerns_client(record_index, client),
+            Subject::Entry(_) => false,
         }
-    }
-
-    fn select_records(&self, is_match: &dyn Fn(usize) -> bool) -> Vec<usize> {
-        (0..self.records.len()).filter(|record_index| is_match(*record_index)).collect()
     }
 
     /// Returns the sentence about the events that a history lacks.
@@ -240,7 +233,10 @@ impl Inspector<'_> {
                 let repeats = match subject {
                     Subject::Cluster => matches!(one, Note::Campaigns { .. }),
                     Subject::Server(_) => !matches!(one, Note::Follows { .. } | Note::GrantsVote { .. }),
-                    Subject::Entry(_) => matches!(one, Note::Stores { .. } | Note::LearnsCommit { .. }),
+                    Subject::Entry(_) => {
+                        matches!(one, Note::Stores { .. } | Note::LearnsCommit { .. })
+                            && self.leader_term_at(first) == self.leader_term_at(second)
+                    }
                     Subject::Client(_) => false,
                 };
                 repeats && !self.is_action(first) && !self.is_action(second)
@@ -252,7 +248,7 @@ impl Inspector<'_> {
     }
 
     /// Returns the line of similar records. `failed` is the election that the last of them has ended.
-    fn line(&self, group: &[usize], subject: Subject, failed: Option<FailedElection>) -> HistoryLine {
+    pub(super) fn line(&self, group: &[usize], subject: Subject, failed: Option<FailedElection>) -> HistoryLine {
         let record_index = group[group.len() - 1];
         let record = &self.records[record_index];
         let is_action = self.is_action(record_index);
@@ -269,12 +265,19 @@ impl Inspector<'_> {
                     _ => text!("The commit becomes known to {servers}.", servers),
                 }
             }
-            (Subject::Entry(entry), What::Decided(leader, Note::Commits { .. }), _) => match self.ruled_out_by(entry) {
-                Some(Position { term, index }) => {
-                    text!("{leader} commits entry {index} of term {term} instead.", leader, index, term)
+            (Subject::Entry(entry), What::Decided(leader, Note::Commits { index: last, .. }), _) => {
+                match self.ruled_out_by(entry) {
+                    Some(Position { term, index }) => {
+                        text!("{leader} commits entry {index} of term {term} instead.", leader, index, term)
+                    }
+                    None if self.commit_of(entry) == Some(record_index) => line(record).text,
+                    None => text!(
+                        "The commit becomes known to the leader {leader}, which commits up to entry {last}.",
+                        leader,
+                        last
+                    ),
                 }
-                None => line(record).text,
-            },
+            }
             (.., Some(failed)) => repeated(
                 text!("Nobody won term {term}: {cause}.", term = failed.term, cause = self.failure(failed)),
                 group.len(),
@@ -283,7 +286,11 @@ impl Inspector<'_> {
         };
 
         let text = text.replacing_verbatim(&position_in_words);
-        let message = if failed.is_some() { None } else { self.message_of(record_index) };
+        let message = match subject {
+            _ if failed.is_some() => None,
+            Subject::Entry(entry) => self.message_of(self.deciding_copy(entry, group).unwrap_or(record_index)),
+            _ => self.message_of(record_index),
+        };
         HistoryLine { at: record.at, event: record.event, text, message, is_action, entries }
     }
 

@@ -15,7 +15,8 @@ use raft_sim_scenario::text::Text;
 
 use super::obstacle::{Obstacle, Shortfall, both};
 use super::{Claim, Inspector, Reason, holds};
-use crate::why::{stored, tells_commit};
+use crate::facts::copies::{is_on_disk, stored};
+use crate::why::tells_commit;
 
 impl Inspector<'_> {
     /// Explains why a leader has an entry, and has not committed it.
@@ -30,8 +31,7 @@ impl Inspector<'_> {
             _ => return Reason::new(Claim::Blocked, state, self.paused_leader(leading)),
         };
 
-        let is_on_disk = |id| self.world.server(id).is_some_and(|server| server.disk().log.holds(entry));
-        let is_on_majority = self.tally(view.members, &is_on_disk).agreed;
+        let is_on_majority = self.tally(view.members, &|voter| is_on_disk(self.world, voter, entry)).agreed;
         let state =
             if is_on_majority { text!("Entry {index} is on a majority, but not committed", index) } else { state };
 

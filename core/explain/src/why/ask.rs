@@ -87,7 +87,16 @@ pub fn ask(text: &str, world: &World) -> Result<Question, AskError> {
         | ["is", "there", "no", "leader"]
         | ["does", "nobody", "lead"] => Question::NoLeader,
         ["is", id, "not", "leader" | "leading"] | ["does", id, "not", "lead"] => Question::NotLeader(server(id)?),
-        ["is", "entry", index, "not", "committed"] => Question::NotCommitted(parse_index(index)?),
+        // A reason also says what led to the present, so it answers a question in the past tense.
+        ["did", id, "step", "down"]
+        | ["did", id, "lose"]
+        | ["did", id, "lose", "election" | "leadership"]
+        | ["did", id, "not", "win"]
+        | ["did", id, "not", "win", "election"]
+        | ["did", id, "not", "become", "leader"]
+        | ["was", id, "not", "elected"]
+        | ["is", id, "no", "longer", "leader"] => Question::NotLeader(server(id)?),
+        ["is" | "was", "entry", index, "not", "committed"] => Question::NotCommitted(parse_index(index)?),
         ["is", "entry", index, "not", "committed", "on", id]
         | ["does", id, "not", "know", "entry", index, "is", "committed"] => {
             Question::NotKnown(server(id)?, parse_index(index)?)
@@ -112,13 +121,17 @@ pub fn ask_about(text: &str, world: &World) -> Result<Asked, AskError> {
         ["is", id, "leader" | "leading"]
         | ["is", id, "still", "leader" | "leading"]
         | ["does", id, "lead"]
-        | ["does", id, "still", "lead"] => {
+        | ["does", id, "still", "lead"]
+        | ["did", id, "win"]
+        | ["did", id, "win", "election"]
+        | ["did", id, "become", "leader"]
+        | ["was", id, "elected"] => {
             let server = id.strip_prefix('s').and_then(|id| id.parse().ok()).map(ServerId).ok_or_else(unknown)?;
             validate(Question::NotLeader(server), world)?;
             Ok(Asked::Leader(server))
         }
-        ["is", "entry", word, "committed"] => entry(word).map(Asked::Committed),
-        ["what", "happened", "to", "entry", word] | ["is", "entry", word, "not", "committed"] => {
+        ["is" | "was", "entry", word, "committed"] => entry(word).map(Asked::Committed),
+        ["what", "happened", "to", "entry", word] | ["is" | "was", "entry", word, "not", "committed"] => {
             entry(word).map(Asked::Fate)
         }
         _ => Err(unknown()),

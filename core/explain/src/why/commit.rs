@@ -17,8 +17,10 @@ use raft_sim_engine::world::node_host::{Server, Waiting};
 use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::fact::{Counted, Fact, Reason, Since};
-use super::goal::{entry_at_index, stored};
+use super::goal::entry_at_index;
 use super::past::{Past, decision};
+use crate::facts::copies::stored;
+use crate::facts::links::hears;
 use crate::figure_2::commit_after;
 
 /// The messages that carry entries to a follower.
@@ -379,7 +381,7 @@ impl Past<'_> {
     fn next_heartbeat(&self, leader: &Server, server: &Server, index: Index) -> Option<Reason> {
         // A follower takes over the commit index only as far as its log is known to match.
         let is_matched = stored(&leader.view()?, server.id) >= index;
-        let is_reachable = leader.runs() && server.runs() && !self.world.is_cut(leader.id, server.id);
+        let is_reachable = hears(self.world, server.id, leader.id);
         let would_accept = server.term() <= leader.term() && server.log().last_index() >= index;
         if !(is_matched && is_reachable && would_accept) {
             return None;

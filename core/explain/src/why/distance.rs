@@ -8,14 +8,16 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Membership, RoleName, RuleSet, ServerId};
+use raft_core::{Index, Membership, RoleName, ServerId};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::{Compare, MessageKind, Predicate, Protocol, State, Who};
 
-use super::goal::{Goal, is_known, stored};
+use super::goal::{Goal, is_known};
+use crate::facts::copies::stored;
+use crate::facts::votes::accepts_log;
 
 /// A distance that no solution has.
 const UNREACHABLE: u32 = 1_000;
@@ -166,9 +168,8 @@ pub(super) fn is_behind(world: &World, id: ServerId) -> bool {
 
     // A voter whose log is newer now can have voted before.
     let would_refuse = |voter: ServerId| {
-        let voter_last = world.server(voter).map_or(view.last, |other| other.log().last());
-        voter != id
-            && !world.in_force().rules.up_to_date(view.last, voter_last)
+        world.server(voter).is_some()
+            && !accepts_log(world, voter, id)
             && !view.votes.contains(&voter)
             && !is_replying(world, voter, id, &[MessageKind::VoteReply, MessageKind::PreVoteReply])
     };

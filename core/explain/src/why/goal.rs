@@ -2,7 +2,7 @@
 
 use alloc::boxed::Box;
 
-use raft_core::{Index, Position, ServerId, View};
+use raft_core::{Index, Position, ServerId};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::ClientId;
@@ -117,12 +117,4 @@ pub(super) fn is_known(world: &World, at: Position) -> bool {
 fn knows(world: &World, server: &Server, at: Position) -> bool {
     let term = || server.log().term(at.index).or_else(|| world.checker().committed_term(at.index));
     server.commit() >= at.index && term().is_none_or(|term| at.term.0 == 0 || term == at.term)
-}
-
-/// Returns the last index that a leader knows a server to store.
-pub(crate) fn stored(view: &View<'_>, id: ServerId) -> Index {
-    if id == view.id {
-        return view.durable;
-    }
-    view.followers.iter().find(|progress| progress.server == id).map_or(Index(0), |progress| progress.matched)
 }

@@ -18,6 +18,8 @@ use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::fact::{Counted, Fact, Reason, Since};
 use super::past::{Past, decision};
+use crate::facts::votes::accepts_log;
+use crate::facts::{self, links};
 
 impl Past<'_> {
     /// Returns the reasons why a server is not the leader, or how it won if it is.
@@ -103,13 +105,13 @@ impl Past<'_> {
         compact::sort_by_key(&mut reasons, cause_event);
 
         let members = self.latest_members();
-        let runs = |id| self.world.server(id).is_some_and(Server::runs);
+        let runs = |id| facts::runs(self.world, id);
         reasons.extend(self.counts(members, Counted::Up, runs));
 
         // Each running voter that is cut off from another one gets a count of the voters that it reaches.
         let running_voters: Vec<ServerId> = members.all_voters().into_iter().filter(|id| runs(*id)).collect();
         for &id in &running_voters {
-            let reaches = |other| other == id || (runs(other) && !self.is_cut_either_way(id, other));
+            let reaches = |other| links::reaches(self.world, id, other);
             if !running_voters.iter().copied().all(reaches) {
                 reasons.extend(self.counts(members, Counted::InReach(id), reaches));
             }
@@ -151,10 +153,6 @@ impl Past<'_> {
             let since = self.when_decided(id, |note| *note == Note::NeverStands);
             Fact::Decided { server: id, note: Note::NeverStands }.since(since)
         })
-    }
-
-    fn is_cut_either_way(&self, one: ServerId, other: ServerId) -> bool {
-        self.world.is_cut(one, other) || self.world.is_cut(other, one)
     }
 
     /// Returns a reason if the server is the leader.
@@ -324,9 +322,7 @@ impl Past<'_> {
         let rules = &self.world.in_force().rules;
         // As in a voter's notes, `theirs` is the end of the candidate's log.
         let theirs = rules.last_told(view.last, view.term);
-        let would_vote = |voter: ServerId| {
-            voter == id || self.world.server(voter).is_some_and(|other| rules.up_to_date(theirs, other.log().last()))
-        };
+        let would_vote = |voter| accepts_log(self.world, voter, id);
         let extends_log =
             |note: &Note| matches!(note, Note::Stores { .. } | Note::AppendsCommand { .. } | Note::AppendsNoop { .. });
 

@@ -30,7 +30,7 @@ pub use self::causes::Cone;
 pub(crate) use self::commit::tells_commit;
 pub use self::fact::{Counted, Fact, Reason, Since};
 pub use self::goal::Goal;
-pub(crate) use self::goal::{entry_at_index, stored};
+pub(crate) use self::goal::entry_at_index;
 use self::past::Past;
 pub use self::takes::{Found, Search, Step};
 

@@ -13,6 +13,7 @@ use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::fact::{Counted, Fact, Reason, Since};
+use crate::facts::links::loss_in_flight;
 
 /// The maximum number of records to read, from the current moment back.
 const MAX_RECORDS: usize = 100_000;
@@ -130,9 +131,8 @@ impl Past<'_> {
             return Fact::Held(trip).since(self.when(held));
         }
 
-        let is_cut = !flight.waited && self.world.network().is_cut(flight.from, flight.to);
         let is_down = flight.to.server().and_then(|id| self.world.server(id)).is_some_and(|server| !server.is_up());
-        if let Some(loss) = flight.lost.or(is_cut.then_some(Loss::Cut)).or(is_down.then_some(Loss::Down)) {
+        if let Some(loss) = loss_in_flight(self.world, flight).or(is_down.then_some(Loss::Down)) {
             return Fact::Lost { trip, loss }.alone();
         }
 

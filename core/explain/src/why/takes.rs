@@ -14,18 +14,23 @@ use raft_core::compact;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::network::{Flight, Parcel};
-use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::{Action, Heal, Who};
 
 use super::goal::Goal;
 use super::repairs::{repairs, shortest_way};
+use crate::facts::links::loss_in_flight;
+use crate::facts::runs;
 
 /// The maximum number of steps in a solution.
 const MAX_STEPS: u32 = 16;
 
 /// The maximum number of worlds that a search visits.
 const MAX_WORLDS: usize = 30_000;
+
+/// The maximum [`work_of`] all steps that a search tries. Under load, it ends the search long before [`MAX_WORLDS`].
+const MAX_WORK: u64 = 3_000_000;
 
 /// The maximum number of events at one instant.
 const MAX_EVENTS_AT_ONCE: usize = 1_000;
@@ -66,6 +71,8 @@ pub struct Search {
     open: BinaryHeap<OpenNode>,
     /// The fingerprints of the worlds of all nodes.
     seen: BTreeSet<u64>,
+    /// The work so far.
+    work: u64,
     found: Found,
     trace: Trace,
 }
@@ -109,6 +116,7 @@ impl Search {
             nodes: [SearchNode { parent: 0, step: None }].into(),
             open,
             seen,
+            work: 0,
             found,
             trace,
         }
@@ -136,9 +144,12 @@ impl Search {
                 self.give_up(MAX_STEPS);
                 break;
             };
-            if estimate <= MAX_STEPS && self.nodes.len() < MAX_WORLDS {
+
+            let is_within_bounds = estimate <= MAX_STEPS && self.nodes.len() < MAX_WORLDS;
+            if is_within_bounds {
                 self.expand(node, depth);
-            } else {
+            }
+            if !is_within_bounds || self.work > MAX_WORK {
                 // The heap yields the lowest estimate first, so all nodes with a lower one are expanded.
                 self.give_up(estimate.saturating_sub(1));
             }
@@ -170,7 +181,13 @@ impl Search {
             take(&mut world, step, &mut self.trace);
         }
 
+        let work_per_step = work_of(&world);
         for step in choices(&world, &self.goal) {
+            self.work += work_per_step;
+            if self.work > MAX_WORK {
+                return;
+            }
+
             let mut next = world.clone();
             if !take(&mut next, &step, &mut self.trace) {
                 continue;
@@ -210,6 +227,15 @@ impl Step {
     }
 }
 
+/// Estimates the work of one step. Copying and comparing a world costs a unit for each message and each entry in it.
+fn work_of(world: &World) -> u64 {
+    let entries_in = |flight: &Flight| {
+        let gist = flight.trip().gist;
+        gist.first().map_or(0, |first| gist.last().index.next().0.saturating_sub(first.0))
+    };
+    world.flights().into_iter().map(|flight| 1 + entries_in(flight)).sum()
+}
+
 /// Returns the steps that can contribute to the goal.
 fn choices(world: &World, goal: &Goal) -> Vec<Step> {
     let mut choices = Vec::new();
@@ -238,8 +264,8 @@ fn choices(world: &World, goal: &Goal) -> Vec<Step> {
 
 /// Returns true if a message would arrive if it were delivered now.
 fn arrives(world: &World, flight: &Flight) -> bool {
-    let is_receiver_running = flight.to.server().is_none_or(|id| world.server(id).is_some_and(Server::runs));
-    flight.lost.is_none() && !world.network().is_cut(flight.from, flight.to) && is_receiver_running
+    let is_receiver_running = flight.to.server().is_none_or(|id| runs(world, id));
+    loss_in_flight(world, flight).is_none() && is_receiver_running
 }
 
 /// Executes a step, and then all events that are due. Returns false if the world refuses the action.

@@ -91,7 +91,7 @@ pub static DEFINITIONS: &[Definition] = &[
     },
     Definition {
         title: "Committed",
-        means: "An entry is committed once the leader that created it has stored it on a majority. This also commits all entries before it, and no later leader lacks them.",
+        means: "An entry is committed once the leader that created it has stored it on a majority. This also commits all entries before it, and no later leader lacks them. The playground shows and reports a commit only once a leader has counted the copies.",
         source: Paper("§5.3"),
         story: "figure-8",
     },
