@@ -3,6 +3,7 @@
 //! In a lesson, a *stop* is a moment with a caption, its *claims* are the conditions that are checked there, and a
 //! *detour* is a side branch in which the reader tries another rule.
 
+mod comments;
 mod header;
 mod unmatchable;
 
@@ -162,7 +163,9 @@ fn check(file: &str) -> Result<(FileVerdict, Vec<Warning>), String> {
         DocumentKind::Level => (check_level(&open.game()?), Vec::new()),
         DocumentKind::Lesson => {
             let script = open.unchecked_lesson()?;
-            (check_lesson(&script), stops_without_claims(&script))
+            let mut warnings = stops_without_claims(&script);
+            warnings.extend(comments::warnings(&open.source));
+            (check_lesson(&script), warnings)
         }
         _ if let Some(variant) = &open.variant => check_variant(variant),
         _ => check_scenario(&open, &Loaded::of_scenario(&open)?),
@@ -175,6 +178,7 @@ pub fn warnings_of_text(open: &OpenDocument, loaded: &Loaded) -> Vec<Warning> {
     let parsed = loaded.parsed();
     warnings.extend(texts_that_name_servers(&parsed));
     warnings.extend(unmatchable::warnings(&parsed));
+    warnings.extend(comments::warnings(&open.source));
     warnings
 }
 

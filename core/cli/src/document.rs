@@ -29,6 +29,8 @@ use crate::source::{extension, read_bytes, read_text};
 pub struct OpenDocument {
     /// The document.
     pub document: Document,
+    /// Its text as written, with the comments.
+    pub source: String,
     /// The moment of a scenario.
     pub view: View,
     /// The prefix of its errors: the name of its file, or "link".
@@ -71,6 +73,7 @@ impl OpenDocument {
         let document = Document::read(text).map_err(|mistakes| list_mistakes(file, &mistakes))?;
         Ok(OpenDocument {
             document,
+            source: text.into(),
             view: View::default(),
             name: file.into(),
             variant: None,
@@ -82,12 +85,13 @@ impl OpenDocument {
 
     fn of_link(link: &str) -> Result<OpenDocument, String> {
         let Route { place, view, detour, stop, moves, .. } = Route::parse(link).map_err(|error| error.to_string())?;
-        let document = parse_strictly(&text_at(place)?).map_err(|mistake| LinkError::Scenario(mistake).to_string())?;
+        let source = text_at(place)?;
+        let document = parse_strictly(&source).map_err(|mistake| LinkError::Scenario(mistake).to_string())?;
         if view.compare.is_some() {
             note("the link compares two clusters: this is the run without `&compare`");
         }
 
-        let mut open = OpenDocument { document, view, name: "link".into(), variant: None, detour, stop, moves };
+        let mut open = OpenDocument { document, source, view, name: "link".into(), variant: None, detour, stop, moves };
         if view.seed.is_some() || view.servers.is_some() {
             open.apply_seed_and_servers().map_err(|error| format!("with its `&servers`: {error}"))?;
         }

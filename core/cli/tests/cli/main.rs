@@ -1,6 +1,7 @@
 //! The command line as a person meets it: what it prints, and how it exits.
 #![allow(missing_docs)]
 
+mod advice;
 mod classes;
 mod command_lines;
 mod documents;
@@ -19,6 +20,7 @@ mod slides;
 mod spreadsheets;
 mod stories;
 mod typical_mistakes;
+mod why;
 mod own_raft;
 mod page;
 #[cfg(unix)]
@@ -539,7 +541,7 @@ fn why_explains_leaders_and_entries_and_corrects_a_wrong_assumption() {
         ("why is S2 the leader?", false, "S2 follows S1"),
         ("why is entry 1 committed?", true, "Entry 1 is committed: S1 counted 2 of 3 copies"),
         ("why is entry 9 committed?", false, "No log has an entry at index 9."),
-        ("what happened to entry 2@1?", true, "Entry 2 is on a majority, but not committed"),
+        ("what happened to entry 2@1?", true, "Entry 2 is safe on a majority, but the leader S1 does not know"),
     ] {
         let answer = raftlab(&["why", "-", question, "--at", "5ms", "--json"], CRASHED);
         let told: serde_json::Value = serde_json::from_str(&answer.out).expect("JSON");
