@@ -61,7 +61,7 @@ fn an_entry_is_safe_only_with_durable_copies_from_its_own_term() {
         (format!("{write}\nat 125ms crash S1\ntimeout S2"), 150, true),
         (format!("set fsync 8ms\n{write}"), 125, false),
         (format!("set fsync 8ms\n{write}"), 130, true),
-        (format!("{write}\n{inherited}\nwhen S2 last >= 2@1 hold S2->S1\nhold S3->S1"), 220, false),
+        (format!("{write}\n{inherited}"), 170, false),
         (format!("rule up-to-date = true\n{write}"), 125, false),
         (format!("{write}\nat 121ms wipe S3"), 125, false),
         ("servers 3\nstart S1 log 1 1\nstart S2 log 1 1".into(), 0, false),
