@@ -37,7 +37,7 @@ test("a pointer on the bar is shown what was there, and the run stays where it i
   await pause(page);
   const { x, y } = await place(page, 300);
   await page.mouse.move(x, y);
-  await card(page).getByText("T1 · leader S1").waitFor();
+  await card(page).getByText("term 1 · leader S1").waitFor();
   for (const line of ["crashed: S5", "paused: S4", "S1 S2 | S3 S4 S5"]) await card(page).getByText(line).waitFor();
   await card(page).getByText("The network is partitioned: S1 and S2 | S3, S4 and S5.").waitFor();
   assert.deepEqual(await card(page).locator("text.role").allTextContents(), ["leader", "paused", "crashed"]);
@@ -86,7 +86,7 @@ test("by keys the bar says it as its value, and Escape takes the card away", asy
   await pause(page);
   await bar(page).focus();
   await page.keyboard.press("PageDown");
-  const value = /^\d+\.\d ms: T1 · leader S1; crashed: S5; paused: S4; S1 S2 \| S3 S4 S5; /;
+  const value = /^\d+\.\d ms: term 1 · leader S1; crashed: S5; paused: S4; S1 S2 \| S3 S4 S5; /;
   await page.waitForFunction(() => document.getElementById("peek"));
   assert.ok((await state(page)).t < 450_000);
   while ((await state(page)).t > 390_000) await page.keyboard.press("PageDown");

@@ -6,8 +6,8 @@ use raft_sim_scenario::text::Text;
 
 use crate::drawing::history::{History, LeaderInterval, Sign};
 
-// The room that the name needs: `T2 · leader S1`, `T2 · S1` and `T2`.
-const LONG: f64 = 116.0;
+// The room that the name needs: `term 2 · leader S1`, `t2 · S1` and `t2`.
+const LONG: f64 = 140.0;
 const MEDIUM: f64 = 64.0;
 const SHORT: f64 = 32.0;
 
@@ -50,11 +50,11 @@ impl LeaderName {
 
 fn words(LeaderInterval { term, leader, .. }: &LeaderInterval, room: f64) -> Text {
     if room > LONG {
-        text!("T{term} · leader {leader}", term, leader)
+        text!("term {term} · leader {leader}", term, leader)
     } else if room > MEDIUM {
-        Text::verbatim(format!("T{term} · {leader}"))
+        Text::verbatim(format!("t{term} · {leader}"))
     } else if room > SHORT {
-        Text::verbatim(format!("T{term}"))
+        Text::verbatim(format!("t{term}"))
     } else {
         Text::default()
     }
@@ -70,7 +70,8 @@ mod tests {
     #[test]
     fn a_name_ends_before_a_sign_or_starts_after_it() {
         // The band starts at 20 ms, and a millisecond is a pixel.
-        for (crash, offset, text) in [(200, 8.0, "T1 · leader S1"), (100, 8.0, "T1 · S1"), (50, 38.0, "T1 · leader S1")]
+        for (crash, offset, text) in
+            [(200, 8.0, "term 1 · leader S1"), (100, 8.0, "t1 · S1"), (50, 38.0, "term 1 · leader S1")]
         {
             let scenario = format!("raft 1\nset latency 10ms\nat 0ms timeout S1\nat {crash}ms crash S5\n");
             let mut playback = Playback::plain(parse(&scenario).expect("a scenario").scenario);

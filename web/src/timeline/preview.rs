@@ -66,7 +66,7 @@ impl Preview {
         }
 
         let leader = match self.leader {
-            Some((leader, term)) => text!("T{term} · leader {leader}", term, leader),
+            Some((leader, term)) => text!("term {term} · leader {leader}", term, leader),
             None => "no leader".into(),
         };
         let mut lines = vec![leader];
@@ -146,10 +146,10 @@ mod tests {
     #[test]
     fn a_preview_has_the_leader_missing_servers_and_partitions() {
         assert_eq!(preview(5).lines(), ["no leader", "candidate: S1"]);
-        assert_eq!(preview(60).lines(), ["T1 · leader S1"]);
-        assert_eq!(preview(250).lines(), ["T1 · leader S1", "crashed: S5", "paused: S4", "S1 S2 | S3 S4 S5"]);
+        assert_eq!(preview(60).lines(), ["term 1 · leader S1"]);
+        assert_eq!(preview(250).lines(), ["term 1 · leader S1", "crashed: S5", "paused: S4", "S1 S2 | S3 S4 S5"]);
         assert_eq!(preview(250).last.as_deref(), Some("The network is partitioned: S1 and S2 | S3, S4 and S5."));
-        assert_eq!(preview(320).lines(), ["T1 · leader S1", "crashed: S5", "paused: S4"]);
+        assert_eq!(preview(320).lines(), ["term 1 · leader S1", "crashed: S5", "paused: S4"]);
         assert_eq!(preview(360).lines(), ["no leader", "crashed: S1 and S5", "paused: S4"]);
         assert_eq!(preview(401).lines(), ["not played yet"]);
         assert_eq!(
