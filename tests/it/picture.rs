@@ -14,6 +14,7 @@ mod colours;
 mod crowd;
 mod clutter;
 mod room;
+mod named;
 mod stories;
 mod stops;
 mod causes;

@@ -43,6 +43,7 @@ use raft_sim_explain::storyboard::{Ending, Walk};
 use raft_sim_picture::cause::Cause;
 use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mechanisms::MechanismSet;
+use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_scenario::document::{Document, DocumentKind, DocumentRun, StepButton};
 use raft_sim_scenario::labels::Labelled;
@@ -118,21 +119,30 @@ pub struct LessonRun {
 /// The facts about the stops of a run that their pictures need.
 #[derive(Clone, PartialEq, Debug, Default)]
 struct StopPictures {
-    causes: Vec<StopCause>,
+    subjects: Vec<StopSubject>,
     extent: Extent,
     longest_log: u64,
 }
 
 #[derive(Clone, PartialEq, Debug)]
-struct StopCause {
+struct StopSubject {
     at: Time,
     event: u64,
     cause: Cause,
+    named: Vec<Mention>,
 }
 
 impl StopPictures {
-    fn add(&mut self, world: &World, cause: &Cause) {
-        self.causes.push(StopCause { at: world.now(), event: world.events(), cause: cause.clone() });
+    fn add(&mut self, walk: &Walk, cause: &Cause) {
+        let world = walk.world();
+        self.subjects.push(StopSubject {
+            at: world.now(),
+            event: world.events(),
+            cause: cause.clone(),
+            named: walk.named_entries(),
+        });
+
+        walk.reserve_room(&mut self.extent);
         let logs = world.servers().iter().map(|server| server.log().last_index().0);
         self.longest_log = logs.fold(self.longest_log, u64::max);
     }
@@ -321,7 +331,7 @@ impl Played {
                 pictures.extent.include(walk.world());
             }
             if let Some(cause) = walk.cause() {
-                pictures.add(walk.world(), cause);
+                pictures.add(&walk, cause);
             }
 
             has_read |= step.records.iter().any(is_read);
@@ -422,8 +432,17 @@ impl LessonRun {
     /// Returns the cause of the stop at this moment; `None` between two stops.
     #[doc(hidden)]
     pub fn cause(&self, world: &World) -> Option<&Cause> {
-        let stop = self.pictures.causes.iter().find(|stop| stop.at == world.now() && stop.event == world.events())?;
-        Some(&stop.cause)
+        self.subject(world).map(|stop| &stop.cause)
+    }
+
+    /// Returns the entries that the stop at this moment names; none between two stops.
+    #[doc(hidden)]
+    pub fn named_entries(&self, world: &World) -> &[Mention] {
+        self.subject(world).map_or(&[], |stop| &stop.named)
+    }
+
+    fn subject(&self, world: &World) -> Option<&StopSubject> {
+        self.pictures.subjects.iter().find(|stop| stop.at == world.now() && stop.event == world.events())
     }
 }
 

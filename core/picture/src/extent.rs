@@ -5,7 +5,9 @@ use alloc::vec::Vec;
 use raft_sim_engine::world::World;
 use raft_sim_scenario::operation::FILLER;
 
-use crate::moment::sides;
+use crate::mentions::Mention;
+use crate::moment::{Moment, sides};
+use crate::named::Demands;
 
 /// The most that any moment of a story shows. The default reserves nothing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -17,6 +19,7 @@ pub struct Extent {
     /// The length in bytes of the longest operation of a client.
     pub(crate) longest_request: usize,
     pub(crate) has_cuts: bool,
+    pub(crate) demands: Demands,
 }
 
 impl Extent {
@@ -33,6 +36,11 @@ impl Extent {
         let lengths = calls.clone().map(|call| alloc::format!("{}", call.operation).len());
         self.longest_request = lengths.fold(self.longest_request, usize::max);
         self.clients = self.clients.max(calls.count());
+    }
+
+    /// Reserves the room for the entries that a stop names.
+    pub fn include_named(&mut self, moment: &Moment<'_>, mentions: &[Mention]) {
+        self.demands.include(moment, mentions);
     }
 
     /// Returns true for the extent of a story, and false for the default of a run whose future is unknown.

@@ -16,6 +16,7 @@
 //! - [`moment`]: what there is to show; [`view`]: the size, the arrangement and the parts.
 //! - `mechanisms`: votes, quorums, disks and the rest of Raft, for the runs that use them.
 //! - `subjects`: the mechanisms, servers and entries that a picture is about.
+//! - `named`: the entries that a stop names, and the width that they need.
 //! - [`seating`]: where the servers are. `parts`: one file for each kind of thing.
 //! - `motion`: the memory with which messages move from one picture to the next without a jump.
 //! - [`marks`]: the result; [`svg`]: its elements and attributes, and its text in a file.
@@ -39,6 +40,8 @@
 //! - **A row shows what its server knows**: the value that it has applied, and as filled entries those that it knows to
 //!   be committed. Facts of the cluster stand under the logs. "Committed" never follows from a count of copies.
 //! - **A mechanism has its room for the whole run**, and is left out whole where there is none. A row has one remark.
+//! - **An entry that a stop names can be read.** The ring, the clients' column and the words beside the servers give
+//!   way to it, once for the whole story.
 //! - **Text does not shrink** below 13 px, or 12 px on a phone. Only a moving token is smaller for a moment, near a
 //!   server or another token. A text without room is cut or left out, and rows
 //!   without room make the picture higher than the view.
@@ -69,6 +72,8 @@ pub mod mechanisms;
 pub mod view;
 #[doc(hidden)]
 pub mod extent;
+#[doc(hidden)]
+pub mod named;
 mod subjects;
 #[doc(hidden)]
 pub mod motion;
@@ -93,6 +98,7 @@ pub mod text;
 mod basic_text;
 mod colour;
 mod deciding;
+mod entry_size;
 mod obstacles;
 mod wording;
 mod caption;

@@ -78,6 +78,10 @@ pub struct Seating {
     pub(crate) has_discs: bool,
     /// True if the servers are small discs without words, because long logs need the width of a phone.
     pub(crate) is_compact: bool,
+    /// True if the rows have narrow servers and no column of names, because named entries need the width.
+    pub(crate) is_narrow: bool,
+    /// True if such rows are on a phone, where a server then has only its crown and a short term beside it.
+    pub(crate) has_brief_words: bool,
     /// The distance between two rows.
     pub(crate) pitch: f64,
     /// The free height under each row of a board.
@@ -104,6 +108,16 @@ pub struct Seating {
     pub(crate) reserved: Reserved,
     /// The y of the line that explains the signs, if there is one.
     pub(crate) legend_y: Option<f64>,
+}
+
+/// The size of a server with its words, in straight rows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Head {
+    Full,
+    /// See [`Seating::is_narrow`].
+    Narrow,
+    /// See [`Seating::is_compact`].
+    Compact,
 }
 
 /// The position of a server.
@@ -267,17 +281,34 @@ impl Seating {
     /// Puts the servers above each other, with a column of clients if the logs can spare its width.
     fn straight_rows(moment: &Moment<'_>, view: &View<'_>) -> Seating {
         if view.width >= TIGHT && clients::allows(ClientPlace::Column, moment, view) {
-            let seating = Seating::straight_rows_with(ClientPlace::Column, moment, view);
+            let seating = Seating::straight_rows_with(ClientPlace::Column, Head::Full, moment, view);
             if view.is_board || seating.has_room_for_logs(moment, view) {
                 return seating;
             }
         }
-        Seating::straight_rows_with(ClientPlace::Above, moment, view)
+
+        // A smaller head says less about its server, so it must make more named entries readable.
+        let mut best = Seating::straight_rows_with(ClientPlace::Above, Head::Full, moment, view);
+        for head in [Head::Narrow, Head::Compact] {
+            let unmet = best.unmet_demands(moment, view);
+            if unmet == 0 {
+                break;
+            }
+            let smaller = Seating::straight_rows_with(ClientPlace::Above, head, moment, view);
+            if smaller.unmet_demands(moment, view) < unmet {
+                best = smaller;
+            }
+        }
+        best
     }
 
-    fn straight_rows_with(client_place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -> Seating {
+    fn straight_rows_with(client_place: ClientPlace, head: Head, moment: &Moment<'_>, view: &View<'_>) -> Seating {
         let mut seating = Seating::blank(view, client_place);
-        seating.is_compact = widths::has_long_logs_on_phone(moment, view);
+        seating.is_narrow = head == Head::Narrow;
+        if widths::can_give_up_words(view) {
+            seating.is_compact = head == Head::Compact || widths::has_long_logs(moment, view);
+            seating.has_brief_words = seating.is_narrow && !seating.is_compact;
+        }
 
         let rows = seating.size_rows(moment, view);
         seating.stack_rows(moment, rows);

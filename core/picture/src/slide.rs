@@ -154,6 +154,7 @@ impl SlidePicture {
             labels: &style.labels,
             is_drawn: style.is_whiteboard,
             has_open_question: is_asked,
+            named: mentions.clone(),
             mentions,
             // Without room for the idle clients, the servers would jump at the first request.
             extent: Extent { clients: moment.clients.len(), ..Extent::default() },

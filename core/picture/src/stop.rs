@@ -53,6 +53,8 @@ pub struct StopPicture<'a> {
     pub has_open_question: bool,
     /// The things that the stop is about.
     pub mentions: Vec<Mention>,
+    /// The entries that its texts name.
+    pub named: Vec<Mention>,
     /// The room that the story needs.
     pub extent: Extent,
     /// The index that its logs reach.
@@ -70,6 +72,7 @@ impl StopPicture<'_> {
             // A drawn story leaves the conclusions to its captions, unless an entry is lost.
             has_facts: !self.has_open_question && (!self.is_drawn || moment.has_lost_entry()),
             mentions: &self.mentions,
+            named: &self.named,
             extent: self.extent,
             final_index: self.final_index,
             translate: self.translate,

@@ -161,6 +161,11 @@ pub(crate) fn short_logged_value(logged: &str) -> Vec<Text> {
     [short].into()
 }
 
+/// Returns an index where `entry 3` has no room. A bare 3 would read as a value, and `#3` is a client's request.
+pub(crate) fn short_index(index: u64) -> Text {
+    Text::verbatim(format!("[{index}]"))
+}
+
 /// Returns a range of indexes.
 pub(crate) fn range(first: u64, last: u64) -> String {
     if first == last { first.to_string() } else { format!("{first}–{last}") }

@@ -102,6 +102,9 @@ pub struct View<'a> {
     pub first_column: Option<u64>,
     /// The things that a sentence names. They keep their colour, and the rest turns pale.
     pub mentions: &'a [Mention],
+    /// The entries that the texts of a stop name. They get readable columns, whether or not they are stressed.
+    #[doc(hidden)]
+    pub named: &'a [Mention],
     /// Words beside servers.
     pub server_notes: &'a [(ServerId, String)],
     /// Words above columns of the logs, by their index.
@@ -154,6 +157,7 @@ impl View<'_> {
             motion: &NO_MOTION,
             first_column: None,
             mentions: &[],
+            named: &[],
             server_notes: &[],
             column_notes: &[],
             message_notes: &[],

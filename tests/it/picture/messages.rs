@@ -238,7 +238,7 @@ fn a_broadcast_has_one_form_for_its_whole_flight() {
                 }
             }
         });
-        let replies = if arrangement == Arrangement::Ring { ["stored"; 2] } else { ["has 1", "has 2"] };
+        let replies = if arrangement == Arrangement::Ring { ["stored"; 2] } else { ["entry 1", "entry 2"] };
         assert_eq!(seen, [vote, append[0], append[1], replies[0], replies[1]].map(String::from).into(), "{size:?}");
     }
 }

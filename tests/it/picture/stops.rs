@@ -2,14 +2,14 @@
 
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED};
 use raft_sim::explain::storyboard::{Storyboard, Walk};
-use raft_sim::scenario::labels::Labelled;
+use raft_sim::scenario::labels::{Labelled, NO_LABELS};
 use raft_sim::scenario::{Quiz, parse};
 use raft_sim::world::World;
 use raft_sim::world::event_log::Record;
 use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mentions::{Mention, stressed};
-use raft_sim_picture::stop::Surface;
+use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, View};
 
 use crate::tidy::files;
@@ -22,29 +22,23 @@ pub struct ShownStop<'a> {
     pub number: usize,
     /// Its text, followed by its question.
     pub caption: String,
-    pub has_question: bool,
+    /// The answers that its question offers.
+    pub answers: Vec<String>,
     pub world: &'a World,
     /// All records of the run so far.
     pub records: &'a [Record],
     pub moment: Moment<'a>,
     is_chapter: bool,
-    arrangement: Arrangement,
-    mentions: Vec<Mention>,
-    extent: Extent,
-    final_index: u64,
+    picture: StopPicture<'a>,
 }
 
 impl ShownStop<'_> {
     /// Returns the page's view for a picture of this size.
     pub fn view(&self, (width, height): (f64, f64)) -> View<'_> {
-        let mut view = View::new(width, height, self.arrangement);
+        let mut view = self.picture.view(&self.moment, Surface::Viewer, (width, height));
         view.is_phone = width < 400.0;
         view.has_wide_lane = !self.is_chapter;
         view.has_idle_clients = self.is_chapter;
-        view.has_facts = !self.has_question;
-        view.mentions = &self.mentions;
-        view.extent = self.extent;
-        view.final_index = self.final_index;
         view
     }
 }
@@ -78,7 +72,7 @@ pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)
     while let Some(step) = scout.next() {
         let is_station = step.stop.is_some() || scout.ending().is_some();
         if is_station || step.line.is_some() {
-            extent.include(scout.world());
+            scout.reserve_room(&mut extent);
         }
         if is_station {
             final_index = scout.world().servers().iter().map(|it| it.log().last_index().0).fold(final_index, u64::max);
@@ -97,16 +91,13 @@ pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)
         visit(&ShownStop {
             name,
             number,
-            mentions: stop.at.highlight(&caption),
+            answers: answers(question),
             caption,
-            has_question: question.is_some(),
             world: stop.at.world(),
             records: &records,
             moment,
             is_chapter: false,
-            arrangement,
-            extent,
-            final_index,
+            picture: StopPicture { extent, final_index, ..stop.at.stop_picture(arrangement, String::from) },
         });
     }
 }
@@ -141,17 +132,28 @@ fn visit_lesson_stops(name: &str, stops: &[LessonStop], visit: &mut dyn FnMut(&S
             name,
             number,
             caption,
-            has_question: stop.question.is_some(),
             world: walk.world(),
             records: &records,
             moment,
             is_chapter: true,
-            arrangement: Arrangement::Rows,
-            mentions,
-            extent: stop.run.extent(),
-            final_index: stop.run.longest_log(),
+            answers: answers(stop.question.as_ref()),
+            picture: StopPicture {
+                arrangement: Arrangement::Rows,
+                labels: &NO_LABELS,
+                is_drawn: false,
+                has_open_question: stop.question.is_some(),
+                mentions,
+                named: stop.run.named_entries(walk.world()).to_vec(),
+                extent: stop.run.extent(),
+                final_index: stop.run.longest_log(),
+                translate: String::from,
+            },
         });
     }
+}
+
+fn answers(question: Option<&Quiz>) -> Vec<String> {
+    question.iter().flat_map(|quiz| quiz.answers.listed()).map(|answer| answer.text.clone()).collect()
 }
 
 fn with_question(text: &str, question: Option<&Quiz>) -> String {

@@ -23,8 +23,9 @@ fn view_of(positions: &[Walk], (width, height): (f64, f64)) -> View<'static> {
     view.is_phone = width < 400.0;
     view.has_wide_lane = true;
     view.has_idle_clients = true;
-    for world in positions.iter().map(Walk::world) {
-        view.extent.include(world);
+    for position in positions {
+        position.reserve_room(&mut view.extent);
+        let world = position.world();
         view.final_index = world.servers().iter().map(|it| it.log().last_index().0).fold(view.final_index, u64::max);
     }
     view

@@ -59,7 +59,7 @@ fn each_value_entry_count_and_commit_agrees_with_the_world_also_with_each_bug() 
         "copies in Multi-Paxos", "a bracket", "a lost entry",
         "a majority", "no majority", "an island in joint consensus",
         "waiting", "saved", "saved, but lost", "hears", "stale", "refused", "failed", "no answer",
-        "RequestVote", "AppendEntries", "InstallSnapshot", "vote", "no vote", "has", "rejected", "answer",
+        "RequestVote", "AppendEntries", "InstallSnapshot", "vote", "no vote", "entry", "rejected", "answer",
         "a value in a message", "a range in a message", "a tick", "a cross",
     ]);
 }

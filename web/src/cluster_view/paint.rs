@@ -195,6 +195,7 @@ fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, ment
     if let Some(run) = playback.lesson_run() {
         view.final_index = run.longest_log();
         view.extent = run.extent();
+        view.named = run.named_entries(playback.world());
     }
     view
 }

@@ -3,11 +3,11 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_sim_picture::Arrangement;
 use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::slide::{SlidePicture, SlideStyle};
 use raft_sim_picture::stop::StopPicture;
+use raft_sim_picture::{Arrangement, named};
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
@@ -20,7 +20,7 @@ impl Walk {
         let stop = self.present_stop.map(|index| &self.stops()[index]);
         let mut extent = Extent::default();
         if stop.is_some() {
-            extent.include(self.world());
+            self.reserve_room(&mut extent);
         }
 
         StopPicture {
@@ -29,10 +29,31 @@ impl Walk {
             is_drawn: self.story().is_drawn(),
             has_open_question: stop.is_some_and(|stop| stop.question.is_some()),
             mentions: stop.map(|stop| self.subject(stop, translate)).unwrap_or_default(),
+            named: self.named_entries(),
             extent,
             final_index: self.world().servers().iter().map(|server| server.log().last_index().0).max().unwrap_or(0),
             translate,
         }
+    }
+
+    /// Adds the room that the picture of this position needs to that of its story.
+    #[doc(hidden)]
+    pub fn reserve_room(&self, extent: &mut Extent) {
+        extent.include(self.world());
+
+        let named = self.named_entries();
+        if !named.is_empty() {
+            extent.include_named(&self.moment(), &named);
+        }
+    }
+
+    /// Returns the entries that the texts of the present stop name. They come from the author's words, so that a story
+    /// has the same columns in each language.
+    #[doc(hidden)]
+    pub fn named_entries(&self) -> Vec<Mention> {
+        let Some(index) = self.present_stop else { return Vec::new() };
+        let stop = &self.stops()[index];
+        named::entries_in(&stop.caption(), stop.question.as_ref())
     }
 
     /// Returns the things that the question and the caption of the present stop name. They keep their colour while the

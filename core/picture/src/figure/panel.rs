@@ -19,13 +19,14 @@ use raft_core::{Entry, Index, Payload, Position, RoleName, ServerId};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
+use crate::entry_size::STRIP;
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape};
 use crate::mentions::{Mention, stressed};
 use crate::moment::{MessageState, Moment, Pointed, ServerState, TermRun, sides};
 use crate::parts::glyphs::PAUSE;
-use crate::parts::{STRIP, add_term_heading, conflict_frame, plate, ring, struck_out};
+use crate::parts::{add_term_heading, conflict_frame, plate, ring, struck_out};
 use crate::{View, text};
 
 /// The size of a server's circle and of an entry, and the distance between two rows.

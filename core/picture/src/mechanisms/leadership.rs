@@ -62,7 +62,7 @@ fn reason_to_refuse(world: &World, records: &[Record], view: &View<'_>) -> Optio
     });
 
     match why? {
-        NoChange::Pending { index } if index > view.commit => Some(text!("{index} is not committed", index)),
+        NoChange::Pending { index } if index > view.commit => Some(text!("entry {index} is pending", index)),
         NoChange::TooEarly { term } if world.server(view.id)?.log().term(view.commit) < Some(term) => {
             Some(text!("no commit in term {term}", term))
         }

@@ -342,6 +342,23 @@ impl<'a> Moment<'a> {
         if self.is_drawn(entry) { Text::default() } else { basic_text::caption_under(entry, self.rules) }
     }
 
+    /// Returns true if a log consists mainly of entries that have only a term, as in Figure 7. It samples only the
+    /// index in the middle.
+    pub(crate) fn has_bare_terms(&self) -> bool {
+        let middle = self.last_index() / 2 + 1;
+        let mut entries = self.servers.iter().filter_map(|server| server.entry(middle));
+        entries.any(|entry| match self.caption {
+            Some(logged) => logged(&entry.payload).is_empty(),
+            None => self.caption_of(entry).is_empty(),
+        })
+    }
+
+    /// Returns the indexes of the entries that show a violation.
+    pub(crate) fn indexes_of_violation(&self) -> Vec<u64> {
+        let facts = self.mechanisms.violation.iter().flat_map(|clash| &clash.facts);
+        facts.filter_map(|(_, index)| index.map(|index| index.0)).collect()
+    }
+
     /// Returns the words for an entry in a sentence: its content, or else its index.
     pub fn name_of(&self, index: Index, entry: &Entry) -> Text {
         if self.is_drawn(entry) { basic_text::entry(index.0) } else { self.caption_of(entry) }

@@ -15,15 +15,16 @@ use alloc::vec::Vec;
 
 use raft_core::{Payload, Term};
 
-use super::entries::PADDING;
 use super::terms::{self, TermHeading};
 use super::{Sheet, removed, retries};
 use crate::caption::Caption;
+use crate::entry_size::{BETWEEN_ROWS, PADDING, THINNEST_FOLD, TWO_LINES};
 use crate::geometry::{Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::Columns;
 use crate::mechanisms::Mechanism;
 use crate::moment::{Moment, RaftPart};
+use crate::named::{Demand, Named, THINNEST_GAP};
 
 /// The usual steps, the widest first.
 const STEPS: [f64; 16] =
@@ -40,9 +41,6 @@ const ROOMY: f64 = 55.0;
 
 /// The width from which the content of an entry does not widen the columns any more.
 const LONG_VALUE: f64 = 51.0;
-
-/// The height from which an entry has two lines.
-pub const TWO_LINES: f64 = 34.0;
 
 /// The step below which entries are low, and have only a thin gap between them.
 const TINY: f64 = 20.0;
@@ -61,9 +59,6 @@ const POSTER: f64 = 1_300.0;
 
 /// The number of entries before the last one whose content also decides the width of a column.
 const MEASURED_ENTRIES: u64 = 8;
-
-/// The least width of the bar with the folded entries.
-const THINNEST_FOLD: f64 = 14.0;
 
 /// The room after the last column, for the signs at the end of a log.
 const END_MARGIN: f64 = 12.0;
@@ -127,7 +122,14 @@ impl Grid {
             Some(step) => Widths { step, fold: space.min_fold },
             None => space.widths_for_long_logs(),
         };
-        if let Some(squeezed) = space.squeezed_for_subjects(widths) {
+        let mut min_width = 0.0;
+        if let Some(demand) = space.demand() {
+            min_width = demand.entry_width(sheet.moment, sheet.view, sheet.seating.pitch);
+            widths = space.widths_for_demand(demand, widths);
+            if demand.content > 0 {
+                space.readable_step = space.readable_step.min(widths.step);
+            }
+        } else if let Some(squeezed) = space.squeezed_for_subjects(widths) {
             widths = squeezed;
             space.readable_step = space.readable_step.min(squeezed.step);
         }
@@ -162,7 +164,7 @@ impl Grid {
             fold,
             fork,
             step,
-            width: entry_width(step),
+            width: entry_width(step).max(min_width),
             height: if step < TINY { space.height.min(24.0) } else { space.height },
             terms: Vec::new(),
             has_bare_terms: space.has_bare_terms,
@@ -256,6 +258,9 @@ struct Space<'s> {
     readable_step: f64,
     /// True if it is better to show only terms than to fold.
     prefers_terms: bool,
+    named: Named,
+    /// The indexes that should have a column, the most important one first.
+    wanted: Vec<u64>,
     has_bare_terms: bool,
 }
 
@@ -283,10 +288,27 @@ impl<'s> Space<'s> {
         let term_width = Font::regular(view.smallest()).width(&highest_term(moment).0.to_string());
         let readable_step = readable_step(sheet, height, term_width);
         let has_no_room = room < readable_step + narrowest_fold(room);
-        let has_bare_terms = has_bare_terms(moment);
+        let has_bare_terms = moment.has_bare_terms();
         let is_about_terms = view.is_whiteboard || view.is_board || has_bare_terms;
         let prefers_terms = is_about_terms || room >= POSTER || has_no_room;
-        Space { sheet, room, start, min_fold, end, height, term_width, readable_step, prefers_terms, has_bare_terms }
+
+        let is_at_stop = !view.is_moving && view.first_column.is_none();
+        let named = if is_at_stop { Named::of(moment, view.named) } else { Named::default() };
+        let wanted = wanted_indexes(sheet, &named, start, end);
+        Space {
+            sheet,
+            room,
+            start,
+            min_fold,
+            end,
+            height,
+            term_width,
+            readable_step,
+            prefers_terms,
+            named,
+            wanted,
+            has_bare_terms,
+        }
     }
 
     /// Returns the widest step at which nothing more has to fold.
@@ -353,6 +375,56 @@ impl<'s> Space<'s> {
         Widths { step, fold: libm::floor(self.room - count * step) }
     }
 
+    /// Returns the demand of as many wanted entries as fit; `None` if no stop claims the room.
+    fn demand(&self) -> Option<Demand> {
+        let Sheet { moment, view, .. } = self.sheet;
+        if self.named.indexes.is_empty() && !wants_whole_logs(self.sheet) {
+            return None;
+        }
+
+        // The least important entries are last, and give up their columns first.
+        let fits = |demand: &Demand| demand.width(moment, view, self.sheet.seating.pitch) <= self.room;
+        for length in (1..=self.wanted.len()).rev() {
+            let (others, last) = (&self.wanted[..length - 1], self.wanted[length - 1]);
+            let Some(demand) = self.named.demand(moment, &self.wanted[..length]) else { continue };
+            if fits(&demand) {
+                return Some(demand);
+            }
+
+            // Entries that are named by their indexes give up their contents before one of them folds.
+            let would_fold_named = self.named.indexes.contains(&last) && !others.contains(&last);
+            let only_terms = demand.without_content();
+            if would_fold_named && !self.named.has_value && fits(&only_terms) {
+                return Some(only_terms);
+            }
+        }
+        None
+    }
+
+    /// Returns the `usual` widths if they meet a demand, and otherwise the nearest ones that do.
+    fn widths_for_demand(&self, demand: Demand, usual: Widths) -> Widths {
+        let columns = f64::from(demand.columns);
+        let min_step = demand.entry_width(self.sheet.moment, self.sheet.view, self.sheet.seating.pitch) + THINNEST_GAP;
+        // Any further columns must not cut their contents either.
+        let for_all = if demand.content > 0 { min_step.max(self.readable_step) } else { min_step };
+        if usual.step >= for_all && columns * usual.step <= self.room - usual.fold {
+            return usual;
+        }
+
+        // Wider entries fold nothing if the whole logs still fit. A step in 64ths of a pixel divides without an error.
+        let comfortable = usual.step.max(for_all).max(min_step + 3.0);
+        let step_in = |room: f64, count: f64| libm::floor((room / count).min(comfortable) * 64.0) / 64.0;
+        let whole = step_in(self.room - self.min_fold, (self.end + 1).saturating_sub(self.start).max(1) as f64);
+        if whole >= for_all {
+            return Widths { step: whole, fold: self.min_fold };
+        }
+
+        let for_columns = self.room - demand.fold_width();
+        let step = step_in(for_columns, columns);
+        let count = libm::floor(for_columns / step);
+        Widths { step, fold: libm::floor(self.room - count * step) }
+    }
+
     /// Returns a narrower step and fold if the entries that the picture is about do not all get a column otherwise.
     fn squeezed_for_subjects(&self, Widths { step, fold }: Widths) -> Option<Widths> {
         let fits_whole_logs = fold == self.min_fold;
@@ -361,7 +433,7 @@ impl<'s> Space<'s> {
         }
 
         // The least important entries are last, and give up their columns first.
-        let indexes = self.sheet.subjects.indexes();
+        let indexes = &self.wanted;
         for length in (2..=indexes.len()).rev() {
             let wanted = &indexes[..length];
             let count = (wanted.iter().max()? - wanted.iter().min()? + 1) as f64;
@@ -422,7 +494,7 @@ impl<'s> Space<'s> {
         // Widen a range by each index that the picture is about, in the order of importance, if it then still fits.
         let mut lowest = u64::MAX;
         let mut highest = 0;
-        for index in self.sheet.subjects.indexes() {
+        for &index in &self.wanted {
             if highest.max(index) - lowest.min(index) < count {
                 lowest = lowest.min(index);
                 highest = highest.max(index);
@@ -430,6 +502,33 @@ impl<'s> Space<'s> {
         }
         lowest.min(latest).max(self.start).max(1)
     }
+}
+
+/// Returns true if the servers have given up their words for entries with content. The logs then fold as late as they
+/// can, also between the stops.
+fn wants_whole_logs(sheet: &Sheet<'_>) -> bool {
+    let Sheet { view, seating, .. } = sheet;
+    seating.is_compact && view.extent.demands.has_content() && view.first_column.is_none()
+}
+
+/// Returns the indexes that should have a column, the most important one first. The logs reach from `start` to `end`.
+fn wanted_indexes(sheet: &Sheet<'_>, named: &Named, start: u64, end: u64) -> Vec<u64> {
+    let mut columns = named.indexes.clone();
+    // The author can have folded a named entry on purpose.
+    columns.retain(|index| (start..=end).contains(index));
+
+    // A removed entry that falls out of its log is after the last one.
+    for server in &sheet.moment.servers {
+        if named.is_removed_by(server) && removed::in_columns(sheet, server).is_empty() {
+            columns.push(removed::last_column(sheet, server));
+        }
+    }
+
+    let mut wanted = sheet.subjects.indexes(&columns);
+    if wants_whole_logs(sheet) && start <= end {
+        wanted.extend([end, start]);
+    }
+    wanted
 }
 
 fn narrowest_fold(room: f64) -> f64 {
@@ -441,7 +540,7 @@ fn entry_height(sheet: &Sheet<'_>, room: f64) -> f64 {
     let highest = if room < CRAMPED { 44.0 } else { 54.0 };
     // The entries of two rows are 12 px apart. That shrinks to 5 px before they lose their second line.
     let two_lines = TWO_LINES + 1.0;
-    let height = bounded(pitch - 12.0, (pitch - 5.0).min(two_lines), highest);
+    let height = bounded(pitch - 12.0, (pitch - BETWEEN_ROWS).min(two_lines), highest);
 
     // The entries of a retried request have words above and under them.
     let between_lines = pitch - 2.0 * retries::LINE;
@@ -472,14 +571,6 @@ fn readable_width(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
     content = content.min(LONG_VALUE);
     let is_beside_term = height < TWO_LINES && sheet.moment.parts.has(RaftPart::EntryTerms);
     PADDING + if is_beside_term { content + term_width + 9.0 } else { content.max(term_width) }
-}
-
-/// Returns true if a log consists mainly of entries that have only a term, as in Figure 7. It samples only the
-/// index in the middle.
-fn has_bare_terms(moment: &Moment<'_>) -> bool {
-    let middle = moment.last_index() / 2 + 1;
-    let mut entries = moment.servers.iter().filter_map(|server| server.entry(middle));
-    entries.any(|entry| Caption::in_log(moment, entry).text.is_empty())
 }
 
 /// Returns the width of an entry in a column.

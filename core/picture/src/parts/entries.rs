@@ -16,26 +16,21 @@ use alloc::vec::Vec;
 
 use raft_core::{Index, Position, Term};
 
-use super::columns::{Grid, TWO_LINES};
+use super::columns::Grid;
 use super::{GREY, Sheet};
 use crate::caption::Caption;
+use crate::entry_size::{BEFORE_TERM, PADDING, TWO_LINES};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::{RaftPart, ServerState};
 use crate::text;
 
-/// The width of an entry that its text leaves free: the border and a gap, on both sides together.
-pub const PADDING: f64 = 6.5;
-
 /// The usual limit for the font size of an entry's content.
 const CONTENT_SIZE: f64 = 15.0;
 
 /// The font size of an entry's content for each pixel of the entry's height.
 pub const CONTENT_SIZE_PER_HEIGHT: f64 = 0.37;
-
-/// The gap between the content and the term in one line.
-const BEFORE_TERM: f64 = 3.5;
 
 /// The width below which `term 3` is not even tried.
 const MIN_WIDTH_FOR_TERM_WORDS: f64 = 36.0;
@@ -213,7 +208,7 @@ impl Cell<'_> {
         let is_unexplained = view.has_key && seating.legend_y.is_none() && !seating.is_compact;
         let words = match term_words(self.sheet, self.at.term, self.room()) {
             Some(words) => words,
-            None if is_unexplained => self.short_term(self.room()),
+            None if is_unexplained || hides_values(self.sheet, self.grid) => self.short_term(self.room()),
             None => self.number(),
         };
         Label::new("num", Point::default(), words, self.small(), self.ink())
@@ -309,6 +304,14 @@ pub fn shows_whole(sheet: &Sheet<'_>, grid: &Grid, index: Index, caption: Captio
     let is_beside_term = grid.height < TWO_LINES && !grid.has_term_above(index.0);
     let room = grid.width - PADDING - if is_beside_term { font.width("t1") + BEFORE_TERM } else { 0.0 };
     grid.shows_content() && font.width(&sheet.view.say_within(caption, font, room)) <= room
+}
+
+/// Returns true if entries have values that narrow columns leave out. A bare term would then pass for such a value,
+/// except in the game and on the whiteboard, which are about terms.
+pub fn hides_values(sheet: &Sheet<'_>, grid: &Grid) -> bool {
+    let view = sheet.view;
+    let keeps_numbers = grid.has_bare_terms || view.is_board || view.is_whiteboard || view.is_exam;
+    !keeps_numbers && !grid.shows_content()
 }
 
 /// Returns `term 3` if it fits into a width.

@@ -10,8 +10,9 @@ use raft_core::{Index, Log, Position, Term};
 use raft_sim_scenario::Protocol;
 
 use super::columns::Grid;
-use super::entries::{self, HOLE_TERM, PADDING, state_at};
+use super::entries::{self, HOLE_TERM, state_at};
 use super::{GREY, Sheet, snapshots};
+use crate::entry_size::PADDING;
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Subject};

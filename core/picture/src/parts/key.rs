@@ -10,10 +10,11 @@ use core::ops::Range;
 use raft_core::{Index, ServerId};
 use raft_sim_scenario::text::Text;
 
-use super::columns::{Grid, TWO_LINES};
+use super::columns::Grid;
 use super::glyphs::{self, NEXT, NO, YES};
 use super::messages::{Dots, held_sign};
 use super::{FOOT_INSET, GREY, Layer, Line, Sheet, checks, entries, logs, network, servers};
+use crate::entry_size::{PADDING, TWO_LINES};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
@@ -72,8 +73,8 @@ pub struct MessageSigns {
     pub lost: bool,
     /// The number in "×3", on one of the shapes that stand for several messages.
     pub queued: Option<usize>,
-    /// The index on one of the replies that have no room for the word "has".
-    pub bare_index: Option<Index>,
+    /// The index on one of the replies that have no room for the word "entry".
+    pub short_index: Option<Index>,
 }
 
 /// A sign with its meaning.
@@ -145,8 +146,8 @@ fn gap_before_item(sheet: &Sheet<'_>, line: &Line, area: Rect) -> Option<f64> {
 fn items_of_still(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Item> {
     let mut items = message_items(sheet, signs);
     items.extend(link_items(sheet));
-    if let Some(index) = signs.bare_index {
-        items.push(item(Sign::Tick, text!("{index}: has entry {index}", index)));
+    if let Some(index) = signs.short_index {
+        items.push(item(Sign::Tick, text!("[{index}]: entry {index}", index)));
     }
     add_timer_and_log_items(&mut items, sheet, grid);
     if !sheet.view.is_sandbox {
@@ -312,7 +313,9 @@ fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
     // full-size squares of the whiteboard get no item.
     let has_large_squares = sheet.view.is_whiteboard && !is_small;
     let has_bare_numbers = grid.has_bare_terms && !has_large_squares;
-    if has_bare_numbers || !grid.shows_content() {
+    let fits_short_term = Font::regular(sheet.view.smallest()).width("t1") <= grid.width - PADDING;
+    let has_short_terms = entries::hides_values(sheet, grid) && fits_short_term;
+    if has_bare_numbers || !(grid.shows_content() || has_short_terms) {
         return Some((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }));
     }
     is_small.then(|| item(Sign::Nothing, text!("t1 means term 1")))

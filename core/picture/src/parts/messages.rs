@@ -28,9 +28,8 @@ use super::key::MessageSigns;
 use super::{Layer, Sheet};
 use crate::geometry::{Rect, point};
 use crate::marks::{Group, Mark, Subject};
-use crate::moment::{MessageState, RaftPart};
+use crate::moment::MessageState;
 use crate::motion::Form;
-use crate::view::Arrangement;
 use arrows::Arrows;
 pub use flight::{Flight, Pose};
 use placing::Placed;
@@ -91,10 +90,8 @@ fn note_signs(sheet: &Sheet<'_>, signs: &mut MessageSigns, placed: &Placed<'_>) 
     }
     signs.answer |= placed.token.form == Form::Sign;
 
-    let has_logs = sheet.moment.parts.has(RaftPart::Logs) && sheet.view.arrangement != Arrangement::Ring;
-    if placed.token.form == Form::Brief && has_logs {
-        let on_token = placed.queue.messages.iter().filter_map(|queued| queued.acknowledged).max();
-        signs.bare_index = signs.bare_index.or(on_token.filter(|index| index.0 > 0));
+    if placed.token.form == Form::Brief {
+        signs.short_index = signs.short_index.or(words::acknowledged(sheet, &placed.queue));
     }
 
     signs.held |= message.is_held;

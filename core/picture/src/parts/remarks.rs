@@ -6,9 +6,10 @@ use alloc::vec::Vec;
 
 use raft_core::ServerId;
 
-use super::columns::{Grid, TWO_LINES};
+use super::columns::Grid;
 use super::glyphs::NO;
 use super::{FOOT_INSET, Layer, Sheet, Solid, removed};
+use crate::entry_size::TWO_LINES;
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Shape, Subject};

@@ -7,17 +7,15 @@ use raft_core::{Entry, Index, Position, Term};
 use raft_sim_scenario::text::Text;
 
 use super::Sheet;
-use super::columns::{Grid, TWO_LINES};
-use super::entries::{self, CONTENT_SIZE_PER_HEIGHT, PADDING};
+use super::columns::Grid;
+use super::entries::{self, CONTENT_SIZE_PER_HEIGHT};
 use crate::caption::Caption;
+use crate::entry_size::{PADDING, STRIP, TWO_LINES, has_room_for_strip};
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::{Replaced, ServerState};
 use crate::text;
-
-/// The height of a removed entry under its successor.
-pub const STRIP: f64 = 17.0;
 
 /// The width of an entry that falls out of a log with narrow columns.
 const FALLING_WIDTH: f64 = 84.0;
@@ -31,8 +29,8 @@ pub fn in_columns(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Vec<(Index, En
     // on the whiteboard. A "drawn" entry has only a term.
     let has_content = server.entry(replaced.at.index.0).is_some_and(|entry| !sheet.moment.is_drawn(entry));
     let keeps_two_lines = has_content && replaced.count == 1 && !sheet.view.is_whiteboard;
-    let needed = STRIP + if keeps_two_lines { TWO_LINES } else { STRIP };
-    if needed <= sheet.seating.pitch - 3.0 { sheet.moment.removed_entries(server) } else { Vec::new() }
+    let successor = if keeps_two_lines { TWO_LINES } else { STRIP };
+    if has_room_for_strip(sheet.seating.pitch, successor) { sheet.moment.removed_entries(server) } else { Vec::new() }
 }
 
 /// Returns the last column that a log needs with its removed entries.
@@ -90,7 +88,8 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
 /// Returns the first removed entry with the number of the others. `left` is the end of the log.
 fn falling(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -> Option<Mark> {
     let small = Font::regular(sheet.view.smallest());
-    let width = (grid.right - left - 4.0).min(grid.width.max(FALLING_WIDTH));
+    let gap = if grid.shows_content() { (grid.step - grid.width).min(4.0) } else { 4.0 };
+    let width = (grid.right - left - gap).min(grid.width.max(FALLING_WIDTH));
     if width < small.width(&Text::from(replaced.at.term)) + 4.0 {
         return None;
     }
@@ -101,7 +100,8 @@ fn falling(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -
     let has_count = grid.height >= TWO_LINES && small.width(&count_words) <= width - PADDING;
     let lift = if has_count { entries::line_offset(grid.height) } else { 0.0 };
     let entry = replaced.payload.map(|payload| Entry { term: replaced.at.term, payload: payload.clone() });
-    let content = if width >= 36.0 { entry.as_ref() } else { None };
+    let fills_column = grid.shows_content() && width > grid.width - 0.5;
+    let content = if width >= 36.0 || fills_column { entry.as_ref() } else { None };
     let mut marks = struck_out(face, label(sheet, replaced.at.term, content, face, -lift));
     if has_count {
         marks.push(Label::new("", point(0.0, lift + 0.5), count_words, small, Colour::Fault).into());

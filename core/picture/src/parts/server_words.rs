@@ -86,6 +86,10 @@ pub fn lines(
     membership: Option<&'static str>,
     is_lit: bool,
 ) -> Vec<Words> {
+    if sheet.seating.has_brief_words {
+        return brief_lines(sheet, server, is_lit);
+    }
+
     let is_faulty = server.condition != Condition::Up;
     let has_role = is_faulty || sheet.moment.parts.has(RaftPart::Roles);
     let has_term = sheet.moment.parts.has(RaftPart::Terms);
@@ -95,7 +99,9 @@ pub fn lines(
         lines.push(role_line(sheet, server, is_lit));
     }
     if has_term {
-        let words = entries::term_words(sheet, server.term, room_for_term(sheet));
+        let words = entries::term_words(sheet, server.term, room_for_term(sheet)).or_else(|| {
+            sheet.fitting(&[text::short_term(server.term)], Font::regular(sheet.view.smallest()), room_for_term(sheet))
+        });
         let colour = if is_lit { sheet.view.colour_of(server.term) } else { Colour::Soft };
         lines.push(Words::plain("term", words.unwrap_or_else(|| server.term.0.to_string()), colour));
     }
@@ -110,6 +116,19 @@ pub fn lines(
         give_up_term_line(&mut lines, sheet, server, membership);
     }
     lines.truncate(max_lines);
+    lines
+}
+
+/// Returns the sign of a server's role, and its term. The body still shows a crash, a candidate and a learner.
+fn brief_lines(sheet: &Sheet<'_>, server: &ServerState<'_>, is_lit: bool) -> Vec<Words> {
+    let mut lines = Vec::new();
+    if let Words::Text { colour, sign: Some(sign), .. } = role_line(sheet, server, is_lit) {
+        lines.push(Words::Text { name: "", words: String::new(), colour, is_bold: false, sign: Some(sign) });
+    }
+    if sheet.moment.parts.has(RaftPart::Terms) {
+        let colour = if is_lit { sheet.view.colour_of(server.term) } else { Colour::Soft };
+        lines.extend(Words::fitting(sheet, "term", &[text::short_term(server.term)], colour, None));
+    }
     lines
 }
 

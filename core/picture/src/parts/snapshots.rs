@@ -5,8 +5,10 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
-use super::columns::{Grid, TWO_LINES};
+use super::columns::Grid;
 use super::{GREY, Sheet, entries};
+use crate::entry_size::PADDING;
+use crate::entry_size::TWO_LINES;
 use crate::geometry::{Rect, path};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Label, Mark, Pen, Shape};
@@ -19,8 +21,7 @@ const MAX_WIDTH: f64 = 170.0;
 /// Returns the marks of a snapshot that replaces the entries in an area.
 pub fn marks(sheet: &Sheet<'_>, grid: &Grid, snapshot: &SnapshotContent, replaced: Rect) -> Vec<Mark> {
     let font = Font::regular(sheet.view.smallest());
-    let (name, detail) =
-        name_and_detail(sheet, grid, snapshot, font, replaced.width().min(MAX_WIDTH) - entries::PADDING);
+    let (name, detail) = name_and_detail(sheet, grid, snapshot, font, replaced.width().min(MAX_WIDTH) - PADDING);
 
     // The block is as wide as its words, and a dotted line before it shows the freed room.
     let width = name.iter().chain(&detail).map(|words| font.width(words) + 14.0).fold(30.0, f64::max);

@@ -2,10 +2,13 @@
 //! and the logs. It depends on the run and not on the moment, so a growing log moves no server.
 //!
 //! Each part first gets its minimum. The ring or the lane then grows into the width that the logs do not *want*, and a
-//! ring takes a share even from logs that want it all. Logs without room *fold*, which hides some columns.
+//! ring takes a share even from logs that want it all. Logs without room *fold*, which hides some columns. The
+//! entries that the stops of a story name come first: `named.rs` defines their *demands*.
 //!
 //! The *head* of a row has the server's name and words. The *span* of a ring is the distance from its leftmost server
 //! to its rightmost one. *Given* entries are those that the scenario puts on the disks before the run.
+
+use alloc::vec::Vec;
 
 use raft_core::{RoleName, Term};
 use raft_sim_engine::world::node_host::Condition;
@@ -24,6 +27,12 @@ const LONGER_WORDS: f64 = 18.0;
 
 /// The width of the sign before "leader".
 const ROLE_SIGN: f64 = 17.0;
+
+/// The width of a crown, or of `t12` under it.
+const BRIEF_WORDS: f64 = 22.0;
+
+/// The widest lane beside servers that have given up words for named entries. It holds a reply such as "entry 3".
+const LANE_BESIDE_NAMED: f64 = 90.0;
 
 /// The most width that an author's note claims beside a server.
 const MAX_NOTE_WIDTH: f64 = 110.0;
@@ -76,7 +85,7 @@ const GUESSED_ENTRIES: u64 = 6;
 pub(super) enum LogRoom {
     /// All entries of the run.
     Whole,
-    /// Four entries, or all that the author has put on the disks.
+    /// Four entries, or all that the author has put on the disks or that a stop names.
     Readable,
     /// The latest entry. Mechanisms without room are left out.
     Folded,
@@ -111,7 +120,9 @@ impl Seating {
             Arrangement::Rows | Arrangement::Logs => self.pitch - 1.0,
         };
 
-        if !self.is_compact {
+        if self.has_brief_words {
+            self.words.x = BRIEF_WORDS;
+        } else if !self.is_compact {
             self.words.x = self.width_for_words(moment, view);
             self.name_width = self.width_for_names(moment, view);
         }
@@ -120,7 +131,7 @@ impl Seating {
     fn server_half_width(&self) -> f64 {
         if self.has_discs {
             self.half.y
-        } else if self.width < TIGHT || self.has_ring_beside_logs() {
+        } else if self.width < TIGHT || self.has_ring_beside_logs() || self.is_narrow {
             40.0
         } else if self.arrangement == Arrangement::Ring && self.width < MEDIUM {
             48.0
@@ -166,7 +177,7 @@ impl Seating {
         let is_cut = longest > room_in_server;
 
         let least_width = if view.is_board { ROOMY } else { NAMES_BESIDE_LOGS };
-        let has_room = self.arrangement != Arrangement::Ring && self.width >= least_width;
+        let has_room = self.arrangement != Arrangement::Ring && self.width >= least_width && !self.is_narrow;
         if is_cut && (has_room || self.has_ring_beside_logs()) { longest.min(self.width / 7.0) + 8.0 } else { 0.0 }
     }
 
@@ -182,6 +193,25 @@ impl Seating {
             _ => 20.0,
         };
         self.width - self.buttons - margin
+    }
+
+    /// Returns the widths in which the named entries of the story's stops can be read.
+    fn demanded_widths(&self, moment: &Moment<'_>, view: &View<'_>) -> Vec<f64> {
+        if !moment.parts.has(RaftPart::Logs) {
+            return Vec::new();
+        }
+        view.extent.demands.at(self.pitch).map(|demand| demand.width(moment, view, self.pitch)).collect()
+    }
+
+    /// Returns the number of demands for which the logs are too narrow.
+    pub(super) fn unmet_demands(&self, moment: &Moment<'_>, view: &View<'_>) -> usize {
+        self.demanded_widths(moment, view).into_iter().filter(|width| *width > self.logs.1 - self.logs.0).count()
+    }
+
+    /// Returns the width that meets all demands up to a `limit`, in whole pixels.
+    fn width_of_named(&self, moment: &Moment<'_>, view: &View<'_>, limit: f64) -> f64 {
+        let possible = self.demanded_widths(moment, view).into_iter().filter(|width| *width <= limit);
+        libm::ceil(possible.fold(0.0, f64::max))
     }
 
     /// Returns the width in which the logs of the run are easy to read, with their remarks.
@@ -220,7 +250,9 @@ impl Seating {
     fn width_of_whole_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         let entries = if moment.parts.has(RaftPart::Logs) { expected_entries(moment, view).clamp(2, 8) } else { 4 };
         let given = self.width_of_given_logs(moment, view);
-        (entries as f64 * READABLE_ENTRY + self.reserved.remarks.min(70.0)).max(given)
+        (entries as f64 * READABLE_ENTRY + self.reserved.remarks.min(70.0))
+            .max(given)
+            .max(self.width_of_named(moment, view, self.width))
     }
 
     /// Returns the width below which the logs give no room to a ring or to the clients.
@@ -229,7 +261,7 @@ impl Seating {
         let readable = (4.0 * READABLE_ENTRY).max(self.width_of_given_logs(moment, view));
         match room {
             LogRoom::Whole => readable.max(self.width_of_whole_logs(moment, view)),
-            LogRoom::Readable => readable,
+            LogRoom::Readable => readable.max(self.width_of_named(moment, view, self.width)),
             LogRoom::Folded => FOLDED_LOGS,
         }
     }
@@ -287,7 +319,8 @@ impl Seating {
 
         // The ring takes what the logs do not want, but at least a third of the spare width, since logs can fold.
         let fair_span = min_span + (spare - for_client_lines) / 3.0;
-        let left_by_logs = width - for_client_lines - self.wanted_for_logs(moment, view);
+        let wanted = self.wanted_for_logs(moment, view).max(self.width_of_named(moment, view, width - min_span));
+        let left_by_logs = width - for_client_lines - wanted;
         RingShare { span: left_by_logs.max(fair_span), for_client_lines }
     }
 
@@ -347,8 +380,19 @@ impl Seating {
         let available = self.right_edge() - left - server_width;
         self.reserved = Reserved::of(moment, view, available - self.lane);
         if has_messages {
-            let spare = available - self.reserved.before_logs() - self.wanted_for_logs(moment, view);
-            let max_lane = if view.has_wide_lane { 260.0 } else { 200.0 };
+            // The messages give up no room for entries that would not fit anyway.
+            let for_lane_and_logs = available - self.reserved.before_logs();
+            let for_named = self.width_of_named(moment, view, for_lane_and_logs - self.lane);
+            let spare = for_lane_and_logs - self.wanted_for_logs(moment, view).max(for_named);
+
+            let has_lost_words = self.has_brief_words || (self.is_compact && view.extent.demands.has_content());
+            let max_lane = if has_lost_words {
+                LANE_BESIDE_NAMED
+            } else if view.has_wide_lane {
+                260.0
+            } else {
+                200.0
+            };
             self.lane = bounded(spare, self.lane, max_lane);
         }
 
@@ -378,12 +422,17 @@ impl Seating {
     }
 }
 
+/// Returns true if the servers may give up their words: on a phone, unless the user edits them or they have notes.
+pub(super) fn can_give_up_words(view: &View<'_>) -> bool {
+    let is_edited = view.is_board || view.is_whiteboard && !view.extent.is_known();
+    view.width < TIGHT && !is_edited && view.server_notes.is_empty()
+}
+
 /// Returns true if a phone has no room for words beside the logs that an author has given. A run with clients keeps its
 /// servers large, because they show values.
-pub(super) fn has_long_logs_on_phone(moment: &Moment<'_>, view: &View<'_>) -> bool {
-    let is_edited = view.is_board || view.is_whiteboard && !view.extent.is_known();
+pub(super) fn has_long_logs(moment: &Moment<'_>, view: &View<'_>) -> bool {
     let has_clients = !moment.clients.is_empty() || view.extent.clients > 0;
-    if view.width >= TIGHT || !has_given_logs(moment) || is_edited || has_clients || !view.server_notes.is_empty() {
+    if !has_given_logs(moment) || has_clients {
         return false;
     }
 

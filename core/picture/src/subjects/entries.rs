@@ -127,8 +127,9 @@ impl<'s> Subjects<'s> {
         pointed.or(self.view.deciding.map(|entry| entry.index.0))
     }
 
-    /// Returns the indexes that should have a column, the most important one first.
-    pub fn indexes(self) -> Vec<u64> {
+    /// Returns the indexes that should have a column, the most important one first. `named` are those that the
+    /// texts of the stop name.
+    pub fn indexes(self, named: &[u64]) -> Vec<u64> {
         let moment = self.moment;
         let mut indexes = Vec::from_iter(self.ringed_index());
         // The sentences change while time runs, and the columns would jump with them.
@@ -136,17 +137,17 @@ impl<'s> Subjects<'s> {
             return indexes;
         }
 
-        let facts = moment.mechanisms.violation.iter().flat_map(|clash| &clash.facts);
-        let of_violation = facts.filter_map(|(_, index)| index.map(|index| index.0));
+        let of_violation = moment.indexes_of_violation();
         // In "A write is lost: C2 hears x=1", the subject is the lost entry, and not the one with x=1.
         if moment.clients.iter().any(|client| client.is_wronged) {
-            indexes.extend(of_violation.clone());
+            indexes.extend(&of_violation);
         }
         if self.limits_counts() {
             indexes.extend(self.named_entries().iter().map(|held| held.at.index.0));
         }
 
         indexes.extend(of_violation);
+        indexes.extend(named);
         indexes.extend(moment.servers.iter().filter_map(|server| Some(server.replaced?.at.index.0)));
         indexes.extend(moment.checks.iter().map(|check| check.index.0));
         indexes

@@ -77,7 +77,7 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
             ("heartbeat", None)
         }
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
-            return (format!("has {matched}|{matched}|stored|yes"), Some(true));
+            return (format!("entry {matched}|[{matched}]|stored|yes"), Some(true));
         }
         Message::AppendRefused { .. } | Message::StreamReset { .. } => ("rejected|no", Some(false)),
         Message::InstallSnapshot { .. } => ("InstallSnapshot", None),
@@ -163,7 +163,7 @@ fn loads(queue: &[&Flight]) -> Vec<String> {
     }
     match (carried.pop_first(), carried.pop_last()) {
         (Some((first, _)), Some((last, _))) => vec![format!("{first}–{last}")],
-        (Some((index, entry)), None) => vec![caption(entry), format!("entry {index}"), index.to_string()],
+        (Some((index, entry)), None) => vec![caption(entry), format!("entry {index}"), format!("[{index}]")],
         _ => Vec::new(),
     }
 }

@@ -174,7 +174,7 @@ impl Outline {
         for server in world.servers() {
             self.longest_log = self.longest_log.max(server.log().last_index().0);
         }
-        self.extent.include(world);
+        self.scout.reserve_room(&mut self.extent);
 
         let schedule = std::mem::replace(&mut self.next_schedule, ScheduleBuilder::new(world)).finish();
         self.stations.push(Station { walk: self.scout.clone(), schedule, outcome: self.outcome.take() });

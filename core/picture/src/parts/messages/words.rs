@@ -1,4 +1,4 @@
-//! The words on a token. The heading names the exchange, so a token has only what differs, such as `x=2` or `has 3`.
+//! The words on a token. The heading names the exchange, so a token has only what differs, such as `x=2` or `entry 3`.
 //!
 //! A token has a *kind*, such as `vote?`, and then its *load*, which is the entries or the operation that it carries.
 //! Both get shorter with the token's [`Form`].
@@ -48,7 +48,7 @@ pub fn are_alike(a: &MessageState<'_>, b: &MessageState<'_>) -> bool {
 
 /// Returns the name of a message where no heading names its exchange.
 pub fn name_of_message(message: &MessageState<'_>, parts: ShownParts) -> Text {
-    if message.is_reply() { reply(message, None, parts, Form::Named) } else { exchange(message, parts) }
+    if message.is_reply() { reply(message, parts, Form::Named) } else { exchange(message, parts) }
 }
 
 /// Returns the words before the load of a token; they can be empty.
@@ -88,11 +88,10 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     }
 
     if message.is_reply() {
-        // Without logs in the picture, "has 2" would read as a value.
-        let has_logs = sheet.view.arrangement != Arrangement::Ring;
-        let acknowledged =
-            if has_logs { queue.messages.iter().filter_map(|queued| queued.acknowledged).max() } else { None };
-        return reply(message, acknowledged, parts, form);
+        return match acknowledged(sheet, queue) {
+            Some(index) => acknowledgement(sheet, index, form),
+            None => reply(message, parts, form),
+        };
     }
     request(message, parts, form)
 }
@@ -131,16 +130,27 @@ fn has_rival(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
         || moment.messages.iter().any(|other| is_of_election(other) && other.asker() != message.asker())
 }
 
-fn reply(message: &MessageState<'_>, acknowledged: Option<Index>, parts: ShownParts, form: Form) -> Text {
+/// Returns the last index that the replies of a queue acknowledge, if the picture has logs in which to find it.
+pub fn acknowledged(sheet: &Sheet<'_>, queue: &Queue<'_>) -> Option<Index> {
+    let has_logs = sheet.view.arrangement != Arrangement::Ring && sheet.moment.parts.has(RaftPart::Logs);
+    if !has_logs || queue.first().agrees.is_none() {
+        return None;
+    }
+    queue.messages.iter().filter_map(|queued| queued.acknowledged).max().filter(|index| *index > Index(0))
+}
+
+fn acknowledgement(sheet: &Sheet<'_>, index: Index, form: Form) -> Text {
+    match form {
+        Form::Brief if sheet.view.is_exam => Text::verbatim(index),
+        _ if sheet.view.is_exam => text!("has {index}", index),
+        Form::Brief => text::short_index(index.0),
+        _ => text::entry(index.0),
+    }
+}
+
+fn reply(message: &MessageState<'_>, parts: ShownParts, form: Form) -> Text {
     let Some(agrees) = message.agrees else { return text::REPLY.into() };
     let is_brief = form == Form::Brief;
-    if let Some(index) = acknowledged
-        && index > Index(0)
-        && parts.has(RaftPart::Logs)
-    {
-        return if is_brief { Text::verbatim(index) } else { text!("has {index}", index) };
-    }
-
     match (message.kind, agrees) {
         (_, true) if is_brief => text!("yes"),
         (_, false) if is_brief => text!("no"),
@@ -193,9 +203,14 @@ fn entries(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Opti
         return Some(words);
     }
 
-    // A bare number would pass for a term.
-    let needs_word = is_single && form != Form::Brief && !sheet.is_busy();
-    Some(if needs_word { sheet.view.say(text::entry(last)) } else { text::range(first, last) })
+    // A bare number would pass for a value or a term.
+    Some(if is_single && form != Form::Brief && !sheet.is_busy() {
+        sheet.view.say(text::entry(last))
+    } else if is_single && !sheet.view.is_exam {
+        text::short_index(last).into()
+    } else {
+        text::range(first, last)
+    })
 }
 
 fn entry_value(sheet: &Sheet<'_>, entry: &Entry, form: Form, font: Font) -> Option<String> {

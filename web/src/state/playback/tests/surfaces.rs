@@ -170,6 +170,7 @@ fn a_reply_that_a_new_wall_has_stopped_is_lost_at_that_wall_for_the_reader_too()
     in_sandbox.is_sandbox = true;
     for drawn in [picture(&moment, &in_sandbox), draw(&reader, Surface::Viewer, Arrangement::Rows)] {
         let words: Vec<&str> = drawn.labels().into_iter().map(|(label, _)| &*label.words).collect();
-        assert!(words.contains(&"lost") && !words.contains(&"has 1"), "{words:?}");
+        let has_reply = drawn.labels().iter().any(|(label, _)| label.name == "kind" && label.words == "entry 1");
+        assert!(words.contains(&"lost") && !has_reply, "{words:?}");
     }
 }
