@@ -45,7 +45,7 @@ const WAYS = [
   { name: "an embedded trial", limit: OF_TRIAL, snippet: iframeOf(author.url("?embed=1#trial=batch")), act: showTrial },
   { name: "the longest lesson", limit: OF_LESSON, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
   { name: "an exercise", limit: OF_LESSON, hash: "#demo=two-leaders", act: play("two-leaders") },
-  { name: "a link, and the card of a server", limit: OF_LESSON, hash: SHARE_LINK, act: inspect },
+  { name: "a link, and the card of a server", limit: OF_LESSON, hash: `${SHARE_LINK}&stop=1`, act: inspect },
   // The first move also starts the offline copy, for which nobody waits.
   { name: "the whiteboard", limit: OF_LESSON, serviceWorkers: "block", hash: "#board", act: (page) => page.getByRole("button", { name: "Time out: S1" }).click() },
   { name: "a level", limit: OF_LESSON, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },

@@ -24,9 +24,9 @@ use crate::text::common;
 use crate::text::language::{authored, t};
 use crate::timeline::transport::PlaygroundLink;
 use crate::viewer::caption_view::StoryCaption;
-use crate::viewer::card_view::StoryMargin;
 use crate::viewer::contents_view::{EndChoices, StoryHead};
 use crate::viewer::controls_view::StoryControls;
+use crate::viewer::margin_view::StoryMargin;
 
 /// The header, the picture, and the parts of a story or an answer around it.
 #[component]

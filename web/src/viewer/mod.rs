@@ -13,13 +13,13 @@
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod caption_view;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod card_view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod contents_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod controls_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod cover_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod margin_view;
 #[cfg(target_arch = "wasm32")]
 mod room_view;
 #[cfg(target_arch = "wasm32")]
