@@ -16,7 +16,11 @@ const LATE_MICROS = 30_000_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
+<<<<<<< HEAD
   const [write, followReply, backTo, crash, library, topic, next, toEnd, ...untried] = new Set(
+=======
+  const [write, followReply, playOn, crash, library, topic, start, toEnd, ...untried] = new Set(
+>>>>>>> 3289566e (tests: name the Start button of the README)
     [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
   );
   assert.deepEqual(untried, []);
@@ -49,13 +53,13 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   await link(page, library).click();
   await link(page, topic).click();
   await page.getByRole("main", { name: topic }).locator(".card-title").first().click();
-  await button(page, next).click();
+  await button(page, start).click();
   await page.waitForURL(/#demo=first-election&stop=1$/, { timeout: PATIENCE });
 
   await page.emulateMedia({ reducedMotion: "reduce" });
   await drop(page, "story.raft", examples("README.md")[0]);
   await page.getByRole("heading", { name: "The leader crashes" }).first().waitFor();
-  await button(page, next).click();
+  await button(page, start).click();
   await says(page, "The leader is down.");
   await button(page, toEnd).click();
   await page.getByRole("heading", { name: "The end" }).waitFor();
