@@ -24,6 +24,7 @@ mod entry;
 mod safe_entry;
 mod dashed_entry;
 mod replication;
+mod stranded_entry;
 mod client;
 mod attempts;
 mod outcome;
@@ -130,6 +131,10 @@ pub fn answer(question: Question, timeline: &Timeline) -> Option<Reason> {
             Some(inspector.knowledge(world.server(server)?, entry_at_index(world, index)))
         }
         Question::Waits(client, Some(serial)) => inspector.request(world.client(client)?, serial),
+        // A pause or a missing majority stops a leader of Multi-Paxos too, but its elections have other rules.
+        Question::NoLeader if !inspector.runs_own_raft() && !world.has_programs() => {
+            return Some(Reason::plain(inspector.stuck_leader()?.first));
+        }
         Question::NoLeader if world.leading().is_some() => inspector.stuck_leader(),
         _ => inspector.reason(Subject::of(question, world)),
     })

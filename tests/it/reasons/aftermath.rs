@@ -1,10 +1,10 @@
-//! The reasons of servers and clients keep what led to their state, also when the fault is over.
+//! The reasons of servers, clients and entries keep what led to their state, also when the fault is over.
 
 use raft_sim::explain::inspect::{Subject, answer, explain};
 use raft_sim::explain::why::Question;
 use raft_sim::world::kv_store::ClientId;
 
-use super::{at, check, server};
+use super::{at, check, entry, server};
 
 const CLIENT: Subject = Subject::Client(ClientId(1));
 
@@ -44,6 +44,20 @@ fn a_follower_keeps_the_cause_of_its_last_setback() {
     check(&after("", "isolate S1\nat 1s heal"), 1500, server(1), "because the leader S1 was cut off from S2");
     let behind = after("", "isolate S3\nwrite b=1\nat 400ms crash S1\nheal\ntimeout S3");
     check(&behind, 1500, server(3), "S3 lost the election of term 2: the log of S3 was too old for S2");
+    let quiet = after("set pre-vote on", "isolate S2\nat 1s heal");
+    check(&quiet, 1500, server(2), "S2 asked for pre-votes because the leader S1 was cut off from S2, but");
+    let slow = "servers 3\nset fsync 140ms on S2\nat 0ms timeout S2\ntimeout S1\nat 500ms set fsync 0ms on S2";
+    check(slow, 1000, server(2), "the vote requests of S2 waited 140 ms for its disk");
+}
+
+#[test]
+fn a_lost_entry_says_why_its_leader_did_not_commit_it() {
+    for (steps, cause) in [
+        ("isolate S1\nwrite b=1 to S1\nat 1s heal", "S1 got no majority for the entry while S1 was cut off"),
+        ("pause S1\nwrite b=1 to S1\nat 1s resume S1", "S1 lost its leadership because the leader S1 was paused"),
+    ] {
+        check(&after("", steps), 1500, entry(3, 1), &format!("will never be committed: {cause}"));
+    }
 }
 
 #[test]
@@ -89,6 +103,9 @@ fn a_paused_or_isolated_leader_is_the_reason_for_no_leader() {
     assert!(said("pause S1").unwrap().ends_with("S1 is paused."));
     assert!(said("isolate S1").unwrap().ends_with("S1 is cut off from S2 and S3."));
     assert_eq!(said("isolate S3"), None);
+
+    let paxos = at(&after("protocol multi-paxos", "pause S1"), 350);
+    assert!(answer(Question::NoLeader, &paxos).unwrap().first.ends_with("S1 is paused."));
 }
 
 #[test]

@@ -193,8 +193,7 @@ fn answers(fault: &Fault, timeline: &Timeline) -> Vec<String> {
     let is_saved = world.checker().first_applied(ClientId(1), 1).is_some();
     if fault.extent != Extent::Servers && !is_saved {
         subjects.push(Subject::Client(ClientId(1)));
-        // Once a newer leader exists, that leader decides about the entry.
-        if !holders(world, ENTRY).is_empty() && world.leader() == Some(ServerId(1)) {
+        if !holders(world, ENTRY).is_empty() {
             subjects.push(Subject::Entry(ENTRY));
         }
     }

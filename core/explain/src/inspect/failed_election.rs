@@ -14,8 +14,8 @@ use raft_sim_scenario::text::Text;
 
 use super::Inspector;
 use super::candidate::fate_of_request;
-use super::obstacle::{Obstacle, Shortfall};
-use crate::narration::names;
+use super::obstacle::{Obstacle, Shortfall, both};
+use crate::narration::{duration, names};
 
 /// The number of records after the start of an election in which its messages are looked for.
 const MAX_RECORDS: usize = 2_000;
@@ -104,10 +104,41 @@ impl Inspector<'_> {
         // The configuration of that time is gone, but the candidate has asked each of its voters.
         let voters = self.world.ids().filter(|id| *id == candidate || worst_fate(*id).is_some()).collect();
         let members = Membership { voters, ..Membership::default() };
-        match self.past_shortfall(candidate, &members, &worst_fate) {
+        let Shortfall { deciding, cause } = match self.past_shortfall(candidate, &members, &worst_fate) {
             Some(shortfall) if shortfall.deciding.rules_out_vote() => shortfall,
             _ => Shortfall { deciding: Obstacle::RequestInFlight, cause: text!("too few votes arrived in time") },
+        };
+
+        // A faster candidate would have come before its rivals, and before its own next timeout.
+        let was_too_late =
+            matches!(deciding, Obstacle::NewerTerm | Obstacle::VotedForOther | Obstacle::RequestInFlight);
+        let delay = if was_too_late { self.slow_requests(candidate, term, start) } else { None };
+        Shortfall { deciding, cause: both(delay.unwrap_or_default(), cause) }
+    }
+
+    /// Returns a clause if even a candidate's fastest vote request took half of its shortest election timeout.
+    fn slow_requests(&self, server: ServerId, term: Term, start: usize) -> Option<Text> {
+        let mut records = self.records[start..].iter().take(MAX_RECORDS);
+        let campaign = records.find(|record| {
+            matches!(record.what, What::Decided(id, Note::Campaigns { term: own, .. }) if id == server && own == term)
+        })?;
+        let (sent, arrived) = records.find_map(|record| match record.what {
+            What::Arrived(trip) | What::Waits(trip) => voter_of(&trip, server, term).map(|_| (trip.sent, record.at)),
+            _ => None,
+        })?;
+
+        let total = arrived.since(campaign.at);
+        if total + total < self.world.settings().election_timeout(server).start {
+            return None;
         }
+
+        let on_disk = sent.since(campaign.at);
+        let on_link = arrived.since(sent);
+        let time = Text::verbatim(duration(on_disk.max(on_link)));
+        Some(match on_disk > on_link {
+            true => text!("the vote requests of {server} waited {time} for its disk", server, time),
+            false => text!("the vote requests of {server} took at least {time} to arrive", server, time),
+        })
     }
 
     /// Returns what became of a candidate's requests and their replies. A voter can occur several times.

@@ -152,7 +152,9 @@ impl Inspector<'_> {
             _ => false,
         });
         let since = self.leadership_before(term).map_or(0, |previous| previous.start);
-        let Some(setback) = setback.filter(|setback| *setback >= since) else { return self.election_cause(term) };
+        let Some(setback) = setback.filter(|setback| *setback >= since) else {
+            return self.failed_pre_vote(server, term).unwrap_or_else(|| self.election_cause(term));
+        };
 
         match self.records[setback].what {
             What::Restarted(_) => self

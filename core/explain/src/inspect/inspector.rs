@@ -56,7 +56,7 @@ impl<'a> Inspector<'a> {
         match subject {
             Subject::Cluster => self.world.leading().is_none().then(|| self.no_leader()),
             Subject::Server(id) => Some(self.server(self.world.server(id)?)),
-            Subject::Entry(entry) => Some(self.entry(entry)),
+            Subject::Entry(entry) => Some(self.entry_with_past(entry)),
             Subject::Client(id) => Some(self.client(self.world.client(id)?)),
         }
     }

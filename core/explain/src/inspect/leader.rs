@@ -114,8 +114,9 @@ impl Inspector<'_> {
         let winning_log = winning_log?;
         let other = self.records.iter().enumerate().rev().find_map(|(record_index, record)| match record.what {
             What::Decided(id, _) if votes.contains(&id) => None,
-            What::Decided(id, Note::RefusesVote { to, reason: VoteRefusal::LogBehind { .. } }) => {
-                (to == server && record_index > start).then_some(id)
+            What::Decided(id, Note::RefusesVote { to, reason: VoteRefusal::LogBehind { ours, .. } }) => {
+                // A late refusal can be about an entry that is younger than the election.
+                (to == server && record_index > start && self.creation_of(ours) < Some(won)).then_some(id)
             }
             What::Decided(id, Note::AppendsCommand { at }) => (at > winning_log && record_index < won).then_some(id),
             _ => None,

@@ -8,6 +8,8 @@ use alloc::vec::Vec;
 use raft_core::Position;
 use raft_sim_scenario::text::{Form, Text};
 
+use super::obstacle::both;
+
 /// The length of a reason for a server or client. The rest is history.
 pub(super) const MAX_SENTENCES: usize = 3;
 
@@ -24,6 +26,8 @@ pub struct Reason {
     pub entries: Vec<Position>,
     /// The kind of statement.
     pub claim: Claim,
+    /// The clause before the colon of the first sentence.
+    pub(super) state: Text,
     /// The clause after the colon of the first sentence.
     pub(super) cause: Text,
 }
@@ -66,6 +70,7 @@ impl Reason {
             section: None,
             entries: Vec::new(),
             claim: Claim::State,
+            state: Text::default(),
             cause: Text::default(),
         }
     }
@@ -77,7 +82,13 @@ impl Reason {
 
     /// Uses the same cause for another state.
     pub(super) fn explaining(self, state: Text) -> Reason {
-        Reason { first: text!("{state}: {cause}.", state, cause = &self.cause), ..self }
+        Reason { first: text!("{state}: {cause}.", state = &state, cause = &self.cause), state, ..self }
+    }
+
+    /// Puts an earlier cause before that of the first sentence.
+    pub(super) fn after(self, earlier: Text) -> Reason {
+        let state = self.state.clone();
+        Reason { cause: both(earlier, self.cause), ..self }.explaining(state)
     }
 
     /// Adds a sentence, which may be empty.

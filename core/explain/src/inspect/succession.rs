@@ -109,6 +109,14 @@ impl Inspector<'_> {
         if cause.is_empty() { ongoing().map(began_election).unwrap_or_default() } else { cause }
     }
 
+    /// Returns a sentence if a server timed out under the leader of a term, and got no further than its pre-vote.
+    pub(super) fn failed_pre_vote(&self, server: ServerId, term: Term) -> Option<Text> {
+        let (asked, _) = self.last_decision(server, &|note| *note == Note::AsksFirst { next: term.next() })?;
+        let leadership = self.newest_leadership(asked, &|leadership| leadership.term == term)?;
+        let cause = self.timeout_cause(leadership, server, asked);
+        Some(text!("{server} asked for pre-votes because {cause}, but got too few for an election.", server, cause))
+    }
+
     /// Says why a challenger has ended a leadership, as a clause; `None` if the leader left office for another reason.
     pub(super) fn challenge(&self, leadership: Leadership) -> Option<Text> {
         self.cause_of_campaign(leadership, self.decisive_campaign(leadership)?)
