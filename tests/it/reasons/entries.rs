@@ -43,7 +43,7 @@ fn a_committed_entry_says_where_and_why_it_is_dashed() {
 #[test]
 fn only_a_no_op_of_a_leader_gets_its_purpose() {
     let text = format!("{START} write x=1");
-    for millis in [25, 300] {
+    for millis in [25, 41, 300] {
         check(&text, millis, entry(1, 1), "It is a no-op: a new leader appends this empty entry to commit");
     }
     assert!(!reason(&text, 300, entry(2, 1)).contains("no-op"));

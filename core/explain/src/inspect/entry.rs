@@ -85,13 +85,15 @@ impl Inspector<'_> {
             return self.without_guarantee(reason, entry);
         }
 
-        let reason = reason.claiming(Claim::Committed);
-        // Nobody fears for a no-op, which gets a sentence about its purpose instead.
-        let guarantee = match self.is_no_op(entry) {
-            true => Text::default(),
-            false => text!("Every future leader has it, because no majority votes for a log without it."),
+        // A reason has three sentences, so the general guarantee gives way to those about this very entry.
+        let dashed = self.dashed_copies(entry);
+        let has_content_sentence = self.is_no_op(entry) || self.duplicate(entry).is_some();
+        let guarantee = if has_content_sentence && !dashed.is_empty() {
+            Text::default()
+        } else {
+            text!("Every future leader has it, because no majority votes for a log without it.")
         };
-        reason.and(guarantee).and(self.dashed_copies(entry))
+        reason.claiming(Claim::Committed).and(guarantee).and(dashed)
     }
 
     /// Adapts the reason for a commit to a run with a deviation, in which the entry may be gone or in danger.
