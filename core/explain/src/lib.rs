@@ -37,4 +37,6 @@ pub mod state;
 pub mod storyboard;
 pub mod export;
 
+#[doc(hidden)]
+pub use facts::votes::is_split;
 pub use raft_sim_engine::checks::verdict;

@@ -141,3 +141,41 @@ fn after_all_deeds_come_the_course_and_sharing() {
     assert_eq!(hint(&playback, tried).tour_action, TourAction::Course);
     assert_eq!(hint(&playback, Tried { course: true, ..tried }).tour_action, TourAction::Share);
 }
+
+const FRAME_MICROS: u64 = 20_000;
+
+/// Plays the tour at the automatic pace for a visitor who presses each button this long after it is enabled. Returns
+/// the longest real time for which the button is disabled.
+fn longest_wait(hesitation_micros: u64) -> u64 {
+    let mut playback = Playback::plain(first_run::with_value());
+    playback.seek(first_run::opening_time(&first_run::with_value()));
+    playback.play();
+
+    let mut tried = Tried::default();
+    let (mut enabled_for, mut disabled_for, mut longest) = (0, 0, 0);
+    loop {
+        let Hint { tour_action, is_due, .. } = hint(&playback, tried);
+        if is_due && tour_action == TourAction::Course {
+            return longest;
+        }
+
+        enabled_for = if is_due { enabled_for + FRAME_MICROS } else { 0 };
+        disabled_for = if is_due { 0 } else { disabled_for + FRAME_MICROS };
+        longest = longest.max(disabled_for);
+        assert!(longest < 120_000_000, "the tour is stuck before {tour_action:?}");
+
+        if enabled_for > hesitation_micros {
+            carry_out(&mut playback, &mut tried, tour_action, 2);
+            playback.play();
+            enabled_for = 0;
+        }
+        playback.tick(FRAME_MICROS, || true);
+    }
+}
+
+#[test]
+fn for_48_of_50_click_times_no_step_of_the_tour_takes_more_than_ten_seconds() {
+    let mut waits: Vec<u64> = (0..50).map(|visitor| longest_wait(500_000 + visitor * 140_000)).collect();
+    waits.sort_unstable();
+    assert!(waits[47] <= 10_000_000, "{waits:?} µs");
+}

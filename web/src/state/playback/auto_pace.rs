@@ -6,7 +6,10 @@
 //!
 //! A message with news takes about a second on the screen. Between news, the run speeds up, and slows down again
 //! shortly before the next. The pace only decides how far a frame goes, so the run is the same at every frame rate.
-//! `reading.rs` slows it down further for captions, and `load.rs` replaces it by real time under a heavy load.
+//! `reading.rs` slows it down further for captions, `reruns.rs` speeds it up after a split vote, and `load.rs` replaces
+//! it by real time under a heavy load.
+
+mod reruns;
 
 use std::sync::Arc;
 
@@ -54,6 +57,7 @@ const EVENTS_AHEAD: usize = 2_000;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct AutoPace {
     wait: Option<Wait>,
+    split_vote: Option<reruns::SplitVote>,
     /// The remainder of the last frame in fractions of a microsecond.
     carry: f64,
     /// True while random faults add steps, which no look ahead can find.

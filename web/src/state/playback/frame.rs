@@ -48,6 +48,7 @@ impl Playback {
         self.sync_history();
         // This can rewind the run to a text or a question that the frame has passed.
         self.halt_if_due(first_new_record);
+        self.notice_split_vote();
         true
     }
 
@@ -101,6 +102,10 @@ impl Playback {
             let step = self.fixed_clock.advance(pace, real_micros);
             // A frame makes up for the one before it, but no more, so that the run never races.
             return Target { time: self.now() + step + self.shortfall.min(step), last_event: None };
+        }
+
+        if let Some(reruns) = self.reruns() {
+            return Target { time: reruns.time_after(self.now(), real_micros), last_event: Some(reruns.last_event) };
         }
 
         let has_caption = matches!(self.drive, Drive::Clock { has_caption: true, .. });

@@ -79,7 +79,11 @@ impl Limit {
 impl Playback {
     /// Returns the caption of the present moment.
     pub fn caption(&self) -> Caption {
-        situation::caption(self.run(), self.past())
+        let mut caption = situation::caption(self.run(), self.past());
+        if let Some(reruns) = self.reruns() {
+            caption.text = reruns.caption();
+        }
+        caption
     }
 
     /// Returns true if the run waits for the user at an event that also has a note.

@@ -137,3 +137,30 @@ fn a_wait_for_a_crashed_server_takes_little_longer_than_reading_its_caption() {
     let (_, real) = captions.iter().find(|(text, _)| text.starts_with("C1 asks S1, which is down.")).expect("a wait");
     assert!(*real < 2_500_000, "{real} µs");
 }
+
+#[test]
+fn the_elections_after_a_split_vote_pass_under_one_caption_and_the_run_stays_the_same() {
+    let text = "raft 1\nservers 3\nset election-timeout 150ms..160ms\nat 0ms timeout S1\ntimeout S2\ntimeout S3";
+    let scenario = parse(text).expect("a valid scenario").scenario;
+    let mut playback = Playback::plain(scenario.clone());
+    playback.play();
+    let mut captions = Vec::new();
+    while playback.world().leader().is_none() {
+        captions.push(playback.caption().text);
+        playback.tick(FRAME, || true);
+        assert!(playback.is_playing());
+    }
+
+    let shared = "Split vote in term 1: elections repeat until a candidate wins.";
+    let shown_micros = captions.iter().rev().take_while(|caption| **caption == shared).count() as u64 * FRAME;
+    assert!((1_600_000..2_500_000).contains(&shown_micros), "{shown_micros} µs");
+    assert!(playback.world().leading().expect("a leader").term().0 > 2, "several elections fail");
+
+    let mut plain = Timeline::new(scenario);
+    plain.seek_event(playback.world().events());
+    assert_eq!(plain.run().world().digest(), playback.world().digest());
+
+    playback.pause();
+    playback.step(-1);
+    assert_ne!(playback.caption().text, shared);
+}
