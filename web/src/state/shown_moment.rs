@@ -44,7 +44,7 @@ impl Page {
         if self.embed_options.exam {
             moment.hide_mechanisms();
         } else if self.layout.get_untracked() == Layout::Start {
-            moment.keep_only_winners();
+            moment.keep_only_basics();
         } else if let Some(question) =
             self.answer.with_untracked(|answer| answer.as_ref().map(|answer| answer.question))
         {

@@ -31,6 +31,8 @@ const MAX_SUMMARY_REMARKS: usize = 3;
 /// The state of the mechanisms that a picture shows.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Mechanisms {
+    /// True if the key explains only "stored" and "committed".
+    pub has_basic_key: bool,
     pub set: MechanismSet,
     /// True while the reader has an open question, which no verdict may answer. `hide_verdicts` sets it.
     pub is_asked: bool,

@@ -144,12 +144,15 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// Leaves out all mechanisms but the votes of a new leader, without which an election never shows its majority.
+    /// Leaves out what a first visitor does not need: the consistency checks, most of the key, and all mechanisms but
+    /// the votes of a new leader, without which an election never shows its majority.
     #[doc(hidden)]
-    pub fn keep_only_winners(&mut self) {
+    pub fn keep_only_basics(&mut self) {
         let winners = core::mem::take(&mut self.mechanisms.election.winners);
         self.hide_mechanisms();
         self.mechanisms.election.winners = winners;
+        self.mechanisms.has_basic_key = true;
+        self.checks.clear();
     }
 
     /// Leaves out the picture's own verdicts, which would answer an open question.
