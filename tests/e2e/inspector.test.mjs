@@ -44,7 +44,7 @@ test("what an operation waited for is told from its question on, each with its e
   await page.getByRole("button", { name: "Why did x=1 wait?" }).click();
   const answer = page.locator(".why-body");
   await answer.getByText(/^Request C1 #1 ended after .* C1 is told that x=1 succeeded/).waitFor();
-  await answer.getByRole("button", { name: /S1 appends the command as entry 2@1/ }).click();
+  await answer.getByRole("button", { name: /S1 appends the command as entry 2 of term 1/ }).click();
   assert.equal((await state(page)).t, 100_000 + 10_000, "the event is a press away");
   await axe(page);
 });

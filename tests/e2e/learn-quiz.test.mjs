@@ -80,7 +80,7 @@ test("an entry is chosen where it stands in a log, by the keyboard too", async (
   const question = /Which is the last entry/;
   const page = await asked(t, "figure-6", question);
   await page.locator("[data-fact='e8.3']").first().click();
-  await page.getByText("Wrong. The right answer is: 7@3.").waitFor();
+  await page.getByText("Wrong. The right answer is: entry 7 of term 3.").waitFor();
 
   const other = await asked(t, "figure-6", question);
   await other.getByRole("group", { name: "Logs, one row per server" }).focus();

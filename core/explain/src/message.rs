@@ -88,7 +88,7 @@ pub fn fields(world: &World, flight: &Flight) -> Vec<Field> {
 pub fn outcome(outcome: &Outcome) -> Text {
     match outcome {
         Outcome::Done => "done".into(),
-        Outcome::Value(Some(value)) => Text::verbatim(value),
+        Outcome::Value(Some(value)) => Text::literal(value),
         Outcome::Value(None) => "no value".into(),
         Outcome::Expired => "the session expired".into(),
         Outcome::Token(token) => text!("done, with the fencing token {token}", token),

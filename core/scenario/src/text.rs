@@ -30,8 +30,11 @@ pub struct Text {
     form: Form,
 }
 
-/// The template around a replaced name. It is never replaced again, although S2 may be called "S1".
-const OWN_NAME: &str = "{own_name}";
+/// The template around a user's value or a server's own name. Neither is ever replaced, even if it reads "S1".
+const LITERAL: &str = "{literal}";
+
+/// The template of a [`Position`], which tells it apart from a value that looks like one.
+const POSITION: &str = "{index}@{term}";
 
 /// The form of a text.
 #[derive(Clone, Default, Debug)]
@@ -76,6 +79,18 @@ impl Text {
         Text { english: Cow::Owned(value.to_string()), form: Form::Verbatim }
     }
 
+    /// Creates a key or a value of a user, which is not taken for the name of a server.
+    #[doc(hidden)]
+    pub fn literal(value: &str) -> Text {
+        Text::new(LITERAL, [Text::verbatim(value)])
+    }
+
+    /// Returns true if it comes from [`Text::literal`].
+    #[doc(hidden)]
+    pub fn is_literal(&self) -> bool {
+        self.template() == Some(LITERAL)
+    }
+
     /// Joins sentences. Leaves empty ones out.
     pub fn sentences(sentences: impl IntoIterator<Item = Text>) -> Text {
         let mut sentences: Vec<Text> = sentences.into_iter().filter(|text| !text.is_empty()).collect();
@@ -114,21 +129,38 @@ impl Text {
 
     /// Returns the text with other names. `replace` gets each verbatim part, and returns `None` to keep it.
     pub(crate) fn with_verbatim(&self, replace: &dyn Fn(&str) -> Option<String>) -> Text {
-        self.replacing_verbatim(&|part| Some(Text::new(OWN_NAME, [Text::verbatim(replace(part)?)])))
+        self.replacing(&|part| match part.form {
+            Form::Verbatim => Some(Text::literal(&replace(part)?)),
+            _ => None,
+        })
     }
 
-    /// Returns the text with other texts in place of some verbatim parts.
+    /// Returns the text with each position such as `5@3` spelled out: "entry 5 of term 3".
     #[doc(hidden)]
     #[must_use]
-    pub fn replacing_verbatim(&self, replace: &dyn Fn(&str) -> Option<Text>) -> Text {
-        let replace_all =
-            |parts: &[Text]| parts.iter().map(|part| part.replacing_verbatim(replace)).collect::<Vec<_>>();
+    pub fn with_positions_in_words(&self) -> Text {
+        self.replacing(&|part| match &part.form {
+            Form::Template(POSITION, _) => Some(crate::text!("entry {index}", index = index_of_term(part)?)),
+            Form::Template(template, arguments) => Some(filled(template, arguments_in_words(template, arguments))),
+            _ => None,
+        })
+    }
+
+    /// Returns the text with other texts in place of some parts. `replace` gets a part before the parts inside it, and
+    /// never gets the inside of a literal.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn replacing(&self, replace: &dyn Fn(&Text) -> Option<Text>) -> Text {
+        if let Some(replacement) = replace(self) {
+            return replacement;
+        }
+
+        let replace_all = |parts: &[Text]| parts.iter().map(|part| part.replacing(replace)).collect::<Vec<_>>();
         match &self.form {
-            Form::Words | Form::Template(OWN_NAME, _) => self.clone(),
-            Form::Verbatim => replace(self).unwrap_or_else(|| self.clone()),
+            Form::Words | Form::Verbatim | Form::Template(LITERAL, _) => self.clone(),
             Form::Template(template, arguments) => filled(template, replace_all(arguments).into()),
             Form::Sentences(sentences) => Text::sentences(replace_all(sentences)),
-            Form::Capital(clause) => clause.replacing_verbatim(replace).capital(),
+            Form::Capital(clause) => clause.replacing(replace).capital(),
         }
     }
 
@@ -159,6 +191,35 @@ pub fn capital(text: &str) -> Option<String> {
         if first.is_ascii() { String::from(first.to_ascii_uppercase()) } else { first.to_uppercase().collect() };
     capital.push_str(&text[first.len_utf8()..]);
     Some(capital)
+}
+
+/// Returns `5 of term 3` for a position; `None` for any other text.
+fn index_of_term(text: &Text) -> Option<Text> {
+    let Form::Template(POSITION, numbers) = &text.form else { return None };
+    Some(crate::text!("{entry} of term {term}", entry = numbers.first()?, term = numbers.last()?))
+}
+
+/// Spells out the positions in the arguments of a template, without repeating a word "entry" before their gaps.
+fn arguments_in_words(template: &str, arguments: &[Text]) -> Box<[Text]> {
+    let mut in_words: Vec<Text> = arguments.iter().map(Text::with_positions_in_words).collect();
+
+    let mut gaps = Vec::new();
+    let mut follows_noun = false;
+    for piece in pieces(template) {
+        match piece {
+            Piece::Words(words) => {
+                let last_word = words.trim_end_matches([' ', '(']).rsplit(' ').find(|word| *word != "is");
+                follows_noun = last_word.is_some_and(|word| word.eq_ignore_ascii_case("entry"));
+            }
+            Piece::Gap(name) => {
+                let index = argument_index(name, &mut gaps);
+                if follows_noun && let Some(short) = arguments.get(index).and_then(index_of_term) {
+                    in_words[index] = short;
+                }
+            }
+        }
+    }
+    in_words.into()
 }
 
 fn filled(template: &'static str, arguments: Box<[Text]>) -> Text {
@@ -338,6 +399,18 @@ impl From<&Text> for Text {
     }
 }
 
+impl From<Position> for Text {
+    fn from(position: Position) -> Text {
+        Text::new(POSITION, [position.index.into(), position.term.into()])
+    }
+}
+
+impl From<&Position> for Text {
+    fn from(position: &Position) -> Text {
+        Text::from(*position)
+    }
+}
+
 impl From<Text> for String {
     fn from(text: Text) -> String {
         text.english.into_owned()
@@ -365,7 +438,7 @@ macro_rules! verbatim {
     };
 }
 
-verbatim!(ServerId, Term, Index, Position, u8, u16, u32, u64, usize, i64);
+verbatim!(ServerId, Term, Index, u8, u16, u32, u64, usize, i64);
 
 #[cfg(test)]
 mod tests {
@@ -405,6 +478,20 @@ mod tests {
         let servers = [ServerId(1), ServerId(2), ServerId(3)];
         for (count, list) in [(0, ""), (1, "S1"), (2, "S1 and S2"), (3, "S1, S2 and S3")] {
             assert_eq!(Text::list(&servers[..count]), list);
+        }
+    }
+
+    #[test]
+    fn a_position_is_spelled_out_and_a_value_that_looks_like_one_is_not() {
+        let entry = Position { index: Index(3), term: Term(2) };
+        assert_eq!(Text::from(entry), "3@2");
+        for (text, in_words) in [
+            (text!("Entry {entry} has {value}", entry, value = Text::verbatim("3@2")), "Entry 3 of term 2 has 3@2"),
+            (text!("it counts {entry}", entry).capital(), "It counts entry 3 of term 2"),
+            (text!("an empty entry ({entry})", entry), "an empty entry (3 of term 2)"),
+            (text!("{fact}.", fact = text!("the last entry is {entry}", entry)), "the last entry is 3 of term 2."),
+        ] {
+            assert_eq!(text.with_positions_in_words(), in_words);
         }
     }
 

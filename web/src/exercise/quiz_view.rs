@@ -16,7 +16,7 @@ use crate::state::playback::Playback;
 use crate::state::quiz::{Asked, Halt, Mark};
 use crate::state::quiz_text as texts;
 use crate::text::common;
-use crate::text::language::{authored, t, verbatim};
+use crate::text::language::{t, verbatim};
 
 /// The look of the button that ends the wait.
 #[derive(Clone, PartialEq)]
@@ -164,8 +164,8 @@ fn AnswerButton(asked: Memo<Option<Asked>>, index: usize) -> impl IntoView {
     let page = use_page();
     let mark = move || asked.with(|asked| asked.as_ref().map_or(Mark::Open, |asked| asked.mark(index)));
     let text = move || {
-        let text = asked.with_some(|asked| asked.answers().into_iter().nth(index));
-        authored(text.unwrap_or_default()) + texts::sign(mark())
+        let text = asked.with_some(|asked| asked.labels().into_iter().nth(index));
+        t(text.unwrap_or_default()) + texts::sign(mark())
     };
     let rank = move || asked.with_some(|asked| asked.rank(index));
 

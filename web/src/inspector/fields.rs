@@ -1,6 +1,6 @@
 //! The fields of a server, each with its name, its value and its meaning.
 
-use raft_core::{Index, RoleName, ServerId, State, Time};
+use raft_core::{Index, Position, RoleName, ServerId, State, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::node_host::Server;
@@ -27,7 +27,7 @@ pub fn applied_value(server: &Server) -> Option<(Text, Text)> {
     let pair = value_of_x.or_else(|| store.iter().find(|(key, _)| *key != FILLER));
 
     Some(match pair {
-        Some((key, value)) => (Text::verbatim(key), Text::verbatim(value)),
+        Some((key, value)) => (Text::literal(key), Text::literal(value)),
         None => (Text::verbatim("x"), text!("none")),
     })
 }
@@ -66,7 +66,7 @@ fn raft_state(server: &Server) -> Vec<Field> {
     let mut fields = vec![
         field("currentTerm", Text::verbatim(server.term()), if is_term_stored { "on disk" } else { "not on disk yet" }),
         field("votedFor", vote, if is_vote_stored { "in this term; on disk" } else { "not on disk yet" }),
-        field("last entry", if last.index == Index(0) { "none".into() } else { Text::from(last) }, "index @ term"),
+        field("last entry", last_entry(last), ""),
     ];
 
     if let Some(view) = server.view() {
@@ -81,6 +81,11 @@ fn raft_state(server: &Server) -> Vec<Field> {
         fields.push(field("in memory", "nothing", "a crash loses everything that is not on disk"));
     }
     fields
+}
+
+/// Returns the value of the field "last entry".
+pub fn last_entry(Position { index, term }: Position) -> Text {
+    if index == Index(0) { "none".into() } else { text!("{entry} of term {term}", entry = index, term) }
 }
 
 fn add_timers(server: &Server, now: Time, fields: &mut Vec<Field>) {

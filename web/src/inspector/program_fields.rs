@@ -42,8 +42,7 @@ pub fn reported(world: &World, server: &Server) -> Vec<Field> {
     // The outer `None` means that the program does not report its vote, and the inner one that it has not voted.
     let vote = report.vote.map_or_else(unknown, |vote| vote.map_or("none".into(), Text::from));
     let last = report.log.as_ref().map_or_else(unknown, |log| match log.end() {
-        Some(end) if end.index == Index(0) => "none".into(),
-        Some(end) => end.into(),
+        Some(end) => super::fields::last_entry(end),
         None => Text::verbatim(log.last()),
     });
 

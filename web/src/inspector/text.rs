@@ -39,7 +39,7 @@ pub const WRITE_WITH_TOKEN: &str = "Write with its fencing token";
 
 /// Returns the sentence about a lock that a client believes to have.
 pub fn lock(lock: &Lock) -> Text {
-    let key = Text::verbatim(&lock.key);
+    let key = Text::literal(&lock.key);
     let token = lock.token;
     if lock.lost {
         text!("The client believes that it holds {key} (fencing token {token}), but it has lost this lock.", key, token)
@@ -68,7 +68,7 @@ pub fn result(request: &PastRequest) -> Text {
 
 fn answer(response: &Outcome) -> Text {
     match response {
-        Outcome::Mismatch(Some(value)) => text!("rejected, the value is {value}", value = Text::verbatim(value)),
+        Outcome::Mismatch(Some(value)) => text!("rejected, the value is {value}", value = Text::literal(value)),
         Outcome::Mismatch(None) => "rejected, there is no value".into(),
         other => outcome(other),
     }

@@ -35,6 +35,8 @@ pub struct Asked {
     pub quiz: Box<Quiz>,
     /// The reason for the right answer, if the scenario has one.
     because: Option<String>,
+    /// The listed answers as a reader sees them, in the scenario's order.
+    labels: Vec<Text>,
     /// The selected answers, by their position on the page, in the order of selection.
     pub picked: Vec<usize>,
     /// True if the answer is final: nothing more can be selected.
@@ -73,7 +75,8 @@ impl Asked {
     pub fn new(quiz: Box<Quiz>, scenario: &Scenario) -> Asked {
         let given = matches!(&quiz.answers, Answers::Text(answer) if !answer.is_empty());
         let because = scenario.reason(&quiz).map(str::to_owned);
-        Asked { quiz, because, picked: Vec::new(), given, prediction: None, event: 0 }
+        let labels = quiz.answers.listed().iter().map(|answer| texts::answer_label(&answer.text, scenario)).collect();
+        Asked { quiz, because, labels, picked: Vec::new(), given, prediction: None, event: 0 }
     }
 
     /// Returns the answer that the user has written; `None` if the question has answers to choose from.
@@ -99,6 +102,14 @@ impl Asked {
     }
 
     /// Returns the answers as the page shows them.
+    pub fn labels(&self) -> Vec<Text> {
+        match &self.quiz.answers {
+            Answers::Run(_) => vec![texts::YES.into(), texts::NO.into()],
+            _ => self.display_order().into_iter().map(|index| self.labels[index].clone()).collect(),
+        }
+    }
+
+    /// Returns the answers as the scenario writes them, in the order of the page.
     pub fn answers(&self) -> Vec<String> {
         match &self.quiz.answers {
             Answers::Run(_) => vec![texts::YES.to_owned(), texts::NO.to_owned()],
@@ -233,7 +244,8 @@ impl Asked {
 
         // A prediction is followed by its outcome, and a wrong or skipped answer by the right one.
         let listed = self.quiz.answers.listed();
-        let mut right_answers = listed.iter().filter(|answer| answer.right).map(|answer| answer.text.as_str());
+        let mut right_answers =
+            listed.iter().zip(&self.labels).filter(|(answer, _)| answer.right).map(|(_, label)| label.clone());
         let solution = match (&self.quiz.answers, self.prediction) {
             (Answers::Run(_), Some(prediction)) => texts::outcome(prediction.yes, prediction.at),
             (Answers::Run(_), None) => return Some(verdict),
@@ -378,8 +390,14 @@ mod tests {
         let (right, wrong, other) = (Mark::Right, Mark::Wrong, Mark::Other);
         assert_eq!(said(&[2, 1]), ([other, right, right, other], "Right.".into()));
         assert_eq!(said(&[2, 3, 1, 3]).1, "Right.");
-        assert_eq!(said(&[1]), ([other, right, right, other], "Wrong. The right answer is: 2@1, 3@1.".into()));
-        assert_eq!(said(&[0, 1, 2]), ([wrong, right, right, other], "Wrong. The right answer is: 2@1, 3@1.".into()));
+        assert_eq!(
+            said(&[1]),
+            ([other, right, right, other], "Wrong. The right answer is: entry 2 of term 1, entry 3 of term 1.".into())
+        );
+        assert_eq!(
+            said(&[0, 1, 2]),
+            ([wrong, right, right, other], "Wrong. The right answer is: entry 2 of term 1, entry 3 of term 1.".into())
+        );
         assert_eq!((asked.named("3@1"), asked.named("S1")), (Some(2), None));
     }
 

@@ -1,11 +1,11 @@
 //! The texts of questions to the user.
 
-use raft_core::{ServerId, Time};
+use raft_core::{Index, Position, ServerId, Term, Time};
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_engine::world::event_log::Failure;
 use raft_sim_scenario::programs::answers::Question;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Predicate, format_predicate, text};
+use raft_sim_scenario::{Action, Predicate, Scenario, format_predicate, text};
 use raft_sim_suite::expected::expected;
 
 use super::quiz::Mark;
@@ -67,17 +67,27 @@ pub fn rank(n: usize) -> String {
 }
 
 /// Returns the correct order of the answers.
-pub fn order_is(answers: &mut dyn Iterator<Item = &str>) -> Text {
-    text!("The right order is: {answers}.", answers = answer_list(answers))
+pub fn order_is(answers: &mut dyn Iterator<Item = Text>) -> Text {
+    text!("The right order is: {answers}.", answers = with_commas(answers))
 }
 
 /// Returns the correct answers.
-pub fn right_is(answers: &mut dyn Iterator<Item = &str>) -> Text {
-    text!("The right answer is: {answers}.", answers = answer_list(answers))
+pub fn right_is(answers: &mut dyn Iterator<Item = Text>) -> Text {
+    text!("The right answer is: {answers}.", answers = with_commas(answers))
 }
 
-fn answer_list(answers: &mut dyn Iterator<Item = &str>) -> Text {
-    with_commas(&mut answers.map(|answer| Text::from(answer.to_owned())))
+/// Returns an answer as a reader sees it. `5@3` is an entry, unless a request of the scenario has such a value.
+pub fn answer_label(answer: &str, scenario: &Scenario) -> Text {
+    let has_value =
+        |action: &Action| matches!(action, Action::Request { operation, .. } if operation.to_string().contains(answer));
+
+    if let Some((index, term)) = answer.split_once('@')
+        && let (Ok(index), Ok(term)) = (index.parse(), term.parse())
+        && !scenario.steps.iter().flat_map(|step| &step.actions).any(has_value)
+    {
+        return Text::from(Position { index: Index(index), term: Term(term) }).with_positions_in_words();
+    }
+    answer.to_owned().into()
 }
 
 /// Returns the result of a prediction in the run.

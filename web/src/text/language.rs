@@ -98,6 +98,9 @@ pub fn verbatim(text: impl Into<String>) -> String {
 
 /// Returns a text in the language of the page, without the names of the open run.
 pub fn in_language(text: Text) -> String {
+    // Only scenarios and `raftlab` write an entry as `5@3`.
+    let text = if text.contains('@') { text.with_positions_in_words() } else { text };
+
     // An author's own words and a quoted statement keep their spelling.
     let has_filler = text.contains(FILLER) && !matches!(text.form(), Form::Words) && !text.contains("\"write ");
 

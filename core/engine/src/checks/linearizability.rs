@@ -201,9 +201,9 @@ impl Asked {
 
         let answer = match outcome {
             Outcome::Done | Outcome::Token(_) => "done".into(),
-            Outcome::Value(Some(value)) => Text::verbatim(value),
+            Outcome::Value(Some(value)) => Text::literal(value),
             Outcome::Value(None) => "no value".into(),
-            Outcome::Mismatch(Some(value)) => text!("failed, the value is {value}", value = Text::verbatim(value)),
+            Outcome::Mismatch(Some(value)) => text!("failed, the value is {value}", value = Text::literal(value)),
             Outcome::Mismatch(None) | Outcome::Expired | Outcome::OldToken => "failed".into(),
         };
         text!("{request} from {start} to {end}: {answer}", request, start, end = Text::verbatim(end), answer)

@@ -232,9 +232,9 @@ fn describe_last_entry(server: &Server) -> Text {
 }
 
 fn describe_value(server: &Server, key: &str) -> Text {
-    let key = Text::verbatim(key);
+    let key = Text::literal(key);
     match server.store().and_then(|store| store.value(key.as_str())) {
-        Some(value) => text!("{server} has {key} = {value}", server = server.id, key, value = Text::verbatim(value)),
+        Some(value) => text!("{server} has {key} = {value}", server = server.id, key, value = Text::literal(value)),
         None => text!("{server} has no value for {key}", server = server.id, key),
     }
 }
@@ -322,7 +322,7 @@ fn describe_answer(client: &Client) -> Text {
 
     let answer = match verdict {
         Verdict::Ok(Outcome::Done | Outcome::Token(_)) => Text::verbatim("ok"),
-        Verdict::Ok(Outcome::Value(Some(value))) => Text::verbatim(value),
+        Verdict::Ok(Outcome::Value(Some(value))) => Text::literal(value),
         Verdict::Ok(Outcome::Value(None)) => "no value".into(),
         Verdict::Ok(Outcome::Mismatch(_) | Outcome::OldToken) | Verdict::Failed => Text::verbatim("failed"),
         Verdict::Unknown => Text::verbatim("unknown"),

@@ -307,7 +307,6 @@ pub(super) fn refusal(world: &World, reply: &Envelope) -> Option<Text> {
 
 fn refusal_in_words(voter: ServerId, reason: VoteRefusal) -> Text {
     match reason {
-        // The event list writes positions as "3@2", which a card does not explain.
         VoteRefusal::LogBehind { ours, theirs } if ours > theirs => text!(
             "The log of {voter} was more up to date: it ended with entry {index} of term {term}.",
             voter,

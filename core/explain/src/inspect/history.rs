@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 use core::mem::discriminant;
 
-use raft_core::{Cause, Index, Note, Position, ServerId, Term, Time};
+use raft_core::{Cause, Note, Position, ServerId, Time};
 use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::event_log::What;
@@ -285,7 +285,7 @@ impl Inspector<'_> {
             _ => self.general_sentence(record_index, group.len()),
         };
 
-        let text = text.replacing_verbatim(&position_in_words);
+        let text = text.with_positions_in_words();
         let message = match subject {
             _ if failed.is_some() => None,
             Subject::Entry(entry) => self.message_of(self.deciding_copy(entry, group).unwrap_or(record_index)),
@@ -362,12 +362,6 @@ impl Inspector<'_> {
             _ => None,
         }
     }
-}
-
-/// Spells out a position such as `3@2`, which the event list uses and a card does not explain.
-fn position_in_words(part: &str) -> Option<Text> {
-    let (index, term) = part.split_once('@')?;
-    Some(text!("{entry} of term {term}", entry = Index(index.parse().ok()?), term = Term(term.parse().ok()?)))
 }
 
 fn repeated(last: Text, count: usize) -> Text {

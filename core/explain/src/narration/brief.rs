@@ -48,7 +48,7 @@ pub fn brief(record: &Record, parts: ShownParts, protocol: Protocol) -> Option<T
             text!("{client} sends {write} to {server}.", client, write = key_value(key, Some(value)), server)
         }
         What::Asks { client, server, operation: Operation::Get { key }, .. } => {
-            text!("{client} asks {server} for {key}.", client, server, key = Text::verbatim(key))
+            text!("{client} asks {server} for {key}.", client, server, key = Text::literal(key))
         }
         What::Ended { client, operation, verdict } => return answer(*client, operation, verdict),
         _ => return None,

@@ -181,7 +181,7 @@ pub(super) fn event(what: &What) -> Line {
         What::Expires { server, key, ttl } => story(text!(
             "{server} removes {key}: its time to live of {time} is over.",
             server,
-            key = Text::verbatim(key),
+            key = Text::literal(key),
             time = Text::verbatim(ttl)
         ))
         .because("The removal is a log entry, so all servers remove the key at the same index.")
@@ -261,7 +261,7 @@ pub(crate) fn outcome(client: ClientId, operation: &Operation, verdict: &Verdict
                 "{client} is told that {operation} returned {value}.",
                 client,
                 operation,
-                value = Text::verbatim(value)
+                value = Text::literal(value)
             )
         }
         Verdict::Ok(Outcome::Value(None)) => {
@@ -271,7 +271,7 @@ pub(crate) fn outcome(client: ClientId, operation: &Operation, verdict: &Verdict
             "{client} is told that {operation} failed: the value is {value}.",
             client,
             operation,
-            value = Text::verbatim(value)
+            value = Text::literal(value)
         ),
         Verdict::Ok(Outcome::Mismatch(None)) => {
             text!("{client} is told that {operation} failed: there is no value.", client, operation)
