@@ -273,7 +273,7 @@ test("a press in the picture causes the fault that the button names", async (t) 
 
 test("a chapter leads to the level without its rule, and a win leads back", async (t) => {
   const page = await openPage(t, { ...STILL, hash: "#lesson=who-may-lead&stop=13" });
-  await page.getByRole("link", { name: "Now break it yourself" }).click();
+  await page.getByRole("link", { name: "Try it yourself" }).click();
   await makeMoves(page, "w11s12");
   await page.waitForURL(/moves=w11s12&back=/);
   await page.reload();
@@ -292,7 +292,7 @@ test("the motion can be skipped, other keys change nothing, and the run opens wi
   await says(page, "Two leaders, from two terms.");
   const { digest } = await state(page);
   for (const key of "1cw") await page.keyboard.press(key);
-  await button(page, "Try it with all tools").click();
+  await button(page, "Experiment from here").click();
   await button(page, "Partition …").waitFor();
   assert.equal((await state(page)).digest, digest);
   assert.equal(await page.locator("#lesson").count(), 0);

@@ -92,7 +92,7 @@ test("Back and a link lead from an experiment to its stop", async (t) => {
   const stop = await current(page);
   const afterReload = () => page.reload().then(() => link(page, "Back to the chapter").click());
   for (const goBack of [() => page.goBack(), afterReload]) {
-    await button(page, "Try it with all tools").click();
+    await button(page, "Experiment from here").click();
     assert.equal((await current(page)).layout, "tools");
     await page.keyboard.press("w");
     await settled(page);
@@ -159,7 +159,7 @@ test("the name of a chapter opens the chapters, and a presentation keeps its lay
   await button(page, /^Help/).click();
   await button(page, "Present").click();
   await settled(page);
-  await button(page, "Try it with all tools").click();
+  await button(page, "Experiment from here").click();
   await button(page, /^Play$/).waitFor();
   assert.equal((await current(page)).layout, "present");
   await link(page, "Back to the chapter").click();

@@ -103,3 +103,16 @@ pub fn DialogButton(
         </button>
     }
 }
+
+/// The button in a header that opens *Help*.
+#[component]
+pub fn HelpButton() -> impl IntoView {
+    let page = use_page();
+    let open = move |_| page.dialog.set(Some(Dialog::Help));
+
+    view! {
+        <button class="quiet help" aria-haspopup="dialog" aria-label=t("Help: legend and keys") on:click=open>
+            <span>{t("Help")}</span>
+        </button>
+    }
+}

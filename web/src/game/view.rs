@@ -10,6 +10,7 @@ use raft_sim_scenario::text::Text;
 use super::hint_view::{HintButton, HintLine};
 use super::table::{self, with_game};
 use super::{link, text as texts};
+use crate::components::modal::HelpButton;
 use crate::components::place_link::PlaceLink;
 use crate::components::sentence::Sentence;
 use crate::dom::browser;
@@ -46,6 +47,7 @@ pub fn LevelHead() -> impl IntoView {
             <Anew view=way_out />
         </div>
         <span class="space" />
+        <HelpButton />
         <ShareButton />
     }
 }
