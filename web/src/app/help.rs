@@ -14,9 +14,10 @@ use crate::drawing::still::SampleSign;
 use crate::spacetime::event_marks::Kind;
 use crate::state::app_state::{Dialog, use_page};
 use crate::state::keymap::keys;
-use crate::text::language::t;
+use crate::text::language::{t, verbatim};
+use crate::text::references::Work;
 
-/// The preferences, the links to the docs, the legends of both pictures, and the keys.
+/// The preferences, the links to the docs and the sources, the legends of both pictures, and the keys.
 #[component]
 pub fn HelpDialog() -> impl IntoView {
     let sample = |(marks, meaning)| {
@@ -37,6 +38,8 @@ pub fn HelpDialog() -> impl IntoView {
                 <ReleaseLink attribute="data-licences" words="Licences" />
                 <PresentationButtons />
             </div>
+            <h3>{t("Sources")}</h3>
+            <Sources />
             <h3>{t("Legend")}</h3>
             <ul class="signs">{raft_sim_picture::samples().into_iter().map(sample).collect_view()}</ul>
             <h3>{t("Marks in the space-time diagram")}</h3>
@@ -63,6 +66,36 @@ fn ReleaseLink(attribute: &'static str, words: &'static str) -> impl IntoView {
             </OuterLink>
         }
     })
+}
+
+/// The two texts that the page cites.
+#[component]
+fn Sources() -> impl IntoView {
+    let has_links = use_page().embed_options.links;
+    let title = |work: Work, title: String| {
+        let title = view! { <cite lang="en">{title}</cite> }.into_any();
+        if has_links {
+            view! {
+                <OuterLink href=work.url() class="reference">
+                    {title}
+                </OuterLink>
+            }.into_any()
+        } else {
+            title
+        }
+    };
+
+    view! {
+        <p>
+            {t(
+                "A reference such as “§5.3” or “Figure 2” means the extended Raft paper by Diego Ongaro and John Ousterhout:",
+            )} " " {title(Work::Paper, verbatim("In Search of an Understandable Consensus Algorithm"))}
+        </p>
+        <p>
+            {t("A reference such as “thesis §4.1” means Diego Ongaro's thesis:")} " "
+            {title(Work::Thesis, verbatim("Consensus: Bridging Theory and Practice"))}
+        </p>
+    }
 }
 
 /// The arrows and marks of the space-time diagram.

@@ -13,6 +13,7 @@ pub(crate) mod one_file;
 pub(crate) mod place_link;
 pub(crate) mod popover;
 pub(crate) mod range_fields;
+pub(crate) mod reference_view;
 pub(crate) mod sentence;
 pub(crate) mod setting_control;
 mod setting_slider;

@@ -15,6 +15,7 @@ use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_picture::mentions::{Look, Mention, mentions, stressed};
 use raft_sim_picture::moment::ShownParts;
 
+use super::reference_view::with_references;
 use crate::dom::direction::direction;
 use crate::dom::flow::Anew;
 use crate::dom::signal::react;
@@ -26,9 +27,12 @@ use crate::text::language::{Say, t};
 
 /// A sentence with styled mentions that does not lead the picture.
 #[component]
-pub fn Sentence<T: Say>(text: impl Fn() -> T + Send + Sync + 'static) -> impl IntoView {
+pub fn Sentence<T: Say>(
+    text: impl Fn() -> T + Send + Sync + 'static,
+    #[prop(optional)] is_in_button: bool,
+) -> impl IntoView {
     let said = Memo::new(move |_| t(text()));
-    view! { <Words said /> }
+    view! { <Words said is_in_button /> }
 }
 
 /// A sentence that also leads the picture: the things that it names keep their colour, and the rest turns pale.
@@ -44,11 +48,12 @@ pub fn PointingSentence<T: Say>(
     /// True for the lowest priority: it leads only while no other sentence does.
     #[prop(optional)]
     is_modest: bool,
+    #[prop(optional)] is_in_button: bool,
 ) -> impl IntoView {
     let said = Memo::new(move |_| t(text()));
     register_while(use_page(), leads, said, if is_modest { Priority::Lowest } else { Priority::Highest });
 
-    view! { <Words said /> }
+    view! { <Words said is_in_button /> }
 }
 
 /// The priority of a sentence that begins to lead, among those that are registered already.
@@ -105,9 +110,15 @@ struct Piece {
     term: Option<usize>,
 }
 
-/// A translated sentence with styled mentions.
+/// A translated sentence with styled mentions, and with links to the sections that it cites.
 #[component]
-pub fn Words(said: Memo<String>, #[prop(optional)] terms: Option<Memo<Vec<TermMark>>>) -> impl IntoView {
+pub fn Words(
+    said: Memo<String>,
+    #[prop(optional)] terms: Option<Memo<Vec<TermMark>>>,
+    /// True inside a button, which must not contain a link.
+    #[prop(optional)]
+    is_in_button: bool,
+) -> impl IntoView {
     let page = use_page();
     let pieces = Memo::new(move |_| {
         let mut pieces = said.with(|said| split_at_mentions(page, said));
@@ -117,7 +128,9 @@ pub fn Words(said: Memo<String>, #[prop(optional)] terms: Option<Memo<Vec<TermMa
         pieces
     });
 
-    let piece = |Piece { words, class, fact, is_verbatim, term }| {
+    let piece = move |Piece { words, class, fact, is_verbatim, term }| {
+        let has_links = words.contains('§') && !is_in_button;
+        let words = if has_links { with_references(words) } else { words.into_any() };
         view! {
             <span
                 class=class.unwrap_or_default()

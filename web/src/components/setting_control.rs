@@ -8,13 +8,14 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Change, Network, Scope, Set};
 
 use super::setting_slider::SettingSlider;
+use crate::components::reference_view::section_tag;
 use crate::dom::events::on_number;
 use crate::dom::widgets::Prose;
 use crate::state::app_state::{Page, use_page};
 use crate::state::playback::Pace;
 use crate::state::tuning::{load, remarks, value_in};
 use crate::text::language::{t, verbatim};
-use crate::text::{common, setting_text};
+use crate::text::setting_text;
 
 /// The connection of a control to the run.
 #[derive(Clone, Copy)]
@@ -134,9 +135,7 @@ fn Meaning(setting: &'static Setting) -> impl IntoView {
         <p class="setting-meaning">
             <Prose words=setting.does />
             " "
-            <span class="ref" hidden=setting.section.is_empty()>
-                {t(common::section(setting.section))}
-            </span>
+            {section_tag(setting.section)}
         </p>
     }
 }

@@ -7,6 +7,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Protocol;
 
 use super::place_link::PlaceLink;
+use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
 use crate::dom::loading::split_points;
 use crate::dom::signal::{SetIfNew as _, WithSome as _};
@@ -120,7 +121,7 @@ fn DefinitionCard(term: usize, open: OpenTerm) -> impl IntoView {
             <dfn>{t(definition.title)}</dfn>
             <div id="definition-text">{t(definition.means)}</div>
             <div class="definition-foot">
-                <span>{t(definition.source.words())}</span>
+                <span>{with_references(t(definition.source.words()))}</span>
                 <StoryLink story=definition.story />
             </div>
             <CloseButton name="Close" close />

@@ -7,6 +7,7 @@ use raft_sim_scenario::{Protocol, Scenario};
 
 use super::text as texts;
 use super::timing::{self, BARS, Bar, Scale, Timing, Warning};
+use crate::components::reference_view::with_references;
 use crate::dom::charts::Histogram;
 use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler::{self, Job};
@@ -110,7 +111,7 @@ fn TimingWarnings(warnings: Vec<Warning>) -> impl IntoView {
         view! {
             <li>
                 <span aria-hidden="true">"⚠ "</span>
-                <span>{t(texts::warning(warning))}</span>
+                <span>{with_references(t(texts::warning(warning)))}</span>
             </li>
         }
     };

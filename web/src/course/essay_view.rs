@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::essay::{self, Subject};
+use crate::components::reference_view::with_references;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
@@ -94,7 +95,7 @@ pub fn ChapterEssay() -> impl IntoView {
             view! {
                 <div>
                     <h3>{rule}</h3>
-                    <p>{source}</p>
+                    <p>{with_references(source)}</p>
                 </div>
             }
         });

@@ -1,11 +1,14 @@
 //! The rules that the reader has found: a list beside the picture, and at the end a table with the paper's names.
 
 use leptos::prelude::*;
+use leptos::web_sys::KeyboardEvent;
 use raft_sim_engine::share_link::route::Overlay;
 
 use super::rule_course_view;
+use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
-use crate::dom::signal::WithSome as _;
+use crate::dom::icons::DownIcon;
+use crate::dom::signal::{SetIfNew as _, WithSome as _, react};
 use crate::state::app_state::use_page;
 use crate::state::course::Course;
 use crate::state::open_lesson::OpenLesson;
@@ -73,12 +76,47 @@ fn rule_list(ChapterProgress { number, chosen_rule }: ChapterProgress) -> Option
     let chosen_item = chosen_rule.map(|rule| view! { <li class="new">{authored(rule)}</li> });
 
     Some(view! {
+        <RulesButton />
         <section class="found-rules" tabindex="0" aria-labelledby="found-rules">
             <h2 id="found-rules">{t(texts::RULES)}</h2>
             {is_empty.then(|| view! { <p>{t(texts::NO_RULES)}</p> })}
             <ol start=(part_start + 1).to_string()>{earlier_items} {chosen_item}</ol>
         </section>
     })
+}
+
+/// The button that lays the list over the picture where there is no margin for it. The list's style follows its state.
+#[component]
+fn RulesButton() -> impl IntoView {
+    let page = use_page();
+    let is_open = RwSignal::new(false);
+
+    // The next stop needs the picture again.
+    react(move || {
+        page.lesson.track();
+        page.is_between_stops.track();
+        is_open.set_if_new(false);
+    });
+
+    let toggle = move |_| is_open.set(!is_open.get_untracked());
+    let close_on_escape = move |event: KeyboardEvent| {
+        if event.key() == "Escape" && is_open.get_untracked() {
+            event.stop_propagation();
+            is_open.set(false);
+        }
+    };
+
+    view! {
+        <button
+            class="rules-button"
+            aria-expanded=move || is_open.get().to_string()
+            on:click=toggle
+            on:keydown=close_on_escape
+        >
+            {t(texts::RULES)}
+            <DownIcon />
+        </button>
+    }
 }
 
 /// The rules of the part that ends with a chapter, beside their sources, and what to do next. It covers the picture.
@@ -94,7 +132,7 @@ fn CourseSummary(number: usize) -> impl IntoView {
         view! {
             <tr>
                 <th scope="row">{authored(&chapter.rule)}</th>
-                <td>{authored(&chapter.paper)}</td>
+                <td>{with_references(authored(&chapter.paper))}</td>
             </tr>
         }
     });

@@ -19,6 +19,7 @@ use super::chunks::{COURSE, TOOLS};
 use super::rule_course::{Work, choices, read, words};
 use super::{rule_course_text as texts, text as course_text};
 use crate::components::done_sign::DoneSign;
+use crate::components::reference_view::section_tag;
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
@@ -32,7 +33,6 @@ use crate::state::quiz::Mark;
 use crate::state::quiz_text;
 use crate::state::rule_failure::{self, Failure};
 use crate::state::scenarios;
-use crate::text::common;
 use crate::text::language::{authored, t};
 
 /// The field for the rule.
@@ -277,7 +277,7 @@ fn RuleVerdict(rule: Rule, is_last: bool) -> impl IntoView {
                     <p>
                         <span>{t(rule.row().why)}</span>
                         " "
-                        <span class="ref">{t(common::section(rule.row().section))}</span>
+                        {section_tag(rule.row().section)}
                     </p>
                     {is_last.then(|| view! { <p>{t(texts::ALL_DONE)}</p> })}
                 </div>

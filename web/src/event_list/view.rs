@@ -14,6 +14,7 @@ use leptos::web_sys::{Element, FocusEvent, KeyboardEvent, MouseEvent, Node};
 use raft_sim_scenario::text::Text;
 
 use super::visible_lines::{PanelSize, more_lines};
+use crate::components::reference_view::section_tag;
 use crate::components::sentence::PointingSentence;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Each, When};
@@ -23,7 +24,6 @@ use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::fact_of;
 use crate::state::app_state::{EventLine, EventList, Page, use_page};
 use crate::state::side_panel::{EVENT_LIST, Panel};
-use crate::text::common;
 use crate::text::language::t;
 
 /// The pixels that scrolling leaves between the current line and the edge of the panel.
@@ -126,10 +126,10 @@ fn EventItem(line: Arc<EventLine>, button: NodeRef<html::Button>) -> impl IntoVi
                 <time>{t(Text::verbatim(&line.at))}</time>
                 <span>
                     <b>{directed(t(&line.title))}</b>
-                    {line.section.map(|section| view! { <span class="ref">{t(common::section(section))}</span> })}
                     {(!line.detail.is_empty()).then(|| view! { <small>{directed(t(&line.detail))}</small> })}
                 </span>
             </button>
+            {line.section.map(section_tag)}
         </li>
     }
 }
@@ -229,7 +229,8 @@ impl PointingTitle {
         let element = button.query_selector("b").ok()??;
         let plain_text = element.remove_child(&element.first_child()?).ok()?;
 
-        let mut sentence = view! { <PointingSentence text=move || line.title.clone() /> }.into_any().build();
+        let mut sentence =
+            view! { <PointingSentence text=move || line.title.clone() is_in_button=true /> }.into_any().build();
         sentence.mount(&element, None);
         Some(PointingTitle { element, plain_text, sentence })
     }
@@ -244,14 +245,27 @@ impl PointingTitle {
 /// reach the others.
 fn make_tab_stop(line: &Element) {
     if let Some(previous) = browser::find(".story .line[tabindex='0']") {
-        browser::set(&previous, "tabindex", "-1");
+        set_tab_index(&previous, "-1");
     }
-    browser::set(line, "tabindex", "0");
+    set_tab_index(line, "0");
+}
+
+/// Sets the `tabindex` of a line, and of the links to its sections, which are beside its button.
+fn set_tab_index(line: &Element, index: &str) {
+    browser::set(line, "tabindex", index);
+
+    let mut next_link = line.next_element_sibling().and_then(|sections| sections.query_selector("a").ok()?);
+    while let Some(link) = next_link {
+        browser::set(&link, "tabindex", index);
+        next_link = link.next_element_sibling();
+    }
 }
 
 /// Moves the focus from line to line with the arrow keys.
 fn move_focus(event: &KeyboardEvent) {
-    let Some(item) = browser::document().active_element().and_then(|line| line.parent_element()) else { return };
+    let Some(item) = browser::document().active_element().and_then(|focused| browser::closest(&focused, "li")) else {
+        return;
+    };
     let next = match event.key().as_str() {
         "ArrowDown" => item.next_element_sibling(),
         "ArrowUp" => item.previous_element_sibling(),
@@ -288,7 +302,7 @@ fn update_rows(list: &EventList, rows: &mut Vec<Row>) {
 }
 
 fn show_mark(button: &Element, list: &EventList, index: usize, mark: Mark) {
-    browser::set(button, "tabindex", "-1");
+    set_tab_index(button, "-1");
     if index == list.past.saturating_sub(1) {
         make_tab_stop(button);
     }

@@ -11,6 +11,7 @@ use super::practice_text as texts;
 use super::settings_view::ExamSelect;
 use super::story_question_view::{OpenStoryQuestion, translated};
 use crate::components::modal::Modal;
+use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::use_page;
@@ -220,7 +221,8 @@ fn ExamReason(question: SheetQuestion, answer: usize) -> impl IntoView {
         view! { <p>{t(texts::BELIEF)} " " <span lang="en">{belief}</span></p> }
     });
     // A reason often has one sentence for each server.
-    let reason = question.reason.split_inclusive(". ").map(|sentence| view! { <p>{verbatim(sentence)}</p> });
+    let reason =
+        question.reason.split_inclusive(". ").map(|sentence| view! { <p>{with_references(verbatim(sentence))}</p> });
 
     view! {
         {belief}

@@ -13,8 +13,8 @@ use super::writing_view::MomentCaption;
 use super::{Attempt, Standing};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
+use crate::components::reference_view::with_references;
 use crate::dom::copy_and_save::{COPIED, copy};
-use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
 use crate::dom::{browser, scheduler};
@@ -152,7 +152,7 @@ fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
         <div class="goal task">
             <b>{t(texts::TASK)}</b>
             " "
-            <span>{directed(t(Text::sentences(about.into_iter().map(Text::from))))}</span>
+            <span>{with_references(t(Text::sentences(about.into_iter().map(Text::from))))}</span>
             " "
             {has_link.then(|| view! { <StudentsLinkButton /> })}
             " "

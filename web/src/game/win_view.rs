@@ -12,6 +12,7 @@ use raft_sim_scenario::text::Text;
 use super::table::go_to;
 use super::text as texts;
 use super::view::ContinueButton;
+use crate::components::reference_view::WithReferences;
 use crate::components::sentence::Sentence;
 use crate::dom::flow::When;
 use crate::dom::signal::{WithSome as _, react};
@@ -141,7 +142,9 @@ pub(super) fn WinCard() -> impl IntoView {
                 <p id="win-facts" hidden=move || words.with(|words| words.facts.is_empty())>
                     <Sentence text=move || words.get().facts />
                 </p>
-                <small>{move || t(words.get().sources)}</small>
+                <small>
+                    <WithReferences said=move || t(words.get().sources) />
+                </small>
             </div>
             <When holds=has_main>
                 <button id=CONTINUE on:click=move |_| advance(Button::Main)>

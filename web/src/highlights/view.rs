@@ -7,6 +7,7 @@ use raft_sim_scenario::text::Text;
 use super::marks::safety_in;
 use super::text as texts;
 use super::{Known, Quorum};
+use crate::components::reference_view::WithReferences;
 use crate::dom::flow::Repeat;
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
@@ -60,7 +61,9 @@ pub fn HighlightPanel() -> impl IntoView {
             </div>
             <ul>
                 <Repeat count=move || lines.with(Vec::len) let:n>
-                    <li>{move || t(lines.with(|lines| lines.get(n).cloned().unwrap_or_default()))}</li>
+                    <li>
+                        <WithReferences said=move || t(lines.with(|lines| lines.get(n).cloned().unwrap_or_default())) />
+                    </li>
                 </Repeat>
             </ul>
         </section>

@@ -9,6 +9,7 @@ use super::frame_view::CardFrame;
 use super::heading;
 use super::history_view::HistoryList;
 use super::reason_view::{ReasonBox, explanation};
+use crate::components::reference_view::WithReferences;
 use crate::state::app_state::use_page;
 use crate::text::language::t;
 
@@ -24,7 +25,7 @@ pub fn EntryCard(entry: Position, questions: AnyView) -> impl IntoView {
     view! {
         <CardFrame name=text!("Entry {index}", index = entry.index) detail>
             <p class="snapshot-note" hidden=move || snapshots.with(Option::is_none)>
-                {move || snapshots.get().map(t)}
+                <WithReferences said=move || t(snapshots.get().unwrap_or_default()) />
             </p>
             <ReasonBox subject explanation />
             {questions}

@@ -11,6 +11,7 @@ use raft_sim_scenario::text::Text;
 use super::clients;
 use super::clients::{Answer, MAX_WORK, Placement, Proof, Step, WORK_PER_PIECE};
 use super::text as texts;
+use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
@@ -68,7 +69,7 @@ pub fn LinearizabilityCheck() -> impl IntoView {
     view! {
         <div class="question">
             <button on:click=move |_| start_check(page, state)>{t(texts::QUESTION)}</button>
-            <p class="why">{t(texts::MEANING)}</p>
+            <p class="why">{with_references(t(texts::MEANING))}</p>
             <p role="status" class=move || state.with(CheckState::class)>
                 {move || t(state.with(CheckState::status))}
             </p>

@@ -9,6 +9,7 @@ use raft_sim_scenario::text::Text;
 
 use super::{content, names};
 use crate::components::message_card::AfterAnswerNote;
+use crate::components::reference_view::section_tag;
 use crate::components::sentence::chip_class;
 use crate::dom::direction::direction;
 use crate::dom::events::on_enter;
@@ -17,8 +18,7 @@ use crate::dom::scheduler;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::drawing::ServerState;
 use crate::state::app_state::{Selection, use_page};
-use crate::text::common;
-use crate::text::language::t;
+use crate::text::language::{in_language, server_names, t};
 
 /// While the run plays, the next explanation waits this many times as long as the last one took.
 const WAIT_PER_COST: u64 = 200;
@@ -91,7 +91,7 @@ pub fn ReasonBox(subject: Subject, explanation: RwSignal<Explanation>) -> impl I
                 " "
                 {with_names(reason.rest, &reason.entries, subject, NameStyle::Chip)}
                 " "
-                {reason.section.map(|section| view! { <span class="ref">{t(common::section(section))}</span> })}
+                {reason.section.map(section_tag)}
             </p>
         })
     };
@@ -113,18 +113,18 @@ pub enum NameStyle {
 
 /// Returns a sentence on the card of `card_subject`, in which each other name opens its card.
 pub fn with_names(sentence: Text, entries: &[Position], card_subject: Subject, style: NameStyle) -> AnyView {
-    let piece = |(words, subject): (&str, Option<Subject>)| {
-        let words = words.to_owned();
-        match subject.filter(|subject| *subject != card_subject).and_then(Selection::of_subject) {
-            Some(selection) => view! { <NameLink words selection style /> }.into_any(),
-            None => words.into_any(),
-        }
+    let piece = |(words, subject): (String, Option<Subject>)| match subject
+        .filter(|subject| *subject != card_subject)
+        .and_then(Selection::of_subject)
+    {
+        Some(selection) => view! { <NameLink words selection style /> }.into_any(),
+        None => words.into_any(),
     };
 
-    let sentence = t(sentence);
-    let pieces = names::split(&sentence, entries).into_iter().map(piece).collect_view();
+    let pieces = names::split(&sentence, entries, &server_names(), in_language);
+    let pieces = pieces.into_iter().map(piece).collect_view();
     view! {
-        <span class="sentence" dir=direction(&sentence)>
+        <span class="sentence" dir=direction(&t(&sentence))>
             {pieces}
         </span>
     }

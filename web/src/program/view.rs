@@ -7,6 +7,7 @@ use raft_sim_scenario::text::Text;
 use super::script::{self, Editor, ProgramState, state};
 use super::stored::{self, StoredCodeCards};
 use super::{STAGES, Servers, Test, stage_result, text as texts};
+use crate::components::reference_view::with_references;
 use crate::dom::browser;
 use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
@@ -300,7 +301,7 @@ fn StageResult(name: &'static str, about: &'static str, tests: Vec<Test>) -> imp
         <li data-result=result>
             <b>{verbatim(name)}</b>
             " "
-            <span>{t(about)}</span>
+            <span>{with_references(t(about))}</span>
             {(passed_count > 0).then(|| view! { <small>{t(texts::passed(passed_count))}</small> })}
             {problems.map(|test| view! { <TestProblem test /> }).collect_view()}
         </li>
@@ -328,5 +329,5 @@ fn TestProblem(test: Test) -> impl IntoView {
         }
     });
 
-    view! { <div class="program-test">{title} <p>{t(Text::from(test.message))}</p> {show_button}</div> }
+    view! { <div class="program-test">{title} <p>{with_references(t(Text::from(test.message)))}</p> {show_button}</div> }
 }

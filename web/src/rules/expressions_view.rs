@@ -11,6 +11,7 @@ use raft_sim_scenario::text::Text;
 
 use super::expressions::{in_force, is_found, offers, parse, verdict, with_edit};
 use super::text as texts;
+use crate::components::reference_view::section_tag;
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
@@ -19,7 +20,6 @@ use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::{Page, use_page};
 use crate::state::rule_failure::{self, Failure};
 use crate::state::tasks::Task;
-use crate::text::common;
 use crate::text::language::{t, verbatim};
 
 /// True if the search finds a rule by its expression or its reason.
@@ -180,7 +180,7 @@ fn RuleExpression(rule: Rule, edited: Memo<Vec<EditedRule>>, search: RwSignal<St
             <small>
                 <span>{t(row.why)}</span>
                 " "
-                <span class="ref">{t(common::section(row.section))}</span>
+                {section_tag(row.section)}
             </small>
         </li>
     }

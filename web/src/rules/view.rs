@@ -13,6 +13,7 @@ use super::expressions_view::ExpressionList;
 use super::text as texts;
 use super::title_text::title;
 use super::{effect, expressions_view, is_found, rules_of, switched};
+use crate::components::reference_view::section_tag;
 use crate::dom::browser;
 use crate::dom::flow::When;
 use crate::dom::icons::DownIcon;
@@ -24,7 +25,6 @@ use crate::state::keymap::Command;
 use crate::state::rule_topics::TOPICS;
 use crate::state::scenarios;
 use crate::state::side_panel::{Panel, PanelId, scroll_to_top};
-use crate::text::common;
 use crate::text::language::{t, verbatim};
 
 const ID: PanelId = PanelId("rules");
@@ -244,11 +244,7 @@ fn RuleDetails(bug: Bug) -> impl IntoView {
 
     view! {
         <div class="rule-details">
-            <p>
-                {t(row.rule)} " " <span class="ref" hidden=row.section.is_empty()>
-                    {t(common::section(row.section))}
-                </span>
-            </p>
+            <p>{t(row.rule)} " " {section_tag(row.section)}</p>
             <p>
                 <b>{t(texts::WITHOUT)}</b>
                 " "

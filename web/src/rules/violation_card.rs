@@ -12,6 +12,7 @@ use raft_sim_scenario::text;
 
 use super::text as texts;
 use super::{Side, ViolationFacts};
+use crate::components::reference_view::with_references;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
@@ -49,7 +50,7 @@ pub fn RulesOffBanner() -> impl IntoView {
         Some(view! {
             <div class="rules-off" role="note">
                 <b aria-hidden="true">"⚠"</b>
-                <span>{t(text)}</span>
+                <span>{with_references(t(text))}</span>
                 <span class="in-brief" data-words=t(brief) />
                 {(!page.is_embed).then(|| view! { <button on:click=open>{t(texts::RULES)}</button> })}
             </div>

@@ -113,6 +113,11 @@ pub fn use_names(labels: &Arc<Labels>) {
     LABELS.set(labels.clone());
 }
 
+/// Returns the names that [`use_names`] has set.
+pub fn server_names() -> Arc<Labels> {
+    LABELS.with_borrow(Arc::clone)
+}
+
 /// Returns true if readers see or hear the value of this attribute.
 pub fn is_read(attribute: &str) -> bool {
     matches!(

@@ -7,4 +7,5 @@ pub(crate) mod language;
 pub mod common;
 pub mod file_name;
 pub mod glossary;
+pub mod references;
 pub mod setting_text;

@@ -8,6 +8,7 @@ use raft_sim_traces::{Finding, Gap, LeaderInterval};
 
 use super::desk::TraceDesk;
 use super::text as texts;
+use crate::components::reference_view::with_references;
 use crate::dom::log_advice::LogAdvice;
 use crate::state::app_state::use_page;
 use crate::state::tasks::Task;
@@ -105,7 +106,7 @@ pub fn TraceFindings(desk: TraceDesk) -> impl IntoView {
             let step = walk.at_line(finding.line);
             view! {
                 <li>
-                    <b class="warm">{verbatim(rule)}</b>
+                    <b class="warm">{with_references(verbatim(rule))}</b>
                     " "
                     <button class="quiet" on:click=move |_| desk.seek(|_| Some(step))>
                         {t(texts::finding(&walk.report, finding))}

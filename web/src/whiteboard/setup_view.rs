@@ -15,6 +15,7 @@ use super::moves_view::ServerButtons;
 use super::verdict_view::{LogsVerdict, UncheckedLogs};
 use super::{session, story, text as texts};
 use crate::components::board::of_server;
+use crate::components::reference_view::with_references;
 use crate::dom::events::select_all;
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::{Anew, Repeat, When};
@@ -341,7 +342,7 @@ fn SetupControls() -> impl IntoView {
                     prop:checked=move || draft(page).setup.with(|setup| setup.has_no_op)
                     on:change=set_no_op
                 />
-                {t("New leaders append a no-op (§8)")}
+                {with_references(t("New leaders append a no-op (§8)"))}
             </label>
             <span class="space" />
             <button aria-disabled=move || is_blocked().to_string() on:click=finish>

@@ -12,6 +12,7 @@ use raft_sim_scenario::text::Text;
 use super::chunks::TOOLS;
 use super::inquiry::{self, Solution, Why, asked, asked_about_speed};
 use super::{solution, text as texts};
+use crate::components::reference_view::section_tag;
 use crate::components::sentence::{Sentence, lead_while};
 use crate::dom::browser;
 use crate::dom::events::on_number;
@@ -196,11 +197,11 @@ fn FactLine(line: AnswerLine) -> impl IntoView {
 
     let sentence = view! {
         <span class=since.is_none().then_some("plain")>
-            <Sentence text=move || text.clone() />
-            {section.map(|section| view! { <span class="ref">{t(common::section(section))}</span> })}
+            <Sentence text=move || text.clone() is_in_button=since.is_some() />
         </span>
     };
-    let Some(since) = since else { return view! { <li>{sentence}</li> }.into_any() };
+    let section = section.map(section_tag);
+    let Some(since) = since else { return view! { <li>{sentence} {section}</li> }.into_any() };
 
     view! {
         <li>
@@ -208,6 +209,7 @@ fn FactLine(line: AnswerLine) -> impl IntoView {
                 {sentence}
                 <time>{verbatim(common::stamp(since.at))}</time>
             </button>
+            {section}
         </li>
     }
     .into_any()
