@@ -92,7 +92,16 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
 
     // A low picture has no line for the key, which then uses what is free under the rows.
     let y = sheet.seating.legend_y.unwrap_or(sheet.seating.height - 11.0);
-    let items = if sheet.view.is_moving { items_in_motion(sheet, grid) } else { items_of_still(sheet, grid, signs) };
+    let items = if sheet.moment.mechanisms.has_basic_key {
+        Vec::from([
+            item(Sign::Entry(EntryState::Stored), text::STORED),
+            item(Sign::Entry(EntryState::Committed), text::COMMITTED),
+        ])
+    } else if sheet.view.is_moving {
+        items_in_motion(sheet, grid)
+    } else {
+        items_of_still(sheet, grid, signs)
+    };
     draw_line(sheet, items, y);
 
     if is_on_lease_axis(sheet)
