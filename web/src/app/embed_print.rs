@@ -112,7 +112,7 @@ fn stop_item(printout: &Printout, stop: &StopText, number: usize) -> AnyView {
         let asked = printout.reader().asked(quiz);
         question = authored(&quiz.question);
         answers.push(t(asked.instruction()));
-        answers.extend(asked.answers().into_iter().map(|answer| ["☐\u{a0}", &authored(answer)].concat()));
+        answers.extend(asked.labels().into_iter().map(|answer| ["☐\u{a0}", &t(answer)].concat()));
     }
 
     view! {

@@ -208,7 +208,7 @@ pub fn PresentationButtons() -> impl IntoView {
     };
 
     view! {
-        <button aria-pressed=is_presenting.to_string() on:click=present>
+        <button aria-pressed=is_presenting.to_string() hidden=page.has_level() on:click=present>
             {t(texts::PRESENT)}
         </button>
         <button aria-pressed=is_full_screen().to_string() on:click=switch_full_screen>

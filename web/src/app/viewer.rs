@@ -103,8 +103,8 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
             <span class="space" />
             {has_search.then(|| view! { <SearchField id="question" resting=search_text::ASK /> })}
             <Anew view=edit_button />
-            <button class="experiment" aria-label=t("Experiment from here") on:click=move |_| page.experiment_here()>
-                <span>{t("Experiment from here")}</span>
+            <button class="experiment" aria-label=t(common::TO_SANDBOX) on:click=move |_| page.experiment_here()>
+                <span>{t(common::TO_SANDBOX)}</span>
                 <span>{t("Experiment")}</span>
             </button>
             <HelpAndShare />

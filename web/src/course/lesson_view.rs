@@ -105,7 +105,7 @@ pub fn LessonHead() -> impl IntoView {
                 </button>
             </h2>
             <button class="small quiet with-tools" on:click=move |_| page.experiment()>
-                {t(texts::WITH_TOOLS)}
+                {t(common::TO_SANDBOX)}
             </button>
             <CloseButton name=course_text::LEAVE close=move || _ = page.go(Place::Start) />
         </div>
@@ -327,7 +327,7 @@ fn ChapterEndLink() -> impl IntoView {
             None if chapter.level.is_empty() => return None,
             None => {
                 let back = Some(Box::new(lesson.route()));
-                (Route { back, ..Place::Level(chapter.level.clone()).into() }, texts::BREAK_IT)
+                (Route { back, ..Place::Level(chapter.level.clone()).into() }, common::TO_LEVEL)
             }
         };
 

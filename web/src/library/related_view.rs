@@ -15,6 +15,7 @@ use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
 use crate::state::app_state::{Page, use_page};
 use crate::state::course::Course;
+use crate::text::common;
 use crate::text::language::t;
 
 struct Card {
@@ -76,7 +77,7 @@ fn practice(story: Story) -> Option<Card> {
         Some(level) => (text!("Level {n} of the game", n = levels::number(level)?), Place::Level(level.into())),
         None => (text!("An exercise"), Place::Demo(story.related(Related::Exercise).next()?.into())),
     };
-    Some(Card { title: "Try it yourself", about, place })
+    Some(Card { title: common::TO_LEVEL, about, place })
 }
 
 fn chapter(story: Story) -> Option<Card> {

@@ -15,6 +15,7 @@ use super::{FIRST_STORIES, Section};
 use super::{search_text, text as texts};
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
+use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
@@ -76,7 +77,7 @@ pub fn LibraryPage(
             <div class="library-head">
                 <div>
                     <h2 id="library-section">{t(title)}</h2>
-                    <p>{t(about)}</p>
+                    <p>{with_references(t(about))}</p>
                 </div>
                 {action}
             </div>

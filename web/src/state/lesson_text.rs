@@ -25,8 +25,6 @@ pub const TO_EXTRAS: &str = "Go on to the extras";
 pub const NEXT_EXTRA: &str = "Next extra";
 /// The button after the last chapter of a part.
 pub const TO_SUMMARY: &str = "See all your rules";
-/// The button that opens the run of a stop with all tools.
-pub const WITH_TOOLS: &str = "Experiment from here";
 
 /// The words above a button that switches a rule on.
 pub const NEW_RULE: &str = "Switch a rule on:";
@@ -43,8 +41,6 @@ pub const BACK_TO_CHOICE: &str = "Back to the choice";
 pub const ESSAY: &str = "Chapter summary";
 /// The heading of the essay's paragraph about other implementations.
 pub const IN_PRACTICE: &str = "In real systems";
-/// The link from a chapter to its level.
-pub const BREAK_IT: &str = "Try it yourself";
 /// The advice after a link to an unknown detour.
 pub const NO_DETOUR: &str = "This chapter offers no rule with this name. Leave out “&try=…” to open its start.";
 /// The words before the answers to a question.

@@ -31,6 +31,10 @@ pub const SAMPLE_LOGS: &str = "#logs=1.1.2_1.1.3_1";
 pub const POSSIBLE_LOGS: &str = "Could these logs exist?";
 /// The name of the exam questions for practice.
 pub const TEST_YOURSELF: &str = "Test yourself";
+/// The way from a story or a chapter to the sandbox.
+pub const TO_SANDBOX: &str = "Experiment from here";
+/// The way from a story or a chapter to its level.
+pub const TO_LEVEL: &str = "Try it yourself";
 /// The title of a run without a scenario.
 pub const UNTITLED: &str = "Sandbox";
 /// The name of a story without a title.

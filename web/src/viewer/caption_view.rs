@@ -9,6 +9,7 @@ use raft_sim_scenario::text::Text;
 use super::contents_view::read_story;
 use super::room_view::TextRoom;
 use super::text as texts;
+use crate::components::reference_view::with_references;
 use crate::components::sentence::Sentence;
 use crate::components::stop_view::{LatestEvents, StopWords};
 use crate::dom::direction::{directed, direction};
@@ -72,10 +73,10 @@ fn Introduction() -> impl IntoView {
             <p>
                 <bdi dir=direction(&first).unwrap_or("ltr")>
                     <b>{question.to_owned()}</b>
-                    {rest.to_owned()}
+                    {with_references(rest.to_owned())}
                 </bdi>
             </p>
-            {paragraphs.map(|words| view! { <p>{directed(words)}</p> }).collect_view()}
+            {paragraphs.map(|words| view! { <p>{with_references(words)}</p> }).collect_view()}
         }
     };
 

@@ -7,6 +7,7 @@ use raft_sim_explain::storyboard::StopText;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Network, text};
 
+use crate::components::reference_view::WithReferences;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{WithSome as _, react};
@@ -47,7 +48,9 @@ pub fn StoryHead() -> impl IntoView {
             <When holds=move || broken_rule(page).is_some()>
                 <p class="story-rule" role="note">
                     <b>"⚠ " {rules}</b>
-                    <span>{move || t(details())}</span>
+                    <span>
+                        <WithReferences said=move || t(details()) />
+                    </span>
                 </p>
             </When>
         </div>

@@ -211,7 +211,7 @@ fn open_question(caption: String, question: String, asked: &Asked) -> Vec<Paragr
         }
     }
 
-    let mut buttons: Vec<String> = asked.answers().into_iter().map(authored).collect();
+    let mut buttons: Vec<String> = asked.labels().into_iter().map(t).collect();
     if asked.wants_all() {
         buttons.push(t(quiz_text::GIVE));
     }

@@ -28,7 +28,7 @@ pub const OPTIONS: &[Row] = &[
     &["inline", "`1`", "only a story's picture and one row of controls, on your page's background", "off"],
     &["slide", "`1`", "16:9 with large type, for a slide", "off"],
     &["lang", "`en`, `zh`", "language", "the reader's browser setting"],
-    &["links", "`0`", "no link to the full page, no sharing and no other scenarios", "a link"],
+    &["links", "`0`", "no link to the full page or the paper, no sharing and no other scenarios", "a link"],
     &[
         "readonly",
         "`1`",
