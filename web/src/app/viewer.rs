@@ -5,6 +5,7 @@ use leptos::prelude::*;
 
 use super::cards::CardPlace;
 use super::chunks::TOOLS;
+use super::embed_inline::{InlineControls, PassedQuestion};
 use super::header::{Brand, HelpAndShare, ScenarioChooser};
 use super::main_area::PictureArea;
 use super::{presentation, text as texts};
@@ -13,7 +14,6 @@ use crate::components::place_link::BackLink;
 use crate::dom::direction::directed;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
-use crate::embed::inline_view::{InlineControls, PassedQuestion};
 use crate::exercise::quiz_view::StoryQuestion;
 use crate::library::related_view::RelatedCards;
 use crate::library::search_text;

@@ -4,8 +4,6 @@ pub mod commands;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embedded_page;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod inline_view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod post_message;
 pub mod raftscope;
 #[cfg(target_arch = "wasm32")]
