@@ -47,14 +47,15 @@ fn a_follower_keeps_the_cause_of_its_last_setback() {
     let quiet = after("set pre-vote on", "isolate S2\nat 1s heal");
     check(&quiet, 1500, server(2), "S2 asked for pre-votes because the leader S1 was cut off from S2, but");
     let slow = "servers 3\nset fsync 140ms on S2\nat 0ms timeout S2\ntimeout S1\nat 500ms set fsync 0ms on S2";
+    check(slow, 5, server(2), "S2 must write its own vote to disk before it asks S3");
     check(slow, 1000, server(2), "the vote requests of S2 waited 140 ms for its disk");
 }
 
 #[test]
 fn a_lost_entry_says_why_its_leader_did_not_commit_it() {
     for (steps, cause) in [
-        ("isolate S1\nwrite b=1 to S1\nat 1s heal", "S1 got no majority for the entry while S1 was cut off"),
-        ("pause S1\nwrite b=1 to S1\nat 1s resume S1", "S1 lost its leadership because the leader S1 was paused"),
+        ("isolate S1\nwrite b=1 to S1\nat 1s heal", "S1 could not commit the entry while S1 was cut off"),
+        ("pause S1\nwrite b=1 to S1\nat 1s resume S1", "the leadership changed because the leader S1 was paused"),
     ] {
         check(&after("", steps), 1500, entry(3, 1), &format!("will never be committed: {cause}"));
     }
@@ -91,6 +92,8 @@ fn a_client_keeps_the_cause_of_its_failure_or_delay() {
     check(&read, 2000, CLIENT, "no majority confirmed S1 as the leader while S1 was cut off from S2 and S3");
     let outage = after("", "crash S1\ncrash S3\nwrite b=1\nat 10s restart S1");
     check(&outage, 12_000, CLIENT, "after 20 attempts: no leader was elected while S1 and S3 were down");
+    let frozen = outage.replace("crash", "pause").replace("restart", "resume");
+    check(&frozen, 12_000, CLIENT, "no leader was elected while S1 and S3 were paused");
     check(&after("", "crash S1\nwrite b=1"), 2000, CLIENT, "It had to wait, because S1 was down");
 
     let harmless = explain(CLIENT, &at(&after("", "crash S3\nwrite b=1"), 2000)).reason.unwrap();

@@ -97,15 +97,16 @@ impl Inspector<'_> {
         }
         let cause = self.past_isolation(leader, window)?;
         Some(match entry {
-            Some(_) => text!("{leader} got no majority for the entry while {cause}", leader, cause),
+            Some(_) => text!("{leader} could not commit the entry while {cause}", leader, cause),
             None => text!("no majority confirmed {leader} as the leader while {cause}", leader, cause),
         })
     }
 
-    /// Says why elections failed, if no server led when an attempt was refused.
+    /// Says why elections failed, if no running server led when an attempt was refused.
     fn failing_elections(&self, attempt: &PastAttempt) -> Option<Text> {
         let refusal = self.refusal_without_leader(attempt)?;
         let vacant_since = match self.newest_leadership(refusal, &|_| true) {
+            Some(last) if self.was_paused(last.leader, refusal..refusal) => last.start,
             Some(last) => self.end_of_office(last).filter(|end| *end < refusal)?,
             None => 0,
         };

@@ -171,8 +171,9 @@ impl Inspector<'_> {
 
         Some(match (request, fate) {
             (Some(request), _) => Obstacle::RequestInFlight.unless_held(request),
-            // A request leaves only when the candidate's own vote is on its disk.
-            (None, None) if self.world.server(view.id)?.is_writing() => Obstacle::RequestInFlight,
+            (None, None) if self.world.server(view.id)?.is_writing() && view.role == RoleName::Candidate => {
+                Obstacle::OwnDisk
+            }
             // Nothing is in flight and nobody has refused, so the request or the vote must be lost.
             (None, None | Some(GRANTED)) => Obstacle::Lost,
             (None, Some(obstacle)) => obstacle,

@@ -212,7 +212,7 @@ impl Inspector<'_> {
 
     /// Returns a sentence if a fault or the timing keeps the cluster from having a leader with a majority.
     pub(super) fn lasting_trouble(&self) -> Option<Text> {
-        match self.stuck_leader().or_else(|| self.nobody_can_win()) {
+        match self.nobody_can_win().or_else(|| self.stuck_leader()) {
             Some(reason) => Some(reason.first),
             None => Some(text!("Elections tend to repeat, because {cause}.", cause = self.bad_timing()?)),
         }

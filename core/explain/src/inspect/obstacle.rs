@@ -44,6 +44,8 @@ pub(super) enum Obstacle {
     /// The leader sends nothing new before a reply to earlier entries.
     AwaitsEarlier,
     Unsent,
+    /// A vote request leaves only when the candidate's own vote is on its disk.
+    OwnDisk,
     RequestInFlight,
     Disk,
     /// The voter has the entry, and no message says so.
@@ -151,6 +153,9 @@ impl Obstacle {
                 text!("{server} still waits for {others} to acknowledge earlier entries", server, others)
             }
             Obstacle::Unsent => text!("{server} has yet to send the entry to {others}", server, others),
+            Obstacle::OwnDisk => {
+                text!("{server} must write its own vote to disk before it asks {others}", server, others)
+            }
             Obstacle::RequestInFlight => {
                 text!("the request of {server} is still on its way to {others}", server, others)
             }

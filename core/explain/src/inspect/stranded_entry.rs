@@ -31,10 +31,10 @@ impl Inspector<'_> {
         let end = self.end_of_office(leadership);
 
         if let Some(cause) = self.past_isolation(leader, creation..end.unwrap_or(self.records.len()).max(creation)) {
-            return Some(text!("{leader} got no majority for the entry while {cause}", leader, cause));
+            return Some(text!("{leader} could not commit the entry while {cause}", leader, cause));
         }
         if let Some(cause) = self.challenge(leadership) {
-            return Some(text!("{leader} lost its leadership because {cause}", leader, cause));
+            return Some(text!("the leadership changed because {cause}", cause));
         }
         Some(match self.records[end?].what {
             What::Crashed(..) => text!("{leader} crashed before it could commit the entry", leader),

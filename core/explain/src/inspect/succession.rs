@@ -214,7 +214,7 @@ impl Inspector<'_> {
     }
 
     /// Returns true if a server was paused during a part of a window.
-    fn was_paused(&self, server: ServerId, window: Range<usize>) -> bool {
+    pub(super) fn was_paused(&self, server: ServerId, window: Range<usize>) -> bool {
         let last_change = (0..window.end).rev().find_map(|record_index| match self.records[record_index].what {
             What::Paused(id) if id == server => Some(true),
             What::Resumed(id) if id == server => Some(record_index > window.start),
