@@ -37,11 +37,10 @@ impl<'a> Cover<'a> {
         Some(wanted.min(stops_until_question(beginning.stops())))
     }
 
-    /// Returns the content of the picture. A question there counts as open, even if the reader has answered it before.
+    /// Returns the content of the picture.
     pub fn moment(self) -> Moment<'a> {
         let mut moment = self.walk.moment();
-        let stop = self.walk.stops()[..self.position].last();
-        if stop.is_some_and(|stop| stop.question.is_some()) {
+        if self.has_open_question() {
             moment.hide_verdicts();
         }
         moment
@@ -49,7 +48,13 @@ impl<'a> Cover<'a> {
 
     /// Returns the choices for drawing [`Cover::moment`].
     pub fn picture(self, arrangement: Arrangement, translate: fn(Text) -> String) -> StopPicture<'a> {
-        self.walk.stop_picture(arrangement, translate)
+        StopPicture { has_open_question: self.has_open_question(), ..self.walk.stop_picture(arrangement, translate) }
+    }
+
+    /// Returns true if the story asks anything. A verdict can also answer a later question, as in Figure 6, which asks
+    /// about the logs with which it begins.
+    fn has_open_question(self) -> bool {
+        self.walk.stops().iter().any(|stop| stop.question.is_some())
     }
 }
 

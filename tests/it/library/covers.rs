@@ -16,7 +16,7 @@ fn draw(moment: &Moment<'_>, choices: &StopPicture<'_>) -> Picture {
     raft_sim_picture::picture(moment, &choices.view(moment, Surface::Viewer, (880.0, 540.0)))
 }
 
-/// Draws a stop as the viewer does before or after the answer to its question.
+/// Draws a position as the viewer does before or after the answer to a question.
 fn draw_question(stop: &Walk, is_open: bool) -> Picture {
     let mut moment = stop.moment();
     if is_open {
@@ -38,20 +38,17 @@ fn no_cover_lies_behind_a_question_or_shows_a_verdict_that_the_question_hides() 
 
         let has_given_logs = story.scenario.starts.iter().any(|start| !start.log.is_empty());
         assert_eq!(position == 0, has_given_logs, "{name}");
-        let Some((pictured, earlier)) = board.stops[..position].split_last() else { continue };
-        assert!(earlier.iter().all(|stop| stop.text.question.is_none()), "{name} is behind a question");
 
-        let cover = Cover { walk: &pictured.at, position };
-        let has_question = board.stops.iter().any(|stop| stop.text.question.is_some());
-        assert!(!(has_question && cover.moment().shows_violation()), "{name} shows its violation");
-        if pictured.text.question.is_none() {
-            assert_eq!(position, key_stop, "{name}");
-            continue;
-        }
+        let first_question = board.stops.iter().position(|stop| stop.text.question.is_some()).map(|index| index + 1);
+        assert!(has_given_logs || position == key_stop || Some(position) == first_question, "{name}");
+        let Some(first_question) = first_question else { continue };
+        assert!(position <= first_question, "{name} is behind a question");
 
+        let walk = board.stops[..position].last().map_or(&board.beginning, |stop| &stop.at);
+        let cover = Cover { walk, position };
         let drawn = draw(&cover.moment(), &cover.picture(Arrangement::Rows, String::from));
-        assert!(drawn == draw_question(&pictured.at, true), "{name} differs from its open question");
-        covers_with_hidden_verdict += usize::from(drawn != draw_question(&pictured.at, false));
+        assert!(drawn == draw_question(walk, true), "{name} shows a verdict");
+        covers_with_hidden_verdict += usize::from(drawn != draw_question(walk, false));
     }
     assert!(covers_with_hidden_verdict > 0, "the comparison can tell an open question from an answered one");
 }
