@@ -16,11 +16,7 @@ const LATE_MICROS = 30_000_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-<<<<<<< HEAD
-  const [write, followReply, backTo, crash, library, topic, next, toEnd, ...untried] = new Set(
-=======
-  const [write, followReply, playOn, crash, library, topic, start, toEnd, ...untried] = new Set(
->>>>>>> 3289566e (tests: name the Start button of the README)
+  const [write, followReply, backTo, crash, library, topic, start, toEnd, ...untried] = new Set(
     [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
   );
   assert.deepEqual(untried, []);
