@@ -11,7 +11,7 @@ import { WALL, WALL_CARDS } from "./lib/cards.mjs";
 import { launch } from "./lib/drivers.mjs";
 import { saveEvidenceOfFailures } from "./lib/evidence.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
-import { leader, state, until } from "./lib/play.mjs";
+import { command, leader, state, until } from "./lib/play.mjs";
 import { poll, readUntil } from "./lib/poll.mjs";
 import { DRAFT, servePage, serveSite, STRICT_POLICY } from "./lib/server.mjs";
 
@@ -152,6 +152,58 @@ test("story: the first tile is whole, and its thumbnail has round servers", asyn
   });
   assert.ok(dot.width > 6 && Math.abs(dot.width - dot.height) < 1, `a server has ${dot.width}×${dot.height} px`);
   assert.ok(tile.left >= list.left && tile.top >= list.top && tile.right <= list.right);
+});
+
+/** Waits until the page fills its window, and does not scroll. */
+const fillsWindow = () =>
+  found("the page fills the window", () => {
+    const app = document.querySelector(".app");
+    const { scrollWidth, scrollHeight } = document.documentElement;
+    const height = (app.offsetHeight * innerWidth) / app.offsetWidth;
+    return Math.abs(height - innerHeight) < 3 && scrollWidth <= innerWidth + 1 && scrollHeight <= innerHeight + 1;
+  });
+
+/** Clicks on the middle of the timeline, which must lead to the middle of its time. */
+async function clickMiddleOfTimeline() {
+  const { x, y, span } = await found("the timeline", () => {
+    const bar = document.querySelector("#scrub");
+    if (!bar) return null;
+    // The test must not rely on the units of client rectangles, in which browsers differ under a zoom.
+    const scale = innerWidth / document.querySelector(".app").getBoundingClientRect().width;
+    const { x, y, width, height } = bar.getBoundingClientRect();
+    const span = Number(bar.getAttribute("aria-valuemax")) * 1000;
+    return { x: (x + width / 2) * scale, y: (y + height / 2) * scale, span };
+  });
+  const before = await state(page);
+  await page.click(x, y);
+  const { t } = await until(page, "another moment", (now) => now.t !== before.t, PATIENCE);
+  assert.ok(Math.abs(t - span / 2) < span / 40, `${t} µs is not the middle of ${span} µs`);
+}
+
+const QUIET_RUN = `#text=${encodeURIComponent("raft 1\nat 0ms timeout S1\n")}&at=1s`;
+
+test("present: it fills the window, and a click on the timeline goes to its time", async () => {
+  await open(server.url(`${QUIET_RUN}&in=tools`));
+  // A screen without a window manager has no full screen.
+  await page.evaluate(() => delete Element.prototype.requestFullscreen);
+  await click("Present");
+  await found("the enlarged layout", () => document.querySelector("[data-layout=present]")?.offsetWidth < 1000);
+  await clickMiddleOfTimeline();
+  await fillsWindow();
+});
+
+test("slide: it fills the window, and a click on the timeline goes to its time", async () => {
+  await open(server.url(`?embed=1&slide=1&poster=0${QUIET_RUN}`));
+  await command(page, "pause");
+  await clickMiddleOfTimeline();
+  await fillsWindow();
+});
+
+test("slide: a story keeps the layout of an embed in a window that has room for a margin", async () => {
+  await open(server.url("?embed=1&slide=1#demo=figure-8&stop=2"));
+  const width = await found("the picture", () => document.querySelector(".viewer .picture-box")?.offsetWidth);
+  assert.ok(width > 800, `the picture has ${width} of 880 px`);
+  await fillsWindow();
 });
 
 test("link: it shows the state that it was made for", async () => {

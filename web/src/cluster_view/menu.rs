@@ -18,6 +18,7 @@ use crate::dom::flow::Anew;
 use crate::dom::resize::watch_size;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
+use crate::dom::zoom::layout_rect;
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::server_fields;
 use crate::text::common;
@@ -121,9 +122,9 @@ fn free_corner(page: Page, target: Rect, width: f64, height: f64, scroll_top: f6
 }
 
 fn gap_to_control_bar() -> Option<f64> {
-    let bar = browser::find(".bar")?.get_bounding_client_rect();
-    let picture = browser::find(".picture-box")?.get_bounding_client_rect();
-    Some(bar.top() - picture.bottom())
+    let bar = layout_rect(&browser::find(".bar")?);
+    let picture = layout_rect(&browser::find(".picture-box")?);
+    Some(bar.top - picture.bottom)
 }
 
 fn handle_key(page: Page, event: &Event) {

@@ -20,6 +20,7 @@ use crate::dom::flow::{Anew, Each};
 use crate::dom::icons::PlayIcon;
 use crate::dom::resize::watch_box;
 use crate::dom::signal::{WithSome as _, react};
+use crate::dom::zoom::window_rect;
 use crate::drawing::canvas::Access;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::{fact_of, point_in};
@@ -208,8 +209,8 @@ pub fn message_under(page: Page, svg: &Element, event: &MouseEvent) -> Option<u6
 
 /// Returns true for a press on the very middle of a control, where assistive software clicks.
 fn is_centred(control: &Element, event: &MouseEvent) -> bool {
-    let area = control.get_bounding_client_rect();
-    (f64::from(event.client_x()) - area.left().midpoint(area.right())).abs() < CENTRE_TOLERANCE
+    let area = window_rect(control);
+    (f64::from(event.client_x()) - area.left.midpoint(area.right)).abs() < CENTRE_TOLERANCE
 }
 
 fn is_on_log_or_client(event: &Event) -> bool {

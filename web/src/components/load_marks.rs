@@ -12,6 +12,7 @@ use raft_sim_scenario::text;
 
 use crate::dom::flow::Repeat;
 use crate::dom::resize::watch_size;
+use crate::dom::zoom::window_rect;
 use crate::drawing::geometry::{draw, tenths};
 use crate::drawing::load_charts::percent;
 use crate::drawing::load_marks::{LoadMark, MarkKind, marks, place_names};
@@ -101,9 +102,9 @@ pub(super) fn Marks(span: Memo<Time>) -> impl IntoView {
 
     let click = move |event: MouseEvent| {
         let Some(element) = element.get() else { return };
-        let bounds = element.get_bounding_client_rect();
+        let bounds = window_rect(&element);
         // The bounds differ from the layer's own width if a style scales it.
-        let x = (f64::from(event.client_x()) - bounds.left()) * width.get() / bounds.width();
+        let x = (f64::from(event.client_x()) - bounds.left) * width.get() / bounds.width();
         go_to(page, layer.snapped_time(x));
     };
 

@@ -10,6 +10,7 @@ use super::board::BoardState;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
 use crate::dom::widgets::{CloseButton, Expander};
+use crate::dom::zoom::layout_rect;
 use crate::dom::{browser, scheduler};
 use crate::drawing::tint;
 use crate::state::app_state::{Selection, use_page};
@@ -181,10 +182,10 @@ fn reveal_deciding_check() {
     let Some(body) = browser::find(".card-body") else { return };
     body.set_scroll_top(0);
 
-    let area = |selector| browser::find(selector).map(|element| element.get_bounding_client_rect());
+    let area = |selector| browser::find(selector).map(|element| layout_rect(&element));
     if let Some(check) = area(".card-body > .checks > .decides")
         && let Some(verdict) = area(".card-body > .check-verdict")
     {
-        body.set_scroll_top((check.bottom() - verdict.top()).ceil() as i32);
+        body.set_scroll_top((check.bottom - verdict.top).ceil() as i32);
     }
 }

@@ -14,6 +14,7 @@ use super::timing_view::ElectionTiming;
 use crate::components::setting_control::SettingControl;
 use crate::dom::flow::When;
 use crate::dom::widgets::Expander;
+use crate::dom::zoom::layout_rect;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
@@ -120,8 +121,8 @@ fn reveal(group: Group) {
     let Some(fold) = folds.get(group as usize) else { return };
     let Some(pane) = browser::closest(fold, ".scroll, .pop") else { return };
 
-    let wanted_bottom = fold.get_bounding_client_rect().top() + VISIBLE_PIXELS;
-    let hidden_pixels = (wanted_bottom - pane.get_bounding_client_rect().bottom()).max(0.0);
+    let wanted_bottom = layout_rect(fold).top + VISIBLE_PIXELS;
+    let hidden_pixels = (wanted_bottom - layout_rect(&pane).bottom).max(0.0);
     pane.set_scroll_top(pane.scroll_top() + hidden_pixels as i32);
 }
 

@@ -25,3 +25,4 @@ pub(crate) mod resize;
 pub(crate) mod storage;
 pub(crate) mod storage_text;
 pub(crate) mod versions;
+pub(crate) mod zoom;

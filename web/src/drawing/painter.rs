@@ -11,6 +11,7 @@ use super::canvas::svg_element;
 use super::emphasis::Fact;
 use super::geometry::{Point, translate};
 use crate::dom::browser;
+use crate::dom::zoom::{window_rect, zoom_of};
 use crate::text::language::{Say, is_read};
 
 /// The elements by id, with the last value of each attribute.
@@ -104,20 +105,14 @@ pub struct Placement {
 impl Placement {
     /// Returns the current position of the element.
     pub fn of(element: &Element) -> Placement {
-        /// The ratio up to which two widths count as equal, because `client_width` is rounded.
-        const MAX_UNZOOMED: f64 = 1.05;
-
-        // Presentation mode zooms the page, which only the bounding rectangle includes.
-        let rect = element.get_bounding_client_rect();
-        let ratio = rect.width() / f64::from(element.client_width()).max(1.0);
-        let page_zoom = if ratio > MAX_UNZOOMED { ratio } else { 1.0 };
+        let rect = window_rect(element);
 
         // `Screen::update_svg` gives this attribute to a picture that has shrunk to fit.
         let units_per_1000_pixels: u32 =
             element.get_attribute("data-scale").and_then(|units| units.parse().ok()).unwrap_or(1_000);
 
-        let pixels_per_unit = page_zoom * 1e3 / f64::from(units_per_1000_pixels);
-        Placement { left: rect.left(), top: rect.top(), pixels_per_unit }
+        let pixels_per_unit = zoom_of(element) * 1e3 / f64::from(units_per_1000_pixels);
+        Placement { left: rect.left, top: rect.top, pixels_per_unit }
     }
 
     /// Converts a point of the window to the units of the element.

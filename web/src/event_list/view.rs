@@ -19,6 +19,7 @@ use crate::components::sentence::PointingSentence;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Each, When};
 use crate::dom::signal::react;
+use crate::dom::zoom::layout_rect;
 use crate::dom::{browser, scheduler};
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::fact_of;
@@ -323,8 +324,8 @@ fn scroll_to_current_line(page: Page) {
     let size = page.state::<PanelSize>();
     let Some(pane) = browser::by_id("pane") else { return };
     let Ok(Some(line)) = pane.query_selector(".line.now") else { return };
-    let pane_box = pane.get_bounding_client_rect();
-    let line_box = line.get_bounding_client_rect();
+    let pane_box = layout_rect(&pane);
+    let line_box = layout_rect(&line);
 
     // If the pane does not scroll itself, the reader scrolls the page.
     let can_scroll = pane.scroll_height() > pane.client_height();
@@ -334,8 +335,8 @@ fn scroll_to_current_line(page: Page) {
         return;
     }
 
-    let overflow_below = line_box.bottom() + SCROLL_MARGIN - pane_box.bottom();
-    let overflow_above = pane_box.top() + SCROLL_MARGIN - line_box.top();
+    let overflow_below = line_box.bottom + SCROLL_MARGIN - pane_box.bottom;
+    let overflow_above = pane_box.top + SCROLL_MARGIN - line_box.top;
     if overflow_below > 0.0 {
         pane.set_scroll_top(pane.scroll_top() + overflow_below as i32);
     } else if overflow_above > 0.0 {

@@ -9,6 +9,7 @@ use raft_core::Time;
 
 use super::view::{DiagramState, current_frame};
 use super::zoom::Zoom;
+use crate::dom::zoom::window_rect;
 use crate::drawing::geometry::scrub;
 use crate::drawing::painter::point_in;
 use crate::state::app_state::Page;
@@ -85,7 +86,7 @@ fn move_pointer(page: Page, svg: &Element, moved: Pointer) {
         ([from], [to]) => {
             distance.set(distance.get() + (to.x - from.x).abs());
             if dragged(page) {
-                let width = svg.get_bounding_client_rect().width().max(1.0);
+                let width = window_rect(svg).width().max(1.0);
                 let thousandths = (from.x - to.x) / width * 1_000.0;
                 turn(page, thousandths as i64);
             }

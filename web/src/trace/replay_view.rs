@@ -12,6 +12,7 @@ use super::{Said, Walk, text as texts};
 use crate::dom::events::{on_number, undo_on_scroll};
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
+use crate::dom::zoom::layout_rect;
 use crate::drawing::geometry::tenths;
 use crate::drawing::painter::point_in;
 use crate::drawing::spacetime::{Frame, window};
@@ -144,9 +145,9 @@ fn TraceLines(desk: TraceDesk, lines: Vec<Said>) -> impl IntoView {
         let Ok(Some(current)) = list.query_selector("li:has([aria-current=true])") else { return };
 
         // Only the list scrolls, and not the dialog.
-        let item_box = current.get_bounding_client_rect();
-        let list_box = list.get_bounding_client_rect();
-        let offset_from_middle = item_box.top() - list_box.top() - (list_box.height() - item_box.height()) / 2.0;
+        let item_box = layout_rect(&current);
+        let list_box = layout_rect(&list);
+        let offset_from_middle = item_box.top - list_box.top - (list_box.height() - item_box.height()) / 2.0;
         list.set_scroll_top(list.scroll_top() + offset_from_middle as i32);
     });
 

@@ -1,11 +1,11 @@
 //! The line from the check that decided about a message to its entry in the picture.
 
 use leptos::prelude::*;
-use raft_sim_picture::geometry::path;
-use web_sys::DomRect;
+use raft_sim_picture::geometry::{Rect, path};
 
 use crate::components::board::BoardState;
 use crate::dom::signal::react;
+use crate::dom::zoom::layout_rect;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::use_page;
 
@@ -18,8 +18,8 @@ const ENTRY_OVERLAP: f64 = 8.0;
 const CARD_GAP: f64 = 7.0;
 const ENTRY_GAP: f64 = 6.0;
 
-fn bounds(selector: &str) -> Option<DomRect> {
-    browser::find(selector).map(|element| element.get_bounding_client_rect())
+fn bounds(selector: &str) -> Option<Rect> {
+    browser::find(selector).map(|element| layout_rect(&element))
 }
 
 /// The line from the deciding check to its entry. The card and the picture are separate boxes, so it measures both.
@@ -51,26 +51,26 @@ fn measured_line() -> Option<String> {
     let card = bounds(CARD)?;
     let check = bounds(CHECK)?;
     let entry = bounds(".picture .deciding")?;
-    let entry_bottom = entry.bottom() - board.top();
+    let entry_bottom = entry.bottom - board.top;
 
     // To a card below the entry, the line runs straight down between two columns, so it crosses no term.
-    if card.top() > entry.bottom() {
-        let x = entry.right() - board.left();
-        return Some(path(&[("M", x), (" ", entry_bottom - ENTRY_OVERLAP), ("V", card.top() - board.top())], ""));
+    if card.top > entry.bottom {
+        let x = entry.right - board.left;
+        return Some(path(&[("M", x), (" ", entry_bottom - ENTRY_OVERLAP), ("V", card.top - board.top)], ""));
     }
 
     // From a card beside the picture, the line bends and reaches the entry from below:
     //
     //   check ──┐   entry
     //           └─────┘
-    let check_middle = (check.top() + check.height() / 2.0).min(card.bottom()).max(card.top());
-    let entry_centre = entry.left() + entry.width() / 2.0;
+    let check_middle = (check.top + check.height() / 2.0).min(card.bottom).max(card.top);
+    let entry_centre = entry.left + entry.width() / 2.0;
     let commands = [
-        ("M", check.right() - board.left()),
-        (" ", check_middle - board.top()),
-        ("H", card.right() + CARD_GAP - board.left()),
+        ("M", check.right - board.left),
+        (" ", check_middle - board.top),
+        ("H", card.right + CARD_GAP - board.left),
         ("V", entry_bottom + ENTRY_GAP),
-        ("H", entry_centre - board.left()),
+        ("H", entry_centre - board.left),
     ];
     // The last segment closes `ENTRY_GAP`.
     Some(path(&commands, "v-6"))
