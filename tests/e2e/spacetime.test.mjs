@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, pause, showEvents, skipElection, state } from "./lib/play.mjs";
+import { button, pause, showEvents, skipElection, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -53,6 +53,54 @@ test("zoom and pan: by key, by button, by dragging; a wheel alone scrolls the pa
   for (let n = 0; n < 5; n++) await page.keyboard.press("v");
   assert.deepEqual(await shown(), all);
   for (const sign of ["#st-lost", "#st-parted"]) assert.ok((await page.locator(sign).getAttribute("d")).length > 0, sign);
+});
+
+/** Opens the diagram of a run that S1 leads at first. */
+async function openRun(t, steps, at) {
+  const text = encodeURIComponent(["raft 1", "set latency 10ms", "at 0ms timeout S1", ...steps].join("\n"));
+  const page = await openPage(t, { stored: ["diagram"], hash: `#text=${text}&at=${at}s&in=tools` });
+  await until(page, "the moment", (now) => now.t === at * 1e6);
+  await diagram(page).getByText("heartbeats arrive").waitFor();
+  return page;
+}
+
+/** Returns, for each stroke of some paths, the name of the line that is nearest to its start. */
+const strokesOf = (page, selector) =>
+  page.locator(`#st ${selector}`).evaluateAll((paths) => {
+    const names = [...document.querySelectorAll("#st .line-name")];
+    const starts = paths.flatMap((path) => [...(path.getAttribute("d") ?? "").matchAll(/M\S+ ([\d.]+)/g)]);
+    const lines = starts.map(([, y]) => {
+      const distance = (name) => Math.abs(name.getAttribute("y") - y);
+      return names.toSorted((a, b) => distance(a) - distance(b))[0].textContent;
+    });
+    return lines.sort();
+  });
+
+test("a minute after a crash, heartbeats are bands, elections and writes are arrows, and zooming in brings all arrows back", async (t) => {
+  const page = await openRun(t, ["at 3s crash S1", "at 3050ms timeout S2", "at 30s write x=1 to S2"], 63);
+  const count = async (selector) => (await strokesOf(page, selector)).length;
+  await diagram(page).getByText("heartbeats are lost").waitFor();
+  assert.deepEqual(await strokesOf(page, ".heartbeats.hue1"), ["S2", "S3", "S4", "S5"]);
+  assert.deepEqual(await strokesOf(page, ".heartbeats.hue2"), ["S3", "S4", "S5"]);
+  assert.deepEqual(await strokesOf(page, ".lost-heartbeats"), ["S1"]);
+
+  assert.equal(await count(".of-vote.hue2"), 7, "four requests and three votes");
+  assert.ok((await count(".of-entries.hue2")) >= 8, "the no-op and the write");
+  assert.equal(await count(".of-client"), 2);
+  assert.ok((await count(".arrow")) < 60 && (await count(".lost")) < 10);
+  assert.equal(await diagram(page).getByText("only some messages").count(), 0);
+
+  for (let n = 0; n < 6; n++) await page.keyboard.press("z");
+  await diagram(page).getByText("heartbeats arrive").waitFor({ state: "detached" });
+  assert.equal(await count(":is(.heartbeats, .lost-heartbeats)"), 0);
+  assert.ok((await count(".of-plain")) > 60 && (await count(".lost")) > 10);
+});
+
+test("a band has a gap while its follower is down, and lost replies have their own name", async (t) => {
+  const page = await openRun(t, ["at 1s cut S2->S1", "at 4s crash S3", "at 5s restart S3"], 10);
+  await diagram(page).getByText("replies are lost").waitFor();
+  assert.deepEqual(await strokesOf(page, ".heartbeats"), ["S2", "S3", "S3", "S4", "S5"]);
+  assert.deepEqual(await strokesOf(page, ".lost-heartbeats"), ["S2", "S3"]);
 });
 
 test("what is not shown is not painted: the diagram in a low window", async (t) => {

@@ -6,6 +6,7 @@
 
 mod frame;
 mod arrows;
+mod heartbeats;
 
 use core::ops::Range;
 
@@ -17,6 +18,8 @@ use raft_sim_explain::intervals::{End, Intervals, State, Stretch};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use self::arrows::Traffic;
+use self::heartbeats::{Band, Fate};
 use super::geometry::{Point, draw};
 use super::history::LeaderInterval;
 use super::{partition, tint};
@@ -76,6 +79,12 @@ pub struct Drawing {
     pub empty: String,
     /// The durations of the times without a leader, and the note that only some messages are drawn.
     pub gaps: Vec<Caption>,
+    /// The bands of crowded heartbeats that arrive.
+    pub heartbeats: ByTint,
+    /// The bands of crowded heartbeats or replies that are lost.
+    pub lost_heartbeats: String,
+    /// The name of each kind of band.
+    pub band_names: Vec<Caption>,
     /// The arrows of messages, in the order of [`Stroke::ALL`].
     pub arrows: [ByTint; Stroke::ALL.len()],
     /// The places where messages arrive.
@@ -120,7 +129,8 @@ impl Drawing {
     /// There must be at most 64, because the diagram keeps one bit of a `u64` for each.
     pub fn tinted(&self) -> impl Iterator<Item = (&'static str, usize, &str)> {
         let arrows = Stroke::ALL.iter().map(|stroke| stroke.class()).zip(&self.arrows);
-        let classes = [("leads-line", &self.leads)].into_iter().chain(arrows).chain([("spot", &self.ends)]);
+        let on_lines = [("heartbeats", &self.heartbeats), ("leads-line", &self.leads)];
+        let classes = on_lines.into_iter().chain(arrows).chain([("spot", &self.ends)]);
         classes
             .flat_map(|(class, paths)| paths.iter().enumerate().map(move |(tint, path)| (class, tint, path.as_str())))
     }
@@ -156,7 +166,7 @@ impl Drawing {
 
         for Stretch { what: cuts, from, to } in visible(&lanes.parted, frame, now) {
             let Some((left, right)) = frame.cut(*from, to.unwrap_or(now).min(now)) else { continue };
-            band(&mut self.parted, frame, left, right);
+            shade(&mut self.parted, frame, left, right);
 
             let servers: Vec<ServerId> = frame.lines.iter().filter_map(|(line, _)| line.server()).collect();
             let words = partition::words(cuts, &servers);
@@ -180,7 +190,7 @@ impl Drawing {
         for (from, next_start) in ends.zip(next_starts) {
             let to = next_start.min(now);
             let Some((left, right)) = frame.cut(from, to) else { continue };
-            band(&mut self.empty, frame, left, right);
+            shade(&mut self.empty, frame, left, right);
 
             if right - left > CAPTION_WIDTH {
                 let words = text!("no leader, {time}", time = common::length(to.since(from)));
@@ -217,13 +227,16 @@ impl Drawing {
     }
 
     fn draw_messages(&mut self, frame: &Frame, world: &World, records: &[Record]) {
-        let (mut messages, total) = frame.drawn_messages(world, records);
+        let Traffic { mut messages, is_sample, bands } = frame.traffic(world, records);
+        self.draw_heartbeats(frame, &bands);
+        self.name_bands(frame, &bands);
+
         if world.is_under_heavy_load() {
             frame.thin_out(&mut messages);
         }
 
         // Under a load, the messages with entries leave no records.
-        let is_incomplete = total > arrows::MAX_UNSAMPLED || world.settings().all().load > 0;
+        let is_incomplete = is_sample || world.settings().all().load > 0;
         if is_incomplete {
             let middle = (frame.across.start + frame.across.end) / 2.0;
             // The last line is usually a client's, which has the fewest marks.
@@ -255,6 +268,37 @@ impl Drawing {
                 drawn_in_column.push(appearance);
             }
             self.draw_arrow(frame, &trip, at, progress);
+        }
+    }
+
+    fn draw_heartbeats(&mut self, frame: &Frame, bands: &[Band]) {
+        for band in bands {
+            let Some((across, y)) = band.position(frame) else { continue };
+            let path = match band.fate {
+                Fate::Arrived => &mut self.heartbeats[tint(band.term) as usize],
+                Fate::Lost | Fate::ReplyLost => &mut self.lost_heartbeats,
+            };
+            horizontal_line(path, across.start, across.end, y);
+        }
+    }
+
+    /// Names one band of each fate: the uppermost that has room, so that the name does not jump while the run plays.
+    fn name_bands(&mut self, frame: &Frame, bands: &[Band]) {
+        const MIN_WIDTH: f64 = 160.0;
+        let names = [
+            (Fate::Lost, text!("heartbeats are lost")),
+            (Fate::ReplyLost, text!("replies are lost")),
+            (Fate::Arrived, text!("heartbeats arrive")),
+        ];
+
+        for (fate, words) in names {
+            let is_line_free = |y: f64| self.band_names.iter().all(|name| name.at.y != y + BASELINE_OFFSET);
+            let positions = bands.iter().filter(|band| band.fate == fate).filter_map(|band| band.position(frame));
+            let roomy = positions.filter(|(across, y)| across.end - across.start >= MIN_WIDTH && is_line_free(*y));
+            if let Some((across, y)) = roomy.min_by(|(_, a), (_, b)| a.total_cmp(b)) {
+                let at = Point { x: across.start + MIN_WIDTH / 2.0, y: y + BASELINE_OFFSET };
+                self.band_names.push(Caption { at, words });
+            }
         }
     }
 
@@ -299,7 +343,7 @@ fn text_width(words: &Text) -> f64 {
 }
 
 /// Adds a rectangle that covers all lines.
-fn band(path: &mut String, frame: &Frame, left: f64, right: f64) {
+fn shade(path: &mut String, frame: &Frame, left: f64, right: f64) {
     const BELOW_LAST_LINE: f64 = 10.0;
     let bottom = frame.lines.last().map_or(0.0, |(_, y)| *y + BELOW_LAST_LINE);
     draw(path, &[("M", left), (" ", 0.0), ("H", right), ("V", bottom), ("H", left)], "z");
@@ -317,11 +361,15 @@ mod tests {
     use raft_sim_scenario::parse;
 
     fn drawn(text: &str, at: Time) -> (Frame, Drawing) {
+        drawn_in(text, at, Time::ZERO..Time::seconds(1), 1_018.0)
+    }
+
+    fn drawn_in(text: &str, at: Time, window: Range<Time>, width: f64) -> (Frame, Drawing) {
         let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
         while !playback.seek(at) {}
         let servers: Vec<_> = playback.world().servers().iter().map(|server| server.id).collect();
         let clients: Vec<_> = playback.world().clients().iter().map(|client| client.id).collect();
-        let frame = Frame::new(Time::ZERO..Time::seconds(1), &servers, &clients, 1_018.0, 120.0);
+        let frame = Frame::new(window, &servers, &clients, width, 120.0);
         let history = &playback.history;
         let drawing = Drawing::of(&frame, playback.world(), playback.records(), &history.lanes, &history.leaders);
         (frame, drawing)
@@ -334,7 +382,7 @@ mod tests {
         while !playback.seek(Time::millis(500)) {}
         let servers: Vec<_> = playback.world().ids().collect();
         let frame = Frame::new(Time::millis(350)..Time::millis(550), &servers, &[], 600.0, 120.0);
-        let (mut messages, _) = frame.drawn_messages(playback.world(), &[]);
+        let mut messages = frame.traffic(playback.world(), &[]).messages;
         assert!(messages.len() > 80);
         frame.thin_out(&mut messages);
         assert!((6..=14).contains(&messages.len()), "{}", messages.len());
@@ -401,7 +449,8 @@ mod tests {
     #[test]
     fn a_sample_of_many_messages_has_each_kind_over_the_whole_window() {
         let crowd = "raft 1\nservers 9\nset latency 10ms\nset heartbeat 5ms\nat 0ms timeout S1\nat 500ms cut S1->S2\n";
-        let (frame, drawing) = drawn(crowd, Time::millis(640));
+        // At this width, even these heartbeats have room for their arrows.
+        let (frame, drawing) = drawn_in(crowd, Time::millis(640), Time::ZERO..Time::seconds(1), 5_000.0);
         let count = |stroke: Stroke| drawing.arrows[stroke as usize].concat().matches('M').count();
         assert!(count(Stroke::Vote) >= 16, "the election is not lost among the heartbeats");
         assert_eq!(drawing.gaps[0].words, "only some messages are drawn");

@@ -86,6 +86,7 @@ fn write_plain_paths_and_captions(painter: &mut Painter, drawing: Drawing) {
         ("st-parted", drawing.parted),
         ("st-empty", drawing.empty),
         ("st-lost", drawing.lost),
+        ("st-lost-heartbeats", drawing.lost_heartbeats),
     ];
     for (id, path) in paths {
         painter.write(id, "d", path);
@@ -94,7 +95,13 @@ fn write_plain_paths_and_captions(painter: &mut Painter, drawing: Drawing) {
         painter.write(&format!("st-call-{end}"), "d", path);
     }
 
-    for (id, captions) in [("st-gap", &drawing.gaps), ("st-apart", &drawing.groups), ("st-asked", &drawing.asked)] {
+    let all_captions = [
+        ("st-gap", &drawing.gaps),
+        ("st-apart", &drawing.groups),
+        ("st-band", &drawing.band_names),
+        ("st-asked", &drawing.asked),
+    ];
+    for (id, captions) in all_captions {
         for n in 0..MAX_CAPTIONS {
             write_caption(painter, &format!("{id}-{n}"), captions.get(n));
         }
@@ -152,7 +159,7 @@ fn description(playback: &Playback, frame: &Frame) -> Text {
 
     let (from, to) = (common::moment(frame.window.start), common::moment(frame.window.end));
     text!(
-        "Space-time diagram from {from} to {to}: one line per server, one arrow per message; {leader}",
+        "Space-time diagram from {from} to {to}: one line per server, arrows for messages, bands for crowded heartbeats; {leader}",
         from,
         to,
         leader

@@ -172,6 +172,7 @@ fn DiagramDrawing() -> impl IntoView {
             <path class="parted-time" id="st-parted" />
             <path class="line" id="st-lines" />
             <path class="silent" id="st-silent" />
+            <path class="lost-heartbeats" id="st-lost-heartbeats" />
             <path class="stands-line" id="st-stands" />
             {ENDS.map(|end| path(format!("call {end}"), format!("st-call-{end}"))).collect_view()}
             {tinted.collect_view()}
@@ -179,6 +180,7 @@ fn DiagramDrawing() -> impl IntoView {
             <path class="crashed" id="st-crashes" />
             {texts("gap-words", "st-gap", MAX_CAPTIONS)}
             {texts("gap-words", "st-apart", MAX_CAPTIONS)}
+            {texts("band-words", "st-band", MAX_CAPTIONS)}
             {texts("asked", "st-asked", MAX_CAPTIONS)}
             {texts("tick", "st-tick", MAX_TICKS)}
             <path class="hand" id="st-hand" />

@@ -49,7 +49,7 @@ fn event_at(point: Point, frame: &Frame, world: &World, listed: &[ListedRecord])
 }
 
 fn message_at(point: Point, frame: &Frame, world: &World, records: &[Record]) -> Option<Fact> {
-    let (messages, _) = frame.drawn_messages(world, records);
+    let messages = frame.traffic(world, records).messages;
     let mut candidates = messages.iter().filter_map(|message| {
         let (from, to) = frame.arrow(&message.trip, message.at, message.progress)?;
         Some((point.off(from, to), Fact::Message(message.trip.id)))

@@ -7,11 +7,12 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::Flight;
 
+use super::heartbeats::{Band, BandBuilder};
 use super::{Frame, Stroke};
 use crate::drawing::geometry::Point;
 
 /// The number of messages above which only a sample is drawn.
-pub const MAX_UNSAMPLED: usize = 600;
+const MAX_UNSAMPLED: usize = 600;
 
 /// The approximate limit for the arrows of one stroke in a sample.
 pub const SAMPLE_PER_STROKE: usize = 250;
@@ -21,6 +22,16 @@ const LOST_AT: f64 = 0.6;
 
 /// The number of messages of each stroke.
 type StrokeCounts = [usize; Stroke::ALL.len()];
+
+/// The messages of a window.
+pub struct Traffic {
+    /// Those that get an arrow.
+    pub messages: Vec<DrawnMessage>,
+    /// True if there were too many arrows, so that `messages` is a sample.
+    pub is_sample: bool,
+    /// The bands that stand for crowded heartbeats.
+    pub bands: Vec<Band>,
+}
 
 /// A message to draw.
 #[derive(Clone, Copy)]
@@ -57,22 +68,22 @@ impl DrawnMessage {
 }
 
 impl Frame {
-    /// Returns the messages to draw, and the number of all messages. Of too many messages, it returns a sample.
-    pub fn drawn_messages(&self, world: &World, records: &[Record]) -> (Vec<DrawnMessage>, usize) {
+    /// Returns the messages to draw.
+    pub fn traffic(&self, world: &World, records: &[Record]) -> Traffic {
         let mut messages = Vec::new();
         let mut counts = StrokeCounts::default();
-        self.visit_messages(world, records, &mut |message| {
+        let bands = self.visit_messages(world, records, &mut |message| {
             counts[Stroke::of(message.trip.kind) as usize] += 1;
             if messages.len() < MAX_UNSAMPLED {
                 messages.push(message);
             }
         });
 
-        let total = counts.iter().sum();
-        if total > MAX_UNSAMPLED {
+        let is_sample = counts.iter().sum::<usize>() > MAX_UNSAMPLED;
+        if is_sample {
             messages = self.sample(world, records, counts);
         }
-        (messages, total)
+        Traffic { messages, is_sample, bands }
     }
 
     /// Returns a sample of the messages: some of each kind, so that a vote is visible among a thousand entries, and all
@@ -93,16 +104,31 @@ impl Frame {
         sample
     }
 
-    /// Visits the ended messages that touch the window, from the latest one, and then the messages in flight.
-    fn visit_messages(&self, world: &World, records: &[Record], visit: &mut dyn FnMut(DrawnMessage)) {
+    /// Visits the ended messages that touch the window, and then the messages in flight. Where heartbeats crowd, it
+    /// skips the idle messages that have ended, and returns their bands.
+    fn visit_messages(&self, world: &World, records: &[Record], visit: &mut dyn FnMut(DrawnMessage)) -> Vec<Band> {
         let Range { start, end } = self.window;
-        for record in records.iter().rev().take_while(|record| record.at >= start) {
+        let mut builder = BandBuilder::if_crowded(self, world);
+
+        // Only the messages just before the window tell whether its first ones are idle.
+        let lead_in = builder.as_ref().map_or(Time::ZERO, |builder| builder.max_gap);
+        let first = records.partition_point(|record| record.at < start.since(lead_in));
+
+        for record in &records[first..] {
             let (trip, progress) = match &record.what {
                 What::Arrived(trip) | What::Waits(trip) | What::WaitsForDisk(trip) => (trip, Progress::Arrived),
                 What::Lost(trip, _) => (trip, Progress::Lost),
                 _ => continue,
             };
-            if trip.sent <= end {
+            if trip.sent > end {
+                continue;
+            }
+
+            let is_idle = match &mut builder {
+                Some(builder) => builder.add(trip, record.at, progress == Progress::Lost),
+                None => false,
+            };
+            if !is_idle && record.at >= start {
                 visit(DrawnMessage { trip: *trip, at: record.at, progress });
             }
         }
@@ -111,6 +137,7 @@ impl Frame {
         for flight in world.flights().into_iter().filter(|flight| !flight.waited) {
             visit(DrawnMessage::in_flight(flight, world.now()));
         }
+        builder.map_or_else(Vec::new, |builder| builder.bands)
     }
 
     /// Keeps the arrows in flight apart: it divides the time into slots, each with one message per link and kind.
