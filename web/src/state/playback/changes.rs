@@ -3,9 +3,11 @@
 //! A change is an event after which a server has another role, term, log, commit index or value, a client has asked or
 //! has its answer, or a link is cut or healed. A text of the scenario and a violation count as changes, too.
 
-use raft_core::Index;
+use raft_core::{Index, Note, ServerId};
+use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::event_log::{Record, Trace, Trip, What};
+use raft_sim_explain::situation::{Caption, Situation, without_notes};
 use raft_sim_scenario::hasher::Digest;
 
 use super::{MAX_EVENTS_PER_FRAME, Playback};
@@ -22,11 +24,50 @@ impl Playback {
         self.step(self.events_until_change().unwrap_or(1));
     }
 
-    /// Returns the message that has arrived with the present event. A step ends there, and so skips its flight.
+    /// Returns the arrived message that belongs to the caption. It is usually that of the present event: a step ends
+    /// there, and so skips its flight.
     pub fn arrived_message(&self) -> Option<u64> {
+        let caption = self.caption();
+        if let Some(overwrite) = self.overwrite_told_by(&caption) {
+            return self.arrival_with(overwrite).map(|trip| trip.id);
+        }
+
         let is_present = |record: &&Record| record.event == self.world().events() && record.at == self.now();
-        self.records().iter().rev().take_while(is_present).find_map(|record| match &record.what {
-            What::Arrived(trip) => Some(trip.id),
+        let trip = self.arrival_with(self.records().last().filter(is_present)?)?;
+
+        // A message between two other servers does not explain a sentence about a third.
+        let is_named = |id: ServerId| {
+            let name = id.to_string();
+            caption.text.split(|letter: char| !letter.is_ascii_alphanumeric()).any(|word| word == name)
+        };
+        let is_about_servers = caption.situation != Situation::Note && self.world().ids().any(is_named);
+        let is_involved = [trip.from, trip.to].iter().any(|end| end.server().is_none_or(is_named));
+        (is_involved || !is_about_servers).then_some(trip.id)
+    }
+
+    /// Returns the record of an overwritten log if the caption tells of it, which it does for many events afterwards.
+    fn overwrite_told_by(&self, caption: &Caption) -> Option<&Record> {
+        if caption.situation == Situation::Note {
+            return None;
+        }
+
+        let mut past = self.records().iter().rev().filter(|record| !is_routine(&record.what));
+        let overwrite = past.clone().find(|record| matches!(record.what, What::Decided(_, Note::Truncates { .. })))?;
+
+        // A caption tells of an event if it would be another one without that event.
+        let mut others = past.clone().filter(|record| record.event != overwrite.event);
+        let is_told =
+            without_notes(self.world(), &mut past) == *caption && without_notes(self.world(), &mut others) != *caption;
+        is_told.then_some(overwrite)
+    }
+
+    /// Returns the message that has arrived in the same event as a record.
+    fn arrival_with(&self, record: &Record) -> Option<&Trip> {
+        let records = self.records();
+        let first = records.partition_point(|other| other.event < record.event);
+        let mut of_event = records[first..].iter().take_while(|other| other.event == record.event);
+        of_event.find_map(|other| match &other.what {
+            What::Arrived(trip) => Some(trip),
             _ => None,
         })
     }
