@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { actionsOf, cardOf, WALL } from "./lib/cards.mjs";
+import { frames } from "./lib/frames.mjs";
 import { notes } from "./lib/notes.mjs";
 import { atRest } from "./lib/picture.mjs";
 import { button, command, leader, play, speed, state, until } from "./lib/play.mjs";
@@ -16,6 +17,9 @@ import { embedCode } from "./lib/share.mjs";
 const openPage = pages({ before, after });
 
 const SMALL_EMBED = { width: 640, height: 480 };
+
+/** The marks of the leader's nextIndex and matchIndex for a follower. */
+const PROGRESS = ".picture .log-row .next";
 
 /** A full screen cannot be resized. */
 const inWindow = (page) => page.addInitScript(() => delete Element.prototype.requestFullscreen);
@@ -48,6 +52,7 @@ test("a presentation has the same layout on each projector, with its four action
     await atRest(page);
     await areInView(page.locator(".server, .bar button"));
     assert.equal(await page.locator("#log-4 .cell").count(), 3, `entries at ${width} px`);
+    assert.equal(await page.locator(PROGRESS).count(), 4, `marks at ${width} px`);
     assert.deepEqual(await screenFaults(page), []);
     await page.locator("#server-3").click();
     await areInView(actionsOf(page, "S3"));
@@ -86,6 +91,61 @@ test("after a heal, a step and one click reach the message that overwrites", asy
   await poll("a log is repaired", step, ({ servers }) => servers[0].commit > 1 || servers[2].commit > 1);
   await button(page, "Show the message").click();
   await page.locator(".message-card", { hasText: "Deleted: entry 2" }).waitFor();
+});
+
+/** The old leader S1 is about to lose x=1. */
+const HEALED = `#text=${encodeURIComponent(`raft 1
+at 0ms timeout S1
+at 100ms partition S1 | S2 S3 S4 S5
+at 110ms write x=1 to S1
+at 150ms timeout S2
+at 1s heal
+`)}&at=1s&in=tools`;
+
+test("on a small projector, the message of a lasting caption opens in large type, and the others fade", async (t) => {
+  const viewport = { width: 1024, height: 768 };
+  const page = await openPage(t, { hash: HEALED, viewport, prepare: inWindow, reducedMotion: "reduce" });
+  await button(page, "Present").click();
+  const caption = page.locator(".speech", { hasText: "S1 has lost x=1" });
+  const step = async () => {
+    await button(page, "Step forward").click();
+    await frames(page, 2);
+    return caption.count();
+  };
+  await poll("S1 overwrites its entry", step, Boolean);
+  const overwrite = await state(page);
+  await button(page, "Step forward").click();
+  await until(page, "a later event", (now) => now.t > overwrite.t);
+
+  await button(caption, "Show the message").click();
+  const card = page.locator(".message-card", { hasText: "Deleted: entry 2" });
+  await card.getByText("has reached S1").waitFor();
+  await until(page, "the picture shows that arrival", (now) => now.t === overwrite.t);
+
+  const style = (element) => {
+    const { strokeOpacity, strokeWidth, fontSize } = getComputedStyle(element);
+    const size = Number.parseFloat(fontSize) * element.currentCSSZoom;
+    return { opacity: Number(strokeOpacity), width: Number.parseFloat(strokeWidth), size };
+  };
+  const others = await page.locator('.trail[stroke="var(--soft)"]').evaluate(style);
+  assert.ok(others.opacity < 0.5 && others.width < 2, JSON.stringify(others));
+
+  const labels = () =>
+    Promise.all(["h2", ".decides > span", ".check-verdict"].map((part) => card.locator(part).first().evaluate(style)));
+  const presented = await labels();
+  await button(page, "End the presentation").click();
+  await page.locator(".side-panel .message-card").waitFor();
+  for (const [index, { size }] of (await labels()).entries()) assert.ok(presented[index].size >= size);
+});
+
+test("a click on the timeline of a slide that is scaled down goes to its time", async (t) => {
+  const hash = `#text=${encodeURIComponent("raft 1\nat 0ms timeout S1\n")}&at=1s`;
+  const viewport = { width: 640, height: 360 };
+  const page = await openPage(t, { query: "?embed=1&slide=1&poster=0", hash, viewport, paused: true });
+  const timeline = page.getByRole("slider", { name: "Time", exact: true });
+  const middle = Number(await timeline.getAttribute("aria-valuemax")) * 500;
+  await timeline.click();
+  await until(page, "the middle", (now) => Math.abs(now.t - middle) < middle / 20);
 });
 
 test("a fault in a presented story leaves all servers in view", async (t) => {
@@ -127,6 +187,7 @@ test("in the sandbox's pasted snippet, a reader writes, crashes the leader and o
   const embed = page.frameLocator("iframe");
   await button(embed, /^Play: /).waitFor();
   await areInView(embed.locator(".server, .bar button"));
+  assert.equal(await embed.locator(PROGRESS).count(), 4);
   const openMessage = async () => {
     await embed.locator(".targets rect").last().click();
     await areInView(button(embed, /^Follow it/));
