@@ -98,7 +98,7 @@ fn Sources() -> impl IntoView {
     }
 }
 
-/// The arrows and marks of the space-time diagram.
+/// The arrows, bands and marks of the space-time diagram.
 #[component]
 fn DiagramSigns() -> impl IntoView {
     let arrow = |stroke: Stroke| {
@@ -108,6 +108,17 @@ fn DiagramSigns() -> impl IntoView {
                     <path class=stroke.class() d="M4 26L26 4" />
                 </svg>
                 {t(stroke.words())}
+            </li>
+        }
+    };
+
+    let band = |class: &'static str, words: String| {
+        view! {
+            <li>
+                <svg viewBox="0 0 30 30" aria-hidden="true">
+                    <path class=class d="M1 15h28" />
+                </svg>
+                {words}
             </li>
         }
     };
@@ -129,7 +140,10 @@ fn DiagramSigns() -> impl IntoView {
 
     view! {
         <ul class="signs space-time-signs">
-            {Stroke::ALL.map(arrow).collect_view()} {Kind::ALL.map(mark).collect_view()}
+            {Stroke::ALL.map(arrow).collect_view()}
+            {band("heartbeats", t("heartbeats reach this server; zoom in to see each one"))}
+            {band("lost-heartbeats", t("heartbeats to this server, or its replies, are lost"))}
+            {Kind::ALL.map(mark).collect_view()}
         </ul>
     }
 }
