@@ -56,11 +56,12 @@ async function click(name) {
     const element = elements.find((element) => element.getClientRects().length > 0);
     if (!element) return null;
     element.scrollIntoView({ block: "nearest" });
-    const { x, y, width, height } = element.getBoundingClientRect();
+    // A link that wraps has a rectangle for each line, and its whole box has other text in the middle.
+    const { x, y, width, height } = element.getClientRects()[0];
     const middle = [x + width / 2, y + height / 2];
     for (let frame = 0; frame < 2; frame++) await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
-    const now = element.getBoundingClientRect();
-    return now.x === x && now.y === y && element.contains(document.elementFromPoint(...middle)) && middle;
+    const now = element.getClientRects()[0];
+    return now?.x === x && now.y === y && element.contains(document.elementFromPoint(...middle)) && middle;
   }, name);
   await page.click(...place);
 }
@@ -204,6 +205,33 @@ test("slide: a story keeps the layout of an embed in a window that has room for 
   const width = await found("the picture", () => document.querySelector(".viewer .picture-box")?.offsetWidth);
   assert.ok(width > 800, `the picture has ${width} of 880 px`);
   await fillsWindow();
+});
+
+test("notes: a link in the text moves its inline embed, which follows the page into the dark", async () => {
+  await page.goto(server.url("embed/notes.html"));
+  await found("the links", () => document.querySelector('a[href="#election"][aria-current]') !== null);
+  const embed = () =>
+    page.evaluate(() => {
+      const component = document.querySelector("#partition");
+      const inside = component.shadowRoot.querySelector("iframe")?.contentDocument;
+      return {
+        height: component.offsetHeight,
+        stop: document.querySelector('a[href="#partition"][aria-current]')?.dataset.stop,
+        caption: inside?.querySelector("#story-says")?.textContent ?? "",
+        theme: inside?.documentElement?.dataset.theme,
+      };
+    });
+  const { height } = await embed();
+
+  await click("the larger side can commit");
+  const isAtStop = ({ stop, caption }) => stop === "4" && caption.includes("Only the majority commits");
+  await poll("the linked stop", embed, isAtStop, PATIENCE);
+  assert.equal(await page.evaluate(() => location.hash), "");
+
+  await page.evaluate(() => document.querySelector("input[value=dark]").click());
+  const dark = await poll("the dark theme", embed, ({ theme }) => theme === "dark", PATIENCE);
+  assert.ok(isAtStop(dark), JSON.stringify(dark));
+  assert.equal(dark.height, height);
 });
 
 test("link: it shows the state that it was made for", async () => {
