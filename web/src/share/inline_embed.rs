@@ -18,7 +18,10 @@ const TOO_LOW: f64 = 100.0;
 /// The further height that gives tight rows their terms and their legend.
 const SPARE_HEIGHT: i32 = 80;
 
-const MIN_HEIGHT: i32 = 300;
+const MIN_ROWS_HEIGHT: i32 = 300;
+
+/// In a lower ring, the messages cover the words of the servers on a phone.
+const MIN_RING_HEIGHT: i32 = 360;
 
 /// The height that still leaves some paragraphs in view. A cluster of the usual size shrinks to stay within it.
 const USUAL_MAX_HEIGHT: i32 = 400;
@@ -70,7 +73,8 @@ impl InlineEmbed {
 
         let further_servers = walk.world().servers().len().saturating_sub(USUAL_SERVERS) as i32;
         let max_height = USUAL_MAX_HEIGHT + further_servers * HEIGHT_PER_FURTHER_SERVER;
-        let bare_height = (tight_height + SPARE_HEIGHT + INLINE_CONTROLS).clamp(MIN_HEIGHT, max_height);
+        let min_height = if choice.has_logs { MIN_ROWS_HEIGHT } else { MIN_RING_HEIGHT };
+        let bare_height = (tight_height + SPARE_HEIGHT + INLINE_CONTROLS).clamp(min_height, max_height);
 
         // The example leads to another stop, so that the author sees it work.
         let example_stop = if choice.stop < walk.stops().len() { choice.stop + 1 } else { 1 };

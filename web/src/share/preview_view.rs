@@ -91,5 +91,9 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
 #[component]
 pub fn ExampleNotesLink() -> impl IntoView {
     (!browser::is_one_file())
-        .then(|| view! { <OuterLink href="embed/notes.html">{t("Example lecture notes")}</OuterLink> })
+        .then(|| view! {
+            <OuterLink href="embed/notes.html" class="button">
+                {t("Example lecture notes")}
+            </OuterLink>
+        })
 }
