@@ -13,7 +13,7 @@ use super::{Findings, reading};
 const SIZES: [(f64, f64); 4] = [(358.0, 480.0), (358.0, 340.0), (640.0, 420.0), (640.0, 260.0)];
 
 /// The pictures that have no room for the contents of all named entries.
-const TOO_NARROW: [&str; 8] = [
+const TOO_NARROW: [&str; 14] = [
     "demo=figure-6 stop 2 at 640×260",
     "demo=pipelining stop 4 at 358×480",
     "demo=pipelining stop 4 at 358×340",
@@ -22,6 +22,12 @@ const TOO_NARROW: [&str; 8] = [
     "demo=snapshot-laggard stop 2 at 640×260",
     "demo=learner-promotion stop 1 at 358×480",
     "demo=learner-promotion stop 1 at 358×340",
+    "lesson=three-to-five stop 4 at 358×340",
+    "lesson=three-to-five stop 4 at 640×260",
+    "lesson=three-to-five/old-approve stop 7 at 358×480",
+    "lesson=three-to-five/old-approve stop 7 at 358×340",
+    "lesson=three-to-five/old-approve stop 7 at 640×420",
+    "lesson=three-to-five/old-approve stop 7 at 640×260",
 ];
 
 #[test]
