@@ -36,6 +36,7 @@ mod dist;
 mod engines;
 mod etcd;
 mod explore;
+mod failed_tests;
 mod files;
 mod format;
 mod go;

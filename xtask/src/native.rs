@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use crate::failed_tests::run_tests;
 use crate::run::{Outcome, cargo, in_parallel, output_of, run, target_dir, with_path};
 use crate::tools::{BARE_TARGET, PAGE_TARGET};
 use crate::{etcd, go, packages, system, tools};
@@ -95,12 +96,12 @@ fn quick_packages() -> impl Iterator<Item = &'static str> {
 /// Runs the tests of the quick packages. `tests/Cargo.toml` asks for the features of the whole workspace, so that the
 /// other parts reuse this build.
 pub fn library_tests() -> Outcome {
-    run(Effort::chosen().cargo_test().args(quick_packages().flat_map(|name| ["--package", name])))
+    run_tests(Effort::chosen().cargo_test().args(quick_packages().flat_map(|name| ["--package", name])))
 }
 
 /// Runs the tests of all other packages.
 pub fn program_tests() -> Outcome {
-    run(Effort::chosen().workspace_tests().args(quick_packages().flat_map(|name| ["--exclude", name])))
+    run_tests(Effort::chosen().workspace_tests().args(quick_packages().flat_map(|name| ["--exclude", name])))
 }
 
 /// Provides Python, in which the tests of `raftlab` write their small programs.
@@ -111,14 +112,14 @@ pub fn require_python() -> Outcome {
 /// Runs the tests with the attribute `#[ignore = "long: …"]`.
 pub fn long_tests() -> Outcome {
     let mut tests = Effort::Thorough.workspace_tests();
-    run(tests.args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD, "--skip", LAB]))
+    run_tests(tests.args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD, "--skip", LAB]))
 }
 
 /// Runs the tests that need etcd.
 pub fn etcd_tests() -> Outcome {
     let mut tests = Effort::Thorough.workspace_tests();
     with_path(&mut tests, &[etcd::install()?]);
-    run(tests.args(["--test", "cli", "--", "--ignored", "--nocapture", "--test-threads=1", REAL_ETCD]))
+    run_tests(tests.args(["--test", "cli", "--", "--ignored", "--nocapture", "--test-threads=1", REAL_ETCD]))
 }
 
 /// Runs the tests that need Go, with both versions side by side.
@@ -129,7 +130,7 @@ pub fn lab_tests() -> Outcome {
 
     // `go vet` analyses Go's whole library first, and one version is enough for it.
     newest.args(["--skip", "vetted"]);
-    in_parallel(|| run(&mut oldest), || run(&mut newest)).map(drop)
+    in_parallel(|| run_tests(&mut oldest), || run_tests(&mut newest)).map(drop)
 }
 
 fn lab_tests_with_go(version: &str) -> Outcome<Command> {

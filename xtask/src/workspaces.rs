@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::failed_tests::run_tests;
 use crate::native;
 use crate::run::{Outcome, cargo, run, target_dir};
 
@@ -44,5 +45,5 @@ pub fn peer_tests() -> Outcome {
 
     // The output of these tests is the result, so it is shown.
     let options = ["--no-fail-fast", "--", "--nocapture", "--test-threads=1"];
-    run(cargo_for(PEERS, "test").env("RAFTLAB", native::raftlab()?).args(options))
+    run_tests(cargo_for(PEERS, "test").env("RAFTLAB", native::raftlab()?).args(options))
 }
