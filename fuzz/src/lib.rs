@@ -193,8 +193,8 @@ fn obey(playback: &mut Playback, request: Request) -> String {
         Request::Step(events) => return format!("step {}", playback.step(events).min(1)),
         Request::Seek(to) => return format!("seek {}", playback.seek(to)),
         Request::Speed(pace) => playback.pace = Some(pace),
-        // `next` and `back` press a button of the viewer or a chapter, and neither is open here.
-        Request::State | Request::Next | Request::Back => {}
+        // Stops need the viewer or a chapter, and a theme needs a page. None of them is open here.
+        Request::State | Request::Next | Request::Back | Request::GoToStop(_) | Request::Theme(_) => {}
     }
     "done".into()
 }
