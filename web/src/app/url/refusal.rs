@@ -4,6 +4,7 @@ use raft_sim_engine::share_link::LinkError;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{ParseError, text};
 
+use super::stop::UnknownStop;
 use crate::embed::embedded_page;
 use crate::state::app_state::Page;
 use crate::text::common;
@@ -14,8 +15,8 @@ pub(super) enum Refusal {
     Link(LinkError),
     /// The text of a scenario has a mistake.
     Mistake { text: String, mistake: Box<ParseError> },
-    /// A story with this many stops has no such stop.
-    Stop { found: String, stops: usize },
+    /// The story has no such stop.
+    Stop(UnknownStop),
     /// The library has no topic with this name.
     Topic(String),
     /// No trial has this name.
@@ -35,10 +36,7 @@ impl Refusal {
             Refusal::Mistake { text, mistake } if page.is_embed => embedded_page::show_mistake(page, &text, &mistake),
             Refusal::Mistake { mistake, .. } => show_link_error(page, &LinkError::Scenario(*mistake)),
             Refusal::File { url, reason } => page.show_error("The file could not be opened.", reason, url),
-            Refusal::Stop { found, stops } => {
-                let advice = text!("The story has no such stop. Write a number up to {stops}, or “end”.", stops);
-                page.show_error("This link could not be opened.", advice, ["stop=", &found].concat());
-            }
+            Refusal::Stop(stop) => page.show_error("This link could not be opened.", stop.advice(), stop.quote()),
             Refusal::Topic(found) => {
                 let advice = text!("The library has no such topic. Open #library to see all topics.");
                 page.show_error("This link could not be opened.", advice, ["library=", &found].concat());

@@ -18,6 +18,7 @@ use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{self as scenario, Scenario};
 
+use super::refusal::Refusal;
 use super::request::{Obstacle, require_chunk, require_scenario, require_trial};
 use super::stop;
 use crate::app::chunks::{TOOLS, WHITEBOARD};
@@ -127,9 +128,8 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
         (tools.compare_clusters)(page, contrast);
     }
 
-    if let Some(refusal) = unknown_stop {
-        // Published embeds open in spite of such a stop, so the error appears beside the run.
-        refusal.show(page);
+    if let Some(unknown) = unknown_stop {
+        unknown.show_as_ignored(page);
     } else if lacks_program {
         page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");
     } else if !page.with(Model::is_seeking) {
@@ -153,7 +153,7 @@ fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
 fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let route = Route { answer: None, frame: None, ..route };
     let sandbox = Sandbox { mode: Mode::Viewer, ..sandbox_of(page, &route)? };
-    let position = stop::linked_position(&route, &run).map_err(Obstacle::Refused)?;
+    let position = stop::linked_position(&route, &run).map_err(|unknown| Obstacle::Refused(Refusal::Stop(unknown)))?;
 
     page.notice.set(None);
     page.set_edits_story(false);

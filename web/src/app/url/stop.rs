@@ -1,22 +1,50 @@
 //! The `&stop=` of a link to a story. The viewer goes to it by its number, and any other embed by its moment.
 
+use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{MAX_LINKED_EVENT, Route};
 use raft_sim_explain::storyboard::{Walk, is_story, stops_in};
 use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
-use super::refusal::Refusal;
 use crate::state::activity::{has_moment, stop_position};
+use crate::state::app_state::{Notice, Page};
+
+/// A linked stop that its story does not have.
+pub(super) struct UnknownStop {
+    found: String,
+    /// The number of stops in the story.
+    stops: usize,
+}
+
+impl UnknownStop {
+    pub(super) fn advice(&self) -> Text {
+        text!("The story has no such stop. Write a number up to {stops}, or “end”.", stops = self.stops)
+    }
+
+    /// Returns the offending part of the link.
+    pub(super) fn quote(&self) -> String {
+        ["stop=", &self.found].concat()
+    }
+
+    /// Shows a notice beside a run that has opened all the same. It is no error, because published pages rely on the
+    /// success of the command `load` with such a link.
+    pub(super) fn show_as_ignored(&self, page: Page) {
+        let head = text!("This embed ignores the stop in its link.");
+        page.notice.set(Some(Notice { head, text: self.advice(), quote: self.quote(), is_info: true }));
+    }
+}
 
 /// Returns the position in the story that a route names, or else its beginning.
-pub(super) fn linked_position(route: &Route, story: &Labelled) -> Result<usize, Refusal> {
+pub(super) fn linked_position(route: &Route, story: &Labelled) -> Result<usize, UnknownStop> {
     let stops = stops_in(story).len();
     let stop = route.stop.as_deref().unwrap_or("0");
-    stop_position(stop, stops).ok_or_else(|| Refusal::Stop { found: stop.into(), stops })
+    stop_position(stop, stops).ok_or_else(|| UnknownStop { found: stop.into(), stops })
 }
 
 /// Gives a route the time and the event of its stop, unless it names a moment of its own.
-pub(super) fn add_moment(route: &mut Route, run: &Labelled) -> Result<(), Refusal> {
+pub(super) fn add_moment(route: &mut Route, run: &Labelled) -> Result<(), UnknownStop> {
     if has_moment(&route.view) || !is_story(run) {
         return Ok(());
     }
