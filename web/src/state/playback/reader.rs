@@ -328,6 +328,9 @@ impl Reader {
 
     /// Starts the animation to any position, from the one before it.
     pub(super) fn animate_to(&mut self, position: usize) {
+        // `END` lies beyond the last station, and `depart` would jump there.
+        let position = if self.is_outlined() { position.min(self.outline.stations.len() - 1) } else { position };
+
         // The author of a story that opens at its first stop has hidden the way there.
         let animates = position > usize::from(self.walk.story().opens_at_first_stop());
         self.head_for(position, Phase::Pending { animates });

@@ -61,6 +61,9 @@ fn the_way_to_any_stop_begins_at_the_stop_before_it() {
         rest(&mut playback);
         assert_eq!(playback.world().events(), events[stop]);
     }
+
+    playback.turn(StoryCommand::PlayTo(END));
+    assert_eq!(playback.world().events(), events[events.len() - 2]);
 }
 
 fn texts_of(scenario: &Scenario) -> Vec<String> {
