@@ -95,6 +95,7 @@ test("a click and a switch to dark before the embed has loaded take effect, and 
   const before = await textPositions(page);
   const { entries, url } = await navigation(page);
 
+  await page.waitForFunction(() => performance.getEntries().some(({ name }) => name.endsWith("/links.js")));
   await page.getByRole("radio", { name: "Dark" }).check();
   await link(page, "the larger side can commit").evaluate((anchor) => anchor.scrollIntoView(false));
   await link(page, "the larger side can commit").click();
@@ -179,6 +180,34 @@ test("an embed outside the viewer opens at the moment of its stop", async (t) =>
     assert.deepEqual(await call(page, id, "state"), inViewer, id);
     assert.equal(await embedOf(page, id).locator(".viewer").count(), 0);
   }
+});
+
+test("`load` refuses an unknown stop only in the viewer", async (t) => {
+  const embeds = ['id="viewer"', 'id="bare" caption="0"'].map((options) => component(openPage.server, options));
+  const page = await openNotes(t, embeds.join(""));
+  const load = (id) => call(page, id, "load", "#demo=split-vote&stop=99");
+
+  await assert.rejects(load("viewer"), /no such stop/);
+  assert.equal((await load("bare")).t, 0);
+  await embedOf(page, "bare").getByRole("status").getByText("stop=99").waitFor();
+});
+
+test("an embed opens if the script for themes fails, and before the script for links arrives", async (t) => {
+  let release;
+  const released = new Promise((done) => {
+    release = done;
+  });
+  const prepare = async (page) => {
+    await page.route("**/embed/theme.js", (route) => route.abort());
+    await page.route("**/embed/links.js", (route) => released.then(() => route.continue()));
+  };
+  const embed = component(openPage.server, 'id="election" scenario="first-election" inline="1"');
+  const body = `<a href="#election" data-stop="1">first</a>${embed}`;
+  const page = await openNotes(t, body, { prepare, waitUntil: "domcontentloaded", allow: /embed\/theme\.js/ });
+
+  await arrivesAt(page, "election", "All five servers");
+  release();
+  await marks(page, "election", "first");
 });
 
 /** Commands, each with the answer on which published pages rely. A state is given by its time and its digest. */

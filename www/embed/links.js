@@ -3,7 +3,7 @@
 //
 //     <a href="#split" data-stop="4">        <a href="#split" title="stop 4">
 (() => {
-  /** @typedef {HTMLElement & { goToStop(stop: string): Promise<unknown> }} Embed */
+  /** @typedef {HTMLElement & { goToStop(stop: string): Promise<unknown>, _stop?: number | "end" | null }} Embed */
 
   /** The share of an embed that must be visible, or else a link scrolls to it. */
   const MIN_VISIBLE = 0.75;
@@ -63,14 +63,13 @@
     reveal(embed);
   }
 
-  /** @param {Event} event the message `current-stop` of an embed */
-  function markCurrentLinks(event) {
+  /** Marks the links to the stop that their embed has reported last, which `v1.js` keeps in `_stop`. */
+  function markCurrentLinks() {
     for (const link of document.querySelectorAll("a")) {
       const target = targetOf(link);
-      if (!target || target.embed !== event.target) continue;
+      if (!target) continue;
 
-      const { detail } = /** @type {CustomEvent} */ (event);
-      if (target.stop === String(detail.stop)) link.setAttribute("aria-current", "step");
+      if (target.stop === String(target.embed._stop)) link.setAttribute("aria-current", "step");
       else link.removeAttribute("aria-current");
     }
   }
@@ -78,4 +77,7 @@
   // The events of a component do not bubble, and a click must come here before the site's own handlers.
   addEventListener("current-stop", markCurrentLinks, { capture: true });
   addEventListener("click", follow, { capture: true });
+
+  // No embed waits for this script, so one can be at its stop already.
+  markCurrentLinks();
 })();

@@ -3,7 +3,7 @@
 (() => {
   const script = document.currentScript ?? document.querySelector('script[src*="embed/v1.js"]');
   const playground = new URL("..", script.src);
-  const addScript = (name) => new Promise((done) => document.head.append(make("script", { src: new URL(name, script.src), nonce: script.nonce, onload: done, onerror: done })));
+  const addScript = (name) => new Promise((done) => document.head.append(make("script", { src: new URL(name, script.src), nonce: script.nonce, onload: done, onerror: done }))).catch(console.error);
   if (script.matches('[data-code-blocks],[src$="?code-blocks"]')) addScript("code-blocks.js");
   let clicker, links, theme;
   // `allow-same-origin` lets embeds share their downloads. From another origin, it gives no access to this page.
@@ -110,11 +110,9 @@
       frame.src = await this.#address();
       if (this.#isOn("inline") || this.getAttribute("theme") === "page") {
         await (theme ??= addScript("theme.js"));
-        // `theme.js` adds this method.
+        // `theme.js` adds this method, unless it has failed to load.
         if (frame === this.#frame) this._theme?.(frame);
       }
-      // The links must hear of the first stop.
-      await links;
       if (frame === this.#frame) this.#root.replaceChildren(frame, this.#standIn);
     }
 
@@ -159,6 +157,8 @@
         this.#standIn.remove();
         this.#begin();
       }
+      // `links.js` can arrive after this message.
+      if (type === "current-stop") this._stop = data.stop;
       if (type === "resize" && !this.hasAttribute("height") && !this.#isOn("slide")) this.style.height = `${Math.min(data.height, 4e3)}px`;
       this.dispatchEvent(new CustomEvent(type, { detail: data }));
     }
