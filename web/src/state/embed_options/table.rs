@@ -9,7 +9,7 @@ pub const OPTIONS: &[Row] = &[
         "view",
         "`ring`, `rows`, `legend`, `title`, `logs`, `events`, `time`, or `all`; several with commas",
         "visible parts. `ring` has no logs, and `logs` has no messages. `rows` and `ring,logs` have both in one picture. With little room, `rows` puts the servers above each other, while `ring,logs` first folds the logs to keep the ring. `events` also brings the Inspect tab",
-        "`rows,legend` for a drawn story or a run with given logs, requests, snapshots or membership changes; otherwise, with `exam`, and for a library story that mentions no entry, `ring,legend`",
+        "`rows,legend` for a drawn story or a run with given logs, requests, snapshots or membership changes. Other runs get `ring,legend`, and so do an embed with `exam` and a library story that mentions no entry",
     ],
     &[
         "controls",
