@@ -446,3 +446,15 @@ fn a_session_that_repeats_its_answer_to_an_earlier_retry_raises_no_alarm() {
     assert!(timeline.run().is_over());
     assert_eq!(timeline.run().failures(), []);
 }
+
+#[test]
+fn a_stale_read_that_equals_the_answer_to_an_earlier_retry_raises_an_alarm() {
+    // Local reads have no session, so the second retry gets `a` only because S1 has missed the write of `b`.
+    let text = "raft 1\nservers 3\nclients 2\nset reads local\nat 0ms timeout S1\nat 300ms read k from S1\n\
+                at 600ms write k=a by C2\nat 900ms retry C1\nat 1s isolate S1\nat 1500ms write k=b by C2\n\
+                at 4s expect C2 got ok\nretry C1\nat 5s expect C1 got a\nexpect not linearizable\n";
+    let mut timeline = Timeline::new(parse(text).unwrap().scenario);
+    timeline.seek(Time::seconds(6));
+    assert!(timeline.run().is_over());
+    assert_eq!(timeline.run().failures(), []);
+}

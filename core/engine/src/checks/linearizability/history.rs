@@ -5,13 +5,13 @@
 
 use alloc::vec::Vec;
 
-use raft_core::Time;
+use raft_core::{Payload, Time};
 
 use super::Asked;
 use crate::world::World;
 use crate::world::client::{Call, Verdict};
 use crate::world::expiry::Removal;
-use crate::world::kv_store::{ClientId, Operation, Outcome};
+use crate::world::kv_store::{ClientId, Operation, Outcome, Request, Sessions};
 
 impl World {
     /// Returns the requests of the clients and their answers, one entry for each request. Requests that certainly had
@@ -38,15 +38,24 @@ impl World {
         for client in self.clients.iter() {
             let calls: Vec<&Call> = client.history().collect();
             for request in calls.chunk_by(|a, b| a.serial == b.serial) {
-                add_request(&mut history, client.id, request);
+                let has_session = self.may_have_session(client.id, request[0].serial);
+                add_request(&mut history, client.id, request, has_session);
             }
         }
         history
     }
+
+    /// Returns true if a session may have kept an answer to a request. A read that bypasses the log has none.
+    fn may_have_session(&self, client: ClientId, serial: u64) -> bool {
+        let Some(index) = self.checker.first_applied(client, serial) else { return false };
+        let Some(entry) = self.checker.committed_entry(index) else { return true };
+        let Payload::Command(command) = &entry.payload else { return true };
+        Request::decode(command).is_none_or(|request| request.sessions != Sessions::Off)
+    }
 }
 
 /// Adds a request, which lasts from its first call to its first answer.
-fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call]) {
+fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call], has_session: bool) {
     let first_call = calls[0];
     let entry = |call: &Call, told| Asked {
         client: Some(client),
@@ -79,7 +88,9 @@ fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call]) {
     for (retry, (answered_at, outcome)) in answers {
         if !earlier_outcomes.contains(&outcome) {
             history.push(entry(retry, Some((answered_at, outcome.clone()))));
-            earlier_outcomes.push(outcome);
+            if has_session {
+                earlier_outcomes.push(outcome);
+            }
         }
     }
 }
