@@ -20,7 +20,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::inspect::{self, Subject};
 use raft_sim_explain::narration::answer::{self, AnswerLine};
-use raft_sim_explain::narration::why::Said;
+use raft_sim_explain::narration::why::{Said, premise};
 use raft_sim_explain::why::{Answer, Goal, Question};
 
 use self::text as texts;
@@ -59,6 +59,12 @@ impl Reply {
         if let Some(reason) = inspect::answer(question, playback.timeline())
             && inspect::explain(subject, playback.timeline()).reason.is_none_or(|own| own.first != reason.first)
         {
+            // The reason tells of a paused or cut-off leader, which a bare "there is a leader" would seem to deny.
+            if question == Question::NoLeader
+                && let Some(correction) = premise(question, answer.so)
+            {
+                lines.retain(|line| line.text != correction);
+            }
             lines.insert(0, AnswerLine { text: reason.text(), section: reason.section, since: None });
         }
         if let Subject::Entry(entry) = subject

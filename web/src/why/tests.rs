@@ -65,6 +65,16 @@ fn the_first_reason_why_a_server_is_the_leader_is_its_election() {
 }
 
 #[test]
+fn a_stuck_leader_is_the_answer_to_why_nobody_leads() {
+    for fault in ["pause S1", "isolate S1"] {
+        let playback = at_time(&format!("{SCENARIO}at 300ms {fault}\n"), 350);
+        let lines = Reply::to(Question::NoLeader, Subject::Cluster, &playback).lines;
+        assert!(lines[0].text.starts_with("S1 still leads, but cannot commit"), "{lines:?}");
+        assert!(lines.iter().all(|line| line.text != "There is a leader."), "{lines:?}");
+    }
+}
+
+#[test]
 fn an_answer_has_its_moment_and_the_events_of_its_facts() {
     let mut playback = shelf("leader-crash", 585);
     let s3 = ServerId(3);
