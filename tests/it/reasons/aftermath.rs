@@ -32,6 +32,22 @@ fn a_new_leader_says_what_ended_the_last_leadership() {
 }
 
 #[test]
+fn a_step_down_that_nobody_could_notice_causes_no_election() {
+    let text = "seed 157\nset check-quorum on\nat 0ms timeout S5\nat 200ms write x=1\nat 500ms isolate S5\n\
+                at 520ms write x=2";
+    check(text, 1204, server(4), "An election began because the leader S5 was cut off from S4.");
+    check(text, 1204, server(4), "A newer term has begun on S5, and S4 is cut off from S5.");
+}
+
+#[test]
+fn a_leader_says_why_it_has_outlasted_a_fault() {
+    let deaf = after("", "cut S2->S1\ncut S3->S1\nat 1s heal");
+    check(&deaf, 1500, server(1), "S1 stayed the leader even while the way from S2 and S3 to S1 was cut.");
+    let quiet = after("set pre-vote on", "isolate S2\nat 1s heal");
+    check(&quiet, 1500, server(1), "S2 asked for pre-votes because the leader S1 was cut off from S2, but");
+}
+
+#[test]
 fn a_leader_says_why_its_shorter_log_could_win() {
     let given = "servers 2\nstart S1 term 2 log 1 1 1\nstart S2 term 2 log 2\nat 0ms timeout S2";
     check(given, 500, server(2), "S1 had a longer log, but that of S2 was more up to date");

@@ -2,12 +2,12 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Cause, Note, ServerId, View, VoteRefusal};
+use raft_core::{Cause, Note, RoleName, ServerId, View, VoteRefusal};
 use raft_sim_engine::world::event_log::What;
-use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::network::{Loss, Place};
 use raft_sim_scenario::text::Text;
 
-use super::obstacle::{Obstacle, Shortfall};
+use super::obstacle::{Obstacle, Shortfall, both};
 use super::reason::sentence;
 use super::{Claim, Inspector, Reason};
 use crate::narration::names;
@@ -63,12 +63,21 @@ impl Inspector<'_> {
         let ahead = self.world.servers().iter().find(|other| other.term() > term && view.members.contains(other.id));
         let news = match (view.transfer, ahead) {
             (Some(target), _) => text!("{leader} transfers the leadership to {target}.", leader = server, target),
-            (None, Some(ahead)) => sentence(Obstacle::NewerTerm.clause(server, &[ahead.id])),
+            (None, Some(ahead)) => {
+                let newer_term = Obstacle::NewerTerm.clause(server, &[ahead.id]);
+                match self.silence(server, ahead.id) {
+                    Some(silence) => sentence(both(newer_term, silence)),
+                    None => sentence(newer_term),
+                }
+            }
             (None, None) => Text::default(),
         };
 
         let first = text!("{server} leads term {term}, because {voters} voted for it.", server, term, voters);
-        let shorter_log = self.win_with_shorter_log(server);
+        let reason = Reason::plain(first).and(self.election_cause(term)).and(news);
+        let shorter_log = if reason.is_full() { None } else { self.win_with_shorter_log(server) };
+        let survival = self.survived_isolation(server).or_else(|| self.survived_pre_vote(view));
+
         let campaign = self.last_decision(server, &|note| matches!(note, Note::Campaigns { .. }));
         let was_transferred = matches!(campaign, Some((_, Note::Campaigns { cause: Cause::TimeoutNow, .. })));
         let section = match shorter_log {
@@ -76,9 +85,42 @@ impl Inspector<'_> {
             Some(_) => "§5.4.1",
             None => "§5.2",
         };
+        reason.and(shorter_log.unwrap_or_default()).and(survival.unwrap_or_default()).see(section)
+    }
 
-        let reason = Reason::plain(first).and(self.election_cause(term));
-        reason.and(news).and(shorter_log.unwrap_or_default()).see(section)
+    /// Returns a sentence if the last fault that stopped a leader's messages kept it from a majority.
+    fn survived_isolation(&self, server: ServerId) -> Option<Text> {
+        let settings = self.world.settings();
+        if settings.of_server(server).check_quorum {
+            return None;
+        }
+
+        let (won, _) = self.last_decision(server, &|note| matches!(note, Note::Leads { .. }))?;
+        let last_stop = self.last_record(&|what| match what {
+            What::Lost(trip, Loss::Cut | Loss::Down) | What::Waits(trip) => {
+                [trip.from, trip.to].contains(&Place::Server(server))
+            }
+            _ => false,
+        })?;
+        let window = self.window_before(last_stop, settings.election_timeout(server).start);
+        if window.start < won {
+            return None;
+        }
+
+        let cause = self.past_isolation(server, window)?;
+        Some(text!("Without CheckQuorum, {server} stayed the leader even while {cause}.", server, cause))
+    }
+
+    /// Returns a sentence if PreVote has kept the last server that timed out from deposing a leader.
+    fn survived_pre_vote(&self, view: &View<'_>) -> Option<Text> {
+        let rival = self.records.iter().rev().find_map(|record| match record.what {
+            What::Decided(id, Note::AsksFirst { next }) if next == view.term.next() => Some(id),
+            _ => None,
+        })?;
+        let rival = self.world.server(rival)?.view()?;
+
+        let has_failed = rival.role == RoleName::Follower || self.isolation(&rival).is_some();
+        if has_failed && rival.term == view.term { self.failed_pre_vote(rival.id, view.term) } else { None }
     }
 
     /// Says why a leader has won although another server had entries that it lacked.

@@ -11,11 +11,12 @@ impl Inspector<'_> {
     /// Explains an entry, and adds what led there if it is lost, or a newer leader lacks it.
     pub(super) fn entry_with_past(&self, entry: Position) -> Reason {
         let reason = self.entry(entry);
+        let is_open = entry.index > self.world.checker().committed();
         let is_left_out =
             self.world.leading().is_some_and(|leader| leader.term() > entry.term && !holds(self.world, leader, entry));
 
         // With a deviation, such an entry may have been committed.
-        if (reason.claim == Claim::Lost || is_left_out)
+        if (reason.claim == Claim::Lost || (is_open && is_left_out))
             && self.deviation().is_none()
             && let Some(cause) = self.failed_replication(entry)
         {

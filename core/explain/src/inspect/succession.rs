@@ -14,6 +14,7 @@ use raft_sim_scenario::{Action, MessageKind, Who};
 use super::Inspector;
 use super::obstacle::Obstacle;
 use super::reason::sentence;
+use crate::facts::links::{Link, link};
 
 /// A server's time as the leader of one term.
 #[derive(Clone, Copy)]
@@ -141,6 +142,9 @@ impl Inspector<'_> {
         let (winner, new_term) = match self.records[end.into_iter().chain(succession).min()?].what {
             What::Decided(winner, Note::Leads { term, .. }) => (Some(winner), term),
             What::Decided(_, Note::StepsDown { reason: StepDown::HigherTerm { term, .. }, .. }) => (None, term),
+            What::Decided(_, Note::StepsDown { reason: StepDown::LostQuorum { .. }, .. }) => {
+                return self.campaign_out_of_earshot(leadership, succession);
+            }
             _ => return None,
         };
         self.next_record(0, &|what| match *what {
@@ -149,6 +153,30 @@ impl Inspector<'_> {
             }
             _ => false,
         })
+    }
+
+    /// Returns the record of the successor's candidacy, or else of the latest one, if the leader's heartbeats did not
+    /// reach that candidate anyway. It cannot have noticed a step-down, so that is not the cause of its election.
+    fn campaign_out_of_earshot(&self, leadership: Leadership, succession: Option<usize>) -> Option<usize> {
+        let leader = leadership.leader;
+        let winner = succession.and_then(|won| self.records[won].what.subject()?.server());
+        let is_rival = |id: ServerId| id != leader && winner.is_none_or(|winner| winner == id);
+
+        let earlier = &self.records[..succession.unwrap_or(self.records.len())];
+        let (campaign, server) =
+            earlier.iter().enumerate().rev().find_map(|(record_index, record)| match record.what {
+                What::Decided(id, Note::Campaigns { term, .. }) if term > leadership.term && is_rival(id) => {
+                    Some((record_index, id))
+                }
+                _ => None,
+            })?;
+
+        let silence = self.silent_window(leadership, server, campaign);
+        match self.heartbeat_obstacle(leadership, server, silence)? {
+            Obstacle::Cut | Obstacle::CutThere => Some(campaign),
+            Obstacle::Lost if link(self.world, leader, server) == Link::Dead => Some(campaign),
+            _ => None,
+        }
     }
 
     /// Says why a server started a campaign although another one led, as a clause.
