@@ -154,7 +154,7 @@ mod tests {
         assert_eq!(preview(401).lines(), ["not played yet"]);
         assert_eq!(
             preview(60).said(),
-            "60.0 ms: T1 · leader S1; S1 commits and applies entry 1: it counts the entry on 3 of 5 voters."
+            "60.0 ms: term 1 · leader S1; S1 commits and applies entry 1: it counts the entry on 3 of 5 voters."
         );
     }
 
