@@ -22,6 +22,7 @@ const TOO_NARROW: [&str; 14] = [
     "demo=snapshot-laggard stop 2 at 640×260",
     "demo=learner-promotion stop 1 at 358×480",
     "demo=learner-promotion stop 1 at 358×340",
+    // "C2 hears x=1": the lost write x=2 gets its column first, and configurations stand between the two.
     "lesson=three-to-five stop 4 at 358×340",
     "lesson=three-to-five stop 4 at 640×260",
     "lesson=three-to-five/old-approve stop 7 at 358×480",

@@ -113,12 +113,12 @@ pub enum NameStyle {
 
 /// Returns a sentence on the card of `card_subject`, in which each other name opens its card.
 pub fn with_names(sentence: Text, entries: &[Position], card_subject: Subject, style: NameStyle) -> AnyView {
-    let piece = |(words, subject): (String, Option<Subject>)| match subject
-        .filter(|subject| *subject != card_subject)
-        .and_then(Selection::of_subject)
-    {
-        Some(selection) => view! { <NameLink words selection style /> }.into_any(),
-        None => words.into_any(),
+    let piece = |(words, subject): (String, Option<Subject>)| {
+        let other_subject = subject.filter(|subject| *subject != card_subject);
+        match other_subject.and_then(Selection::of_subject) {
+            Some(selection) => view! { <NameLink words selection style /> }.into_any(),
+            None => words.into_any(),
+        }
     };
 
     let pieces = names::split(&sentence, entries, &server_names(), in_language);

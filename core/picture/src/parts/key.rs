@@ -318,16 +318,21 @@ fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
     let has_narrow_stripes = grid.folds().any(|fold| SHORT_TERM_FOLDS.contains(&fold.width)) && !fold_has_heading;
     let is_small = grid.step < STEP_FOR_LONG_TERMS || grid.height < TWO_LINES || has_narrow_stripes;
 
-    // An entry without content, or without room for it, shows its term as a bare number. The large digits in the
-    // full-size squares of the whiteboard get no item.
+    // An entry without content shows its term as a bare number. The large digits in the full-size squares of the
+    // whiteboard get no item.
     let has_large_squares = sheet.view.is_whiteboard && !is_small;
     let has_bare_numbers = grid.has_bare_terms && !has_large_squares;
-    let fits_short_term = Font::regular(sheet.view.smallest()).width("t1") <= grid.width - PADDING;
-    let has_short_terms = entries::hides_values(sheet, grid) && fits_short_term;
-    if has_bare_numbers || !(grid.shows_content() || has_short_terms) {
+    if has_bare_numbers || has_numbers_for_contents(sheet, grid) {
         return Some((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }));
     }
     is_small.then(|| item(Sign::Nothing, text!("t1 means term 1")))
+}
+
+/// Returns true if entries have no room for their contents, and show a term as `1` rather than `t1`.
+fn has_numbers_for_contents(sheet: &Sheet<'_>, grid: &Grid) -> bool {
+    let fits_short_term = Font::regular(sheet.view.smallest()).width("t1") <= grid.width - PADDING;
+    let has_short_terms = entries::hides_values(sheet, grid) && fits_short_term;
+    !grid.shows_content() && !has_short_terms
 }
 
 impl Sign {

@@ -7,8 +7,7 @@ use raft_sim_scenario::text::Text;
 
 use super::columns::Grid;
 use super::{GREY, Sheet, entries};
-use crate::entry_size::PADDING;
-use crate::entry_size::TWO_LINES;
+use crate::entry_size::{PADDING, TWO_LINES};
 use crate::geometry::{Rect, path};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Label, Mark, Pen, Shape};
