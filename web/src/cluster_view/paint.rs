@@ -213,10 +213,13 @@ fn choose_details(view: &mut View<'_>, page: Page, playback: &Playback, moment: 
     view.has_facts = !could_reveal_answer && observer.is_none() && !playback.is_won_level() && !is_plain_whiteboard;
 
     // An embed with rows leaves out the progress, unless it is a sandbox or its options ask for the logs.
-    let is_sandbox = page.embed_options.has(Control::Faults) && !page.embed_options.exam;
-    let has_plain_rows = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs) && !is_sandbox;
+    let is_sandbox = page.embed_options.has(Control::Faults);
+    let has_plain_rows = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
     let layout_has_progress = match page.layout.get_untracked() {
-        Layout::Tools => !has_plain_rows,
+        Layout::Tools if !has_plain_rows => true,
+        // A question can ask for `nextIndex` or `matchIndex`.
+        _ if could_reveal_answer => false,
+        Layout::Tools => is_sandbox,
         Layout::Present => !playback.is_lesson(),
         _ => false,
     };
