@@ -72,8 +72,8 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         }
         t(page.roster.with(|roster| text!("Cluster of {servers}", servers = common::servers(roster.servers.len()))))
     };
-    // A story's cover has its own control, and its own description of the picture.
-    let is_inert = move || page.is_covered();
+    // A story's cover has its own control, and its own description of the picture. A summary hides the picture.
+    let is_inert = move || page.is_covered() || page.lesson.with_some(|lesson| lesson.is_summary());
     let menu = move || {
         if !page.is_menu_open.get() {
             return None;
