@@ -183,6 +183,17 @@ describe("the first chunk", { skip: DRAFT }, () => {
     });
   }
 
+  test("keeps a chapter's caption on a phone until the card has loaded", async (t) => {
+    const viewport = { width: 390, height: 844 };
+    const { page, bring } = await openCounting(t, { hash: "#lesson=old-leader&stop=3", held: ["details"], viewport });
+    await page.locator("#server-3").press("Enter");
+    await loading(page).waitFor();
+    assert.ok(await page.locator("#stop-says").isVisible());
+    assert.equal(await page.locator(".card-place").count(), 0);
+    bring("details");
+    await page.locator(".inspect-card[aria-label=S3]:focus").waitFor();
+  });
+
   test("tells an embedding page that a link is wrong, also after a wait for its scenario", async (t) => {
     const { page } = await openCounting(t, { query: "?embed=1" });
     const { ok, error } = await command(page, "load", { link: "#demo=figure-8&servers=3" });

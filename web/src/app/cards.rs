@@ -62,42 +62,53 @@ pub fn SelectionCard(in_panel: bool) -> impl IntoView {
         is_other_card,
     );
 
+    let card = move || {
+        let selection = shown.get()?;
+        Some(untrack(|| card_of(page, selection, in_panel)))
+    };
+
+    view! { <Anew view=card /> }
+}
+
+fn card_of(page: Page, selection: Selection, in_panel: bool) -> AnyView {
+    let place = move |content: AnyView| in_place(page, content, in_panel);
+
+    // A chapter words its messages differently, and following one needs a replay.
+    let is_ready_message = selection.is_message() && !page.has_lesson() && !page.read(Playback::can_follow);
+    if is_ready_message {
+        let message = Memo::new(move |_| page.paused_message());
+        return place(view! { <SelectedMessage message /> }.into_any());
+    }
+
+    match selection {
+        Selection::Server(id) if page.reveal().reasons != Reasons::Never => {
+            place(view! { <ServerCard id /> }.into_any())
+        }
+        _ if in_panel => place(DETAILS.view(move |details| (details.card)(Some(selection)))),
+        // The place waits for the download too: while empty, it would hide the caption and have no close button.
+        _ => DETAILS.view(move |details| place((details.card)(Some(selection)))),
+    }
+}
+
+/// Wraps a card in the box that the layout places.
+fn in_place(page: Page, content: AnyView, in_panel: bool) -> AnyView {
     // The caption of a stop is about its message, however the user has opened that card.
     let is_of_stop = move || match page.card() {
         Some(Selection::Message(id)) => page.read(|playback| playback.reader()?.walk().followed_message()) == Some(id),
         other => other == Some(Selection::StopMessage),
     };
 
-    let card = move || {
-        let selection = shown.get()?;
-        let content = untrack(|| card_of(page, selection));
-        Some(view! {
-            <div
-                class="card-place"
-                class:own-place=!in_panel
-                class:of-stop=is_of_stop
-                class:only-state=move || page.hides_reasons()
-            >
-                {content}
-            </div>
-        })
-    };
-
-    view! { <Anew view=card /> }
-}
-
-fn card_of(page: Page, selection: Selection) -> AnyView {
-    // A chapter words its messages differently, and following one needs a replay.
-    let is_ready_message = selection.is_message() && !page.has_lesson() && !page.read(Playback::can_follow);
-    if is_ready_message {
-        let message = Memo::new(move |_| page.paused_message());
-        return view! { <SelectedMessage message /> }.into_any();
+    view! {
+        <div
+            class="card-place"
+            class:own-place=!in_panel
+            class:of-stop=is_of_stop
+            class:only-state=move || page.hides_reasons()
+        >
+            {content}
+        </div>
     }
-
-    match selection {
-        Selection::Server(id) if page.reveal().reasons != Reasons::Never => view! { <ServerCard id /> }.into_any(),
-        _ => DETAILS.view(move |details| (details.card)(Some(selection))),
-    }
+    .into_any()
 }
 
 /// Returns true if a change of the selection needs a new card. The card of a message stays for another message, such

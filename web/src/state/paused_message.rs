@@ -1,6 +1,6 @@
 //! The card of a message in a run that moves by stops or moves: a story, a chapter, a level or the whiteboard.
 //!
-//! Such a card describes one moment. Where the clock moves the run, `inspector/exchange.rs` follows the message instead.
+//! Such a card describes one moment. Where the clock moves the run, `inspector/exchange.rs` follows the message.
 
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::Flight;
