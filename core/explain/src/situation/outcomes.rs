@@ -63,7 +63,7 @@ impl Cluster<'_> {
         })
     }
 
-    /// Describes the latest write that a cut-off leader has appended in vain.
+    /// Describes a write that a cut-off leader has appended in vain, until a client makes the next request.
     pub(super) fn stuck_write(&self, outdated: &Server, newest: &Server) -> Option<Text> {
         let first_conflict = self.conflict(outdated, newest)?;
         let is_stuck = |(client, call): &(ClientId, &Call)| {
@@ -79,6 +79,11 @@ impl Cluster<'_> {
         };
 
         let (_, call) = self.calls().filter(is_stuck).max_by_key(|(_, call)| call.invoked)?;
+        // The picture stresses what the caption names, so an old write would keep all later commits pale.
+        if self.calls().any(|(_, other)| other.invoked > call.invoked) {
+            return None;
+        }
+
         self.is_predictable().then(|| {
             text!(
                 "{old} and {leader} both lead. {write} is stuck on {old}, which reaches no majority.",
