@@ -32,7 +32,8 @@ fn each_subject_keeps_its_history_in_a_long_run() {
         assert!(said.contains(line) && said.contains("Earlier events are left out."), "{said}");
     }
 
-    let history = |lines: &str| why(lines, "what happened to entry 2@1?").split_once("History").unwrap().1.to_owned();
+    let history =
+        |lines: &str| why(lines, "what happened to entry 2@1?").split_once("History").expect("a history").1.to_owned();
     assert_eq!(history(lines), history(&lines.replace("40s", "1s")));
 }
 
