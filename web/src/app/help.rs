@@ -79,7 +79,8 @@ fn Sources() -> impl IntoView {
                 <OuterLink href=work.url() class="reference">
                     {title}
                 </OuterLink>
-            }.into_any()
+            }
+            .into_any()
         } else {
             title
         }

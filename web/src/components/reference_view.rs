@@ -51,5 +51,5 @@ pub fn section_tag(sections: &'static str) -> AnyView {
             {with_references(t(common::section(sections)))}
         </span>
     }
-        .into_any()
+    .into_any()
 }

@@ -90,10 +90,11 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
 /// The link to the example of lecture notes with inline embeds. The single-file page does not have them.
 #[component]
 pub fn ExampleNotesLink() -> impl IntoView {
-    (!browser::is_one_file())
-        .then(|| view! {
+    (!browser::is_one_file()).then(|| {
+        view! {
             <OuterLink href="embed/notes.html" class="button">
                 {t("Example lecture notes")}
             </OuterLink>
-        })
+        }
+    })
 }
