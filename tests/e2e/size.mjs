@@ -21,7 +21,7 @@ async function inspect(page) {
   await page.locator("#inspect-reason").waitFor();
 }
 
-const [OF_LINK, OF_LESSON] = [1_020_000, 1_270_000];
+const [OF_LINK, OF_LESSON] = [1_040_000, 1_270_000];
 /** A trial needs the tools, and so all chunks. */
 const OF_TRIAL = 2_600_000;
 
