@@ -47,7 +47,10 @@ pub fn LevelHead() -> impl IntoView {
             <Anew view=way_out />
         </div>
         <span class="space" />
-        <HelpButton />
+        // Like the hint, it makes way for the buttons of a win.
+        <When holds=move || !with_game(page, Game::is_won)>
+            <HelpButton />
+        </When>
         <ShareButton />
     }
 }
