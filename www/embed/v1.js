@@ -178,7 +178,8 @@
       const isExam = this.#isOn("exam");
       // A share link does not name its story, but the snippet's `<noscript>` does.
       const story = (/^demo=([\w-]+)(?!.*&(seed|servers)=)(&|$)/.exec(hash) ?? /\/s\/([\w-]+)\.png/.exec(this.innerHTML))?.[1];
-      const hasCard = story && !isExam && playground.href.endsWith("/");
+      // The card shows one fixed stop, which need not be the one that the text around an inline embed describes.
+      const hasCard = story && !isExam && !this.#isOn("inline") && playground.href.endsWith("/");
       const src = this.getAttribute("picture") ?? (hasCard && `${playground}s/${story}.png`);
       link.textContent = this.title || "Raft Playground";
       if (!isExam && this.#isOn("links", true)) {
