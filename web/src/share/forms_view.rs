@@ -244,7 +244,9 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<
                 rows=1
                 text=move || link.clone()
                 notes=ExampleNotesLink
-            />
+            >
+                <small>{t(texts::STOP_LINK_HINT)}</small>
+            </CopyField>
         }
     });
 

@@ -62,6 +62,9 @@ pub const INLINE: &str = "Inline in my text";
 pub const WITH_CAPTIONS: &str = "With the captions";
 /// The name of the example link to a stop.
 pub const STOP_LINK: &str = "A link for your text, which moves the embed to a stop";
+/// The note on how to adapt that link.
+pub const STOP_LINK_HINT: &str =
+    "For another stop, change the number in data-stop. To mark the current link, style a[aria-current] in your CSS.";
 /// The theme of a component that follows the page around it.
 pub const PAGES_THEME: &str = "same as my page";
 /// The theme of an embed that follows the system.
