@@ -16,10 +16,17 @@ const LATE_MICROS = 30_000_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-  const [write, followReply, backTo, crash, library, topic, start, toEnd, ...untried] = new Set(
+  const [write, resume, followReply, backTo, crash, library, topic, start, toEnd, ...untried] = new Set(
     [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
   );
   assert.deepEqual(untried, []);
+
+  const paused = await openPage(t, { reducedMotion: "reduce" });
+  await button(paused, resume).click();
+  await until(paused, "a leader", leader, PATIENCE);
+  await button(paused, write).click({ timeout: PATIENCE });
+  await command(paused, "pause");
+
   const page = await openPage(t);
   const caption = (words) => page.locator("main .says", { hasText: words }).waitFor({ timeout: PATIENCE });
 
