@@ -218,7 +218,7 @@ test("a moment, an answer and a linked file lead into the story, and an unknown 
   for (const rest of ["&at=100ms", "&at=100ms&in=answer&of=terms&answer=about"]) {
     await openLink(page, `#demo=terms${rest}`);
     await button(page, "Read from the start").click();
-    await count(page, "Beginning");
+    await count(page, "Preview");
   }
   await page.route("**/own.raft", (route) => route.fulfill({ body: "raft 1\nat 1ms note A.\nat 2ms note B.\n" }));
   await openLink(page, "#src=own.raft&stop=2");
@@ -265,7 +265,7 @@ for (const [name, lines, end] of [
   test(`a story with ${name} leaves the tab responsive`, { timeout: 300_000 }, async (t) => {
     const prepare = (page) => Promise.all([countWork(page), tickAtEachLook(page)]);
     const page = await openPage(t, { hash: text("servers 3", "at 1ms note First.", ...lines), prepare });
-    await count(page, "Beginning");
+    await count(page, "Preview");
     await page.keyboard.press("End");
     await page.locator(".ways-onward").waitFor({ timeout: 240_000 });
     const { asked, mostLooks } = await page.evaluate(() => ({ asked: window.asked, mostLooks: window.mostLooks }));
@@ -274,7 +274,7 @@ for (const [name, lines, end] of [
     assert.ok(mostLooks <= 80, "each frame ends with its budget");
     await says(page, end);
     await page.keyboard.press("Home");
-    await count(page, "Beginning");
+    await count(page, "Preview");
   });
 }
 

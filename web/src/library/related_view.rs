@@ -30,8 +30,9 @@ pub fn RelatedCards() -> impl IntoView {
     let page = use_page();
 
     let link = |Card { title, about, place }| {
+        let class = if title == texts::NEXT_STORY { "button next-story" } else { "button" };
         view! {
-            <PlaceLink route=place.into() class="button">
+            <PlaceLink route=place.into() class=class>
                 <b>{t(title)}</b>
                 " "
                 <span>{t(about)}</span>
@@ -53,7 +54,7 @@ fn next(page: Page) -> Option<Card> {
     page.version.track();
     let (name, section) = next_story(Story::told_by(&page.scenario())?, page.state::<LastSection>().0.get())?;
     let (list, _) = section.words();
-    Some(Card { title: "Next story", about: text!("In “{list}”", list), place: Place::Demo(name.into()) })
+    Some(Card { title: texts::NEXT_STORY, about: text!("In “{list}”", list), place: Place::Demo(name.into()) })
 }
 
 fn counterpart(story: Story) -> Option<Card> {

@@ -4,6 +4,9 @@ use raft_library::stories::Counterpart;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+/// The title of the first card at the end of a story.
+pub const NEXT_STORY: &str = "Next story";
+
 /// The name of the library.
 pub const TITLE: &str = "Library";
 /// The heading of its first page, and the line below it.

@@ -33,6 +33,8 @@ pub fn StoryControls() -> impl IntoView {
         let (stop, stop_count) = progress.get();
         if is_at_end(page) {
             t("The end")
+        } else if page.is_covered() {
+            t("Preview")
         } else if stop == 0 {
             t("Beginning")
         } else {
