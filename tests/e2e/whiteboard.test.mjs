@@ -52,6 +52,7 @@ test("the switch alone changes nothing, and messages in flight become cards", as
 test("a move in a lesson leads back, and in Auto a crashed leader is replaced in time", async (t) => {
   const page = await openPage(t, { hash: "#lesson=leftover-entry&stop=1" });
   await page.locator("#server-1").waitFor();
+  await page.getByText("Experiment from here").click();
   await turn(page, true);
   const start = await state(page);
   await button(page, "Heal links").click();
