@@ -12,7 +12,6 @@ use raft_sim_scenario::text;
 
 use super::text as texts;
 use super::{Side, ViolationFacts};
-use crate::components::reference_view::with_references;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
@@ -50,7 +49,8 @@ pub fn RulesOffBanner() -> impl IntoView {
         Some(view! {
             <div class="rules-off" role="note">
                 <b aria-hidden="true">"⚠"</b>
-                <span>{with_references(t(text))}</span>
+                // Often only screen readers get this text, so a link in it would be an invisible tab stop.
+                <span>{t(text)}</span>
                 <span class="in-brief" data-words=t(brief) />
                 {(!page.is_embed).then(|| view! { <button on:click=open>{t(texts::RULES)}</button> })}
             </div>
