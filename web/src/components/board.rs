@@ -71,7 +71,7 @@ pub fn Board(children: Children) -> impl IntoView {
     view! {
         <div
             class="board"
-            data-beside=move || first_row.get().is_some_and(|row| row.is_beside)
+            class:has-side-piles=move || first_row.get().is_some_and(|row| row.is_beside)
             style=("--lane-left", move || pixels(lane().left))
             style=("--lane-width", move || pixels(lane().width()))
         >
