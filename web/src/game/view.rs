@@ -38,6 +38,9 @@ pub fn LevelHead() -> impl IntoView {
         None => view! { <CloseButton name=texts::LEAVE close=move || _ = page.go(Place::Start) /> }.into_any(),
     };
 
+    // A level has at most eight controls around its board, and a win or "I give up" takes the last place.
+    let has_room_for_help = move || with_game(page, |game| !game.is_won() && !game.allows(Move::GiveUp));
+
     view! {
         <div class="talk-head">
             <button class="chooser" aria-haspopup="dialog" on:click=move |_| open_map(page)>
@@ -47,8 +50,7 @@ pub fn LevelHead() -> impl IntoView {
             <Anew view=way_out />
         </div>
         <span class="space" />
-        // Like the hint, it makes way for the buttons of a win.
-        <When holds=move || !with_game(page, Game::is_won)>
+        <When holds=has_room_for_help>
             <HelpButton />
         </When>
         <ShareButton />
