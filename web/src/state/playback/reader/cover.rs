@@ -1,4 +1,4 @@
-//! When the viewer shows a story's [`Cover`].
+//! The conditions under which the viewer shows a story's [`Cover`].
 //!
 //! The cover only replaces the picture of position 0. The reader's walk stays at the beginning, so links, events and
 //! the state that an embedding page reads know nothing of it.
