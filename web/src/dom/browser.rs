@@ -1,6 +1,6 @@
 //! Small functions for the browser. In a sandboxed frame, a refused operation has no effect.
 
-use leptos::wasm_bindgen::JsCast;
+use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{Document, Element, Event, File, HtmlElement, KeyboardEvent, Response, Storage, Window};
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
@@ -196,6 +196,12 @@ pub fn stored(name: &str) -> Option<String> {
 /// Returns the key of a value in the storage, which other pages of the same site share.
 pub(super) fn storage_key(name: &str) -> String {
     ["raft-playground.", name].concat()
+}
+
+/// Returns the computed value of a CSS property or variable, which is an empty string if it is not set.
+pub fn computed_style(element: &Element, property: &str) -> JsValue {
+    let style = js::call(&window(), "getComputedStyle", &[element.into()]);
+    js::call(&style, "getPropertyValue", &[property.into()])
 }
 
 /// Sets an attribute.

@@ -7,7 +7,7 @@
 use leptos::web_sys::Element;
 use raft_sim_picture::geometry::Rect;
 
-use super::{browser, js};
+use super::browser;
 
 /// Returns the pixels of the window in one pixel of the layout.
 pub fn zoom_of(element: &Element) -> f64 {
@@ -32,8 +32,7 @@ fn rect_at_zoom(element: &Element, zoom: f64) -> Rect {
 
 /// Returns the number in a CSS variable, or 1 if it is not set.
 fn factor(element: &Element, variable: &str) -> f64 {
-    let style = js::call(&browser::window(), "getComputedStyle", &[element.into()]);
     // JavaScript converts an empty value to 0.
-    let factor = js::call(&style, "getPropertyValue", &[variable.into()]).unchecked_into_f64();
+    let factor = browser::computed_style(element, variable).unchecked_into_f64();
     if factor > 0.0 { factor } else { 1.0 }
 }

@@ -16,7 +16,7 @@ use super::playback::Playback;
 use super::reveal::{Reasons, Reveal};
 use super::workspace::{Card, INSPECT};
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, scheduler};
 
 impl Page {
     /// Returns the selection if its card is open, and subscribes to that.
@@ -50,9 +50,7 @@ impl Page {
     /// Returns true if the home page or the viewer has a column for cards. That depends on the size and the zoom of
     /// their box, so `www/styles/card-place.css` decides it.
     pub fn has_card_column(&self) -> bool {
-        let Some(stage) = browser::find(".stage") else { return false };
-        let style = js::call(&browser::window(), "getComputedStyle", &[stage.into()]);
-        js::call(&style, "getPropertyValue", &["--has-card-column".into()]).is_truthy()
+        browser::find(".stage").is_some_and(|stage| browser::computed_style(&stage, "--has-card-column").is_truthy())
     }
 
     /// Returns true if the open activity has a card for a selection.
