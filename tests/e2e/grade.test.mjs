@@ -157,3 +157,13 @@ test("the library's exercises about rules can be graded", async (t) => {
   await dialog.getByLabel("Class list, or files").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
   await dialog.getByText(/^1 of 2 .*solved/).waitFor();
 });
+
+test("the focus stays in the dialog when Grade folds its form away", async (t) => {
+  const page = await openPage(t, { hash: link(EXERCISE) });
+  const dialog = await openClass(page);
+  await dialog.getByText("Or paste the list").click();
+  await dialog.getByRole("textbox", { name: "Or paste the list" }).fill(list(2));
+  await dialog.getByRole("button", { name: "Grade", exact: true }).press("Enter");
+  await dialog.getByText("2 of 3 solved the exercise.").waitFor();
+  await dialog.locator(".dialog-body:focus").waitFor();
+});

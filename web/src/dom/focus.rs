@@ -77,7 +77,7 @@ pub fn suggest(next: impl FnOnce() -> Option<Element> + 'static) {
 
 /// Recovers a lost focus after a frame, in which a view can move the focus itself.
 fn recover_soon() {
-    if focused().is_none_or(|element| matches(&element, ":disabled, [hidden]")) {
+    if focused().is_none_or(|element| matches(&element, ":disabled, [hidden]") || is_folded_away(&element)) {
         scheduler::soon(|| KEEPER.with(Keeper::recover));
     }
 }
@@ -178,8 +178,13 @@ fn matches(element: &Element, selector: &str) -> bool {
 /// Returns true if an element is rendered, visible and enabled.
 fn is_usable(element: &Element) -> bool {
     let has_box = js::number(&js::call(element, "getClientRects", &[]), "length") > 0.0;
-    let style = js::call(&browser::window(), "getComputedStyle", &[element.into()]);
-    has_box && js::get(&style, "visibility") == "visible" && !matches(element, ":disabled")
+    let is_visible = browser::computed_style(element, "visibility") == "visible";
+    has_box && is_visible && !is_folded_away(element) && !matches(element, ":disabled")
+}
+
+/// Returns true for the content of a closed `<details>`, which keeps its box in Chromium.
+fn is_folded_away(element: &Element) -> bool {
+    browser::closest(element, "details:not([open]) > :not(summary)").is_some()
 }
 
 /// Returns the element, or the one with its id that has replaced it.
