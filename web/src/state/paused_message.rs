@@ -6,7 +6,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::figure_2;
 use raft_sim_picture::card::MessageFacts;
-use raft_sim_scenario::{Action, Step, text};
+use raft_sim_scenario::text;
 
 use super::facts::Facts;
 use super::playback::{Playback, Reader};
@@ -29,17 +29,12 @@ pub fn by_id(playback: &Playback, id: u64, checks: Checks) -> Option<Facts> {
     Some(figure_2::fields(world, flight(playback, id)?).into())
 }
 
-/// Returns the card of the message that a story's stop is about, or that the whiteboard's last move has delivered.
+/// Returns the card of the message that a story's stop is about.
 pub fn of_stop(playback: &Playback, checks: Checks) -> Option<Facts> {
     if checks == Checks::Hidden {
         return None;
     }
-
-    let card = match playback.reader() {
-        Some(reader) => card_of_story(reader),
-        None => last_delivery(playback),
-    };
-    card.map(Facts::from)
+    card_of_story(playback.reader()?).map(Facts::from)
 }
 
 /// Returns a message that is in flight, or whose end has caused the present stop.
@@ -100,17 +95,4 @@ fn card_of_story(reader: &Reader) -> Option<MessageFacts> {
     let has_only_verdict = card.checks.is_empty() && !card.verdict.is_empty();
     let is_followed = reader.walk().followed_message().is_some();
     (is_followed || !has_only_verdict).then(|| card.clone())
-}
-
-/// Returns the card of the message that the last move has delivered, unless something else has happened since.
-fn last_delivery(playback: &Playback) -> Option<MessageFacts> {
-    let done = playback.scenario().steps.get(..playback.run().steps_done())?;
-
-    // Remarks, such as captions, change nothing, so the last move is the step before them. Each step is an event.
-    let is_remark = |step: &&Step| step.actions.iter().all(Action::is_remark);
-    let remarks = done.iter().rev().take_while(is_remark).count();
-    let before = playback.timeline().run_at(playback.timeline().events().checked_sub(remarks as u64 + 1)?);
-
-    let only_steps_followed = before.steps_done() + remarks + 1 == done.len();
-    if only_steps_followed { figure_2::next_delivery(&before) } else { None }
 }

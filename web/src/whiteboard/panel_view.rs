@@ -6,7 +6,9 @@ use raft_sim_classroom::whiteboard::{WaitingMessage, WaitingPile};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::{Flight, Loss};
 use raft_sim_engine::world::node_host::Condition;
-use raft_sim_scenario::{Action, Select, Who, text};
+use raft_sim_explain::figure_2;
+use raft_sim_picture::card::MessageFacts;
+use raft_sim_scenario::{Action, Select, Step, Who, text};
 
 use super::stops::neighbour;
 use super::{draft, session, text as texts};
@@ -16,13 +18,19 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::facts::Facts;
+use crate::state::playback::Playback;
+use crate::state::reveal::Checks;
 use crate::text::language::t;
 
 /// The panel. It keeps its width, so the rows never move.
 #[component]
 pub(super) fn MessagePanel() -> impl IntoView {
     let page = use_page();
-    let message = Memo::new(move |_| page.paused_message());
+    let message = Memo::new(move |_| match page.chosen_message() {
+        Some(_) => page.paused_message(),
+        None if page.reveal().checks == Checks::Hidden => None,
+        None => page.watch(last_delivery).map(Facts::from),
+    });
     mark_deciding(page, move || message.with_some(|facts| facts.deciding));
 
     let content = move || match (message.get(), page.chosen_message()) {
@@ -36,6 +44,19 @@ pub(super) fn MessagePanel() -> impl IntoView {
             <Anew view=content />
         </div>
     }
+}
+
+/// Returns the card of the message that the last move has delivered, unless something else has happened since.
+fn last_delivery(playback: &Playback) -> Option<MessageFacts> {
+    let done = playback.scenario().steps.get(..playback.run().steps_done())?;
+
+    // Remarks, such as captions, change nothing, so the last move is the step before them. Each step is an event.
+    let is_remark = |step: &&Step| step.actions.iter().all(Action::is_remark);
+    let remarks = done.iter().rev().take_while(is_remark).count();
+    let before = playback.timeline().run_at(playback.timeline().events().checked_sub(remarks as u64 + 1)?);
+
+    let only_steps_followed = before.steps_done() + remarks + 1 == done.len();
+    if only_steps_followed { figure_2::next_delivery(&before) } else { None }
 }
 
 fn waiting_card(page: Page, facts: Facts, id: u64) -> AnyView {
