@@ -36,7 +36,7 @@ export async function skipElection(page) {
 export const button = (page, name) => page.getByRole("button", { name }).first();
 
 /** Opens the side panel if it is folded. */
-export async function openPanel(page) {
+async function openPanel(page) {
   const toggle = page.locator(".panel-toggle");
   if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
 }

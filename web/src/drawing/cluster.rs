@@ -87,7 +87,7 @@ impl VotingRole {
 pub struct ClientState {
     /// Its id.
     pub id: ClientId,
-    /// True while it waits for an answer.
+    /// True while it waits for an answer. No view reads it, but its change updates those that track the cluster.
     pub is_waiting: bool,
     /// True if it is paused.
     pub paused: bool,
