@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { button, pause, skipElection } from "./lib/play.mjs";
+import { screenFaults } from "./lib/screen-faults.mjs";
 
 const openPage = pages({ before, after });
 
@@ -100,4 +101,15 @@ test("forced colours go before any theme, and a narrow projector has no sideways
   const narrow = await openPage(t, { stored: ["tools", "panel", "diagram"], query: "?theme=projector", viewport: { width: 320, height: 568 } });
   const over = await narrow.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   assert.ok(over <= 0, `${over} px too wide`);
+});
+
+test("on a projector, the sandbox's header keeps its buttons and the story's title in the window", async (t) => {
+  const page = await openPage(t, { query: "?theme=projector", hash: "#demo=leader-crash&at=585ms" });
+  await button(page, "Read from the start").waitFor();
+  for (const width of [1024, 1200, 1280, 1500, 1600]) {
+    await page.setViewportSize({ width, height: 800 });
+    assert.deepEqual(await screenFaults(page, { inView: ".top .share" }), [], `${width} px`);
+    const title = await page.locator(".top .chooser").boundingBox();
+    assert.ok(title.width > 80, `the title has ${title.width} of ${width} px`);
+  }
 });
