@@ -5,6 +5,7 @@ use std::sync::Arc;
 use raft_core::{Index, Payload, ServerId, Time};
 use raft_sim::checks::safety::Conflict::AppliedDifferently;
 use raft_sim::explore::Chance;
+use raft_sim::metrics::Report;
 use raft_sim::scenario::{Scenario, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::event_log::Trace;
@@ -127,4 +128,24 @@ fn a_server_that_continues_its_old_log_is_found_out_after_the_checks_have_forgot
     run.advance(Time::millis(3_500), usize::MAX, &mut Trace::silent());
     let mut conflicts = run.world().checker().violations().iter().map(|violation| &violation.clash);
     assert!(conflicts.any(|conflict| matches!(conflict, AppliedDifferently { server: ServerId(3), .. })));
+}
+
+#[test]
+fn entries_of_an_old_leader_do_not_reduce_the_lag() {
+    for protocol in ["raft", "multi-paxos"] {
+        let text = format!(
+            "servers 5\nprotocol {protocol}\nat 0ms timeout S1\nat 500ms partition S1 S2 | S3 S4 S5\n\
+             set load 100/s\nat 1500ms set load off\nat 2s heal"
+        );
+        let lags = |run: &Run| Report::of(run.world()).servers.iter().map(|server| server.lag).collect::<Vec<_>>();
+
+        let shared = run_until(&text, Time::millis(499)).world().committed();
+        let split = run_until(&text, Time::millis(1_999));
+        assert!(split.world().servers()[1].log().last_index() > shared, "S2 has entries of the old leader");
+
+        let missed = (split.world().committed().0 - shared.0) as u32;
+        assert!(missed > 0, "{protocol}");
+        assert_eq!(lags(&split), [missed, missed, 0, 0, 0], "{protocol}");
+        assert_eq!(lags(&run_until(&text, Time::seconds(5))), [0; 5], "{protocol}");
+    }
 }

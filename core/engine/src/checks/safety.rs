@@ -407,19 +407,32 @@ impl Checker {
     /// An old leader can commit an entry after the election of a newer leader. The newer leader must have the entry,
     /// too.
     fn check_later_leaders(&mut self, now: Time, committed_in: Term, entry: Position, payload: &Payload) {
-        let lacks_entry = |log: &Log| {
-            if self.is_paxos() {
-                lacks_command(log, entry.index, payload)
-            } else {
-                entry.index >= log.base().index && !log.holds(entry)
-            }
-        };
-
+        let lacks_entry = |log: &Log| self.lacks(log, entry, payload);
         let lacking = self.elections.iter().find(|election| election.term > committed_in && lacks_entry(&election.log));
         if let Some(election) = lacking {
             let conflict = Conflict::LeaderLacks { leader: election.leader, term: election.term, entry, committed_in };
             self.violate(now, conflict);
         }
+    }
+
+    /// Returns true if a log has another entry at this index, or ends before it.
+    fn lacks(&self, log: &Log, entry: Position, payload: &Payload) -> bool {
+        if self.is_paxos() {
+            lacks_command(log, entry.index, payload)
+        } else {
+            entry.index >= log.base().index && !log.holds(entry)
+        }
+    }
+
+    /// Returns the highest index up to `limit` at which a log has the committed entry. An unknown entry counts as equal.
+    pub(crate) fn last_committed_in(&self, log: &Log, limit: Index) -> Index {
+        let mut index = log.last_index().min(limit);
+        while let Some(entry) = self.committed_entry(index)
+            && self.lacks(log, Position { term: entry.term, index }, &entry.payload)
+        {
+            index = index.previous();
+        }
+        index
     }
 
     /// Records that a server applied a request as new, and not as a retry. A write may take effect at one index only.

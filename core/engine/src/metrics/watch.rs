@@ -105,7 +105,8 @@ impl World {
                 Host::Paused(process, inbox) => (process.disk.unsynced.len(), inbox.len()),
                 Host::Down(_) => (0, 0),
             };
-            let lag = committed.0.saturating_sub(server.log().last_index().0) as u32;
+            // A log can be long enough and still lack entries, because it ends with those of an old leader.
+            let lag = (committed.0 - self.checker.last_committed_in(server.log(), committed).0) as u32;
             ServerColumn { lag, writes: writes as u32, inbox: inbox as u32, ..ServerColumn::default() }
         };
 
