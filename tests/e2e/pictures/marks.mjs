@@ -1,6 +1,7 @@
 // The marks that docs/interface.md explains, each cut from a run that has it.
 
 import { openLink, state } from "../lib/play.mjs";
+import { fail, save, screenshot } from "./capture.mjs";
 
 const story = (name, stop) => `#demo=${name}&stop=${stop}`;
 const run = (text, place) => `#text=${encodeURIComponent(`raft 1\nservers 3\n${text}\n`)}&${place}`;
@@ -39,7 +40,7 @@ const MARGIN = 6;
 const MAX_WIDTH = 380;
 
 /** Each mark has the link of a run, and the selectors of the elements that its picture is cut around. */
-export const MARKS = {
+const MARKS = {
   delayed: [story("delayed-append", 1), ".messages .held", ".messages .queued", "#server-3 .face"],
   lost: [run(LOST, "stop=1"), ".untravelled", ".capsule >> nth=0", "#server-2 .face"],
   "one-way": [run(ONE_WAY, "stop=1"), ".links .one-way", ".server .face"],
@@ -60,7 +61,7 @@ export const MARKS = {
 };
 
 /** Opens the run of a mark, and returns the area of the page that shows the mark, with its scale. */
-export async function showMark(page, [link, ...selectors]) {
+async function showMark(page, [link, ...selectors]) {
   await openLink(page, link);
   await state(page);
   const parts = selectors.map((selector) => page.locator(`.picture ${selector}`));
@@ -81,4 +82,17 @@ export async function showMark(page, [link, ...selectors]) {
     throw new Error("a part of the mark is hidden or outside the window");
   }
   return { x, y, width, height, scale: Math.min(1, MAX_WIDTH / width) };
+}
+
+/** Saves a picture of each mark. */
+export async function cutMarks(page) {
+  page.setDefaultTimeout(10_000);
+  for (const [name, mark] of Object.entries(MARKS)) {
+    try {
+      const clip = await showMark(page, mark);
+      save(`mark-${name}`, await screenshot(page, { clip, quality: 95 }));
+    } catch (error) {
+      fail(`mark-${name}`, error);
+    }
+  }
 }
