@@ -40,7 +40,9 @@ test("the header has room for a changed story with a long title", async (t) => {
 });
 
 test("the header of the whiteboard has room for the way back to a chapter", async (t) => {
-  const page = await openPage(t, { ...PHONE, hash: "#lesson=who-may-lead" });
+  // Only a wide header has the way to the sandbox.
+  const page = await openPage(t, { ...PHONE, viewport: { width: 1180, height: 820 }, hash: "#lesson=who-may-lead" });
+  await button(page, "Experiment from here").click();
   await turn(page, true);
   await button(page, /^Stop 4/).click();
   assert.deepEqual(await faultsAtAllWidths(page), []);
