@@ -99,7 +99,8 @@ test("a term opens by touch and by keyboard, unless it would give an answer away
   await page.locator("#definition:focus").press("Escape");
   await page.locator("[data-term]:focus").press("Enter");
   await page.locator("#definition:focus").press("Tab");
-  await page.keyboard.press("Enter");
+  await page.locator("a:focus", { hasText: "§5.1" }).press("Tab");
+  await page.locator("a:focus", { hasText: "See it in a story" }).press("Enter");
   await page.waitForURL(/#demo=terms/);
   await link(page, "Back to the chapter").tap();
   await says(page, "Two leaders, from two terms.");
