@@ -5,7 +5,7 @@ import sharp from "sharp";
 
 const COLOURS = 32;
 const CHANNELS = 3;
-/** The palette comes from one frame in so many. */
+/** The palette comes from one frame in so many, and from all that are held, such as those of a click. */
 const SAMPLE_EVERY = 10;
 
 const pixelsOf = ({ png }) => sharp(png).removeAlpha().raw().toBuffer();
@@ -19,9 +19,12 @@ function distance(a, b) {
 
 /** Picks frequent colours that differ from each other. None is an average, so the page's own colours stay exact. */
 async function paletteOf(frames) {
+  const shortest = Math.min(...frames.map(({ delay }) => delay));
+  const samples = frames.filter(({ delay }, index) => index % SAMPLE_EVERY === 0 || delay > shortest);
+
   const counts = new Map();
-  for (let index = 0; index < frames.length; index += SAMPLE_EVERY) {
-    const pixels = await pixelsOf(frames[index]);
+  for (const frame of samples) {
+    const pixels = await pixelsOf(frame);
     for (let at = 0; at < pixels.length; at += CHANNELS) {
       const colour = pixels.readUIntBE(at, CHANNELS);
       counts.set(colour, (counts.get(colour) ?? 0) + 1);
