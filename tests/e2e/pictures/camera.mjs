@@ -4,7 +4,6 @@ const FRAME_MS = 50;
 /** The film is a little faster than the page, because each frame costs about 2 KB. */
 const SPEED = 1.25;
 const MAX_FRAMES = 1_000;
-const POSTER_MS = 2_000;
 
 /** Stops the clock of a page before it loads. A `Camera` then advances it. */
 export const stopClock = (page) => page.addInitScript(manualClock);
@@ -83,9 +82,9 @@ export class Camera {
     for (let filmed = 0; filmed < milliseconds; filmed += FRAME_MS) await this.#shoot(FRAME_MS * SPEED);
   }
 
-  /** Also shows the last frame at the start, because a reader who has switched off animations sees only that one. */
-  useAsPoster() {
-    this.frames.unshift({ ...this.frames.at(-1), delay: POSTER_MS });
+  /** Makes the last frame the first, and discards those before it. */
+  startHere() {
+    this.frames = this.frames.slice(-1);
   }
 
   /** Shows the last frame for longer. */

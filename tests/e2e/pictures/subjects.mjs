@@ -16,7 +16,7 @@ import { stopClock } from "./camera.mjs";
 import { photographDialog } from "./capture.mjs";
 import { cutMarks } from "./marks.mjs";
 import { annotate, NUMBERED } from "./parts.mjs";
-import { filmSandbox } from "./recording.mjs";
+import { filmFirstSteps } from "./recording.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -95,6 +95,26 @@ async function overload(page) {
 }
 
 /**
+ * Writes a value on the home page, and pauses once it is saved.
+ * @param {Page} page
+ */
+async function writeAtHome(page) {
+  await button(page, "Write x=2").click();
+  await page.locator("main .says", { hasText: "Does x=2 survive" }).waitFor();
+  await command(page, "pause");
+  await page.mouse.move(0, 0);
+}
+
+/**
+ * Follows the example of "Inspect" in docs/interface.md.
+ * @param {Page} page
+ */
+async function inspectEntry(page) {
+  await page.locator("#log-2 .cell", { hasText: "x=1" }).click();
+  await page.mouse.move(0, 0);
+}
+
+/**
  * Takes the first two steps of "Follow a message" in docs/interface.md.
  * @param {Page} page
  */
@@ -118,11 +138,17 @@ const WIDE = { width: 1280, height: 800 };
 /** Each picture has the options of `open`. `capture` takes it after `act`, once all that it `shows` is in view. */
 export const PICTURES = {
   // GitHub shrinks a wide picture, but the ring needs this width beside the card.
-  readme: {
-    stored: ["tools", "panel"],
-    viewport: { width: 1080, height: 660 },
-    prepare: stopClock,
-    capture: filmSandbox,
+  readme: { viewport: { width: 1080, height: 700 }, prepare: stopClock, capture: filmFirstSteps },
+  home: {
+    viewport: { width: 1200, height: 740 },
+    act: writeAtHome,
+    shows: ["text=Crash the leader", "role=search", ".way-on >> nth=-1"],
+  },
+  inspect: {
+    hash: `${linkTo(ALL_PARTS)}&at=141ms&in=tools`,
+    viewport: { width: 1200, height: 660 },
+    act: inspectEntry,
+    shows: ["text=Entry 2 is committed:", "role=button[name=/^Show the message: Entry 2 is copied/]"],
   },
   marks: { stored: ["tools"], viewport: { width: 1100, height: 640 }, reducedMotion: "reduce", capture: cutMarks },
   load: {
