@@ -15,7 +15,8 @@
 //!
 //! - **Period.** The later half of the time since the load, a setting or the members changed, up to about 5,000 writes.
 //!   If too little time has passed, the copy first runs on. If a fault of the last second costs writes, the period is
-//!   the second after it. If writes are still missing after a failover, it begins then.
+//!   the second after it. If writes are still missing after a failover, it begins then. During an outage, it begins
+//!   after the last commit.
 //! - **Cause.** The period is replayed with one factor made ideal: faults, rules, loss, bandwidth, disks or the
 //!   leader's sending limits. That factor is the cause if 90 % of the missing writes now commit. When at most 2 % are
 //!   missing, it must instead cut the latency by a third. If no factor does, the answer tries the election timeout,

@@ -12,7 +12,7 @@ use raft_sim::timeline::Timeline;
 use raft_sim::world::event_log::Trace;
 use raft_sim::world::run::Run;
 
-use super::{answer, charts, diagnose, names, run_until};
+use super::{answer, charts, diagnose, diagnosis_of, names, run_until};
 
 /// The settings that the page adds to a load.
 const FOR_LOAD: &str = "set ordered-links on\nset backtrack term\nset snapshot-every 10000\nset snapshot-margin 5000\n";
@@ -359,5 +359,20 @@ fn a_healthy_cluster_has_no_cause_and_gets_no_false_advice() {
         assert!(diagnosis.keeps_up && diagnosis.causes.is_empty() && diagnosis.recovering.is_none(), "{diagnosis:?}");
         assert_eq!(names(&report), ["Half the network latency"], "{}", cluster.text);
         assert_eq!(broken_promise(&timeline, &report, &report.suggestions[0]), None, "{}", cluster.text);
+    }
+}
+
+#[test]
+fn an_outage_is_not_averaged_with_the_commits_before_it() {
+    for (steps, moments) in [
+        ("set load 100/s, at 10s partition S1 | S2 | S3", &[10_500, 11_050, 14_000][..]),
+        ("set load 100/s, at 1s crash S2, at 10s crash S3", &[14_000]),
+        ("set load 100/s, set election-timeout 4s..5s, at 10s crash S1", &[12_000]),
+        ("set load 10/s, at 200s crash S2; crash S3", &[201_500]),
+    ] {
+        for &millis in moments {
+            let headline = diagnosis_of(&format!("servers 3, at 0ms timeout S1, {steps}"), millis).headline;
+            assert!(headline.starts_with("Nothing commits, because"), "{steps}, at {millis} ms: {headline}");
+        }
     }
 }

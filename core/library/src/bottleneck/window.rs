@@ -1,10 +1,11 @@
 //! The *window*, which is the period that an answer explains, and its replay from an earlier *origin*.
 //!
 //! The usual window is the later half of the time since the load or a setting last changed. A *young* run, which has
-//! had too few writes, first plays ahead. There are two exceptions:
+//! had too few writes, first plays ahead. There are three exceptions:
 //!
 //! - If a fault of the last second costs writes, the window is the second after that fault.
 //! - If writes are still missing when the cluster has had time to get over its last fault, the window begins then.
+//! - If commits have stopped after a fault, the window begins after the last one.
 //!
 //! Times are rounded to a [`TICK`]. `a.since(b)` also serves as `a - b` that stops at zero.
 
@@ -79,7 +80,7 @@ impl Edit {
 }
 
 impl Window {
-    /// Chooses the usual window, or one of the two exceptions in the module doc.
+    /// Chooses the usual window, or one of the exceptions in the module doc.
     pub(super) fn choose(lab: &Lab) -> Result<Window, Need> {
         let changed_at = ceil_to_tick(last_change(lab));
         let usual = Window::over(lab, after_first_election(lab, later_half(lab, changed_at))?)?;
@@ -100,6 +101,14 @@ impl Window {
             if mostly_persists {
                 // Keep the earlier origin, because a replay can leave out only the faults that begin after it.
                 return Ok(Window { origin: later.origin.min(usual.origin), ..later });
+            }
+        }
+
+        // An average that includes the time before an outage is a rate that the cluster no longer has.
+        if let Some(period) = usual.after_last_commit(lab) {
+            let outage = Window::over(lab, period)?;
+            if outage.actual.as_ref().is_some_and(|actual| actual.figures.writes.committed == 0) {
+                return Ok(Window { origin: outage.origin.min(usual.origin), ..outage });
             }
         }
 
@@ -140,6 +149,19 @@ impl Window {
 
         let min_length = shortest(world).max(times(2, SECOND));
         Some(start..self.period.end.max(start + min_length))
+    }
+
+    /// Returns the period after the last commit of this one, if a fault may have stopped the commits. It is long enough
+    /// to tell an outage from the gap between two commits.
+    fn after_last_commit(&self, lab: &Lab) -> Option<Range<Time>> {
+        let world = lab.present().world();
+        let start = floor_to_tick(self.actual.as_ref()?.figures.writes.last_commit) + TICK;
+        let had_fault = lab.past.actions_since(self.origin).iter().any(|past| past.fault.is_some());
+        if !had_fault || start <= self.period.start || start >= floor_to_tick(world.now()) {
+            return None;
+        }
+
+        Some(start..self.period.end.max(start + shortest(world)))
     }
 
     /// Measures a period, and chooses the origin of its replays.
