@@ -12,7 +12,7 @@ use raft_sim::explore::Chance;
 use raft_sim::timeline::{Timeline, is_routine};
 use raft_sim::world::kv_store::ClientId;
 
-use super::{at, runs};
+use super::{at, check, runs};
 
 /// S1 is elected, and the decoys pass. The fault follows at [`PLANTED_AT`].
 const START: &str = "at 0ms timeout S1\nat 100ms crash S4\nat 160ms restart S4\nat 200ms pause S4\n\
@@ -232,4 +232,13 @@ fn check_caption(said: &str, timeline: &Timeline) -> Result<(), String> {
         || (has_no_majority && (said.contains("still collecting") || said.contains("waits for votes")))
         || (said.contains("have split the vote") && caption.text.contains("compete"));
     if contradicts { Err(format!("the caption says “{}”", caption.text)) } else { Ok(()) }
+}
+
+#[test]
+fn the_size_of_a_majority_does_not_come_from_a_deposed_leader() {
+    // S1 misses the sixth voter, and appends a configuration of its own at a higher index.
+    let text = "clients 4\nat 0ms timeout S1\nat 100ms partition S1 S2 | S3 S4 S5\nat 110ms timeout S5\n\
+                at 120ms write x=1 to S1 by C2\nat 120ms write x=2 to S1 by C3\nat 120ms write x=3 to S1 by C4\n\
+                at 250ms add S6\nat 600ms crash S5\nat 610ms add S7\nat 620ms write x=4 to S5";
+    check(text, 700, Subject::Client(ClientId(1)), "A majority needs 4 of the 6 voters.");
 }

@@ -13,12 +13,14 @@ use super::obstacle::{Obstacle, Shortfall, both};
 use super::succession::began_election;
 use super::timing::advice;
 use super::{Claim, Inspector, Reason};
+use crate::facts::latest_members;
 use crate::facts::votes::is_split;
 use crate::narration::names;
 
 /// A server that may campaign, and cannot win.
 struct Contender<'a> {
     view: View<'a>,
+    has_latest_members: bool,
     reachable_voters: usize,
     shortfall: Shortfall,
 }
@@ -26,7 +28,7 @@ struct Contender<'a> {
 impl Contender<'_> {
     /// Prefers the newest configuration, then the most reachable voters, then the most up-to-date log.
     fn rank(&self) -> impl Ord {
-        (self.view.members_index, self.reachable_voters, self.view.last)
+        (self.has_latest_members, self.view.members_index, self.reachable_voters, self.view.last)
     }
 }
 
@@ -82,7 +84,8 @@ impl Inspector<'_> {
             let shortfall = self.shortfall(view.id, view.members, &|voter| self.lasting_refusal(&view, voter))?;
 
             let reachable_voters = self.tally(view.members, &|voter| self.fault(view.id, voter).is_none()).have;
-            let contender = Contender { view, reachable_voters, shortfall };
+            let has_latest_members = view.members == latest_members(self.world);
+            let contender = Contender { view, has_latest_members, reachable_voters, shortfall };
             if best.as_ref().is_none_or(|best| contender.rank() > best.rank()) {
                 best = Some(contender);
             }

@@ -20,6 +20,7 @@ use super::fact::{Counted, Fact, Reason, Since};
 use super::goal::entry_at_index;
 use super::past::{Past, decision};
 use crate::facts::copies::stored;
+use crate::facts::latest_members;
 use crate::facts::links::hears;
 use crate::figure_2::commit_after;
 
@@ -260,7 +261,7 @@ impl Past<'_> {
             _ => log.holds(at),
         };
         let holds = |id| self.world.server(id).is_some_and(|server| has_copy(&server.disk().log));
-        self.counts(self.latest_members(), Counted::Copies(index), holds)
+        self.counts(latest_members(self.world), Counted::Copies(index), holds)
     }
 
     fn log_ends(&self, server: &Server, index: Index) -> Reason {

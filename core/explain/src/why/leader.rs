@@ -104,7 +104,7 @@ impl Past<'_> {
         reasons.extend(self.last_leader_lost());
         compact::sort_by_key(&mut reasons, cause_event);
 
-        let members = self.latest_members();
+        let members = facts::latest_members(self.world);
         let runs = |id| facts::runs(self.world, id);
         reasons.extend(self.counts(members, Counted::Up, runs));
 

@@ -151,13 +151,6 @@ impl Past<'_> {
         Some(Fact::Lost { trip, loss: loss? }.since(Some(when)))
     }
 
-    /// Returns the latest configuration that a running server knows.
-    pub(super) fn latest_members(&self) -> &Membership {
-        // A server that waits to join has no configuration.
-        let views = self.world.servers().iter().filter_map(Server::view).filter(|view| !view.members.voters.is_empty());
-        views.max_by_key(|view| view.members_index).map_or(self.world.members_at_start(), |view| view.members)
-    }
-
     /// Returns the counts for one property in every active configuration (§6).
     pub(super) fn counts(&self, members: &Membership, what: Counted, agrees: impl Fn(ServerId) -> bool) -> Vec<Reason> {
         let rules = &self.world.in_force().rules;
