@@ -145,6 +145,12 @@ pub fn ScrubBar() -> impl IntoView {
         watch_size(&bar, move |new_width, _| {
             state.width.set(new_width);
             width.set(new_width);
+
+            // The track gets its width in this frame, so the knob cannot wait for the next one.
+            page.try_update(|model| {
+                let (_, span) = page.scrub_bar.get_untracked();
+                paint(page, &mut model.painter, &model.playback, span, false);
+            });
             scheduler::soon(move || page.repaint());
         });
     });
