@@ -46,6 +46,59 @@ for (const [width, height] of [
   });
 }
 
+test("on a phone, the time and the speed of a load fit their boxes", async (t) => {
+  const script = "raft 1\nset load 100/s\nat 0ms timeout S1\nat 2s isolate S5\n";
+  const page = await openPage(t, { touch: true, hash: `#text=${encodeURIComponent(script)}&at=2482.5ms` });
+  await page.locator(".speed option:checked", { hasText: "(1×)" }).waitFor({ state: "attached" });
+
+  for (const viewport of [
+    { width: 390, height: 844 },
+    { width: 844, height: 390 },
+  ]) {
+    await page.setViewportSize(viewport);
+    await frames(page);
+    assert.equal(await page.locator("#clock").evaluate((clock) => clock.scrollWidth - clock.clientWidth), 0);
+
+    const spareWidth = await page.locator(".speed select").evaluate((select) => {
+      const ARROW_AND_PADDING = 24;
+      const { fontSize, fontFamily } = getComputedStyle(select);
+      const ruler = document.createElement("canvas").getContext("2d");
+      ruler.font = `${fontSize} ${fontFamily}`;
+      return select.clientWidth - ARROW_AND_PADDING - ruler.measureText(select.selectedOptions[0].text).width;
+    });
+    assert.ok(spareWidth >= 0, `the speed lacks ${-spareWidth} px at ${viewport.width} px`);
+    assert.deepEqual(await screenFaults(page), []);
+  }
+});
+
+test("the knob is on the track as soon as a link shows the track", async (t) => {
+  const watchTrack = () => {
+    new MutationObserver(() => {
+      if (Number(document.querySelector("#scrub .rail")?.getAttribute("width")) > 0) {
+        window.wasKnobPlaced ??= document.querySelector("#scrub-hand").hasAttribute("transform");
+      }
+    }).observe(document, { subtree: true, attributeFilter: ["width"] });
+  };
+  const prepare = (page) => page.addInitScript(watchTrack);
+  const page = await openPage(t, { prepare, hash: "#demo=leader-crash&at=585ms" });
+  await page.locator("#scrub-hand[transform]").waitFor();
+  assert.equal(await page.evaluate(() => window.wasKnobPlaced), true);
+});
+
+for (const [situation, fault] of [
+  ["without a leader", ""],
+  ["beside a deposed leader", "at 100ms partition S1 S2 | S3 S4 S5\n"],
+]) {
+  test(`the card of the voters has an added voter ${situation}`, async (t) => {
+    const script = `raft 1\nat 0ms timeout S1\n${fault}at 110ms timeout S5\nat 250ms add S6\nat 600ms crash S5\n`;
+    const page = await openPage(t, { hash: `#text=${encodeURIComponent(script)}&at=610ms` });
+    await openAction(page, "Change voters …");
+    const voters = page.getByRole("group", { name: "Voters" }).getByRole("button", { pressed: true });
+    await voters.first().waitFor();
+    assert.deepEqual(await voters.allTextContents(), ["S1", "S2", "S3", "S4", "S5", "S6"]);
+  });
+}
+
 test("the speed is automatic unless a link or its scenario names one", async (t) => {
   const page = await openPage(t, { hash: "#demo=figure-8&in=tools" });
   const chosen = page.getByRole("combobox", { name: /speed/i });

@@ -14,7 +14,7 @@ pub const DRAW: &str = "Draw a wall between the servers";
 /// The instruction for drawing a line.
 pub const HOW_TO_DRAW: &str = "A line between the servers partitions the network. With a mouse, you can always draw. With a finger, press this button first.";
 /// The instruction for a single link.
-pub const ONE_LINK: &str = "To change one direction of one link, click its line or press the comma key.";
+pub const ONE_LINK: &str = "To change one direction of one link, select a server, then “More …” and “Links …”.";
 
 /// The tooltip of the switch for random faults.
 pub const ABOUT_FAULTS: &str =

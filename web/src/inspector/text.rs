@@ -14,7 +14,7 @@ use crate::text::common::moment;
 /// The heading of a client's history.
 pub const ASKED: &str = "Requests";
 /// The text for a client without requests.
-pub const NOTHING_ASKED: &str = "This client has sent no request yet. Press W to write.";
+pub const NOTHING_ASKED: &str = "This client has sent no request yet.";
 /// The heading of the check for all clients.
 pub const ALL: &str = "All clients";
 /// The button that explains the waiting time of an operation.

@@ -134,7 +134,7 @@ pub fn SpeedChoice() -> impl IntoView {
         let label = move || {
             let is_automatic = pace() == Some(AUTOMATIC);
             match (is_automatic, reached_speed.get()) {
-                (true, Some(speed)) if is_chosen() => t(text!("Automatic ({speed})", speed)),
+                (true, Some(speed)) if is_chosen() => t(text!("Auto ({speed})", speed)),
                 (true, _) => t("Automatic"),
                 (false, Some(speed)) if is_chosen() => format!("{} ({speed})", name()),
                 (false, _) => name(),
