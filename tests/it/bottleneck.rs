@@ -281,6 +281,17 @@ fn a_change_that_deposes_the_leader_has_a_warning() {
 }
 
 #[test]
+fn each_sufficient_repair_is_offered_and_only_healing_deposes_a_partitioned_leader() {
+    let lines = "servers 5, set latency 5ms, set load 50/s, at 0ms timeout S1, \
+        at 500ms partition S1 S2 | S3 S4 S5; crash S4";
+    let report = answer_to(lines, 2_000);
+    assert_eq!(names(&report), ["Restart S4", "Heal all links"]);
+
+    let warnings: Vec<_> = report.suggestions.iter().map(|repair| repair.warning.as_deref()).collect();
+    assert_eq!(warnings, [None, Some("Tried on the present run, this deposed the leader S1.")]);
+}
+
+#[test]
 fn a_change_whose_figures_may_not_last_has_a_warning() {
     for (lines, name, warning) in [
         ("set fsync 1ms rarely 100ms, set disk-blocks on", "Half the disk time", "Chance plays a part"),

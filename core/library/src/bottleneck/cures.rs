@@ -168,7 +168,7 @@ impl Ranking<'_> {
 
         let winners = winners(candidates);
         report.suggestions = winners.iter().take(MAX_SUGGESTIONS).map(|winner| self.suggest(*winner)).collect();
-        report.also_helpful = winners.iter().skip(MAX_SUGGESTIONS).map(|winner| winner.remedy.subject.name()).collect();
+        report.also_helpful = winners.iter().skip(MAX_SUGGESTIONS).map(|winner| winner.remedy.name_in_list()).collect();
         Ok(())
     }
 
@@ -242,11 +242,10 @@ impl Ranking<'_> {
         }
 
         // The leader loses its term with this change, but not without it.
-        let before = leader_of(present);
-        if let Some((leader, _)) = before
+        if let Some((leader, term)) = leader_of(present)
             && remedy.new_leader.is_none()
-            && outcome.leader != before
-            && self.unchanged.leader == before
+            && !outcome.all_leaders.contains(&(leader, term))
+            && self.unchanged.leader == Some((leader, term))
         {
             warnings.push(Warning::Deposes(leader));
         }
@@ -260,11 +259,11 @@ impl Ranking<'_> {
     }
 }
 
-/// Returns the best candidate of each subject, the best first.
+/// Returns the best variant of each change, the best first.
 fn winners(mut candidates: Vec<Candidate>) -> Vec<Candidate> {
     let mut winners = Vec::new();
     while let Some(winner) = best(&candidates) {
-        candidates.retain(|other| other.remedy.subject != winner.remedy.subject);
+        candidates.retain(|other| !other.remedy.is_variant_of(winner.remedy));
         winners.push(winner);
     }
 

@@ -47,6 +47,8 @@ pub(super) struct Outcome {
     pub(super) leader: Option<(ServerId, Term)>,
     /// That leader's round trip to its quickest majority.
     pub(super) round_trip: Option<Time>,
+    /// All servers that lead at its end, including old leaders that have not heard of the newest one.
+    pub(super) all_leaders: Vec<(ServerId, Term)>,
     /// True if the entries fill the simulator's memory at its end.
     pub(super) is_full: bool,
 }
@@ -147,12 +149,14 @@ impl Running {
 
         let world = self.run.world();
         let connected_leader = world.leader().filter(|leader| trip_to_majority(world, *leader).is_some());
+        let leaders = world.servers().iter().filter(|server| server.leads());
         Some(Outcome {
             figures,
             scenario: self.run.scenario().clone(),
             has_failed: self.run.is_halted() || world.checker().violations().len() > self.violations_at_start,
             leader: leader_of(world),
             round_trip: connected_leader.map(|leader| Parts::of_commits(world, Some(leader)).round_trip()),
+            all_leaders: leaders.map(|leader| (leader.id, leader.term())).collect(),
             is_full: world.is_full_of_entries(),
         })
     }

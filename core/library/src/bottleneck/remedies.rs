@@ -35,7 +35,7 @@ const MAX_BANDWIDTH: u32 = 1_000_000_000;
 /// The number of other leaders that are tried where the servers differ.
 const MAX_LEADERS: usize = 4;
 
-/// The thing that a change touches. An answer has only the best change of each.
+/// The thing that a change touches.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Subject {
     Mode,
@@ -99,6 +99,20 @@ pub(super) struct Remedy {
     pub(super) actions: Vec<Action>,
     /// The server that it makes the leader.
     pub(super) new_leader: Option<ServerId>,
+}
+
+impl Remedy {
+    /// Returns true if both change the same thing, so that an answer needs only the better one. Repairs of different
+    /// faults are real alternatives, because an operator may be able to make only one of them.
+    pub(super) fn is_variant_of(&self, other: &Remedy) -> bool {
+        let shares_action = self.actions.iter().any(|action| other.actions.contains(action));
+        self.subject == other.subject && (self.subject != Subject::Faults || shares_action)
+    }
+
+    /// Returns its name in the list of further changes that help, which can have several repairs.
+    pub(super) fn name_in_list(&self) -> Text {
+        if self.subject == Subject::Faults { self.name.clone() } else { self.subject.name() }
+    }
 }
 
 /// Returns the remedies that apply. The simpler ones come first, because the earlier of two equal results wins. Those
