@@ -18,7 +18,9 @@ use crate::text::common::{bytes, length};
 pub enum Section {
     /// The elections, and the time without a leader.
     Elections,
-    /// The load, the commits, the clients and the disks.
+    /// The writes of `set load`, without those of the clients.
+    Load,
+    /// The commits, the clients and the disks.
     Writes,
     /// The messages.
     Network,
@@ -28,13 +30,14 @@ pub enum Section {
 
 impl Section {
     /// All sections in their order.
-    pub const ALL: [Section; 4] = [Section::Elections, Section::Writes, Section::Network, Section::Lag];
+    pub const ALL: [Section; 5] = [Section::Elections, Section::Load, Section::Writes, Section::Network, Section::Lag];
 
     /// Returns its rows. A metric of something that the run has never had is left out.
     pub fn rows(self, world: &World, report: &Report) -> Vec<Row> {
         match self {
             Section::Elections => election_rows(report),
-            Section::Writes => write_rows(report, world.metrics().writes()),
+            Section::Load => world.metrics().writes().map(|writes| load_rows(report, writes)).unwrap_or_default(),
+            Section::Writes => write_rows(report),
             Section::Network => network_rows(report),
             Section::Lag => lag_rows(report, world),
         }
@@ -80,11 +83,8 @@ fn percent_without_leader(report: &Report, column: &ColumnReport) -> u64 {
     (overlaps.sum::<u64>() * 100).div_ceil(end.saturating_sub(start).max(1))
 }
 
-fn write_rows(report: &Report, load: Option<&Writes>) -> Vec<Row> {
-    let mut rows = match load {
-        Some(writes) => load_rows(report, writes),
-        None => vec![rate(report, text!("Committed entries"), |column| column.committed.into(), grouped)],
-    };
+fn write_rows(report: &Report) -> Vec<Row> {
+    let mut rows = vec![rate(report, text!("Committed entries"), |column| column.committed.into(), grouped)];
 
     let about = text!("From the leader's append of an entry to its commit, including no-ops.");
     rows.extend(distribution(text!("Commit latency"), about, &report.commits));
@@ -275,14 +275,18 @@ mod tests {
     fn a_load_shows_the_time_from_the_offer_first_and_it_includes_a_stalled_disk() {
         let stall = "set load 200/s\nset disk-blocks on\nset election-timeout 5s..6s\nat 0ms timeout S1\n\
             at 500ms set fsync 800ms on S1\nat 506ms set fsync 0ms on S1";
-        let rows = rows(Section::Writes, stall);
-        assert_eq!(names(&rows)[..4], ["Write latency", "Committed writes", "Failed writes", "Commit latency"]);
+        let rows = [rows(Section::Load, stall), rows(Section::Writes, stall)].concat();
+        assert_eq!(
+            names(&rows)[..5],
+            ["Write latency", "Committed writes", "Failed writes", "Committed entries", "Commit latency"]
+        );
         let p99_millis = |row: &Row| row.figures[1].0.trim_end_matches(" ms").parse::<f64>().expect("milliseconds");
-        assert!(p99_millis(&rows[0]) > 700.0 && p99_millis(&rows[3]) < 10.0, "{rows:?}");
+        assert!(p99_millis(&rows[0]) > 700.0 && p99_millis(&rows[4]) < 10.0, "{rows:?}");
     }
 
     #[test]
     fn a_run_without_load_has_only_the_rows_that_apply() {
+        assert!(rows(Section::Load, "at 0ms timeout S1").is_empty());
         assert_eq!(names(&rows(Section::Writes, "at 0ms timeout S1")), ["Committed entries", "Commit latency"]);
     }
 

@@ -46,7 +46,8 @@ pub fn until(report: &Report) -> Text {
 pub fn section(section: Section) -> &'static str {
     match section {
         Section::Elections => "Elections",
-        Section::Writes => "Writes",
+        Section::Load => "Writes of the load",
+        Section::Writes => "All writes",
         Section::Network => "Network",
         Section::Lag => "Committed entries that each follower lacks",
     }
