@@ -144,6 +144,31 @@ test("the charts of a load lead to its changes, and have the figures of the comm
   assert.ok(Math.abs(knob.x + knob.width / 2 - mark.x) < 2, "the charts and the scrub bar have one axis");
 });
 
+test("the writes of a load are counted apart from those of the clients", async (t) => {
+  const text = "raft 1\nservers 3\nat 0ms timeout S1\nat 100ms write x=1\nat 1s crash S2\ncrash S3\nset load 20/s\n";
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=2s` });
+  await page.getByRole("tab", { name: "Metrics" }).click();
+  const section = (hasText) => page.getByRole("rowgroup").filter({ hasText });
+  await row(section("Writes of the load"), "Committed writes 0 total").waitFor();
+  await row(section("All writes"), "Committed entries 2 total").waitFor();
+});
+
+test("the charts name the repair behind a recovery, and have no point with commits before it", async (t) => {
+  const outage = "at 0ms crash S1\ncrash S2\nat 1s add S4\nat 4550ms restart S2\ntimeout S3\n";
+  const text = `raft 1\nservers 3\nset load 20/s\n${outage}`;
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=9s` });
+  const repair = page.getByRole("button", { name: /^S2 restarts: go to/ });
+  assert.match(await repair.getAttribute("title"), /^S2 restarts .*\nadd S4 /);
+
+  const points = async (selector) => {
+    const path = await page.locator(selector).first().getAttribute("d");
+    return [...path.matchAll(/[ML]([\d.]+) ([\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
+  };
+  const [restart] = await points(".load-marks path");
+  const firstCommits = (await points(".load-line")).find(({ y }) => y < 100);
+  assert.ok(firstCommits.x > restart.x, `${firstCommits.x} is after ${restart.x}`);
+});
+
 test("with the diagram and many faults, the charts keep their names and the picture its servers", async (t) => {
   const faults = "after 200ms crash S5\nafter 200ms restart S5\n".repeat(20);
   const text = `raft 1\nservers 5\nset load 10/s\nat 0ms timeout S1\nat 500ms write x=1\n${faults}`;

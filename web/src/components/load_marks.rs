@@ -40,8 +40,8 @@ const SNAP_DISTANCE: f64 = 6.0;
 #[derive(PartialEq)]
 struct PlacedMark {
     mark: LoadMark,
-    /// The marks before it that have no room for their names.
-    unnamed: Vec<LoadMark>,
+    /// The marks in its tooltip, in order: itself, and its neighbours that have no room for their names.
+    listed: Vec<LoadMark>,
     /// The start of its name, in pixels.
     left: f64,
 }
@@ -152,27 +152,35 @@ fn button_name(PlacedMark { mark, .. }: &PlacedMark) -> String {
     t(text!("{change}: go to {time}", change = &mark.name, time = length(mark.at)))
 }
 
-/// Lists a mark after those that have no button of their own.
 fn tooltip(placed: &PlacedMark) -> String {
     let line = |mark: &LoadMark| format!("{} ({})", t(&mark.name), length(mark.at));
-    placed.unnamed.iter().chain([&placed.mark]).map(line).collect::<Vec<_>>().join("\n")
+    placed.listed.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
 /// Returns the marks whose names fit above charts of this width.
 fn place_marks(marks: &[LoadMark], span: Time, width: f64) -> Vec<PlacedMark> {
-    let measure = |mark: &LoadMark| {
-        let x = percent(mark.at, span) * width / 100.0;
-        let name_width = NAME_FONT.width(&t(&mark.name)) + NAME_PADDING;
-        (x, name_width)
-    };
-    let rooms = place_names(&marks.iter().map(measure).collect::<Vec<_>>(), width + NAME_OVERHANG);
+    let name_width = |mark: &LoadMark| NAME_FONT.width(&t(&mark.name)) + NAME_PADDING;
+    let name_length = |mark: &LoadMark| Time((span.0 as f64 * name_width(mark) / width.max(1.0)) as u64);
+
+    // Only the first mark of a group can get a name.
+    let mut groups: Vec<Vec<LoadMark>> = Vec::new();
+    for mark in marks {
+        match groups.last_mut() {
+            Some(group) if mark.gives_way_to(&group[0], name_length(&group[0])) => group.push(mark.clone()),
+            _ => groups.push(vec![mark.clone()]),
+        }
+    }
+
+    let measure = |mark: &LoadMark| (percent(mark.at, span) * width / 100.0, name_width(mark));
+    let names: Vec<_> = groups.iter().map(|group| measure(&group[0])).collect();
+    let rooms = place_names(&names, width + NAME_OVERHANG);
 
     let mut placed = Vec::new();
-    let mut unnamed = Vec::new();
-    for (mark, room) in marks.iter().cloned().zip(rooms) {
-        match room {
-            Some(room) => placed.push(PlacedMark { mark, unnamed: std::mem::take(&mut unnamed), left: room.start }),
-            None => unnamed.push(mark),
+    let mut listed = Vec::new();
+    for (group, room) in groups.iter().zip(rooms) {
+        listed.extend_from_slice(group);
+        if let Some(room) = room {
+            placed.push(PlacedMark { mark: group[0].clone(), listed: std::mem::take(&mut listed), left: room.start });
         }
     }
     placed

@@ -244,7 +244,7 @@ fn peak_label(columns: &[WriteFigures], span: Time, axis: RateAxis) -> Option<La
         return None;
     }
 
-    let at = Point { x: middle(peak, span), y: 0.0 };
+    let at = Point { x: percent(peak.to, span), y: 0.0 };
     let class = if at.x > LATE_PEAK_X { "peak before" } else { "peak" };
     Some(Label { at, class, text: Text::verbatim(format!("▲ {}", grouped(rate))) })
 }
@@ -259,13 +259,13 @@ fn failure_label(columns: &[WriteFigures], span: Time, axis: RateAxis) -> Option
     let has_lost = columns.iter().any(|column| column.lost > 0);
     let text = if has_lost { text!("refused or lost") } else { text!("refused") };
 
-    let is_before_bar = middle(worst, span) > LATE_BAR_X;
+    let is_before_bar = percent(worst.from + worst.to, span) / 2.0 > LATE_BAR_X;
     let class = if is_before_bar { "failed before" } else { "failed" };
     let x = if is_before_bar { percent(worst.from, span) - BAR_GAP } else { percent(worst.to, span) + BAR_GAP };
     let extent = if is_before_bar { x - NAME_WIDTH..x } else { x..x + NAME_WIDTH };
 
     // The name moves up if the line of the commits is low along most of its extent.
-    let beside = columns.iter().filter(|column| extent.contains(&middle(column, span)));
+    let beside = columns.iter().filter(|column| extent.contains(&percent(column.to, span)));
     let line_ys: Vec<f64> = beside.map(|column| axis.y(column.committed_per_second())).collect();
     let low_points = line_ys.iter().filter(|y| **y > (UPPER_NAME + LOWER_NAME) / 2.0).count();
     let y = if 2 * low_points > line_ys.len() { UPPER_NAME } else { LOWER_NAME };
@@ -283,11 +283,8 @@ fn decade_name(exponent: u32) -> String {
     format!("{} {}", 10u64.pow(exponent - unit_exponent), unit)
 }
 
-fn middle(column: &WriteFigures, span: Time) -> f64 {
-    percent(column.from + column.to, span) / 2.0
-}
-
-/// Returns a path through the middle of each column, with a gap at each column without a value.
+/// Returns a path with a point at the end of each column, and a gap at each column without a value. An earlier point
+/// would show the effect of a change before that change.
 fn line(columns: &[WriteFigures], span: Time, y_of: &dyn Fn(&WriteFigures) -> Option<f64>) -> String {
     let mut path = String::new();
     let mut continues = false;
@@ -296,7 +293,7 @@ fn line(columns: &[WriteFigures], span: Time, y_of: &dyn Fn(&WriteFigures) -> Op
         if let Some(y) = y {
             // With its round ends, a line of no length shows a lone value as a dot.
             let (command, end) = if continues { ("L", "") } else { ("M", "h0") };
-            draw(&mut path, &[(command, middle(column, span)), (" ", y)], end);
+            draw(&mut path, &[(command, percent(column.to, span)), (" ", y)], end);
         }
         continues = y.is_some();
     }

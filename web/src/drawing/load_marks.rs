@@ -18,6 +18,9 @@ const MAX_MARKS: usize = 200;
 /// The maximum number of links that a mark names. Of more links, it shows only their number.
 const MAX_NAMED_LINKS: usize = 2;
 
+/// The time after a change in which a request may be its result: an `add` waits until a repair brings a leader.
+const AFTERMATH: Time = Time::seconds(1);
+
 /// Everything that was done to the cluster at one moment.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LoadMark {
@@ -29,10 +32,21 @@ pub struct LoadMark {
     pub kind: MarkKind,
 }
 
+impl LoadMark {
+    /// Returns true if this is a request whose name would displace that of its possible cause. `name_length` is the time
+    /// that the earlier name covers in the chart.
+    pub fn gives_way_to(&self, earlier: &LoadMark, name_length: Time) -> bool {
+        let is_close = self.at.since(earlier.at) < AFTERMATH.min(name_length);
+        is_close && self.kind == MarkKind::Request && earlier.kind != MarkKind::Request
+    }
+}
+
 /// The kinds of changes, from the least important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum MarkKind {
-    /// A setting, a repair or a request of the operator.
+    /// A request of the operator, at the time when a server gets it.
+    Request,
+    /// A setting, a repair or a transfer.
     Other,
     /// Another load, which can bring other settings with it.
     Load,
@@ -156,7 +170,8 @@ fn describe(what: &What) -> Option<(MarkKind, Text)> {
         What::Resumed(server) => (Other, text!("{server} resumes", server)),
         What::Healed(_) => (Other, text!("links healed")),
         What::Decided(_, Note::HandsOver { to, .. }) => (Other, text!("transfer to {server}", server = to)),
-        What::Wants(_, action) | What::HoldRule(action) => (Other, Text::verbatim(action)),
+        What::Wants(_, action) => (MarkKind::Request, Text::verbatim(action)),
+        What::HoldRule(action) => (Other, Text::verbatim(action)),
         _ => return None,
     })
 }
