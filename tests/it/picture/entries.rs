@@ -124,6 +124,16 @@ fn a_phone_folds_the_entries_that_the_caption_is_not_about_but_shows_figure_7_wh
 }
 
 #[test]
+fn folded_entries_on_a_phone_look_neither_blank_nor_lost() {
+    let drawn = stop_picture("demo=leader-crash", 5, PHONE);
+    assert!(drawn.labels().iter().any(|(label, _)| label.words == "ends at 2"), "the log of S3");
+
+    let folds = reading::groups(&drawn).into_iter().filter(|(group, _)| group.subject == Subject::Part("fold"));
+    let ellipses = folds.flat_map(|(group, _)| reading::shapes(group)).filter(|shape| shape.name != "face");
+    assert_eq!(ellipses.count(), 5);
+}
+
+#[test]
 fn a_growing_log_folds_and_its_configurations_name_their_changes() {
     let writes = "after 50ms write x=1\n".repeat(14);
     let run = format!("raft 1\nservers 3\nspares S4\nat 0ms timeout S1\n{writes}at 1s add S4\nat 2s remove S3\n");

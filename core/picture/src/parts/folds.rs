@@ -11,6 +11,7 @@ use raft_sim_scenario::Protocol;
 
 use super::columns::Grid;
 use super::entries::{self, HOLE_TERM, state_at};
+use super::glyphs::{ELLIPSIS, UPRIGHT_ELLIPSIS};
 use super::{GREY, Sheet, snapshots};
 use crate::entry_size::PADDING;
 use crate::geometry::{Point, Rect};
@@ -61,13 +62,19 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
             }
             marks.push(plate.into());
 
+            let mut label = None;
             if let Some(term) = term
                 && !grid.has_term_above(last)
             {
                 let words = entries::term_words(sheet, term, area.width() - PADDING);
                 let words = words.unwrap_or_else(|| (sheet.view.translate)(text::short_term(term)));
-                labels.extend(fitting_label(sheet, area, [words, term.0.to_string()], Colour::Term(hue)));
+                label = fitting_label(sheet, area, [words, term.0.to_string()], Colour::Term(hue));
             }
+            // A phone has no room for the word "entries" above a fold, so a blank stripe would pass for an empty entry.
+            if label.is_none() && sheet.view.is_phone {
+                label = ellipsis(area, Colour::Term(hue));
+            }
+            labels.extend(label);
         }
     }
     Vec::from([Group::part("fold", marks).into(), Group::part("fold", labels).into()])
@@ -99,6 +106,16 @@ fn fitting_label(sheet: &Sheet<'_>, area: Rect, choices: [String; 2], colour: Co
     let font = Font::regular(sheet.view.smallest());
     let words = choices.into_iter().find(|words| !words.is_empty() && font.width(words) + PADDING <= area.width())?;
     Some(Label::new("", area.centre(), words, font, colour).into())
+}
+
+/// Returns three dots for a stripe, unless it is too thin for them.
+fn ellipsis(area: Rect, colour: Colour) -> Option<Mark> {
+    let dots = match area.width() {
+        16.0.. => ELLIPSIS,
+        6.0.. => UPRIGHT_ELLIPSIS,
+        _ => return None,
+    };
+    Some(dots.lined(area.centre(), colour, 2.0))
 }
 
 /// Divides the entries `start + 1..=end` into stripes. More than [`MAX_STRIPES`] would be too thin. Then only the

@@ -21,6 +21,8 @@ pub const ASK: Glyph = Glyph("m-3-2.6c0-3.6 6-3.6 6 0c0 2-3 2-3 4.2m0 3.4h.01");
 pub const PAUSE: Glyph = Glyph("m-2.5-4v8m5-8v8");
 pub const WAIT: Glyph = Glyph("m-4-5.5h8l-8 11h8z");
 pub const MORE: Glyph = Glyph("m-2-4l4 4l-4 4");
+pub const ELLIPSIS: Glyph = Glyph("m-4 0h.01m4 0h.01m4 0h.01");
+pub const UPRIGHT_ELLIPSIS: Glyph = Glyph("m0-4v.01m0 4v.01m0 4v.01");
 pub const NEXT: Glyph = Glyph("m-4-6l10 6l-10 6z");
 pub const CLOCK: Glyph = Glyph("m0-3v3l2 1.5m-7.5-1.5a5.5 5.5 0 1 0 11 0a5.5 5.5 0 1 0-11 0");
 pub const DISK: Glyph = Glyph("m-5.5-4a5.5 2.2 0 1 0 11 0a5.5 2.2 0 1 0-11 0v8a5.5 2.2 0 0 0 11 0v-8");
@@ -28,11 +30,6 @@ pub const CROWN: Glyph = Glyph("m-6 4.5v-8l3.3 3.2l2.7-4.7l2.7 4.7l3.3-3.2v8z");
 pub const PERSON: Glyph = Glyph("m-7 8.5a7 7 0 0 1 14 0zm3.2-12.7a3.8 3.8 0 1 0 7.6 0a3.8 3.8 0 1 0-7.6 0z");
 
 impl Glyph {
-    /// Adds the sign to a path.
-    pub fn trace(self, path: &mut String, at: Point) {
-        draw(path, &[("M", at.x), (" ", at.y)], self.0);
-    }
-
     fn shape(self, at: Point) -> Shape {
         Shape::path(path(&[("M", at.x), (" ", at.y)], self.0))
     }
@@ -91,7 +88,7 @@ pub fn add_votes(marks: &mut Vec<Mark>, centre: Point, count: Tally, refusals: u
         } else if n + refusals < count.of {
             circle(&mut empty, at, radius);
         } else {
-            NO.trace(&mut crosses, at);
+            add_cross(&mut crosses, at, radius.min(3.7));
         }
     }
 
@@ -103,6 +100,13 @@ pub fn add_votes(marks: &mut Vec<Mark>, centre: Point, count: Tally, refusals: u
         marks.push(Shape::path(stroke).lined(Pen::new(Colour::Ink, 1.0)).into());
     }
     if !crosses.is_empty() {
-        marks.push(Shape::path(crosses).named("refusals").lined(Pen::new(Colour::Ink, 1.7)).into());
+        marks.push(Shape::path(crosses).named("refusals").lined(Pen::new(Colour::Ink, (step * 0.2).min(1.7))).into());
     }
+}
+
+/// Adds a cross like [`NO`] to a path, which reaches `half` from its centre to each side.
+fn add_cross(path: &mut String, at: Point, half: f64) {
+    let size = 2.0 * half;
+    draw(path, &[("M", at.x - half), (" ", at.y - half), ("l", size), (" ", size)], "");
+    draw(path, &[("m0 ", -size), ("l", -size), (" ", size)], "");
 }

@@ -155,7 +155,9 @@ fn signs_after_log(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> 
     let mut signs = Vec::new();
     let mut end = grid.edge(last);
 
-    let ends_in_fold = grid.is_inside_fold(last) && !grid.shows(last) && server.replaced.is_none();
+    let ends_in_fold = (grid.is_inside_fold(last) || looks_empty(sheet, grid, server))
+        && !grid.shows(last)
+        && server.replaced.is_none();
     let words = match server.log {
         None => Some(sheet.view.say(text::NO_LOG)),
         Some(_) => ends_in_fold.then(|| sheet.view.say(text::ends_at(last))),
@@ -173,6 +175,13 @@ fn signs_after_log(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> 
         signs.push(guide.lined(Pen::new(Colour::Line, 1.5).dashed(0.1, 6.0)).into());
     }
     signs
+}
+
+/// Returns true if a row of a still has nothing but a fold that is thinner than one entry.
+fn looks_empty(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> bool {
+    let is_all_folded = (1..grid.columns.first).contains(&server.last().index.0);
+    let has_check = sheet.moment.checks.iter().any(|check| check.server == server.id);
+    is_all_folded && grid.fold < grid.step && !sheet.view.is_moving && !has_check && needs_guide(sheet, server)
 }
 
 /// Returns true if nothing else leads the eye along a row: no band, and no mark after the log.

@@ -168,6 +168,12 @@ fn check_fold(findings: &mut Findings, case: &Case<'_>, server: &Server, fold: &
         after = last;
     }
     for mark in terms {
+        if let Mark::Shape(dots) = mark {
+            let at = reading::starts(reading::path(dots)).next().unwrap();
+            let is_in_stripe = stripes.iter().any(|(area, _)| (area.left..area.right).contains(&at.x));
+            findings.check("an ellipsis is in a stripe", is_in_stripe, dots);
+            continue;
+        }
         let Mark::Label(label) = mark else { panic!("{mark:?} is no term") };
         let term = stripes.iter().rfind(|(area, _)| (area.left..area.right).contains(&label.at.x)).and_then(|it| it.1);
         findings.check("a stripe says its term", term.is_some_and(|it| is_term(&label.words, it)), label);
