@@ -23,8 +23,10 @@ use crate::geometry::{Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::Columns;
 use crate::mechanisms::Mechanism;
+use crate::mentions::Mention;
 use crate::moment::{Moment, RaftPart};
 use crate::named::{Demand, Named, THINNEST_GAP};
+use crate::text;
 
 /// The usual steps, the widest first.
 const STEPS: [f64; 16] =
@@ -149,6 +151,13 @@ impl Grid {
             (first, count) = space.columns_beside(index, step);
             fold = libm::floor(space.room - count as f64 * step);
             kept = (index < first).then_some(index);
+
+            // Without room for both, the write that the caption names matters more than the fork.
+            if kept.is_none()
+                && let Some(write) = space.named_write(index)
+            {
+                first = first.max((write + 1).saturating_sub(count));
+            }
         }
 
         // An empty fold gives its room to further columns.
@@ -452,6 +461,22 @@ impl<'s> Space<'s> {
         let Sheet { moment, view, subjects, .. } = self.sheet;
         let is_free = view.first_column.is_none() && subjects.ringed_index().is_none() && !moment.shows_violation();
         view.is_sandbox && is_free && (self.start..=self.end).contains(&conflict)
+    }
+
+    /// Returns the index of a leader's write that the caption of a still on a phone names by its value, unless the
+    /// caption also names the conflict.
+    fn named_write(&self, conflict: u64) -> Option<u64> {
+        let Sheet { view, subjects, .. } = self.sheet;
+        if !view.is_phone || view.is_moving {
+            return None;
+        }
+
+        let named = subjects.named_entries();
+        if named.iter().any(|held| held.at.index.0 == conflict) {
+            return None;
+        }
+        let names_value = |entry| view.mentions.contains(&Mention::Value(text::caption(entry).into()));
+        named.iter().find(|held| held.holder.leads() && names_value(held.entry)).map(|held| held.at.index.0)
     }
 
     /// Returns the first of the latest columns that fit beside the column of a conflict, and their number. They start

@@ -6,7 +6,7 @@ use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_explore::Chance;
 use raft_sim_picture::marks::{Colour, Mark, Subject};
 use raft_sim_picture::mentions::{Mention, stressed};
-use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture};
+use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture, text};
 use raft_sim_scenario::{Action, Heal, Reconfiguration, Who};
 
 use crate::course::next_step::wall;
@@ -90,6 +90,16 @@ fn first_conflict(world: &World) -> Option<Index> {
     indexes.find(|index| terms(*index).min() != terms(*index).max())
 }
 
+/// Returns the last column of a paused phone, if it has the caption's write and no room is left for the conflict.
+fn named_write_on_phone(drawn: &Picture, world: &World, view: &View<'_>) -> Option<Index> {
+    let last = Index(drawn.columns.first + drawn.columns.count - 1);
+    let mut entries = world.servers().iter().filter_map(|server| server.log().entry(last));
+    let is_named = entries.any(|entry| view.mentions.contains(&Mention::Value(text::caption(entry).into())));
+    let has_earlier_column =
+        words(drawn, "col").iter().any(|index| index.parse().is_ok_and(|index: u64| index < drawn.columns.first));
+    (view.is_phone && !view.is_moving && is_named && !has_earlier_column).then_some(last)
+}
+
 /// Checks that each server's entry at an index is drawn.
 fn check_column(drawn: &Picture, world: &World, index: Index, place: &str) {
     let mut shown = Vec::new();
@@ -151,8 +161,11 @@ fn the_first_conflict_has_a_column_and_finished_clients_do_not_pile_up() {
                     check_texts(&drawn, &place);
                 }
                 if let Some(index) = first_conflict(user.playback.world()) {
-                    check_column(&drawn, user.playback.world(), index, &place);
-                    folded_conflicts += usize::from(index.0 < drawn.columns.first);
+                    let is_folded = index.0 < drawn.columns.first;
+                    let write =
+                        if is_folded { named_write_on_phone(&drawn, user.playback.world(), &view) } else { None };
+                    check_column(&drawn, user.playback.world(), write.unwrap_or(index), &place);
+                    folded_conflicts += usize::from(is_folded);
                 }
             }
         }
