@@ -7,6 +7,7 @@ mod layout;
 mod messages;
 mod truth;
 mod mechanisms;
+mod two_configurations;
 mod exchanges;
 mod entries;
 mod said_once;

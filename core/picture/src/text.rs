@@ -205,8 +205,9 @@ pub(crate) fn tally(tally: Tally) -> Text {
     text!("{have} of {all}", have = tally.have, all = tally.of)
 }
 
-/// Returns the size of a group of a partition, and whether it can decide.
-pub(crate) fn majority(count: Counted, is_exam: bool) -> Wording {
+/// Returns the size of a group of a partition, and whether it can decide. It counts voters, which it calls servers
+/// only if all servers vote.
+pub(crate) fn majority(count: Counted, do_all_vote: bool, is_exam: bool) -> Wording {
     let new = tally(count.voters);
     let have = match count.old {
         Some(old) => text!("{old} old, {new} new", old = tally(old), new),
@@ -216,6 +217,12 @@ pub(crate) fn majority(count: Counted, is_exam: bool) -> Wording {
     match count.agreed {
         true if is_exam => Wording { long: text!("{have} · a majority", have), short: "a majority".into() },
         false if is_exam => Wording { long: text!("{have} · no majority", have), short: "no majority".into() },
+        true if !do_all_vote => {
+            Wording { long: text!("{have} voters · a majority", have), short: "a majority".into() }
+        }
+        false if !do_all_vote => {
+            Wording { long: text!("{have} voters · no majority", have), short: "no majority".into() }
+        }
         true => Wording { long: text!("{have} servers · a majority", have), short: "a majority".into() },
         false => Wording { long: text!("{have} servers · no majority", have), short: "no majority".into() },
     }

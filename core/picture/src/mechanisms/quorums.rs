@@ -41,6 +41,8 @@ pub struct Quorum {
     pub rails: Vec<Rail>,
     /// The thing that is counted.
     pub basis: Wording,
+    /// The thing that the left rail counts, if `basis` applies only to the right one.
+    pub left_basis: Option<Wording>,
     pub verdict: Wording,
     /// True if two majorities share no server. The verdict is then red.
     pub is_harm: bool,
@@ -70,7 +72,8 @@ impl Quorum {
         }
 
         let verdict = if has_open_question { Text::default() } else { self.verdict.long.clone() };
-        let conclusion = joined(self.basis.long.clone(), verdict);
+        let left_basis = self.left_basis.as_ref().map(|basis| basis.long.clone()).unwrap_or_default();
+        let conclusion = joined(joined(left_basis, self.basis.long.clone()), verdict);
         if !conclusion.is_empty() {
             facts.push(conclusion);
         }

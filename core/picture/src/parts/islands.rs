@@ -5,6 +5,7 @@
 
 use alloc::vec::Vec;
 
+use raft_core::Membership;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::rule::RuleTable;
 
@@ -156,13 +157,15 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
 }
 
 fn draw_size(sheet: &mut Sheet<'_>, layer: Layer, island: &Island, count: Counted) {
-    let Sheet { view, seating, .. } = *sheet;
+    let Sheet { moment, view, seating, .. } = *sheet;
     let Some(first_seat) = island.servers.first().and_then(|id| seating.seat(*id)) else { return };
     let Some(y) = line_for_size(sheet, island) else { return };
 
     let font = Font { size: view.smallest(), is_bold: count.agreed };
     let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
-    let wording = text::majority(count, view.is_exam);
+    let do_all_vote = configuration(moment, island)
+        .is_some_and(|members| moment.servers.iter().all(|server| members.votes(server.id)));
+    let wording = text::majority(count, do_all_vote, view.is_exam);
     let [long, short] = [wording.long, wording.short].map(|words| view.say(words));
 
     let best_x =
@@ -173,6 +176,7 @@ fn draw_size(sheet: &mut Sheet<'_>, layer: Layer, island: &Island, count: Counte
     let candidates = [
         (&long, best_x),
         (&long, before_logs(&long)),
+        (&long, 30.0),
         (&short, best_x),
         (&short, before_logs(&short)),
         (&short, 30.0),
@@ -208,13 +212,16 @@ fn is_shown_by_count(sheet: &Sheet<'_>, island: &Island, is_majority: bool) -> b
     (count.has_enough == is_majority || is_due) && sheet.moment.parts.has(RaftPart::Terms)
 }
 
-/// Counts the running voters of an island. Only a server with its latest log can win there, so the configuration of
-/// this server counts, and not that of a leader behind a wall.
-fn running_voters(moment: &Moment<'_>, island: &Island) -> Option<Counted> {
+/// Returns the configuration that counts in an island. Only a server with its latest log can win there, so it is the
+/// configuration of this server, and not that of a leader behind a wall.
+fn configuration<'m>(moment: &'m Moment<'_>, island: &Island) -> Option<&'m Membership> {
     let servers = island.servers.iter().filter_map(|id| moment.server(*id));
     let configured = servers.filter(|server| server.members.is_some_and(|members| !members.voters.is_empty()));
-    let members = configured.max_by_key(|server| server.last()).map_or(moment.members, |server| server.members)?;
+    configured.max_by_key(|server| server.last()).map_or(moment.members, |server| server.members)
+}
 
+fn running_voters(moment: &Moment<'_>, island: &Island) -> Option<Counted> {
+    let members = configuration(moment, island)?;
     let runs =
         |id| island.servers.contains(&id) && moment.server(id).is_some_and(|server| server.condition == Condition::Up);
     Some(Counted::of(members, &RuleTable::PAPER, &runs))

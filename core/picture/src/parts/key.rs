@@ -13,7 +13,7 @@ use raft_sim_scenario::text::Text;
 use super::columns::Grid;
 use super::glyphs::{self, NEXT, NO, YES};
 use super::messages::{Dots, held_sign};
-use super::{FOOT_INSET, GREY, Layer, Line, Sheet, checks, entries, logs, network, servers};
+use super::{FOOT_INSET, GREY, Layer, Line, Sheet, checks, entries, logs, network, rails, servers};
 use crate::entry_size::{PADDING, TWO_LINES};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
@@ -29,6 +29,9 @@ const NARROW: f64 = 480.0;
 
 /// The space before the first item, and between two items.
 const GAP: f64 = 14.0;
+
+/// The space that the key keeps free on both sides, in a line that it shares with the counts of rails.
+const BESIDE_COUNTS: f64 = 11.0;
 
 /// The space between a sign and its words.
 const AFTER_SIGN: f64 = 5.0;
@@ -147,7 +150,13 @@ fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
 fn gap_before_item(sheet: &Sheet<'_>, line: &Line, area: Rect) -> Option<f64> {
     let min_gap = if line.width > 0.0 { GAP } else { 0.0 };
     // Without a line of its own, the key moves right past the facts under the rows, by up to 632 px in steps of 8.
-    let tries: u8 = if sheet.seating.legend_y.is_some() { 1 } else { 80 };
+    // Between the counts of rails and their words, an item would read as one of them, so there it moves only as a whole.
+    let is_beside_counts = sheet.seating.legend_y.is_none() && rails::shown(sheet).is_some();
+    let is_fixed = sheet.seating.legend_y.is_some() || (is_beside_counts && line.width > 0.0);
+    let tries: u8 = if is_fixed { 1 } else { 80 };
+
+    let margin = if is_beside_counts { BESIDE_COUNTS } else { 0.0 };
+    let area = Rect { left: area.left - margin, right: area.right + margin, ..area };
     let mut gaps = (0..tries).map(|step| min_gap + 8.0 * f64::from(step));
     gaps.find(|gap| sheet.is_free(area.moved(point(line.width + gap, 0.0))))
 }

@@ -237,7 +237,7 @@ fn draw_rows(sheet: &mut Sheet<'_>, grid: &columns::Grid) {
     logs::draw(sheet, grid);
 
     violation::draw_verdict(sheet, Layer::Facts);
-    rails::draw_counts(sheet);
+    rails::draw_counts(sheet, grid);
     remarks::draw_below(sheet, &left_over);
     if rails::shown(sheet).is_none() && sheet.moment.mechanisms.violation.is_none() {
         facts::draw_counts(sheet, grid);

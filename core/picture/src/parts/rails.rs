@@ -24,10 +24,20 @@ use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
 use crate::mechanisms::quorums::{Quorum, Rail};
 use crate::seating::reserved::RAIL;
-use crate::wording::Wording;
+use crate::wording::{Length, Wording};
 
 /// The room after the title of a rail, so that no index reads as a part of it.
 const AFTER_TITLE: f64 = 12.0;
+
+/// The room before the counts and their words, so that no other text reads as a part of them.
+const BEFORE_COUNTS: f64 = 10.0;
+
+/// A side of the counts.
+#[derive(Clone, Copy)]
+enum Side {
+    Left,
+    Right,
+}
 
 /// Returns the quorum that the picture has room for.
 pub fn shown<'s>(sheet: &Sheet<'s>) -> Option<&'s Quorum> {
@@ -167,12 +177,13 @@ pub fn room_of_counts(sheet: &Sheet<'_>) -> Option<Rect> {
 }
 
 /// Writes the count under each rail, and its meaning under the logs.
-pub fn draw_counts(sheet: &mut Sheet<'_>) {
+pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
     let Some((quorum, island)) = counted(sheet).zip(sheet.seating.islands.last()) else { return };
     let upper_y = island.rows_bottom + FOOT_INSET;
     let lower_y = island.rows_bottom + island.foot - 15.0;
     let has_two_lines = island.foot > 40.0;
     let size = sheet.view.smallest();
+    let taken_before = sheet.taken.len();
 
     // The counts and the verdict would give away the answer to an open question.
     let shows_verdict = sheet.view.has_facts && !sheet.moment.mechanisms.is_asked;
@@ -191,9 +202,47 @@ pub fn draw_counts(sheet: &mut Sheet<'_>) {
         }
     }
 
-    // The basis matters less, and is left out if the verdict has taken its line.
-    if verdict_y != Some(upper_y) {
-        try_write_beside_counts(sheet, "rail-basis", &quorum.basis, upper_y, Font::regular(size), Colour::Soft);
+    // The basis matters less, and shares a line with the verdict only if no column shows what is counted.
+    let is_column_hidden = quorum.column.is_some_and(|index| !grid.shows(index.0));
+    if verdict_y != Some(upper_y) || is_column_hidden {
+        draw_basis(sheet, &quorum, upper_y);
+    }
+
+    for area in &mut sheet.taken[taken_before..] {
+        area.left -= BEFORE_COUNTS;
+    }
+}
+
+/// Writes what is counted. If two rails count different things, each has its words on its own side.
+fn draw_basis(sheet: &mut Sheet<'_>, quorum: &Quorum, y: f64) {
+    let font = Font::regular(sheet.view.smallest());
+    let Some(left_basis) = &quorum.left_basis else {
+        try_write_beside_counts(sheet, "rail-basis", &quorum.basis, y, font, Colour::Soft);
+        return;
+    };
+
+    for length in [Length::Long, Length::Short] {
+        let [left, right] = [(left_basis, Side::Left), (&quorum.basis, Side::Right)].map(|(basis, side)| {
+            let (x, anchor) = beside_counts(sheet, side);
+            Label::new("rail-basis", point(x, y), sheet.view.say(basis.get(length)), font, Colour::Soft)
+                .anchored(anchor)
+        });
+        if sheet.is_free(left.area()) && sheet.is_free(right.area()) {
+            if left.words != right.words {
+                sheet.offer(Layer::Facts, left);
+            }
+            sheet.offer(Layer::Facts, right);
+            return;
+        }
+    }
+}
+
+/// Returns the x coordinate and the anchor of a text beside the counts.
+fn beside_counts(sheet: &Sheet<'_>, side: Side) -> (f64, Anchor) {
+    let seating = sheet.seating;
+    match side {
+        Side::Left => (seating.logs.0 - seating.reserved.before_logs() - 2.0, Anchor::End),
+        Side::Right => (seating.logs.0 - seating.reserved.trays + 3.0, Anchor::Start),
     }
 }
 
@@ -223,18 +272,19 @@ fn try_write_beside_counts(
     font: Font,
     colour: Colour,
 ) -> bool {
-    let seating = sheet.seating;
-    let after_counts = seating.logs.0 - seating.reserved.trays + 3.0;
-    let before_counts = after_counts - seating.reserved.rails - 5.0;
-
-    let label = if let Some(words) = sheet.fitting_wording(wording, font, seating.width - 4.0 - after_counts) {
-        Label::new(name, point(after_counts, y), words, font, colour).anchored(Anchor::Start)
-    } else if let Some(words) = sheet.fitting_wording(wording, font, before_counts - 4.0) {
-        Label::new(name, point(before_counts, y), words, font, colour).anchored(Anchor::End)
-    } else {
-        return false;
-    };
-    sheet.offer(Layer::Facts, label)
+    for side in [Side::Right, Side::Left] {
+        let (x, anchor) = beside_counts(sheet, side);
+        let to_edge = match side {
+            Side::Left => x,
+            Side::Right => sheet.seating.width - x,
+        };
+        if let Some(words) = sheet.fitting_wording(wording, font, to_edge - 4.0)
+            && sheet.offer(Layer::Facts, Label::new(name, point(x, y), words, font, colour).anchored(anchor))
+        {
+            return true;
+        }
+    }
+    false
 }
 
 /// Draws each waiting read beside its server.

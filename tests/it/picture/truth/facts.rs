@@ -27,24 +27,25 @@ pub fn check_islands(findings: &mut Findings, case: &Case<'_>) {
         let all = case.world.servers().iter().filter_map(Server::view);
         let known: Vec<_> =
             if latest.is_some() { views().filter(|it| Some(it.last) == latest).collect() } else { all.collect() };
-        let is_right = known.iter().any(|view| majority(&island, view.members).contains(&label.words));
+        let is_right = known.iter().any(|view| majority(case, &island, view.members).contains(&label.words));
         findings
             .see(label.words.rsplit(" · ").next().filter(|words| words.contains("majority")).unwrap_or("a bare count"));
         if label.words.contains("old") {
             findings.see("an island in joint consensus");
         }
-        let expected: Vec<_> = known.iter().take(1).map(|view| majority(&island, view.members)).collect();
+        let expected: Vec<_> = known.iter().take(1).map(|view| majority(case, &island, view.members)).collect();
         findings.check("an island counts its running voters", is_right, &(&label.words, expected));
     }
 }
 
 /// Returns the right words under an island, long and short.
-fn majority(island: &[&Server], members: &Membership) -> [String; 3] {
+fn majority(case: &Case<'_>, island: &[&Server], members: &Membership) -> [String; 3] {
     let running = |set: &[ServerId]| island.iter().filter(|server| server.runs() && set.contains(&server.id)).count();
     let counts: Vec<_> = sets(members).into_iter().map(|set| format!("{} of {}", running(set), set.len())).collect();
     let count = if let [old, new] = &counts[..] { format!("{old} old, {new} new") } else { counts.concat() };
     let word = if sets(members).iter().all(|set| 2 * running(set) > set.len()) { "a majority" } else { "no majority" };
-    [format!("{count} servers · {word}"), word.into(), count]
+    let noun = if case.drawn.seating.servers.iter().all(|seat| members.votes(seat.id)) { "servers" } else { "voters" };
+    [format!("{count} {noun} · {word}"), word.into(), count]
 }
 
 pub fn check_under_logs(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler) {

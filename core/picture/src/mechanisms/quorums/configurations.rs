@@ -14,7 +14,6 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
 use super::{Quorum, Rail, lack_in_words, rail};
-use crate::mechanisms::remark::joined;
 use crate::mechanisms::votes::electoral_view;
 use crate::wording::Wording;
 
@@ -103,11 +102,22 @@ fn rival_column(world: &World, view: &View<'_>) -> Option<Index> {
     (view.role == RoleName::Leader && lacks_votes && latest > Index(0)).then_some(latest)
 }
 
+/// Returns true if two logs conflict at the earlier of their configurations. Neither then follows from the other, so
+/// their rails have the names of their servers instead of "old" and "new".
+fn have_diverged(world: &World, one: &View<'_>, other: &View<'_>) -> bool {
+    let index = one.members_index.min(other.members_index);
+    let term = |view: &View<'_>| world.server(view.id)?.log().term(index);
+    term(one).zip(term(other)).is_some_and(|(one, other)| one != other)
+}
+
+fn rival_basis(view: &View<'_>, column: Option<Index>) -> Wording {
+    let Some(index) = column else { return Wording { long: basis(view, None), short: text!("votes") } };
+    Wording { long: text!("copies of {server}'s entry {index}", server = view.id, index), short: text!("copies") }
+}
+
 /// Returns the counts of two leaders or candidates with different voters. `old` has the older configuration.
 fn rivals(world: &World, old: &View<'_>, new: &View<'_>) -> Quorum {
-    // Two changes of the same configuration are equally new, so their rails have the names of their servers.
-    let term_at_old_change = |view: &View<'_>| world.server(view.id)?.log().term(old.members_index);
-    let is_successor = old.members_index < new.members_index && term_at_old_change(old) == term_at_old_change(new);
+    let is_successor = old.members_index < new.members_index && !have_diverged(world, old, new);
     let (old_title, new_title) =
         if is_successor { (text!("old"), text!("new")) } else { (old.id.into(), new.id.into()) };
 
@@ -124,16 +134,9 @@ fn rivals(world: &World, old: &View<'_>, new: &View<'_>) -> Quorum {
         Wording::default()
     };
 
-    let old_basis = basis(old, old_column);
-    let new_basis = basis(new, new_column);
-    let short_basis = |column: Option<Index>| if column.is_some() { text!("copies") } else { text!("votes") };
-    let basis = if old_basis == new_basis {
-        Wording { long: text!("copies of each leader's entry"), short: short_basis(old_column) }
-    } else {
-        Wording { long: joined(old_basis, new_basis), short: joined(short_basis(old_column), short_basis(new_column)) }
-    };
-
-    Quorum { rails: [old_rail, new_rail].into(), basis, verdict, is_harm, ..Quorum::default() }
+    let left_basis = Some(rival_basis(old, old_column));
+    let basis = rival_basis(new, new_column);
+    Quorum { rails: [old_rail, new_rail].into(), basis, left_basis, verdict, is_harm, ..Quorum::default() }
 }
 
 /// Returns the index whose copies count for a server without a rival; `None` if its votes count.
@@ -158,6 +161,9 @@ fn own_sets(world: &World, view: &View<'_>, dissenter: Option<&View<'_>>) -> Quo
     let idle = |title, voters| Rail { need: None, ..counted(title, voters) };
     let mut rails: Vec<Rail> = match dissenter {
         _ if view.members.is_joint() => [counted(text!("old"), outgoing), counted(text!("new"), voters)].into(),
+        Some(other) if have_diverged(world, view, other) => {
+            [idle(other.id.into(), &other.members.voters), counted(view.id.into(), voters)].into()
+        }
         Some(other) if other.members_index <= view.members_index => {
             [idle(text!("old"), &other.members.voters), counted(text!("new"), voters)].into()
         }
