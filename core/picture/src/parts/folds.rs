@@ -70,7 +70,7 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
                 let words = words.unwrap_or_else(|| (sheet.view.translate)(text::short_term(term)));
                 label = fitting_label(sheet, area, [words, term.0.to_string()], Colour::Term(hue));
             }
-            // A phone has no room for the word "entries" above a fold, so a blank stripe would pass for an empty entry.
+            // A phone seldom has room for "entries" above a fold, so a blank stripe would pass for an empty entry.
             if label.is_none() && sheet.view.is_phone {
                 label = ellipsis(area, Colour::Term(hue));
             }
