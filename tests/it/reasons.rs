@@ -8,6 +8,7 @@ mod entries;
 mod histories;
 mod planted;
 mod promises;
+mod requests;
 mod runs;
 mod stories;
 

@@ -18,6 +18,7 @@ mod leader;
 mod follower;
 mod lag;
 mod candidate;
+mod newcomer;
 mod no_leader;
 mod failed_election;
 mod entry;

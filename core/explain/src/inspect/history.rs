@@ -160,11 +160,11 @@ impl Inspector<'_> {
     }
 
     fn concerns_server(&self, record_index: usize, server: ServerId) -> bool {
-        match &self.records[record_index].what {
-            What::Partitioned(_) => true,
-            What::Cut(links) | What::Healed(links) => {
-                links.is_empty() || links.iter().any(|(from, to)| *from == server || *to == server)
-            }
+        let record = &self.records[record_index];
+        match &record.what {
+            What::Partitioned(sides) => sides.iter().any(|side| side.contains(&server)),
+            What::Healed(links) if links.is_empty() => record.at >= self.earliest_start(server),
+            What::Cut(links) | What::Healed(links) => links.iter().any(|(from, to)| *from == server || *to == server),
             What::IsOnlyMember(id) | What::GivesUp(id) => *id == server,
             what if what.subject() != Some(Place::Server(server)) => false,
             What::Decided(
@@ -175,6 +175,8 @@ impl Inspector<'_> {
                 | Note::Follows { .. }
                 | Note::StepsDown { .. }
                 | Note::GivesUpTransfer { .. }
+                | Note::RefusesTransfer { .. }
+                | Note::RefusesChange { .. }
                 | Note::GrantsVote { .. }
                 | Note::RefusesVote { .. }
                 | Note::WouldNotVote { .. }

@@ -29,6 +29,8 @@ pub(super) struct Inspector<'a> {
     pub has_all_records: bool,
     /// The disks at the start.
     pub starts: &'a [Start],
+    /// The servers that run from the start without being members.
+    pub spares: &'a [ServerId],
     /// The steps until now.
     pub steps: &'a [Step],
     /// The messages in flight, and the held ones.
@@ -47,6 +49,7 @@ impl<'a> Inspector<'a> {
             records: records_until(world, timeline),
             has_all_records: timeline.first_record() == 0,
             starts: &run.scenario().starts,
+            spares: &run.scenario().spares,
             steps: run.scenario().steps.get(..run.steps_done()).unwrap_or(&run.scenario().steps),
             flights: world.flights(),
         }

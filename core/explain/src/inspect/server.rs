@@ -107,6 +107,9 @@ impl Inspector<'_> {
         if !self.is_outside(server) {
             return None;
         }
+        if self.world.waiting_newcomers().any(|id| id == server) {
+            return Some(self.waiting_newcomer(server));
+        }
 
         let state = text!("{server} is not in the cluster", server);
         let was_member = self.world.members_at_start().contains(server) || view.members_index.0 > 0;
