@@ -6,7 +6,7 @@ use raft_sim::explain::storyboard::Walk;
 use raft_sim::explore::Chance;
 use raft_sim::programs::{Answer, Fault, Input, Programs, Report, play};
 use raft_sim::scenario::document::PICTURE_MECHANISMS;
-use raft_sim::scenario::labels::Labelled;
+use raft_sim::scenario::labels::{Labelled, NO_LABELS};
 use raft_sim::scenario::parse;
 use raft_sim::world::World;
 use raft_sim::world::event_log::Record;
@@ -287,6 +287,23 @@ fn a_small_picture_has_the_subject_of_its_caption() {
         view.mentions = &named;
         let shown = words(&walk.moment(), &view);
         assert!(shown.iter().any(|words| words.contains(subject)), "{name} lacks {subject}: {shown:?}");
+    }
+}
+
+#[test]
+fn a_violation_gives_up_its_frames_once_it_is_old_and_the_logs_have_grown() {
+    let stale_read = "raft 1\nservers 3\nclients 2\nset reads local\nat 0ms timeout S1\nat 100ms isolate S1\n\
+        at 100ms timeout S2\nat 300ms write x=1 to S2\nat 500ms read x from S1 by C2";
+    for (load, millis, is_framed) in [("20/s", 2_000, true), ("20/s", 3_000, false), ("off", 3_000, true)] {
+        let scenario = parse(&format!("{stale_read}\nat 600ms set load {load}\n")).unwrap().scenario;
+        let mut played = runs::Played::new(scenario.clone());
+        played.advance(raft_core::Time::millis(millis));
+
+        let mechanisms = MechanismSet::used_by(&scenario, &NO_LABELS, played.world());
+        let mut moment = Moment::of(played.world(), &played.records);
+        moment.show_mechanisms(played.world(), &played.records, mechanisms);
+        let drawn = picture(&moment, &View::new(1_280.0, 560.0, Arrangement::Rows));
+        assert_eq!(names(&drawn).contains(&"conflict"), is_framed, "load {load}, at {millis} ms");
     }
 }
 

@@ -19,6 +19,12 @@ use super::remark::{Remark, Topic, entry_name};
 /// The least time for which a stale read is visible. Its server can catch up before the answer reaches the client.
 const STALE_READ_STAYS: Time = Time::millis(500);
 
+/// The least time for which a violation keeps its entry in view while the logs grow.
+const ENTRY_STAYS: Time = Time::seconds(2);
+
+/// The number of later entries from which the logs need their columns back.
+const MIN_LATER_ENTRIES: u64 = 5;
+
 /// A visible violation.
 #[derive(Clone, Debug)]
 pub struct Clash {
@@ -58,7 +64,7 @@ pub fn read(world: &World, remarks: &mut Vec<Remark>) -> Option<Clash> {
 }
 
 fn first_visible(world: &World, remarks: &mut Vec<Remark>) -> Option<Clash> {
-    let mut violations = world.checker().violations().iter();
+    let mut violations = world.checker().violations().iter().filter(|violation| !is_outgrown(world, violation));
     let (violation, evidence) = violations.find_map(|violation| Some((violation, evidence(world, violation)?)))?;
 
     let mut facts = Vec::new();
@@ -68,6 +74,22 @@ fn first_visible(world: &World, remarks: &mut Vec<Remark>) -> Option<Clash> {
         remarks.push(remark);
     }
     Some(Clash { property: violation.property(), facts })
+}
+
+/// Returns true if the run has gone on far past the entry of a violation. A framed entry keeps its column, so it would
+/// hide the ends of the logs for as long as the evidence lasts, which can be for ever.
+fn is_outgrown(world: &World, violation: &Violation) -> bool {
+    let framed = match violation.clash {
+        Conflict::TwoLeaders { .. } | Conflict::StatesDiffer { .. } => return false,
+        Conflict::LeaderLacks { entry, .. } | Conflict::LogsDisagree { at: entry, .. } => entry.index,
+        Conflict::AppliedDifferently { index, .. }
+        | Conflict::LeaderRewrites { from: index, .. }
+        | Conflict::DoneTwice { second: index, .. }
+        | Conflict::StaleRead { missed: index, .. } => index,
+    };
+
+    let later_entries = world.checker().stored_up_to().0.saturating_sub(framed.0);
+    world.now() > violation.at + ENTRY_STAYS && later_entries >= MIN_LATER_ENTRIES
 }
 
 fn evidence(world: &World, violation: &Violation) -> Option<Evidence> {
