@@ -173,6 +173,17 @@ test("a violation has the caption's place until Continue, and the header reopens
   await facts.waitFor();
 });
 
+test("the story editor replaces the card of a violation", async (t) => {
+  const lines = ["servers 3", "bug double-vote", ...ELECTION, "at 0ms timeout S2"];
+  const page = await openRun(t, run("1s", ...lines), 1280, 800);
+  const facts = page.locator("#violation-card");
+  await facts.waitFor();
+
+  await button(page, "Make a story").click();
+  await page.getByRole("tabpanel", { name: "Story" }).waitFor();
+  await facts.waitFor({ state: "detached" });
+});
+
 test("with 15 servers, a card changes neither the places nor the scale of clicks", async (t) => {
   const page = await openRun(t, run("6ms", "servers 15", ...ELECTION), 1366, 650);
   const servers = await boxes(page, SERVERS);

@@ -39,7 +39,6 @@ impl Page {
         self.state::<StoryEditor>().wants_focus.set(opens);
         self.set_edits_story(opens);
         if opens {
-            // An open card stays, because the first stop can be about it.
             self.arrange(|workspace| workspace.fold = Fold::Open);
             self.pause();
         }

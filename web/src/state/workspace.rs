@@ -237,6 +237,8 @@ impl Workspace {
     pub fn set_edits_story(&mut self, edits_story: bool) {
         if edits_story && !self.edits_story {
             self.tab = STOPS;
+            // The card of a selection stays, because the first stop can be about it.
+            self.close_card(Card::Violation);
         } else if !edits_story && self.tab == STOPS {
             self.tab = FIRST_TAB;
         }
