@@ -39,6 +39,24 @@ async function areInView(elements) {
   }
 }
 
+test("Escape closes a card first, and then ends the presentation", async (t) => {
+  for (const hash of [WALL, "#demo=leader-crash&stop=1"]) {
+    const page = await openPage(t, { hash, prepare: inWindow, reducedMotion: "reduce" });
+    await button(page, "Present").click();
+    const end = button(page, "End the presentation");
+    await end.waitFor();
+    await atRest(page);
+    await page.locator(".picture .client").first().click();
+    await cardOf(page, "C1").waitFor();
+
+    await page.keyboard.press("Escape");
+    await cardOf(page, "C1").waitFor({ state: "detached" });
+    assert.ok(await end.isVisible(), hash);
+    await page.keyboard.press("Escape");
+    await end.waitFor({ state: "detached" });
+  }
+});
+
 test("a presentation has the same layout on each projector, with its four actions and the menus in view", async (t) => {
   const page = await openPage(t, { hash: WALL, prepare: inWindow, reducedMotion: "reduce" });
   await button(page, "Present").click();
