@@ -70,7 +70,11 @@ test("a round gives each verdict with its reason and its proof, and survives a r
     await field.press(number === 3 || number === 8 ? "7" : "Space");
     await field.press("Enter");
     await page.locator("#practice-verdict:focus").waitFor();
-    for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
+
+    // The verdict's links to the paper come before the button.
+    const links = await page.locator("#practice-verdict a").count();
+    for (let tabs = 0; tabs <= links; tabs++) await page.keyboard.press("Tab");
+    await page.locator("button:focus").press("Enter");
   }
   await dialog.getByText("You got 4 of 15 right.").waitFor();
   await dialog.getByRole("link", { name: "Revisit chapter 21: The large entry" }).click();

@@ -32,7 +32,7 @@ export async function embedCode(page, form) {
  * @returns {Promise<string>}
  */
 export function shownPicture(page) {
-  return page.getByRole("img", { name: "Preview" }).evaluate(async (image) => {
+  return page.getByRole("img", { name: "Preview", exact: true }).evaluate(async (image) => {
     await image.decode();
     return decodeURIComponent(image.src.slice(image.src.indexOf(",") + 1));
   });
