@@ -208,6 +208,7 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
         draw_basis(sheet, &quorum, upper_y);
     }
 
+    // Texts that are placed later must keep their distance from everything that was written here.
     for area in &mut sheet.taken[taken_before..] {
         area.left -= BEFORE_COUNTS;
     }
@@ -228,6 +229,7 @@ fn draw_basis(sheet: &mut Sheet<'_>, quorum: &Quorum, y: f64) {
                 .anchored(anchor)
         });
         if sheet.is_free(left.area()) && sheet.is_free(right.area()) {
+            // Equal words serve both rails.
             if left.words != right.words {
                 sheet.offer(Layer::Facts, left);
             }
