@@ -16,7 +16,7 @@ const LATE_MICROS = 30_000_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-  const [write, resume, followReply, backTo, crash, library, topic, start, toEnd, ...untried] = new Set(
+  const [write, resume, followReply, backTo, crash, library, topic, start, next, toEnd, ...untried] = new Set(
     [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
   );
   assert.deepEqual(untried, []);
@@ -58,6 +58,8 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   await page.getByRole("main", { name: topic }).locator(".card-title").first().click();
   await button(page, start).click();
   await page.waitForURL(/#demo=first-election&stop=1$/, { timeout: PATIENCE });
+  await button(page, next).click();
+  await page.waitForURL(/#demo=first-election&stop=2$/, { timeout: PATIENCE });
 
   await page.emulateMedia({ reducedMotion: "reduce" });
   await drop(page, "story.raft", examples("README.md")[0]);

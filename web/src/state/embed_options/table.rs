@@ -76,7 +76,11 @@ pub const OURS: &[Row] = &[
     ],
     &["picture", "URL of a picture", "a placeholder; the embed loads when the reader clicks it"],
     &["clicker", "`1`", "the keys and arrows of reveal.js step through the stops"],
-    &["same-origin", "`1`, `0`", "grants or refuses `allow-same-origin`. By default, only another origin gets it"],
+    &[
+        "same-origin",
+        "`1`, `0`",
+        "grants or refuses `allow-same-origin`. By default, it is granted only if the playground and your page have different origins",
+    ],
 ];
 
 /// Commands: type, fields, effect, the method of `<raft-playground>`.
@@ -89,7 +93,7 @@ pub const COMMANDS: &[Row] = &[
     &[
         "go-to-stop",
         "`stop`: a number, or `end`",
-        "plays the way to that stop, and at once returns `stop` and `stops`",
+        "starts playing to that stop, and at once returns it as `stop`, with the number of stops as `stops`",
         "`goToStop(stop)`",
     ],
     &[
@@ -112,7 +116,7 @@ pub const MESSAGES: &[Row] = &[
     &[
         "current-stop",
         "`stop`: a number (0 at the beginning) or `end`, and `stops`: their count",
-        "when the viewer opens or leaves for a stop. Both fields are `null` once the reader leaves the viewer",
+        "when the viewer opens or starts moving to a stop. Both fields are `null` once the reader leaves the viewer",
     ],
     &["event", "`t`, `text`", "at each line of the event list"],
     &["resize", "`height`: pixels", "when the height of the content changes"],
