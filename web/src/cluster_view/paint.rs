@@ -59,6 +59,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     view.links = &links;
     view.message_notes = &message_notes;
 
+    let columns_before = screen.picture.columns;
     if screen.is_visible() {
         let fitted = fit_to_screen(&mut view, screen, page, playback, &moment);
 
@@ -72,11 +73,14 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
 
     publish_layout(page, playback, screen, &moment, &view);
 
+    let is_paused = !playback.is_playing();
     if screen.is_visible() && (updates_states || pass.has_servers) {
-        names::name_controls(painter, page, &moment, &screen.picture, updates_states || !playback.is_playing());
+        names::name_controls(painter, page, &moment, &screen.picture, updates_states || is_paused);
     }
-    if updates_states {
-        let is_paused = !playback.is_playing();
+
+    // The name of a paused log lists the entries in its columns, which can change while the servers still slide.
+    let has_new_columns = screen.picture.columns != columns_before;
+    if updates_states || (is_paused && has_new_columns) {
         names::write_states(painter, page, &moment, screen.picture.columns, is_paused);
     }
 }
