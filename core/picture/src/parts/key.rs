@@ -135,7 +135,7 @@ fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
         for length in lengths {
             let words = sheet.view.say(wording.get(*length));
             let area = Rect::new(GAP, y - 8.0, GAP + AFTER_SIGN + sign.width() + font.width(&words), y + 8.0);
-            if let Some(gap) = gap_before_item(sheet, &line, area) {
+            if let Some(gap) = gap_before_item(sheet, &line, sign, area) {
                 let at = line.make_room(gap, sign.width());
                 sign.add(&mut line.marks, at, leader_hue);
                 line.add_text(AFTER_SIGN, Label::new("", Point::default(), words, font, Colour::Soft));
@@ -147,13 +147,14 @@ fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
 }
 
 /// Returns the least gap after a line at which an item has room. `area` is its area as the first item.
-fn gap_before_item(sheet: &Sheet<'_>, line: &Line, area: Rect) -> Option<f64> {
+fn gap_before_item(sheet: &Sheet<'_>, line: &Line, sign: Sign, area: Rect) -> Option<f64> {
     let min_gap = if line.width > 0.0 { GAP } else { 0.0 };
     // Without a line of its own, the key moves right past the facts under the rows, by up to 632 px in steps of 8.
-    // Between the counts of rails and their words, an item would read as one of them, so there it moves only as a whole.
+    // Between the counts of rails and their words, an item would read as one of them, so there the key stays in one
+    // piece. Only the sign of a lost message may stand apart, because the picture would be unclear without it.
     let is_beside_counts = sheet.seating.legend_y.is_none() && rails::shown(sheet).is_some();
-    let is_fixed = sheet.seating.legend_y.is_some() || (is_beside_counts && line.width > 0.0);
-    let tries: u8 = if is_fixed { 1 } else { 80 };
+    let must_adjoin = is_beside_counts && line.width > 0.0 && !matches!(sign, Sign::Lost);
+    let tries: u8 = if sheet.seating.legend_y.is_some() || must_adjoin { 1 } else { 80 };
 
     let margin = if is_beside_counts { BESIDE_COUNTS } else { 0.0 };
     let area = Rect { left: area.left - margin, right: area.right + margin, ..area };
