@@ -293,6 +293,26 @@ fn where_a_majority_is_gone_for_good_there_is_a_way_by_restarts() {
 }
 
 #[test]
+fn a_configuration_that_only_crashed_servers_have_counts_if_it_is_committed() {
+    let crashes = "at 600ms crash S1\ncrash S2\ncrash S4";
+    for (steps, count) in [
+        (format!("at 100ms add S4\n{crashes}\ncrash S3"), "0 of 4 (none). A majority is 3."),
+        (format!("at 90ms isolate S3\nat 100ms add S4\n{crashes}"), "1 of 4 (S3). A majority is 3."),
+        (
+            format!(
+                "at 100ms add S4\nat 500ms snapshot S1\nsnapshot S2\nsnapshot S3\nsnapshot S4\n{crashes}\ncrash S3"
+            ),
+            "0 of 4 (none). A majority is 3.",
+        ),
+        ("at 90ms isolate S1\nat 100ms remove S2\nat 110ms crash S1\ncrash S2".into(), "1 of 3 (S3). A majority is 2."),
+    ] {
+        let timeline = at(&format!("raft 1\nservers 3\nat 0ms timeout S1\n{steps}\n"), 700);
+        let told = told(&timeline, "why is nobody leader");
+        assert!(told.iter().any(|line| line.contains(count)), "{steps}: {told:#?}");
+    }
+}
+
+#[test]
 fn a_client_waits_for_its_entry_and_that_for_copies() {
     let story = "raft 1\nservers 3\nset network manual\nat 0ms\n  timeout S1\n  settle\n  write x=1\n";
     let timeline = at(story, 0);

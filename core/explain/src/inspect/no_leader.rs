@@ -13,7 +13,7 @@ use super::obstacle::{Obstacle, Shortfall, both};
 use super::succession::began_election;
 use super::timing::advice;
 use super::{Claim, Inspector, Reason};
-use crate::facts::latest_members;
+use crate::facts::members::latest_members;
 use crate::facts::votes::is_split;
 use crate::narration::names;
 

@@ -20,8 +20,8 @@ use super::fact::{Counted, Fact, Reason, Since};
 use super::goal::entry_at_index;
 use super::past::{Past, decision};
 use crate::facts::copies::stored;
-use crate::facts::latest_members;
 use crate::facts::links::hears;
+use crate::facts::members::latest_members;
 use crate::figure_2::commit_after;
 
 /// The messages that carry entries to a follower.
