@@ -41,6 +41,17 @@ test("the frame and the component show the run with its logs, as their preview d
   await preview(page).getByText("entry 1").waitFor({ state: "detached" });
 });
 
+test("the previews of Share and Teach show the cover on which the embed of a story opens", async (t) => {
+  const viewer = await openPage(t, { hash: "#demo=leader-crash" });
+  const figure = await figureIn(t, await embedCode(viewer, "Iframe"));
+  const teach = await openPage(t, { hash: "#teach" });
+  await teach.getByRole("combobox", { name: "Run to embed" }).selectOption("leader-crash");
+
+  for (const picture of [figure.locator(".picture"), preview(viewer), preview(teach)]) {
+    await picture.getByText("crashed", { exact: true }).waitFor();
+  }
+});
+
 test("the preview has the trial's question, the charts of the embed's first moment, and the chosen theme", async (t) => {
   const page = await openPage(t, { hash: "#trial=batch", colorScheme: "dark", reducedMotion: "reduce" });
   const background = () => page.locator(".embed-preview").evaluate((it) => getComputedStyle(it).backgroundColor);

@@ -2,13 +2,14 @@
 
 use raft_sim_engine::world::World;
 use raft_sim_explain::export::{Excerpt, Until};
-use raft_sim_picture::stop::Surface;
-use raft_sim_picture::{Arrangement, Picture, Seating};
+use raft_sim_picture::stop::{StopPicture, Surface};
+use raft_sim_picture::{Arrangement, Moment, Picture, Seating};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
 use super::inline_embed::InlineEmbed;
 use crate::state::embed_options::INLINE_CONTROLS;
+use crate::state::playback::Reader;
 
 /// The height that an embed has for its picture. More rows make it grow.
 const HEIGHT: f64 = 350.0;
@@ -19,13 +20,22 @@ pub struct Preview {
     arrangement: Arrangement,
     /// The height of an inline embed's picture; `None` for an embed with a box.
     inline_height: Option<f64>,
+    /// The story, if it waits behind a cover.
+    covered: Option<Reader>,
 }
 
 impl Preview {
     /// Plays a run up to that position. Returns `None` if this takes more than `max_events`.
     pub fn of(story: &Labelled, until: Until, has_logs: bool, max_events: usize) -> Option<Preview> {
         let arrangement = if has_logs { Arrangement::Rows } else { Arrangement::Ring };
-        Some(Preview { excerpt: Excerpt::of_story(story, None, until, max_events)?, arrangement, inline_height: None })
+        let excerpt = Excerpt::of_story(story, None, until, max_events)?;
+        Some(Preview { excerpt, arrangement, inline_height: None, covered: None })
+    }
+
+    /// Makes it the preview of a whole story, which opens on its cover if it has one.
+    pub fn add_cover(&mut self, story: &Labelled) {
+        let reader = Reader::with_cover(story);
+        self.covered = reader.cover().is_some().then_some(reader);
     }
 
     /// Makes it the preview of an inline embed, which has its own height and no open question.
@@ -40,6 +50,10 @@ impl Preview {
 
     /// Draws the position, without the verdicts that would answer an open question.
     pub fn picture(&self, width: f64, translate: fn(Text) -> String) -> Picture {
+        if let Some(reader) = &self.covered {
+            return self.draw(&reader.moment(), &reader.picture(self.arrangement, translate), width);
+        }
+
         let position = self.excerpt.end();
         let mut stop = position.stop_picture(self.arrangement, translate);
         stop.has_open_question &= self.inline_height.is_none();
@@ -48,9 +62,12 @@ impl Preview {
         if stop.has_open_question {
             moment.hide_verdicts();
         }
+        self.draw(&moment, &stop, width)
+    }
 
-        let mut view = stop.view(&moment, Surface::Embed, (width, self.inline_height.unwrap_or(HEIGHT)));
-        view.height = Seating::of(&moment, &view).height;
-        raft_sim_picture::picture(&moment, &view)
+    fn draw(&self, moment: &Moment<'_>, stop: &StopPicture<'_>, width: f64) -> Picture {
+        let mut view = stop.view(moment, Surface::Embed, (width, self.inline_height.unwrap_or(HEIGHT)));
+        view.height = Seating::of(moment, &view).height;
+        raft_sim_picture::picture(moment, &view)
     }
 }

@@ -85,6 +85,7 @@ fn EmbedOffer(name: &'static str, base: String) -> impl IntoView {
     // Figure 8 has two endings, which takes a lesson instead of the library's single run.
     if name == "figure-8" {
         run.fragment = Route::from(Place::Text(FIGURE_8.into())).to_string().replace('#', "");
+        run.is_story = false;
         run.names_view = true;
         height = STAGED_HEIGHT as i32;
     }

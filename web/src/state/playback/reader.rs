@@ -287,7 +287,8 @@ impl Reader {
         }
     }
 
-    pub(super) fn moment(&self) -> Moment<'_> {
+    /// Returns the content of the picture.
+    pub fn moment(&self) -> Moment<'_> {
         if let Some(cover) = self.cover() {
             return self.without_extras(cover.moment());
         }
