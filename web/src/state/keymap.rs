@@ -202,7 +202,7 @@ pub const KEYS: [Key; 50] = [
     key(&[";"], &[";"], Command::Present, "presentation mode: large text, full screen, no private panels"),
     key(&["."], &["."], Command::FullScreen, "full screen"),
     key(&["?"], &["?"], Command::Help, "legend and keys"),
-    key(&["Escape"], &["Esc"], Command::Close, "close, or clear the selection"),
+    key(&["Escape"], &["Esc"], Command::Close, "close, clear the selection, or end the presentation"),
 ];
 
 /// The single-key shortcuts of an embed like RaftScope. Each has the meaning that it has there.
