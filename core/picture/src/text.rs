@@ -205,27 +205,33 @@ pub(crate) fn tally(tally: Tally) -> Text {
     text!("{have} of {all}", have = tally.have, all = tally.of)
 }
 
-/// Returns the size of a group of a partition, and whether it can decide. It counts voters, which it calls servers
-/// only if all servers vote.
-pub(crate) fn majority(count: Counted, do_all_vote: bool, is_exam: bool) -> Wording {
+/// The word for those whom an island counts.
+#[derive(Clone, Copy)]
+pub(crate) enum CountNoun {
+    /// Each server in the picture has a vote.
+    Servers,
+    /// Some server has none, and is not counted.
+    Voters,
+}
+
+/// Returns the size of a group of a partition, and whether it can decide.
+pub(crate) fn majority(count: Counted, noun: Option<CountNoun>) -> Wording {
     let new = tally(count.voters);
     let have = match count.old {
         Some(old) => text!("{old} old, {new} new", old = tally(old), new),
         None => new,
     };
 
-    match count.agreed {
-        true if is_exam => Wording { long: text!("{have} · a majority", have), short: "a majority".into() },
-        false if is_exam => Wording { long: text!("{have} · no majority", have), short: "no majority".into() },
-        true if !do_all_vote => {
-            Wording { long: text!("{have} voters · a majority", have), short: "a majority".into() }
-        }
-        false if !do_all_vote => {
-            Wording { long: text!("{have} voters · no majority", have), short: "no majority".into() }
-        }
-        true => Wording { long: text!("{have} servers · a majority", have), short: "a majority".into() },
-        false => Wording { long: text!("{have} servers · no majority", have), short: "no majority".into() },
-    }
+    let long = match (noun, count.agreed) {
+        (None, true) => text!("{have} · a majority", have),
+        (None, false) => text!("{have} · no majority", have),
+        (Some(CountNoun::Servers), true) => text!("{have} servers · a majority", have),
+        (Some(CountNoun::Servers), false) => text!("{have} servers · no majority", have),
+        (Some(CountNoun::Voters), true) => text!("{have} voters · a majority", have),
+        (Some(CountNoun::Voters), false) => text!("{have} voters · no majority", have),
+    };
+    let short = if count.agreed { "a majority" } else { "no majority" };
+    Wording { long, short: short.into() }
 }
 
 pub(crate) fn standing(standing: Standing, copies: Counted, parts: ShownParts) -> Text {

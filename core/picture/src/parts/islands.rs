@@ -165,7 +165,8 @@ fn draw_size(sheet: &mut Sheet<'_>, layer: Layer, island: &Island, count: Counte
     let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
     let do_all_vote = configuration(moment, island)
         .is_some_and(|members| moment.servers.iter().all(|server| members.votes(server.id)));
-    let wording = text::majority(count, do_all_vote, view.is_exam);
+    let noun = if do_all_vote { text::CountNoun::Servers } else { text::CountNoun::Voters };
+    let wording = text::majority(count, (!view.is_exam).then_some(noun));
     let [long, short] = [wording.long, wording.short].map(|words| view.say(words));
 
     let best_x =
