@@ -1,7 +1,7 @@
 //! The meaning of the sentences that answer "Why?", and of the steps that would achieve something.
 
 use raft_core::RoleName::{Candidate, Leader, PreCandidate};
-use raft_core::{Election, Entry, Index, Message, RuleSet, ServerId, Time, View};
+use raft_core::{Election, Entry, Index, Membership, Message, Payload, RuleSet, ServerId, Time, View};
 use raft_sim::explain::why::{Question, Step};
 use raft_sim::explore::Chance;
 use raft_sim::raft_paxos::HOLE;
@@ -268,8 +268,7 @@ fn counts(s: &Sentence, asked: &Asked) -> Option<bool> {
         }
         None => voters.iter().filter(|id| has(**id) == Some(true)).eq(&named),
     };
-    let known =
-        world.servers().iter().filter_map(Server::view).map(|view| view.members).chain([world.members_at_start()]);
+    let known = configurations(world).into_iter();
     let mut sets = known.map(|members| if is_old { &members.outgoing } else { &members.voters });
     let (all, need) = (s.count("all")?, s.count("need")?);
     Some(
@@ -277,6 +276,27 @@ fn counts(s: &Sentence, asked: &Asked) -> Option<bool> {
             && need == rules.majority(all)
             && sets.any(|set| set.len() == all && is_exact(set)),
     )
+}
+
+/// Returns the configurations that a count may use: those of the servers that are up, and the last committed one of
+/// each crashed server. That of the start counts only if there is no other.
+fn configurations(world: &World) -> Vec<&Membership> {
+    let in_memory = world.servers().iter().filter_map(Server::view).map(|view| view.members);
+    let mut known: Vec<_> = in_memory.filter(|members| !members.voters.is_empty()).collect();
+
+    for disk in world.servers().iter().filter(|server| !server.is_up()).map(Server::disk) {
+        let mut last_committed = (disk.snapshot.last.index > Index(0)).then_some(&*disk.snapshot.membership);
+        for (entry, index) in disk.log.iter().zip(disk.log.base().index.0 + 1..) {
+            if let Payload::Membership(members) = &entry.payload
+                && world.checker().committed_entry(Index(index)) == Some(entry)
+            {
+                last_committed = Some(members);
+            }
+        }
+        known.extend(last_committed);
+    }
+
+    if known.is_empty() { vec![world.members_at_start()] } else { known }
 }
 
 /// Returns a cut link between a running voter and another voter that the reasons why it is not the leader leave out.

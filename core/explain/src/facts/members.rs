@@ -38,8 +38,10 @@ fn committed_after<'a>(world: &World, server: &'a Server, known: Position) -> Op
     let newest_first = indexes.rev().filter_map(|index| disk.log.position(Index(index)));
 
     for at in newest_first.take_while(|at| *at > known) {
-        if let Payload::Membership(members) = &disk.log.entry(at.index)?.payload
-            && world.checker().committed_term(at.index) == Some(at.term)
+        // The position is not enough: after `force-new-cluster`, two logs can have different entries there.
+        let entry = disk.log.entry(at.index)?;
+        if let Payload::Membership(members) = &entry.payload
+            && world.checker().committed_entry(at.index) == Some(entry)
         {
             return Some((at, members));
         }
