@@ -2,11 +2,13 @@
 //!
 //! - `facts`: the links, votes and copies of a moment, which captions, `why` and `inspect` share.
 //! - [`narration`]: the story, one line for each fact.
+//! - `situation`: the caption under the picture.
 //! - [`why`]: the answers to "Why?". It finds facts in the current state and in past events, and tries short sequences
 //!   of steps on copies of the world.
 //! - `inspect`: the reason and the history of the cluster, a server, an entry or a client.
 //! - [`knowledge`]: what one server knows; [`intervals`]: the intervals of the space-time diagram.
-//! - `figure_2`: the fields of a message and its receiver's checks; `exchange`: its way to its effect and its reply.
+//! - `message`: the fields of a message; `figure_2`: its receiver's checks; `exchange`: its way to its effect and its
+//!   reply.
 //! - `storyboard`: the stops of a run, and the moves between them.
 //! - [`state`]: a moment as plain data; [`export`]: pictures, diagrams, transcripts and reports.
 //!
