@@ -1,7 +1,8 @@
 //! One server: it translates between raft-core and the JSON protocol of `raftlab test`.
 //!
 //! Each input gets one *answer*, which has the effects of that input and the server's state. The protocol's disk is a
-//! map, in which this server uses the keys `term`, `vote`, `snapshot` and `entry N`, and on a server that no longer votes also `commit`.
+//! map, in which this server uses the keys `term`, `vote`, `snapshot` and `entry N`, and on a server that no
+//! longer votes also `commit`.
 //!
 //! Some bugs are in the host and not in Raft. They replace the hooks in `rules.habits`, which otherwise change nothing.
 

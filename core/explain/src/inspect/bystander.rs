@@ -1,7 +1,7 @@
 //! The reason why another server has won an election in which a server was no candidate (§5.2, §5.4.1).
 //!
-//! Such a *bystander* was away, was not allowed to stand, or could not have won. Otherwise the winner's timer just
-//! expired first, perhaps with the help of a clock or a setting.
+//! Such a *bystander* was down or paused, could not start an election, or could not have won. Otherwise the winner's
+//! timer just expired first, perhaps with the help of a clock or a setting.
 
 use core::ops::Range;
 
@@ -24,6 +24,7 @@ struct WonElection {
     since: usize,
     /// The candidacy of the winner.
     campaign: usize,
+    /// The start of the winner's leadership.
     won: usize,
 }
 

@@ -111,6 +111,7 @@ impl Inspector<'_> {
         )
     }
 
+    /// Returns true if a leader has appended a configuration at the record `since` or later.
     pub(super) fn has_changed_members(&self, since: usize) -> bool {
         self.next_record(since, &|what| matches!(what, What::Decided(_, Note::ChangesMembers { .. }))).is_some()
     }

@@ -22,7 +22,7 @@ pub struct RecordFile {
     file: File,
     /// The content of the file. It shares its commands and its snapshot with the core.
     pub stored: Durable,
-    /// Stops a second server with this ID. It is a file of its own, because a snapshot replaces the other one.
+    /// The lock that stops a second server with this ID. It has a file of its own, because a snapshot replaces `file`.
     _lock: File,
 }
 

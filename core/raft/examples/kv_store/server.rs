@@ -183,7 +183,8 @@ impl Server {
         Ok(())
     }
 
-    /// Replaces the applied entries by a snapshot (§7). Their calls must have been answered, which needs their terms.
+    /// Replaces the applied entries by a snapshot (§7). It must follow `finish_turn`, which needs their terms to answer
+    /// their calls.
     fn compact(&mut self) -> io::Result<()> {
         if !self.state.has_outgrown(self.node.snapshot()) {
             return Ok(());
