@@ -55,7 +55,8 @@
    */
   async function move(direction, event) {
     for (const embed of currentEmbeds(direction)) {
-      const isLoaded = await Promise.race([embed.state(), new Promise((giveUp) => setTimeout(giveUp, PATIENCE))]);
+      const state = embed.state().catch(() => false);
+      const isLoaded = await Promise.race([state, new Promise((giveUp) => setTimeout(giveUp, PATIENCE))]);
       if (isLoaded && (await embed[direction]().catch(() => false))) return;
     }
     isPassing = true;

@@ -6,8 +6,9 @@
   const addScript = (name) => new Promise((done) => document.head.append(make("script", { src: new URL(name, script.src), nonce: script.nonce, onload: done, onerror: done }))).catch(console.error);
   if (script.matches('[data-code-blocks],[src$="?code-blocks"]')) addScript("code-blocks.js");
   let clicker, links, theme;
+  let lastId = 0;
   // `allow-same-origin` lets embeds share their downloads. From another origin, it gives no access to this page.
-  const isElsewhere = /^http/.test(playground.protocol) && playground.origin !== origin;
+  const isElsewhere = /^http/.test(playground) && playground.origin !== origin;
   const inLink = ["at", "event", "seed", "servers", "select", "speed", "stop"];
   const what = ["scenario", "src", "link"];
   const notAsked = /^(id|class|style|slot|part|hidden|title|height|picture|clicker|role|is|tabindex)$|^on|\W|_/;
@@ -42,11 +43,10 @@
   class RaftPlayground extends HTMLElement {
     static observedAttributes = [...what, ...inLink, "theme", "view", "controls", "charts", "settings"];
     #root = this.attachShadow({ mode: "open" });
+    /** The commands without a reply, by their id. They outlast an iframe, which a changed attribute replaces. */
     #asked = new Map();
-    #count = 0;
     #frame;
-    #ready;
-    #begin;
+    #isReady;
     #standIn;
 
     connectedCallback() {
@@ -88,6 +88,7 @@
       removeEventListener("message", this);
       removeEventListener("beforeprint", this.#describe);
       this.#reset();
+      this.#asked.forEach(({ settle }) => settle({ error: "embed removed" }));
     }
 
     attributeChangedCallback() {
@@ -146,16 +147,15 @@
 
     handleEvent({ source, data }) {
       if (!source || source !== this.#frame?.contentWindow || data?.raftPlayground !== 1) return;
-      const { type, id } = data;
-      if (type === "reply") {
-        this.#asked.get(id)?.(data);
-        this.#asked.delete(id);
-        return;
-      }
+      const { type } = data;
+      if (type === "reply") return this.#asked.get(data.id)?.settle(data);
       if (type === "ready") {
         this.#root.adoptedStyleSheets = readyStyles;
         this.#standIn.remove();
-        this.#begin();
+        this.#isReady = true;
+        this.#asked.forEach(({ send }) => send());
+        // The script also warns of a link whose embed lacks its id.
+        links ??= addScript("links.js");
       }
       // `links.js` can arrive after this message.
       if (type === "current-stop") this._stop = data.stop;
@@ -179,7 +179,7 @@
       // A share link does not name its story, but the snippet's `<noscript>` does.
       const story = (/^demo=([\w-]+)(?!.*&(seed|servers)=)(&|$)/.exec(hash) ?? /\/s\/([\w-]+)\.png/.exec(this.innerHTML))?.[1];
       // The card shows one fixed stop, which need not be the one that the text around an inline embed describes.
-      const hasCard = story && !isExam && !this.#isOn("inline") && playground.href.endsWith("/");
+      const hasCard = story && !isExam && !this.#isOn("inline") && /\/$/.test(playground);
       const src = this.getAttribute("picture") ?? (hasCard && `${playground}s/${story}.png`);
       link.textContent = this.title || "Raft Playground";
       if (!isExam && this.#isOn("links", true)) {
@@ -197,15 +197,16 @@
       this.#describe();
       this.#root.replaceChildren(this.#standIn);
       this.#root.adoptedStyleSheets = unreadyStyles;
-      this.#ready = new Promise((begin) => (this.#begin = begin));
+      this.#isReady = false;
     }
 
     async #ask(type, more) {
       this.show();
-      await this.#ready;
-      const id = ++this.#count;
-      this.#frame.contentWindow.postMessage({ raftPlayground: 1, channel: "", type, id, ...more }, "*");
-      const { ok, value, error } = await new Promise((done) => this.#asked.set(id, done));
+      const id = ++lastId;
+      const send = () => this.#frame.contentWindow.postMessage({ raftPlayground: 1, channel: "", type, id, ...more }, "*");
+      if (this.#isReady) send();
+      const { ok, value, error } = await new Promise((settle) => this.#asked.set(id, { send, settle }));
+      this.#asked.delete(id);
       if (ok) return value;
       throw new Error(error);
     }
@@ -238,8 +239,7 @@
       if (src) {
         // Read here: to the figure, a file of this page is somebody else's.
         hash = await fetch(src)
-          .then((answer) => (answer.ok ? answer.text() : Promise.reject()))
-          .then((text) => `text=${encodeURIComponent(text)}`)
+          .then(async (answer) => (answer.ok ? `text=${encodeURIComponent(await answer.text())}` : hash))
           .catch(() => hash);
       }
       address.hash = hash + this.#moment();
