@@ -1,20 +1,56 @@
-// Lets a link in the prose move a `<raft-playground>` to a stop (docs/embed.md). `v1.js` loads this script for a
-// component with an id. A link has one of two forms, of which plain Markdown can write only the second:
+// Lets a link in the prose move a `<raft-playground>` to a stop (docs/embed.md). `v1.js` loads this script at once for
+// a component with an id, and otherwise when an embed is ready. A link has one of two forms, of which plain Markdown
+// can write only the second:
 //
 //     <a href="#split" data-stop="4">        <a href="#split" title="stop 4">
 (() => {
   /** @typedef {HTMLElement & { goToStop(stop: string): Promise<unknown>, _stop?: number | "end" | null }} Embed */
+  /** @typedef {{ link: HTMLAnchorElement, id: string, stop: string, embed: Embed | undefined }} StopLink */
 
   /** The share of an embed that must be visible, or else a link scrolls to it. */
   const MIN_VISIBLE = 0.75;
 
+  /** The room above an embed to which a link scrolls, enough for a site's header with a row of tabs. */
+  const SCROLL_MARGIN = "120px";
+
+  /** The milliseconds for which a mistake must last before it is reported, because a site can add its embeds late. */
+  const PATIENCE = 3000;
+
   /**
-   * Returns the embed and the stop of a link; nothing for an ordinary link.
-   * @param {HTMLAnchorElement} link
-   * @returns {{ embed: Embed, stop: string } | undefined}
+   * The last known title of each link.
+   * @type {WeakMap<HTMLAnchorElement, string>}
    */
-  function targetOf(link) {
-    const stop = link.dataset.stop ?? /^stop +(\S+)$/i.exec(link.title)?.[1];
+  const titles = new WeakMap();
+
+  /**
+   * The mistakes that have been reported, or will be if they last.
+   * @type {Set<string>}
+   */
+  const noticed = new Set();
+
+  const allEmbeds = () => /** @type {Embed[]} */ ([...document.querySelectorAll("raft-playground[id]")]);
+
+  /**
+   * Returns the title of a link. Some sites, such as Material for MkDocs, move it into a tooltip while the reader
+   * points at the link, and put it back a moment after the link has stopped naming that tooltip.
+   * @param {HTMLAnchorElement} link
+   * @returns {string}
+   */
+  function titleOf(link) {
+    const tooltipId = link.getAttribute("aria-describedby");
+    const tooltip = tooltipId ? document.getElementById(tooltipId) : null;
+    const title = link.title || tooltip?.textContent?.trim();
+    if (title) titles.set(link, title);
+    return titles.get(link) ?? "";
+  }
+
+  /**
+   * Returns what a link to a stop names; nothing for an ordinary link.
+   * @param {HTMLAnchorElement} link
+   * @returns {StopLink | undefined}
+   */
+  function readLink(link) {
+    const stop = link.dataset.stop ?? /^stop +(\S+)$/i.exec(titleOf(link))?.[1];
     if (stop === undefined) return;
 
     // Some tools write the page's own URL before the `#`, and those for slides a slash after it.
@@ -22,9 +58,20 @@
     if (!isOnThisPage && !link.getAttribute("href")?.startsWith("#")) return;
     const id = link.hash.replace(/^#\/?/, "");
 
-    const embeds = /** @type {Embed[]} */ ([...document.querySelectorAll("raft-playground[id]")]);
-    const embed = embeds.find((candidate) => encodeURI(candidate.id) === id);
-    return embed && { embed, stop };
+    const embed = allEmbeds().find((candidate) => encodeURI(candidate.id) === id);
+    return { link, id, stop, embed };
+  }
+
+  const allStopLinks = () => [...document.querySelectorAll("a")].flatMap((link) => readLink(link) ?? []);
+
+  /**
+   * Returns true if something, such as the site's header, covers more of an embed's top than may be missing.
+   * @param {Embed} embed
+   * @returns {boolean}
+   */
+  function isCovered(embed) {
+    const { x, y, width, height } = embed.getBoundingClientRect();
+    return document.elementFromPoint(x + width / 2, y + height * (1 - MIN_VISIBLE)) !== embed;
   }
 
   /**
@@ -34,7 +81,10 @@
   function reveal(embed) {
     const observer = new IntersectionObserver(([{ intersectionRatio }]) => {
       observer.disconnect();
-      if (intersectionRatio >= MIN_VISIBLE) return;
+      if (intersectionRatio >= MIN_VISIBLE && !isCovered(embed)) return;
+
+      // A margin in the site's style sheet is kept.
+      if (getComputedStyle(embed).scrollMarginTop === "0px") embed.style.scrollMarginTop = SCROLL_MARGIN;
       const reducesMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
       embed.scrollIntoView({ block: "nearest", behavior: reducesMotion ? "instant" : "smooth" });
     });
@@ -45,13 +95,15 @@
   function follow(event) {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     const link = event.target instanceof Element && event.target.closest("a");
-    const target = link instanceof HTMLAnchorElement && targetOf(link);
-    if (!target) return;
+    const target = link instanceof HTMLAnchorElement ? readLink(link) : undefined;
+    if (!target?.embed) return;
 
     const { embed, stop } = target;
     embed.goToStop(stop).catch((error) => {
+      // The reader has left the page while the embed was loading.
+      if (!embed.isConnected) return;
       console.warn(
-        `raft-playground: the link "${link.textContent}" to stop "${stop}" of #${embed.id}: ${error.message}`,
+        `raft-playground: the link "${target.link.textContent}" to stop "${stop}" of #${embed.id}: ${error.message}`,
       );
     });
 
@@ -63,21 +115,63 @@
     reveal(embed);
   }
 
-  /** Marks the links to the stop that their embed has reported last, which `v1.js` keeps in `_stop`. */
-  function markCurrentLinks() {
-    for (const link of document.querySelectorAll("a")) {
-      const target = targetOf(link);
-      if (!target) continue;
+  /** Returns a sentence for each id that is used twice, and for each link without its embed. */
+  function findMistakes() {
+    const mistakes = [];
+    for (const { id } of allEmbeds()) {
+      const isUsedTwice = id && document.querySelectorAll(`[id="${CSS.escape(id)}"]`).length > 1;
+      if (isUsedTwice) mistakes.push(`the id "${id}" is used more than once. Give each embed an id of its own.`);
+    }
 
-      if (target.stop === String(target.embed._stop)) link.setAttribute("aria-current", "step");
-      else link.removeAttribute("aria-current");
+    for (const { link, id, stop, embed } of allStopLinks()) {
+      // A title such as "Stop reading" names no stop.
+      if (embed || !/^(\d+|end)$/.test(stop)) continue;
+      // The code block with this id may still be waiting for its site to start.
+      const namesId = (/** @type {Element} */ block) => block.textContent?.split(/\s/).includes(`id=${id}`);
+      if ([...document.querySelectorAll("pre")].some(namesId)) continue;
+      mistakes.push(`the link "${link.textContent}" to stop "${stop}" of #${id}: no embed on this page has this id.`);
+    }
+    return mistakes;
+  }
+
+  /** Reports each mistake once, if it lasts. */
+  function reportMistakes() {
+    if (document.readyState !== "complete") return;
+    for (const mistake of findMistakes()) {
+      if (noticed.has(mistake)) continue;
+      noticed.add(mistake);
+      setTimeout(() => {
+        if (findMistakes().includes(mistake)) console.warn(`raft-playground: ${mistake}`);
+        else noticed.delete(mistake);
+      }, PATIENCE);
     }
   }
 
+  /** Catches up with the page's links, and with the stops of the embeds, which `v1.js` keeps in `_stop`. */
+  function update() {
+    for (const { link, stop, embed } of allStopLinks()) {
+      if (!embed) continue;
+
+      // The router of VitePress can get a click before this script does, but it ignores a link with a target.
+      link.target ||= "_self";
+      if (stop === String(embed._stop)) link.setAttribute("aria-current", "step");
+      else link.removeAttribute("aria-current");
+    }
+    reportMistakes();
+  }
+
   // The events of a component do not bubble, and a click must come here before the site's own handlers.
-  addEventListener("current-stop", markCurrentLinks, { capture: true });
+  addEventListener("current-stop", update, { capture: true });
   addEventListener("click", follow, { capture: true });
+  addEventListener("load", update);
+
+  // Some sites show their next page without loading it. A page that keeps changing costs one look per frame.
+  let nextUpdate = 0;
+  new MutationObserver(() => {
+    cancelAnimationFrame(nextUpdate);
+    nextUpdate = requestAnimationFrame(update);
+  }).observe(document, { childList: true, subtree: true, attributeFilter: ["id"] });
 
   // No embed waits for this script, so one can be at its stop already.
-  markCurrentLinks();
+  update();
 })();
