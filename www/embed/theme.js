@@ -13,6 +13,11 @@
   /** The alpha from which a background counts as opaque, of 255. */
   const OPAQUE = 230;
 
+  /** The slides of reveal.js with a picture behind them, which is drawn in another element. */
+  const SLIDES_WITH_PICTURE = ["", "-image", "-gradient", "-video", "-iframe"]
+    .map((kind) => `.reveal section[data-background${kind}]`)
+    .join();
+
   /** The milliseconds between two looks at a page that keeps changing. */
   const INTERVAL = 50;
 
@@ -52,13 +57,22 @@
   }
 
   /**
-   * Returns the theme that suits the nearest opaque background, or else the colour of the text.
+   * Returns the theme that suits the nearest opaque background. If that is a picture or a gradient, or if there is
+   * none, the colour of the text decides.
    * @param {Element} embed
    * @returns {Theme}
    */
   function themeAround(embed) {
     for (let element = /** @type {Element | null} */ (embed); element; element = containerOf(element)) {
-      const background = channelsOf(getComputedStyle(element).backgroundColor);
+      // reveal.js gives these classes to a slide with a colour of its own.
+      if (element.matches("section.has-dark-background")) return "dark";
+      if (element.matches("section.has-light-background")) return "light";
+
+      const { backgroundColor, backgroundImage } = getComputedStyle(element);
+      const hasPicture = /url\(|gradient\(/.test(backgroundImage) || element.matches(SLIDES_WITH_PICTURE);
+      if (hasPicture) break;
+
+      const background = channelsOf(backgroundColor);
       if (background[3] >= OPAQUE) return isBright(background) ? "light" : "dark";
     }
     return isBright(channelsOf(getComputedStyle(embed).color)) ? "dark" : "light";
