@@ -7,6 +7,13 @@
   /** The elements that tools put around a block, with its frame and its buttons. */
   const AROUND = `${MARKED}, .highlight, .codehilite, .sourceCode`;
 
+  /** The line numbers of Pygments, and its table with one cell for them and one for the code. */
+  const NUMBERS = ".linenos";
+  const TABLE = ".highlighttable, .codehilitetable";
+
+  /** The milliseconds between two looks at a site that has not started yet. */
+  const INTERVAL = 50;
+
   /** The attributes that a block can set. Its author may be a stranger to the site, so none of them runs or loads anything. */
   const OPTIONS = "at event seed servers select speed view controls charts settings theme lang links readonly exam like poster height caption slide inline stop".split(" ");
 
@@ -24,6 +31,7 @@
   function textOf(block) {
     const copy = (block.querySelector("code") ?? block).cloneNode(true);
     for (const end of copy.querySelectorAll("br")) end.replaceWith("\n");
+    for (const number of copy.querySelectorAll(NUMBERS)) number.remove();
     return copy.textContent;
   }
 
@@ -34,9 +42,9 @@
    * @returns {boolean}
    */
   function isRaft(block) {
-    if (block.closest("raft-playground")) return false;
+    if (block.closest(`raft-playground, ${NUMBERS}`)) return false;
     if (block.closest(MARKED) || block.querySelector(MARKED)) return true;
-    const isUnnamed = block.matches(":is(.highlight, .codehilite) > pre") && !block.closest("[class*=highlight-]");
+    const isUnnamed = block.matches(`:is(.highlight, .codehilite) > pre, :is(${TABLE}) pre`) && !block.closest("[class*=highlight-]");
     return isUnnamed && !block.querySelector("[class*=language-]") && /^(# embed:|# figure:|raft \d+\n)/.test(textOf(block));
   }
 
@@ -66,7 +74,7 @@
     for (const block of document.querySelectorAll("pre")) {
       if (replaced.has(block) || !isRaft(block)) continue;
       replaced.add(block);
-      let whole = block;
+      let whole = block.closest(TABLE) ?? block;
       while (whole.parentElement.matches(AROUND)) whole = whole.parentElement;
       // The block stays in the page, because a framework such as React counts on its elements.
       whole.style.display = "none";
@@ -75,6 +83,11 @@
   }
 
   function start() {
+    // Vue matches the HTML of a VitePress page with its own elements one by one, and a further element shifts them all.
+    // No event says that it has finished.
+    const awaitsHydration = globalThis.__VP_HASH_MAP__ && document.getElementById("app")?.__vue_app__ === undefined;
+    if (awaitsHydration) return void setTimeout(start, INTERVAL);
+
     replaceBlocks();
     // Some sites show their next page without loading it.
     new MutationObserver(replaceBlocks).observe(document.body, { childList: true, subtree: true });
