@@ -46,7 +46,27 @@ export const TOOLS = {
   mkdocs: { pip: ["mkdocs==1.6.1"], ...mkdocs("theme: { name: mkdocs, highlightjs: false }\n") },
   material: {
     pip: ["mkdocs-material==9.6.21"],
-    ...mkdocs("theme: { name: material, font: false }\nmarkdown_extensions: [pymdownx.highlight, pymdownx.superfences]\n"),
+    ...mkdocs(`theme: { name: material, font: false, features: [content.tooltips] }
+markdown_extensions: [pymdownx.highlight: { linenums: true, anchor_linenums: true }, pymdownx.superfences]
+`),
+  },
+  // The recipe of docs/hosting.md: the script moves from the snippet into the configuration.
+  vitepress: {
+    form: "Code block",
+    npm: ["vitepress@1.6.4"],
+    at: "",
+    make({ folder, packages, run }, figure) {
+      symlinkSync(join(packages, "node_modules"), join(folder, "node_modules"));
+      const [script, src] = /<script src="(.*?)".*<\/script>/.exec(figure);
+      write(folder, ".vitepress/config.mjs", `export default {
+  head: [["script", { src: "${src}?code-blocks", async: "" }]],
+  vue: { template: { compilerOptions: { isCustomElement: (tag) => tag === "raft-playground" } } },
+};
+`);
+      write(folder, "index.md", `# A leader crashes\n\n${figure.replace(script, "")}\n`);
+      run("vitepress", "build");
+      return join(folder, ".vitepress/dist");
+    },
   },
   marp: {
     form: "Iframe",

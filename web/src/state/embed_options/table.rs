@@ -22,7 +22,7 @@ pub const OPTIONS: &[Row] = &[
     &[
         "theme",
         "`page`, `light`, `dark`, `system`, `projector`",
-        "colours. `page` follows the page around a component, and `projector` also has thick lines and large type",
+        "colours. `page` follows the page around a component, and `projector` also has thick lines and large type, which Firefox scales only from version 126",
         "`page` for an inline component, otherwise the reader's system setting",
     ],
     &["inline", "`1`", "only a story's picture and one row of controls, on your page's background", "off"],
@@ -68,11 +68,12 @@ pub const SHOWN: &[Row] = &[
 
 /// The attributes that only `<raft-playground>` has: name, value, meaning.
 pub const OURS: &[Row] = &[
+    &["id", "a name", "name by which a link to a stop finds the embed. It must be unique on your page"],
     &["title", "text", "name of the embed for screen readers. Describe what the embed shows"],
     &[
         "height",
         "pixels, or `css` if your style sheet sets the height",
-        "fixed height. The default height follows the content",
+        "fixed height. The default follows the content. For an inline embed, it is 380 px, or 460 px with captions; in a column narrower than 560 px, it is 400 px, or 520 px with captions",
     ],
     &["picture", "URL of a picture", "a placeholder; the embed loads when the reader clicks it"],
     &["clicker", "`1`", "the keys and arrows of reveal.js step through the stops"],
