@@ -88,6 +88,8 @@ fn a_lost_write_a_retry_and_a_stale_read_are_called_so() {
     let client = Subject::Client(ClientId(1));
     check(&PARTITION.replace("x=1", "x=1 to S3"), 1600, client, "C1's request x=1 is lost: entry 2 of term 3");
     check(PARTITION, 1010, entry(3, 3), "It is C1's retry of entry 2 of term 1.");
+    let twice = "at 0ms timeout S1\nat 300ms partition S1 S2 | S3 S4 S5\nat 310ms write x=2";
+    check(twice, 3000, entry(3, 1), "It is C1's retry of entry 2 of term 1, and a later retry was saved as entry 3");
     let stale = format!("set reads local\n{}", PARTITION.replace("heal", "read x from S3"));
     check(&stale, 1400, client, "S3 read locally, without checking with a majority, and this stale answer lacks");
 }

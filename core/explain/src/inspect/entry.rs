@@ -296,16 +296,28 @@ impl Inspector<'_> {
             |index: &Index| checker.committed_entry(*index).is_some_and(|entry| Request::is_in(entry, client, serial));
         let applied =
             checker.first_applied(client, serial).filter(has_request).and_then(|index| self.committed_at(index));
+        let original = self.entries_of_request(client, serial).first().copied().filter(|first| *first < entry);
         let Some(applied) = applied.filter(|applied| *applied != entry && !operation.is_read()) else {
-            let first = *self.entries_of_request(client, serial).first()?;
-            let Position { index, term } = first;
-            return (first < entry)
-                .then(|| text!("It is {client}'s retry of entry {index} of term {term}.", client, index, term));
+            let Position { index, term } = original?;
+            return Some(text!("It is {client}'s retry of entry {index} of term {term}.", client, index, term));
         };
 
         let Position { index, term } = applied;
         let is_committed = self.committed_at(entry.index) == Some(entry);
         Some(match is_committed {
+            false
+                if let Some(original) = original
+                    && applied > entry =>
+            {
+                text!(
+                    "It is {client}'s retry of entry {first} of term {first_term}, and a later retry was saved as entry {index} of term {term}.",
+                    client,
+                    first = original.index,
+                    first_term = original.term,
+                    index,
+                    term
+                )
+            }
             false if applied > entry => {
                 text!("{client}'s retry was saved as entry {index} of term {term}.", client, index, term)
             }
