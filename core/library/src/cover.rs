@@ -26,14 +26,16 @@ impl<'a> Cover<'a> {
             return None;
         }
 
-        // The introduction of such a story describes these logs.
+        // Given logs are the subject only if the introduction describes them. That of an unknown story probably does.
+        let known = Story::told_by(&story.scenario);
         let has_given_logs = beginning.world().servers().iter().any(|server| server.log().last_index().0 > 0);
-        if has_given_logs {
+        let has_introduction = !story.scenario.about.is_empty();
+        if known.map_or(has_given_logs && has_introduction, Story::introduces_logs) {
             return Some(0);
         }
 
         // A later stop of an unknown story could give its ending away.
-        let wanted = Story::told_by(&story.scenario).map_or(1, |story| story.key_stop);
+        let wanted = known.map_or(1, |story| story.key_stop);
         Some(wanted.min(stops_until_question(beginning.stops())))
     }
 

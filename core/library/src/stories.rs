@@ -130,6 +130,11 @@ impl Story {
         self.line.split(' ').filter_map(move |item| item.strip_prefix(prefix))
     }
 
+    /// Returns true if its introduction describes the logs with which it begins.
+    pub(crate) fn introduces_logs(self) -> bool {
+        self.line.split(' ').any(|item| item == "cover=logs")
+    }
+
     /// Returns the kind and the name of the story to compare this one with. Of several bugs, that is the first one.
     pub fn counterpart(self) -> Option<(Counterpart, &'static str)> {
         let bug = all().find(|other| other.related(Related::Breaks).any(|name| name == self.name));

@@ -36,11 +36,11 @@ fn no_cover_lies_behind_a_question_or_shows_a_verdict_that_the_question_hides() 
         let board = Storyboard::of(&story);
         let position = Cover::position_for(&board.beginning).unwrap();
 
-        let has_given_logs = story.scenario.starts.iter().any(|start| !start.log.is_empty());
-        assert_eq!(position == 0, has_given_logs, "{name}");
+        let describes_logs = ["longer-log", "figure-6", "figure-7", "heartbeat-checks-the-log"].contains(&name);
+        assert_eq!(position == 0, describes_logs, "{name}");
 
         let first_question = board.stops.iter().position(|stop| stop.text.question.is_some()).map(|index| index + 1);
-        assert!(has_given_logs || position == key_stop || Some(position) == first_question, "{name}");
+        assert!(describes_logs || position == key_stop || Some(position) == first_question, "{name}");
         let Some(first_question) = first_question else { continue };
         assert!(position <= first_question, "{name} is behind a question");
 
@@ -61,5 +61,6 @@ fn an_authors_story_shows_its_first_stop_even_with_a_title_of_the_library() {
     };
     assert_eq!(position("title My story"), Some(1));
     assert_eq!(position("title Split vote"), Some(1));
-    assert_eq!(position("start S1 term 1 log 1"), Some(0));
+    assert_eq!(position("start S1 term 1 log 1"), Some(1));
+    assert_eq!(position("about S1 has an entry.\nstart S1 term 1 log 1"), Some(0));
 }
