@@ -39,6 +39,9 @@ test("a pasted table keeps its names and facts, and its link is a question", asy
   };
   await read("a: 1 - 2");
   await page.getByRole("alert").filter({ hasText: "entry 2 is missing" }).waitFor();
+  await read("A: 1:x=1 1:put\nB: 1");
+  await page.getByRole("status").filter({ hasText: "these commands are left out" }).getByText("put").waitFor();
+  assert.equal(await page.locator(".setup-rows").getByText("x=1").count(), 2);
   await read("index 10 11\n(a) [3][3] leader\n(b) [3][3]\n(c) [3]");
   assert.equal(await field(page, "(b), entry 11").inputValue(), "3");
   await page.getByRole("row", { name: "11 3 (a) (b) yes no" }).waitFor();

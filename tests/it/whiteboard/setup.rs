@@ -2,7 +2,7 @@
 
 use raft_core::{Index, Term};
 use raft_sim::explore::Chance;
-use raft_sim::possible_logs::LogTable;
+use raft_sim::possible_logs::{LogTable, PastedQuestion};
 use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{Scenario, format, parse};
 use raft_sim::world::run::Run;
@@ -18,6 +18,19 @@ fn drawn(table: &str) -> Setup {
 
 fn refusal(table: &str) -> String {
     drawn(table).applied_to(&empty()).expect_err("no run has this start").to_string()
+}
+
+#[test]
+fn a_pasted_table_keeps_its_writes_and_names_its_other_commands() {
+    let question = PastedQuestion::read(&["index 3 4 5\nA: 1:x=1 (2, y ← 2) 2:put\nB: 1 2"]).expect("a table");
+    let mut setup = Setup::of_table(&question.table);
+    assert_eq!(setup.add_writes_of(&question), ["put"]);
+
+    let writes = |row: usize| {
+        Vec::from_iter(setup.rows[row].log.iter().filter_map(|(_, write)| Some(write.as_ref()?.to_string())))
+    };
+    assert_eq!([writes(0), writes(1)], [["x=1", "y=2"]; 2]);
+    assert!(setup.rows[0].log[2].1.is_some(), "the first printed entry has index 3");
 }
 
 #[track_caller]

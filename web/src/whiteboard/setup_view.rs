@@ -82,18 +82,21 @@ pub(super) fn SetupPanel(stories: ViewFn) -> impl IntoView {
     }
 }
 
-/// The field for a printed table or a whole question. It lists the lines that it has not read.
+/// The field for a printed table or a whole question. It lists the lines and commands that it has not read.
 #[component]
 fn TablePaste() -> impl IntoView {
     let page = use_page();
     let pasted = RwSignal::new(None);
+    let lost_commands = RwSignal::new(Vec::new());
 
     let take = move |text: String| {
         pasted.set(None);
+        lost_commands.set(Vec::new());
         edit(page, |setup| {
             let mut question = PastedQuestion::read(&[&text]).map_err(Text::verbatim)?;
             question.table.logs.no_op = setup.has_no_op;
             *setup = Setup::of_table(&question.table);
+            lost_commands.set(setup.add_writes_of(&question));
             pasted.set(Some(question));
             Ok(())
         });
@@ -115,14 +118,12 @@ fn TablePaste() -> impl IntoView {
 
     let unread = move || {
         let question = pasted.get()?;
-        let warning = question.warning()?;
-        let lines = question.unread.into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
-        Some(view! {
-            <div class="unread-lines" role="status">
-                <b>{t(warning)}</b>
-                <ul>{lines}</ul>
-            </div>
-        })
+        Some(view! { <UnreadParts warning=question.warning()? parts=question.unread /> })
+    };
+    let lost = move || {
+        let parts = lost_commands.get();
+        let warning = text!("An entry can hold only a write such as x=1, so these commands are left out:");
+        (!parts.is_empty()).then(|| view! { <UnreadParts warning parts /> })
     };
 
     view! {
@@ -134,6 +135,18 @@ fn TablePaste() -> impl IntoView {
             take
         />
         <Anew view=unread />
+        <Anew view=lost />
+    }
+}
+
+/// The parts of a pasted text that the table does not have.
+#[component]
+fn UnreadParts(warning: Text, parts: Vec<String>) -> impl IntoView {
+    view! {
+        <div class="unread-lines" role="status">
+            <b>{t(warning)}</b>
+            <ul>{parts.into_iter().map(|part| view! { <li>{part}</li> }).collect_view()}</ul>
+        </div>
     }
 }
 

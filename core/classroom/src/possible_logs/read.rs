@@ -54,11 +54,11 @@ impl LogTable {
     /// Reads one text for each server, or a table with a line for each server. docs/cli.md lists the forms. A log
     /// without a name belongs to the server with its number.
     pub fn read<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<LogTable, ReadError> {
-        LogTable::of_plain(&normalise(&texts.into_iter().collect::<Vec<_>>())?)
+        Ok(LogTable::of_plain(&normalise(&texts.into_iter().collect::<Vec<_>>())?)?.0)
     }
 
-    /// Reads texts without decoration.
-    pub(super) fn of_plain(texts: &[String]) -> Result<LogTable, ReadError> {
+    /// Reads texts without decoration. It also returns the printed commands, on which no answer depends.
+    pub(super) fn of_plain(texts: &[String]) -> Result<(LogTable, Commands), ReadError> {
         let is_whole_table = texts.len() == 1;
         let mut lines = lines(texts);
         let given_first = take_index_line(&mut lines, is_whole_table)?;
@@ -88,8 +88,24 @@ impl LogTable {
         for (position, row) in rows.iter().enumerate() {
             check_against(row, &rows[..position], first)?;
         }
-        table_of(&rows, first)
+        Ok((table_of(&rows, first)?, commands_of(&rows, first)))
     }
+}
+
+/// The entries for which a table prints a command, each once.
+pub(super) type Commands = Vec<(Position, String)>;
+
+fn commands_of(rows: &[PrintedRow], first: Index) -> Commands {
+    let mut commands = Commands::new();
+    for row in rows {
+        for (index, (term, command)) in (first.0..).zip(row.log.iter().zip(&row.commands)) {
+            let entry = Position { term: *term, index: Index(index) };
+            if !command.is_empty() && commands.iter().all(|(known, _)| *known != entry) {
+                commands.push((entry, command.clone()));
+            }
+        }
+    }
+    commands
 }
 
 /// Returns the lines with content, and an empty line for a blank text. In a single line, `|` separates logs.

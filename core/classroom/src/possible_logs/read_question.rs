@@ -12,6 +12,7 @@ use raft_sim_scenario::text::Text;
 
 use super::decoration::normalise;
 use super::line_kinds::{is_caption, is_index_line, is_prose, starts_as_row};
+use super::read::Commands;
 use super::read_error::{NO_LOG, error};
 use super::words::label_and_cells;
 use super::{LogTable, ReadError};
@@ -24,6 +25,8 @@ pub struct PastedQuestion {
     pub table: LogTable,
     /// The lines before and after the table. The answer knows nothing that they say.
     pub unread: Vec<String>,
+    /// The commands of the entries, as printed but without spaces.
+    pub(crate) commands: Commands,
 }
 
 impl PastedQuestion {
@@ -37,15 +40,15 @@ impl PastedQuestion {
         let whole = LogTable::of_plain(&normalised);
         let is_outside_table = if whole.is_ok() { is_caption } else { is_prose };
         if texts.len() > 1 || lines.len() < 2 || !lines.iter().any(|line| is_outside_table(line)) {
-            return Ok(PastedQuestion { table: whole?, unread: Vec::new() });
+            let (table, commands) = whole?;
+            return Ok(PastedQuestion { table, unread: Vec::new(), commands });
         }
 
         let Range { start, end } = find_table(&lines).ok_or_else(|| error(0, "", NO_LOG.into()))?;
         check_rows(&lines[start..end])?;
-        Ok(PastedQuestion {
-            table: LogTable::of_plain(&[lines[start..end].join("\n")])?,
-            unread: lines[..start].iter().chain(&lines[end..]).map(|line| line.trim().into()).collect(),
-        })
+        let (table, commands) = LogTable::of_plain(&[lines[start..end].join("\n")])?;
+        let unread = lines[..start].iter().chain(&lines[end..]).map(|line| line.trim().into()).collect();
+        Ok(PastedQuestion { table, unread, commands })
     }
 
     /// Returns the sentence before the unread lines, if there are some.

@@ -3,7 +3,7 @@
 //! The logs are a table with a row for each server and a column for each log index. The table can begin at an index
 //! above 1. The *hidden* columns before it still have entries, because each log starts at index 1.
 
-use alloc::string::ToString;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_core::{Index, Position, ServerId, Term};
@@ -11,7 +11,7 @@ use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
-use crate::possible_logs::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, MOST_TERMS, ServerLog};
+use crate::possible_logs::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, MOST_TERMS, PastedQuestion, ServerLog};
 
 /// The highest index at which drawn logs can begin.
 pub const MAX_FIRST_INDEX: u64 = 1_000;
@@ -98,6 +98,23 @@ impl Setup {
             rows.push(SetupRow { id: *server, role, term: *term, vote: *vote, log, commit });
         }
         Setup { rows, labels, has_no_op: table.logs.no_op }
+    }
+
+    /// Gives the entries the writes that a pasted table prints, such as `x=1` or `x←1`. Returns the other commands,
+    /// which no entry can hold.
+    #[doc(hidden)]
+    pub fn add_writes_of(&mut self, question: &PastedQuestion) -> Vec<String> {
+        let mut others = Vec::new();
+        for (entry, command) in &question.commands {
+            let assignment = ["←", "<-", ":="].iter().fold(command.clone(), |text, sign| text.replace(sign, "="));
+            let holder = self.rows.iter().position(|row| row.has_entry(*entry));
+            match (holder, read_write(&assignment)) {
+                (Some(row_index), Ok(write)) => self.set_write(row_index, entry.index.0 as usize, write),
+                _ if others.contains(command) => {}
+                _ => others.push(command.clone()),
+            }
+        }
+        others
     }
 
     /// Returns the leader.
