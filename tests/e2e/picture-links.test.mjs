@@ -59,6 +59,26 @@ test("by finger: only once it is asked for", async (t) => {
   await page.keyboard.press("Escape");
 });
 
+test("a second finger does not disturb the wall of the first", async (t) => {
+  const page = await openPage(t, { hash: RUN, viewport: { width: 390, height: 844 }, touch: true });
+  await page.getByRole("button", { name: "Partition …" }).tap();
+  await page.getByRole("button", { name: "Draw a wall between the servers" }).tap();
+  await atRest(page);
+  const [s3, s4] = [await centreOf(page, "S3"), await centreOf(page, "S4")];
+  const finger = (x) => ({ id: 1, x, y: (s3.y + s4.y) / 2 });
+  const thumb = { id: 2, x: 330, y: s4.y };
+
+  const browser = await page.context().newCDPSession(page);
+  const touch = (type, ...touchPoints) => browser.send("Input.dispatchTouchEvent", { type, touchPoints });
+  await touch("touchStart", finger(16));
+  await touch("touchMove", finger(100));
+  await touch("touchStart", finger(100), thumb);
+  await touch("touchEnd", thumb);
+  await touch("touchMove", finger(370));
+  await touch("touchEnd");
+  assert.match(await scenario(page), /at 300ms partition S1 S2 S3 \| S4 S5/);
+});
+
 test("by keyboard: one direction of a link is cut, slowed down and held, and what is held is dropped", async (t) => {
   const page = await openPage(t, { hash: RUN });
   await page.keyboard.press("2");

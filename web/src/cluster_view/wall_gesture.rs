@@ -62,6 +62,11 @@ pub fn take_drawn(page: Page) -> bool {
 
 /// Starts a line at a free place.
 pub fn begin(page: Page, picture: &Element, event: &PointerEvent) {
+    // A second finger must not disturb the line of the first.
+    if !event.is_primary() {
+        return;
+    }
+
     let WallGesture { line, is_drawn } = page.state();
     is_drawn.set(false);
 
@@ -118,7 +123,8 @@ pub fn advance(page: Page, event: &PointerEvent) -> bool {
 /// Ends the line and cuts the links.
 pub fn end(page: Page, event: &PointerEvent) {
     let WallGesture { line, is_drawn } = page.state();
-    let Some(DrawnLine { points, .. }) = line.take().filter(|line| line.pointer == event.pointer_id()) else { return };
+    let own_line = line.borrow_mut().take_if(|line| line.pointer == event.pointer_id());
+    let Some(DrawnLine { points, .. }) = own_line else { return };
     if event.type_() == "pointerup" && is_drawn.get() {
         ask(page, false);
         cut(page, &cutting_by(page, &points));
