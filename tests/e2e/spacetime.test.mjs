@@ -191,3 +191,25 @@ test("what led to an event: its past and future in the story and in the diagram"
   await page.keyboard.press("Escape");
   assert.equal(await marked("past").count(), 0);
 });
+
+test("a closed diagram leaves no elements in memory", async (t) => {
+  const page = await openPage(t, { hash: CRASH });
+  const browser = await page.context().newCDPSession(page);
+  // A locator that has found an element keeps it alive, so the page counts for itself.
+  const toggle = async (isOpen) => {
+    await button(page, "Diagram").click();
+    await page.waitForFunction((isOpen) => Boolean(document.querySelector(".space-time")) === isOpen, isOpen);
+  };
+  const nodesAfter = async (rounds) => {
+    for (let round = 0; round < rounds; round++) {
+      await toggle(true);
+      await toggle(false);
+    }
+    await browser.send("HeapProfiler.collectGarbage");
+    return (await browser.send("Memory.getDOMCounters")).nodes;
+  };
+
+  const before = await nodesAfter(2);
+  const growth = (await nodesAfter(6)) - before;
+  assert.ok(growth < 300, `${growth} more nodes`);
+});

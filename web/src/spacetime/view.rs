@@ -77,6 +77,7 @@ pub fn SpaceTimeDiagram() -> impl IntoView {
     let container = NodeRef::<html::Div>::new();
     let DiagramState { size, max_lines, .. } = page.state();
 
+    on_cleanup(move || page.state::<DiagramState>().size.set((0.0, 0.0)));
     container.on_load(move |container| {
         // On a narrow page the element can be invisible. It then has no size and is not painted.
         watch_box(&container, move |width, height| {
