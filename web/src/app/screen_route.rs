@@ -161,7 +161,7 @@ fn chosen_speed(playback: &Playback, scenario: &Scenario) -> Option<Speed> {
 /// Returns the time and the event number for the URL. Several events can have the same time, so the number is added if
 /// the time alone could open at another event, or would skip the text or question at which the run waits.
 fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
-    if let Some(target) = model.next_seek.or(model.seek_target) {
+    if let Some(target) = model.seek_goal() {
         return (Some(target), None);
     }
 

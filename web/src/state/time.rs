@@ -72,9 +72,14 @@ impl Model {
         self.seek_target.is_some() || self.playback.is_searching()
     }
 
+    /// Returns the time at which an unfinished seek will end.
+    pub(crate) fn seek_goal(&self) -> Option<Time> {
+        self.landing.as_ref().map(|landing| landing.time).or(self.seek_target)
+    }
+
     /// Returns the present time and the latest known one, as they will be after an unfinished seek.
     pub(crate) fn moment_and_end(&self) -> (Time, Time) {
-        let moment = self.next_seek.or(self.seek_target).unwrap_or(self.playback.now());
+        let moment = self.seek_goal().unwrap_or(self.playback.now());
         (moment, self.playback.end().max(self.seek_target.unwrap_or_default()))
     }
 
@@ -118,7 +123,10 @@ impl Model {
         if let Some(target) = self.seek_target {
             let is_at_target = self.playback.seek(target);
             if is_at_target {
-                self.seek_target = self.next_seek.take();
+                self.seek_target = None;
+                if let Some(landing) = self.landing.take() {
+                    self.playback.land(landing);
+                }
             }
         } else {
             search_result = self.playback.continue_search();
@@ -201,7 +209,7 @@ impl Model {
     /// Cancels a seek and a search.
     pub(crate) fn cancel_seek(&mut self) {
         self.seek_target = None;
-        self.next_seek = None;
+        self.landing = None;
         self.playback.cancel_search();
     }
 }

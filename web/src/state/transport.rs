@@ -35,9 +35,9 @@ impl Page {
 
     /// Pauses for a dialog that a URL can open. Unlike [`Page::pause`], it lets the run reach the URL's moment.
     pub fn pause_behind_dialog(&self) {
-        let seeks = self.with(|model| (model.seek_target, model.next_seek));
+        let seeks = self.with(|model| (model.seek_target, model.landing.clone()));
         self.pause();
-        self.update(|model| (model.seek_target, model.next_seek) = seeks);
+        self.update(|model| (model.seek_target, model.landing) = seeks);
         scheduler::wake();
     }
 

@@ -70,8 +70,7 @@ pub fn travel(page: Page, travel: Travel, story: Option<Drawing>) {
     let unfinished = page.change(|playback| undo::travel(playback, travel, story));
     // A long run needs more frames. `change` cancels any seek, so the targets are set after it.
     page.update(|model| {
-        model.seek_target = unfinished.map(|[end, _]| end);
-        model.next_seek = unfinished.map(|[_, moment]| moment);
+        (model.seek_target, model.landing) = unfinished.unzip();
     });
 
     page.repaint();

@@ -18,7 +18,7 @@ use crate::drawing::geometry::tenths;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::branch_name::first_difference;
 use crate::state::playback::Playback;
-use crate::state::playback::undo::Checkpoint;
+use crate::state::playback::undo::{Checkpoint, Landing};
 use crate::state::popover::Popover;
 use crate::state::tasks::Task;
 use crate::state::undo;
@@ -200,7 +200,7 @@ fn take_branch(page: Page, index: usize) {
     // Going to the end first rebuilds the history of the whole branch, which the views show as its future.
     page.update(|model| {
         model.seek_target = Some(end);
-        model.next_seek = Some(fork);
+        model.landing = Some(Landing::at(fork));
     });
 }
 

@@ -39,6 +39,42 @@ pub struct Checkpoint {
     pub story: Option<Drawing>,
 }
 
+/// A moment to which the run returns after it has been simulated to its end, so that the views know its future.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Landing {
+    /// Its time.
+    pub time: Time,
+    /// Its event; `None` for the moment after all events of its time.
+    event: Option<u64>,
+    /// The text, question or violation at which the run waits there.
+    halt: Option<Halt>,
+}
+
+impl Landing {
+    /// Returns the moment after all events of a time.
+    pub fn at(time: Time) -> Landing {
+        Landing { time, event: None, halt: None }
+    }
+}
+
+impl Playback {
+    /// Goes back to a moment. The run has passed it, so a keyframe is near.
+    pub fn land(&mut self, Landing { time, event, halt }: Landing) {
+        match event {
+            Some(event) => self.go_to_event_at(time, event),
+            None => while !self.seek(time) {},
+        }
+        self.halts.shown = halt;
+    }
+
+    fn go_to_event_at(&mut self, time: Time, event: u64) {
+        // A budget of 0 events only picks a keyframe. Several events can have one time, so their number decides.
+        self.timeline.approach(time, 0);
+        self.timeline.seek_event(event);
+        self.pass_time(time);
+    }
+}
+
 /// The checkpoints on both sides of the present version, each with the nearest one last.
 #[derive(Default)]
 pub struct UndoHistory {
@@ -63,9 +99,9 @@ impl UndoHistory {
 }
 
 /// Takes one step in the history, and pauses. `story` is the present one, for the way back. If the run is too long for
-/// one frame, it returns `[end, moment]`: the times to which the next frames must seek, in this order. `None`
+/// one frame, it returns the time to which the next frames must seek, and the moment at which they then land. `None`
 /// means that no seek remains. That includes an empty history, which callers detect with [`UndoHistory::next`].
-pub fn travel(playback: &mut Playback, travel: Travel, story: Option<Drawing>) -> Option<[Time; 2]> {
+pub fn travel(playback: &mut Playback, travel: Travel, story: Option<Drawing>) -> Option<(Time, Landing)> {
     let present = Checkpoint { story, ..Checkpoint::of(playback) };
     let UndoHistory { earlier, undone } = &mut playback.undo;
     let (from, to) = if travel == Travel::Undo { (earlier, undone) } else { (undone, earlier) };
@@ -107,7 +143,7 @@ impl Checkpoint {
     }
 
     /// Returns to this checkpoint. The result is that of [`travel`].
-    fn restore(self, playback: &mut Playback) -> Option<[Time; 2]> {
+    fn restore(self, playback: &mut Playback) -> Option<(Time, Landing)> {
         playback.stand_still();
         playback.halts.clear();
 
@@ -117,13 +153,12 @@ impl Checkpoint {
         // The views also show the part of the run after the moment. Going to the end first rebuilds their data.
         let has_arrived = playback.timeline.approach(self.end, MAX_EVENTS_PER_SEEK);
         playback.sync_history();
-        if !has_arrived {
-            // The next frames seek by time alone, so they restore neither the exact event nor the halt.
-            return Some([self.end, self.time()]);
-        }
 
-        self.go_to_moment(playback);
-        playback.halts.shown = self.halt;
+        let landing = Landing { time: self.time(), event: Some(self.cursor.event), halt: self.halt };
+        if !has_arrived {
+            return Some((self.end, landing));
+        }
+        playback.land(landing);
         None
     }
 
@@ -135,7 +170,7 @@ impl Checkpoint {
         let mut shares_past = false;
         if self.may_share_past(playback) {
             // Only going there shows if the open run passes through this moment. If not, the restart discards the move.
-            self.go_to_moment(playback);
+            playback.go_to_event_at(self.time(), self.cursor.event);
             let has_failed_step = playback.run().is_halted();
             shares_past = Cursor::of(playback.run()) == self.cursor && !has_failed_step;
         }
@@ -171,13 +206,6 @@ impl Checkpoint {
             past
         };
         past_of(&self.run.scenario) == past_of(playback.scenario())
-    }
-
-    fn go_to_moment(&self, playback: &mut Playback) {
-        // A budget of 0 events only picks a keyframe. Several events can have one time, so their number decides.
-        playback.timeline.approach(self.time(), 0);
-        playback.timeline.seek_event(self.cursor.event);
-        playback.pass_time(self.time());
     }
 }
 
@@ -235,6 +263,22 @@ mod tests {
             assert_eq!(seen(&playback), *version, "{way:?}");
             assert!(!playback.is_playing());
         }
+    }
+
+    #[test]
+    fn undo_in_a_long_run_returns_to_its_event_among_those_of_one_time() {
+        let mut playback = playback("at 300ms crash S1\nat 300ms crash S2\nat 300ms restart S1");
+        seek(&mut playback, Time::seconds(300));
+        seek(&mut playback, Time::millis(300));
+        playback.step(-2);
+        let (version, before) = (seen(&playback), Checkpoint::of(&playback));
+        act(&mut playback, "write x=1");
+        playback.undo.remember(before);
+
+        let (end, landing) = travel(&mut playback, Travel::Undo, None).expect("too long for one frame");
+        seek(&mut playback, end);
+        playback.land(landing);
+        assert_eq!(seen(&playback), version);
     }
 
     #[test]
