@@ -4,6 +4,7 @@
 
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::Flight;
+use raft_sim_explain::exchange::{self, Followed};
 use raft_sim_explain::figure_2;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_scenario::text;
@@ -26,7 +27,9 @@ pub fn by_id(playback: &Playback, id: u64, checks: Checks) -> Option<Facts> {
     if checks == Checks::AfterDelivery {
         return delivered(playback, id);
     }
-    Some(figure_2::fields(world, flight(playback, id)?).into())
+
+    let flight = flight(playback, id)?;
+    Some(arrived(playback, id, checks).unwrap_or_else(|| figure_2::fields(world, flight).into()))
 }
 
 /// Returns the card of the message that a story's stop is about.
@@ -61,14 +64,29 @@ fn forecast(world: &World, flight: &Flight, checks: Checks) -> Option<Facts> {
         return None;
     }
 
-    let mut facts = Facts::from(figure_2::on_arrival(world, flight));
-    if checks == Checks::UnlessBroken && facts.checks.iter().any(|check| check.is_broken) {
-        return None;
-    }
+    let mut facts = unless_broken(figure_2::on_arrival(world, flight), checks)?;
     if !facts.checks.is_empty() || !facts.verdict.is_empty() {
         facts.condition = text!("If it arrives now:");
     }
     Some(facts)
+}
+
+/// Returns the card with the checks that the receiver has made on the way to a stop, if they may appear.
+fn arrived(playback: &Playback, id: u64, checks: Checks) -> Option<Facts> {
+    if checks == Checks::Hidden {
+        return None;
+    }
+
+    // One step of a story can deliver many messages, so only a replay has the world that this one met.
+    let timeline = playback.timeline();
+    let leg = exchange::follow(timeline, Followed::new(id, timeline.events()))?;
+    unless_broken(leg.facts(playback.world()).clone(), checks)
+}
+
+/// Returns a card, unless it would name the rule that the reader is to find.
+fn unless_broken(card: MessageFacts, checks: Checks) -> Option<Facts> {
+    let gives_rule_away = checks == Checks::UnlessBroken && card.checks.iter().any(|check| check.is_broken);
+    (!gives_rule_away).then(|| card.into())
 }
 
 /// Returns the card of a message that a move has delivered, from the world before that move.
