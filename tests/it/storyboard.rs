@@ -4,10 +4,11 @@ use raft_core::{Index, ServerId, Time};
 use raft_library::scenarios::{BROKEN, EXERCISES, FIXES, RULES, SHIPPED, find};
 use raft_sim::explain::storyboard::{Ending, Move, Reached, Storyboard, Walk, stops_in};
 use raft_sim::formats::export::story_report;
-use raft_sim::scenario::Action;
 use raft_sim::scenario::document::Document;
 use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::prediction::predict;
+use raft_sim::scenario::{Action, Scenario};
+use raft_sim::timeline::Timeline;
 use raft_sim::world::event_log::{Record, Trace, What};
 use raft_sim::world::run::Run;
 
@@ -30,6 +31,49 @@ fn arrivals(step: &Move) -> Vec<u64> {
         .iter()
         .filter_map(|record| Some(record.what.ended_trip().filter(|(_, is_lost)| !is_lost)?.0.id))
         .collect()
+}
+
+#[test]
+fn a_timeline_shows_each_stop_of_the_library_as_if_the_scenario_ended_there() {
+    let mut stops_inside_steps = 0;
+    for (name, story) in shipped() {
+        let mut timeline = Timeline::new(Scenario::clone(&story.scenario));
+        let mut walk = Walk::new(&story);
+        while let Reached::Stop(index) = walk.advance(usize::MAX, &mut Vec::new()) {
+            let stop = format!("{name}, stop {}", index + 1);
+            walk.show_in(&mut timeline);
+            assert_eq!(timeline.world().digest(), walk.world().digest(), "{stop}");
+            if timeline.open_step().is_none() {
+                continue;
+            }
+            stops_inside_steps += 1;
+
+            // The engine alone runs the text up to the stop's last line.
+            let mut shortened = Timeline::new(walk.scenario_until_here());
+            shortened.seek_event(timeline.events());
+            assert_eq!(timeline.world().digest(), shortened.world().digest(), "{stop}");
+            assert_eq!(timeline.place(), shortened.place(), "{stop}");
+            assert_eq!(timeline.records().last(), shortened.records().last(), "{stop}");
+
+            let mut cut = timeline.clone();
+            cut.cut_open_step();
+            assert_eq!(cut.run().world().digest(), shortened.world().digest(), "{stop}");
+
+            assert!(timeline.step());
+            assert_eq!(timeline.world().digest(), walk.run_after_step().world().digest(), "{stop}");
+        }
+    }
+    assert!(stops_inside_steps > 50, "{stops_inside_steps}");
+}
+
+#[test]
+fn a_stop_is_found_by_its_number() {
+    let story = read(find("figure-8").unwrap().text);
+    let is_up = |number| Walk::at_stop(&story, number).world().server(ServerId(5)).unwrap().is_up();
+    assert_eq!([0, 2, 3].map(is_up), [true, true, false]);
+
+    let end = Walk::at_stop(&story, 99);
+    assert_eq!((end.stops_reached(), end.ending()), (7, Some(Ending::Complete)));
 }
 
 #[test]

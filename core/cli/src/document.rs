@@ -17,7 +17,7 @@ use raft_sim_classroom::whiteboard::Setup;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{LinkError, MAX_LINK, View, only_link};
 use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
-use raft_sim_explain::storyboard::{Storyboard, without_stale_choices};
+use raft_sim_explain::storyboard::{Walk, without_stale_choices};
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, ParseError};
@@ -175,22 +175,19 @@ impl OpenDocument {
         })
     }
 
-    /// Returns the moment of a story that the link shows. A stop becomes the event that ends its step.
-    /// Stops count from 1: `&stop=0` is the beginning, and `&stop=end` the end.
-    pub fn view_of(&self, story: &Labelled) -> Result<View, String> {
-        let Some(stop) = &self.stop else { return Ok(self.view) };
+    /// Returns the position in a story that the link names, if it does. Stops count from 1: `&stop=0` is the beginning,
+    /// and `&stop=end` the end.
+    pub fn position_in(&self, story: &Labelled) -> Result<Option<Walk>, String> {
+        let Some(stop) = &self.stop else { return Ok(None) };
 
-        let board = Storyboard::of(story);
-        let position = match stop.parse::<usize>() {
-            Ok(0) => Some(&board.beginning),
-            Ok(number) => board.stops.get(number - 1).map(|stop| &stop.at),
-            Err(_) => (stop == "end").then_some(&board.end),
-        };
-        let position = position.ok_or_else(|| match board.stops.len() {
-            0 => format!("link: `&stop={stop}`: this run reaches no stop: leave this part out"),
-            count => format!("link: `&stop={stop}`: this story reaches the stops 1 to {count}, and `end`"),
-        })?;
-        Ok(View { event: Some(position.run_after_step().world().events()), ..self.view })
+        // Any other text leads to the end, where the number of stops is known.
+        let number = stop.parse().unwrap_or(usize::MAX);
+        let position = Walk::at_stop(story, number);
+        match position.stops_reached() {
+            reached if reached == number || stop == "end" => Ok(Some(position)),
+            0 => Err(format!("link: `&stop={stop}`: this run reaches no stop: leave this part out")),
+            count => Err(format!("link: `&stop={stop}`: this story reaches the stops 1 to {count}, and `end`")),
+        }
     }
 
     /// Plays it as a level, with the moves of its link.

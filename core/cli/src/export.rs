@@ -133,16 +133,19 @@ impl Export {
         let loaded = Loaded::of_any(&open)?;
         let to = loaded.time(self.to);
         let story = &loaded.labelled;
-        let until = match loaded.view.event {
+        let linked_stop = loaded.linked_stop(self.to);
+        let until = match (linked_stop, loaded.view.event) {
+            (Some(stop), _) => stop,
             // All events of a story from the whiteboard can have the same time, so only the event marks the moment.
-            Some(event) if self.to.is_none() && story.is_drawn() => Until::Event(event),
+            (None, Some(event)) if self.to.is_none() && story.is_drawn() => Until::Event(event),
             _ => to.map_or(Until::End, Until::Time),
         };
 
         // Formats for readers show the story with its names. Formats for programs get all events, and no names.
         let story_excerpt = || self.checked(Excerpt::of_story(story, self.from, until, MAX_EVENTS));
         let from = self.from.unwrap_or_default();
-        let raw_excerpt = || self.checked(Excerpt::of(story.scenario.clone(), from, to, MAX_EVENTS));
+        let raw_excerpt =
+            || self.checked(Excerpt::of_run(story.scenario.clone(), from, loaded.until(self.to), MAX_EVENTS));
 
         // `has_effect` in command_line.rs lists the options that each format uses.
         let text = match format {
@@ -153,10 +156,10 @@ impl Export {
             Format::Json => export::json(&raw_excerpt()?),
             Format::Trace => foreign_traces::write(story.scenario.clone(), to, MAX_EVENTS),
             Format::Report => export::story_report(story, to, MAX_EVENTS),
-            Format::Figure => export::linked(&self.figure(story)?, &self.link(story, View::default())?),
+            Format::Figure => export::linked(&self.figure(story)?, &self.link(Place::of_run(story).into())?),
             Format::Svg => {
                 let excerpt = story_excerpt()?;
-                export::linked(&self.svg(&excerpt), &self.link(story, excerpt.view())?)
+                export::linked(&self.svg(&excerpt), &self.link(excerpt.route())?)
             }
             Format::Frames => return self.write_frames(story, &story_excerpt()?, out),
             Format::Slides | Format::Html => unreachable!("these formats have returned above"),
@@ -235,9 +238,8 @@ impl Export {
     }
 
     /// Returns the link to a moment of a run. Without a URL, it still opens when its picture is dropped on the page.
-    fn link(&self, story: &Labelled, view: View) -> Result<String, String> {
+    fn link(&self, route: Route) -> Result<String, String> {
         let base = configured_url(self.url.clone())?.unwrap_or_default();
-        let route = Route { view, ..Place::of_run(story).into() };
         Ok(format!("{base}{route}"))
     }
 

@@ -1,13 +1,15 @@
 //! The run that a command works on, and the moment at which the command looks at it.
 //!
-//! A time on the command line, such as `--at`, comes first. Next is the moment in a link, which is a time, the number
-//! of an event, or both. Without either, the run goes to its last step.
+//! A time on the command line, such as `--at`, comes first. Next is the moment in a link, which is a stop, a time, or
+//! the number of an event with or without its time. Without any of these, the run goes to its last step.
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::timeline::Timeline;
+use raft_sim_explain::export::Until;
+use raft_sim_explain::storyboard::Walk;
 use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Lines, Parsed, Scenario};
@@ -44,6 +46,8 @@ pub struct Loaded {
     pub lines: Lines,
     /// The moment that a link shows.
     pub view: View,
+    /// The position in a story that a link names. It can lie inside the event of `view`.
+    pub position: Option<Walk>,
 }
 
 impl Loaded {
@@ -61,7 +65,9 @@ impl Loaded {
         })?;
 
         let labelled = Labelled::new(parsed.scenario, labels);
-        Ok(Loaded { view: open.view_of(&labelled)?, labelled, lines: parsed.lines })
+        let position = open.position_in(&labelled)?;
+        let event = position.as_ref().map(|position| position.world().events()).or(open.view.event);
+        Ok(Loaded { view: View { event, ..open.view }, position, labelled, lines: parsed.lines })
     }
 
     /// Returns the run of any document: of a lesson up to a stop, and of a level after the moves of its link.
@@ -83,7 +89,8 @@ impl Loaded {
     }
 
     fn up_to(scenario: Scenario, event: Option<u64>) -> Loaded {
-        Loaded { labelled: Labelled::plain(scenario), lines: Lines::default(), view: View { event, ..View::default() } }
+        let view = View { event, ..View::default() };
+        Loaded { labelled: Labelled::plain(scenario), lines: Lines::default(), view, position: None }
     }
 
     /// Returns the scenario alone, for a command that only simulates it.
@@ -107,6 +114,19 @@ impl Loaded {
         Some(timeline.now())
     }
 
+    /// Returns the stop of the link as the end of an excerpt, unless the command line has a time.
+    pub fn linked_stop(&self, requested: Option<Time>) -> Option<Until> {
+        if requested.is_some() {
+            return None;
+        }
+        Some(Until::Stop(self.position.as_ref()?.present_stop()?.line))
+    }
+
+    /// Returns the end of an excerpt with all events: the link's stop, or else as in [`Loaded::time`].
+    pub fn until(&self, requested: Option<Time>) -> Until {
+        self.linked_stop(requested).or_else(|| self.time(requested).map(Until::Time)).unwrap_or(Until::LastStep)
+    }
+
     /// Runs to the time from the command line, or else to the moment of the link, or else to the last step.
     pub fn timeline(self, requested: Option<Time>) -> Timeline {
         let view = if requested.is_some() { View { at: requested, ..View::default() } } else { self.view };
@@ -117,11 +137,13 @@ impl Loaded {
         } else if view.event.is_none() {
             run_to_last_step(&mut timeline);
         }
-        if let Some(event) = view.event {
-            timeline.seek_event(event);
+        match (&self.position, view.event) {
+            (_, None) => {}
+            (Some(position), Some(_)) => position.show_in(&mut timeline),
+            (None, Some(event)) => timeline.seek_event(event),
         }
 
-        if view.digest.is_some_and(|digest| digest != timeline.run().world().digest()) {
+        if view.digest.is_some_and(|digest| digest != timeline.world().digest()) {
             note("the link comes from another version: the same steps lead to another state here");
         }
         timeline

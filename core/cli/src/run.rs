@@ -163,8 +163,8 @@ impl Run {
     }
 
     fn print_json(&self, loaded: Loaded, from: Time, until: Option<Time>, out: &mut Output) -> Outcome {
-        let to = loaded.time(until);
-        let excerpt = export::Excerpt::of(loaded.labelled.scenario, from, to, MAX_EVENTS)
+        let until = loaded.until(until);
+        let excerpt = export::Excerpt::of_run(loaded.labelled.scenario, from, until, MAX_EVENTS)
             .ok_or_else(|| format!("{}: the run is longer than {MAX_EVENTS} events", self.input.file))?;
         note_late_start(from, excerpt.to);
 
@@ -181,7 +181,7 @@ impl Run {
 
 fn print_state(timeline: &Timeline, out: &mut Output) -> Outcome {
     let is_playing = false;
-    let state = State::of(timeline.run().world(), is_playing);
+    let state = State::of(timeline.world(), is_playing);
     writeln!(out, "{}", serde_json::to_string(&state)?)?;
     Ok(verdict(timeline.run().failures().is_empty()))
 }
@@ -206,7 +206,7 @@ fn measure(scenario: Scenario, from: Time, to: Option<Time>) -> Simulation {
 /// Runs until a predicate holds. Returns `false` if it does not hold in time.
 fn run_until(timeline: &mut Timeline, text: &str, until: Option<Time>) -> Result<bool, ParseError> {
     let (predicate, within) = read_condition(text, timeline.scenario())?;
-    if timeline.run().world().holds(&predicate) {
+    if timeline.world().holds(&predicate) {
         return Ok(true);
     }
 

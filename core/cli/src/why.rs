@@ -54,7 +54,7 @@ impl Why {
     /// Answers the question.
     pub fn run(self, out: &mut Output) -> Outcome {
         let timeline = self.input.load()?.timeline(self.at);
-        let world = timeline.run().world();
+        let world = timeline.world();
         let text = self.question.join(" ");
 
         // There are three kinds of questions, tried in this order: why something has not happened (`ask`), why it has

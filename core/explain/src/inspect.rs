@@ -98,7 +98,7 @@ impl Subject {
 
 /// Explains a subject at the present moment. The work grows only with the stored records, which are bounded.
 pub fn explain(subject: Subject, timeline: &Timeline) -> Explanation {
-    explain_in(subject, timeline.run().world(), timeline)
+    explain_in(subject, timeline.world(), timeline)
 }
 
 /// Explains a subject in a world that may be inside the last step of the timeline, as the stops of a story are.

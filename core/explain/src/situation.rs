@@ -21,6 +21,7 @@ use raft_core::{Note, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::run::Run;
+use raft_sim_engine::world::run::by_move::RunByMove;
 use raft_sim_scenario::text::{Form, Text};
 use raft_sim_scenario::{Action, Remark, Trigger};
 
@@ -99,6 +100,20 @@ pub fn caption<'r>(run: &Run, past: impl Iterator<Item = &'r Record> + Clone) ->
     }
 }
 
+/// Like [`caption`], for a position inside a step. Only the notes since the step's last action are about this moment.
+#[doc(hidden)]
+pub fn caption_inside_step(position: &RunByMove, past: &mut dyn Iterator<Item = &Record>) -> Caption {
+    let run = position.run();
+    let next = position.next_line();
+    let done = &run.scenario().steps[next.step].actions[..next.action];
+    let first_remark = done.iter().rposition(|action| !action.is_remark()).map_or(0, |last_action| last_action + 1);
+
+    match notes_of(&done[first_remark..]) {
+        Some(notes) => Situation::Note.says(notes),
+        None => without_notes(run.world(), past),
+    }
+}
+
 /// Returns the caption of a moment about which its author says nothing.
 pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> Caption {
     let cluster = Cluster::of(world);
@@ -117,15 +132,20 @@ pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> 
     }
 }
 
+/// Returns the notes among some actions as one text.
+fn notes_of(actions: &[Action]) -> Option<Text> {
+    let notes = actions.iter().filter_map(|action| match action.remark() {
+        Some(Remark::Note(note)) => Some(Text::from(note.to_owned())),
+        _ => None,
+    });
+    notes.clone().next().is_some().then(|| Text::sentences(notes))
+}
+
 /// Returns the notes of the latest step that has any, unless a later step has gone on with the story.
 fn latest_note(run: &Run) -> Option<Text> {
     for step in run.scenario().steps.iter().take(run.steps_done()).rev() {
-        let notes = step.actions.iter().filter_map(|action| match action.remark() {
-            Some(Remark::Note(note)) => Some(Text::from(note.to_owned())),
-            _ => None,
-        });
-        if notes.clone().next().is_some() {
-            return Some(Text::sentences(notes));
+        if let Some(notes) = notes_of(&step.actions) {
+            return Some(notes);
         }
 
         // A later action or stop makes the note outdated.

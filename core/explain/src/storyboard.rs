@@ -17,8 +17,9 @@
 //! - A [`Storyboard`] is the result of a whole walk.
 //!
 //! Consecutive texts share a stop until an action, a delay or a question ends it. A move is a queue event, an action or
-//! one delivery, so a walk can pause inside a step, while event numbers and digests stay the same. Chapters and the
-//! whiteboard address a stop by its event instead, so they show the end of its step.
+//! one delivery, so a walk can pause inside a step, while event numbers and digests stay the same. A timeline can
+//! show such a position ([`Walk::show_in`]). Chapters and the whiteboard address a stop by its event instead, so they
+//! show the end of its step.
 //!
 //! A story begins after the whiteboard's set-up, and ends after its last step. An automatic network first finishes its
 //! pending work, for at most 3 s, unless the story says `ends-at-stop`. At a stop, the walk chooses the `Cause`: the

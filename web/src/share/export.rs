@@ -3,8 +3,7 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_explain::storyboard::stops_in;
@@ -206,7 +205,7 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
     let result = match &format.kind {
         Kind::Gif => story_excerpt().map(|excerpt| view! { <GifMaker excerpt file /> }.into_any()),
         Kind::Picture(render) => story_excerpt().map(|excerpt| {
-            view! { <SavedPicture svg=render(&excerpt) link=link_to_view(page, excerpt.view()) file /> }.into_any()
+            view! { <SavedPicture svg=render(&excerpt) link=picture_link(page, excerpt.route()) file /> }.into_any()
         }),
         Kind::Text(render) => story_excerpt().as_ref().map(render).map(saved_text),
         Kind::Data(render) => {
@@ -259,22 +258,21 @@ pub fn SavedPicture(svg: String, link: String, file: String) -> impl IntoView {
     }
 }
 
-/// Returns the link to a moment of the open run.
-pub fn link_to_view(page: Page, view: View) -> String {
+/// Returns the link inside a picture, for a route to the open run.
+pub fn picture_link(page: Page, route: Route) -> String {
     // A lesson links to its stop instead, because its run makes no sense without the captions.
     if page.has_lesson() {
         let is_story = false;
         return subject_view::link(page, is_story);
     }
 
-    let story = page.labelled();
-    let needs_program = story.scenario.programs.are_needed();
-    link_base::get() + &Route { view, needs_program, ..Place::of_run(&story).into() }.to_string()
+    let needs_program = page.scenario().programs.are_needed();
+    link_base::get() + &Route { needs_program, ..route }.to_string()
 }
 
-/// Returns the picture of the cluster and its moment, unless the run is too long for the page.
-pub fn cluster_picture(story: &labels::Labelled, until: Until, has_logs: bool) -> Option<(String, View)> {
+/// Returns the picture of the cluster and the route to its moment, unless the run is too long for the page.
+pub fn cluster_picture(story: &labels::Labelled, until: Until, has_logs: bool) -> Option<(String, Route)> {
     let excerpt = Excerpt::of_story(story, None, until, MAX_EVENTS)?;
     let svg = if has_logs { export::rows(&excerpt) } else { export::ring(&excerpt) };
-    Some((svg, excerpt.view()))
+    Some((svg, excerpt.route()))
 }

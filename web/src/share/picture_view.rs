@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export;
 use raft_sim_explain::storyboard::{Stop, Storyboard, stops_in};
 use raft_sim_scenario::text::Text;
 
 use super::embed_snippets::Run;
-use super::export::{SavedPicture, TooLong, cluster_picture, link_to_view};
+use super::export::{SavedPicture, TooLong, cluster_picture, picture_link};
 use super::moments::{MomentField, TickBox, moments};
 use super::text as texts;
 use crate::dom::copy_and_save::CopyField;
@@ -93,7 +93,8 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
 
         link_base::track();
         let svg = export::figure(&storyboard, &stops, t);
-        view! { <PictureResult svg opens=View::default() file=page.file_name(".svg") /> }.into_any()
+        let opens = Route::from(Place::of_run(&page.labelled()));
+        view! { <PictureResult svg opens file=page.file_name(".svg") /> }.into_any()
     };
 
     view! {
@@ -111,11 +112,11 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
     }
 }
 
-/// A picture with its files and its Markdown. `opens` is the moment of its link.
+/// A picture with its files and its Markdown. `opens` is the target of its link.
 #[component]
-fn PictureResult(svg: String, opens: View, file: String) -> impl IntoView {
+fn PictureResult(svg: String, opens: Route, file: String) -> impl IntoView {
     let page = use_page();
-    let link = link_to_view(page, opens);
+    let link = picture_link(page, opens);
     let run = Run::of_link(link_base::get(), &link, untrack(|| page.shared_title(common::NAME)));
     let markdown = run.picture(&file);
 

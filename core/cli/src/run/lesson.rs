@@ -44,7 +44,7 @@ impl RunOfLesson {
         if runs.len() > 1 && self.run.is_none() {
             note_default_choice(runs, chosen);
         }
-        Ok(Loaded { labelled: chosen.labelled(), lines: chosen.lines.clone(), view: View::default() })
+        Ok(Loaded { labelled: chosen.labelled(), lines: chosen.lines.clone(), view: View::default(), position: None })
     }
 
     fn choose<'a>(&self, runs: &'a [DocumentRun]) -> Result<&'a DocumentRun, String> {

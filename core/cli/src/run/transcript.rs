@@ -31,14 +31,19 @@ pub(super) fn print(timeline: &Timeline, from: Time, shows_all_events: bool, out
     // A timeline keeps only the latest records, so the run starts again.
     let mut trace = Trace::new();
     let mut run = Run::new(timeline.scenario().clone(), &mut trace);
+    let mut records_left = timeline.place();
     loop {
-        let records: Vec<Record> = trace.drain().collect();
-        transcript.print_records(&records, timeline.scenario())?;
-        transcript.print_new_broken_lemmas(run.world())?;
-        transcript.print_changed_warnings(run.world())?;
+        // A stop can lie inside the last event.
+        let is_last = run.world().events() >= timeline.events();
+        let world = if is_last && timeline.open_step().is_some() { timeline.world() } else { run.world() };
+        let records: Vec<Record> = trace.drain().take(records_left).collect();
+        records_left -= records.len();
 
-        let is_done = run.world().events() >= timeline.events() || transcript.out.get_ref().is_closed();
-        if is_done || !run.step(&mut trace) {
+        transcript.print_records(&records, timeline.scenario())?;
+        transcript.print_new_broken_lemmas(world)?;
+        transcript.print_changed_warnings(world)?;
+
+        if is_last || transcript.out.get_ref().is_closed() || !run.step(&mut trace) {
             return transcript.out.flush();
         }
     }

@@ -33,7 +33,7 @@ pub struct Report<'a> {
 impl<'a> Report<'a> {
     /// Answers a question such as "why is entry 4 not committed?".
     pub fn why_not(question: Question, timeline: &'a Timeline) -> Report<'a> {
-        let world = timeline.run().world();
+        let world = timeline.world();
         let facts = Answer::to(question, world, timeline.records());
         let subject = Subject::of(question, world);
         let mut explanation = inspect::explain(subject, timeline);
@@ -53,7 +53,7 @@ impl<'a> Report<'a> {
 
     /// Answers a question such as "why is entry 3 committed?".
     pub fn why(asked: Asked, timeline: &'a Timeline) -> Report<'a> {
-        let world = timeline.run().world();
+        let world = timeline.world();
         // Term 0 means that the question has no term, and that no log has the entry or the protocol is Multi-Paxos.
         let name = |entry: Position| if entry.term.0 == 0 { entry.index.to_string() } else { entry.to_string() };
         let (question, premise_holds) = match asked {
@@ -140,7 +140,7 @@ impl<'a> Report<'a> {
 
     fn remedy_rows(&self) -> Vec<String> {
         let Some(found) = self.search() else { return Vec::new() };
-        let world = self.timeline.run().world();
+        let world = self.timeline.world();
 
         let mut rows = vec![format!("What would it take? {}", text::found(&found))];
         for (index, step) in steps_of(&found).iter().enumerate() {
@@ -158,7 +158,7 @@ impl<'a> Report<'a> {
 
     /// Returns the same keys for every question.
     pub fn as_json(&self) -> Value {
-        let world = self.timeline.run().world();
+        let world = self.timeline.world();
         let Explanation { reason, history, gap, .. } = self.with_older_history();
         let found = self.search();
 
@@ -195,12 +195,12 @@ impl<'a> Report<'a> {
         let mut latest_first = iter::once(&older).flat_map(|older| older.iter().rev());
 
         let mut explanation = self.explanation.clone();
-        inspect::add_older(&mut explanation, subject, &mut latest_first, timeline.run().world(), timeline);
+        inspect::add_older(&mut explanation, subject, &mut latest_first, timeline.world(), timeline);
         explanation
     }
 
     fn search(&self) -> Option<Found> {
-        Some(Search::new(self.goal.clone()?, self.timeline.run().world()).finish())
+        Some(Search::new(self.goal.clone()?, self.timeline.world()).finish())
     }
 }
 

@@ -54,6 +54,22 @@ fn figure_8_has_a_slide_for_each_step_and_each_picture_opens_its_moment() {
 }
 
 #[test]
+fn a_stop_comes_before_the_crash_that_it_announces() {
+    let link = "#demo=figure-8&stop=2";
+    let json = |words: &[&str]| serde_json::from_str::<serde_json::Value>(&raftlab(words, "").out).expect("JSON");
+    assert_eq!(json(&["run", link, "--state"])["servers"][4]["role"], "leader");
+
+    for words in [&["run", link][..], &["run", link, "--json"], &["export", link, "--as", "transcript"]] {
+        let events = raftlab(words, "").out;
+        assert!(events.contains("will crash") && !events.contains("S5 crashes"), "{words:?}");
+    }
+    assert!(raftlab(&["run", "#demo=figure-8&stop=3"], "").out.contains("S5 crashes"));
+
+    let picture = raftlab(&["export", link, "--as", "svg", "--view", "rows"], "").out;
+    assert!(raft_sim_explain::export::link_in(picture.as_bytes()).expect("a link").ends_with("&stop=2"));
+}
+
+#[test]
 fn the_link_of_a_slide_keeps_its_stop_and_a_missing_stop_is_an_error() {
     assert!(raftlab(&["link", "#demo=figure-8&stop=3"], "").out.ends_with("&stop=3\n"));
     let missing = raftlab(&["run", "#demo=figure-8&stop=8"], "");

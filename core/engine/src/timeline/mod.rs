@@ -11,6 +11,7 @@ pub mod compare;
 pub mod election_sampling;
 
 mod keyframes;
+mod open_step;
 mod recent;
 pub mod go_to;
 
@@ -27,6 +28,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, MAX_CLIENTS, MAX_STEPS, Scenario, Step, Trigger};
 
 use keyframes::{Keyframe, Keyframes};
+use open_step::OpenStep;
 use recent::Recent;
 
 use crate::world::actions::ActError;
@@ -53,6 +55,8 @@ pub const LONGEST: Time = Time::seconds(24 * 60 * 60);
 #[derive(Clone, Debug)]
 pub struct Timeline {
     run: Run,
+    /// The shown part of the present event, if that is not all of it. Each method that moves must clear it.
+    open_step: Option<OpenStep>,
     keyframes: Keyframes,
     /// The stored records. They must cover the current event, so a jump outside their range starts them anew.
     recent: Recent,
@@ -117,6 +121,7 @@ impl Timeline {
         Timeline {
             keyframes: Keyframes::new(Keyframe::new(&run, opening.len())),
             run,
+            open_step: None,
             recent: Recent::after(0, opening.len(), &opening),
             opening,
             end: Time::ZERO,
@@ -172,12 +177,12 @@ impl Timeline {
 
     /// Returns the records until now, as far back as they are stored.
     pub fn records(&self) -> &[Record] {
-        &self.recent.all()[..self.recent.until(self.events())]
+        &self.recent.all()[..self.stored_until_now()]
     }
 
     /// Returns the number of records until now, including those that are no longer stored.
     pub fn place(&self) -> usize {
-        self.recent.first() + self.recent.until(self.events())
+        self.recent.first() + self.stored_until_now()
     }
 
     /// Returns the records until now, from an index that [`Timeline::place`] returned.
@@ -192,6 +197,8 @@ impl Timeline {
 
     /// Moves towards a time by at most `budget` events. Returns true if it has reached the time.
     pub fn approach(&mut self, time: Time, budget: usize) -> bool {
+        self.open_step = None;
+
         let time = time.min(LONGEST);
         if time < self.now() {
             let recent_past = time.since(RECENT_PAST);
@@ -227,6 +234,10 @@ impl Timeline {
 
     /// Moves to the next event. Returns false if there is none.
     pub fn step(&mut self) -> bool {
+        // The rest of an open step comes first.
+        if self.open_step.take().is_some() {
+            return true;
+        }
         if self.run.next_due().is_none_or(|due| due > LONGEST) {
             return false;
         }
@@ -250,6 +261,8 @@ impl Timeline {
 
     /// Moves to the moment after an event, or to the last event if there are fewer.
     pub fn seek_event(&mut self, event: u64) {
+        self.open_step = None;
+
         // The clock can advance without an event, so a seek to event 0 restores the start even if no event has
         // happened.
         if event < self.events() || event == 0 {
@@ -339,6 +352,7 @@ impl Timeline {
     /// Moves the clock to a time before the next event, or to that event's time without executing it.
     #[doc(hidden)]
     pub fn pass_time(&mut self, time: Time) {
+        self.open_step = None;
         self.run.pass_time(time);
         self.end = self.end.max(self.now());
     }
@@ -405,6 +419,8 @@ impl Timeline {
     /// Replaces the scenario by one with the same steps until now, and forgets the later part of the run.
     #[doc(hidden)]
     pub fn rewrite(&mut self, scenario: Scenario) {
+        self.open_step = None;
+
         let now = self.now();
         let events = self.events();
         let scenario = Arc::new(scenario);
@@ -475,6 +491,8 @@ impl Timeline {
 
     /// Executes one event and records it if it has no records yet.
     fn execute_event(&mut self) -> bool {
+        self.open_step = None;
+
         let is_unrecorded = self.recent.ends_with(self.events());
         let trace = if is_unrecorded { &mut self.recording } else { &mut self.silent };
         if !self.run.step(trace) {

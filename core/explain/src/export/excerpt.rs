@@ -6,12 +6,13 @@
 //! A story that is drawn on the whiteboard can begin with a hidden *set-up*, in which clients write *fillers*: the
 //! entries that the author has only drawn. The excerpt of a story leaves these requests out.
 
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{Note, ServerId, Term, Time};
 use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{self, Route};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::kv_store::Operation;
@@ -23,7 +24,7 @@ use raft_sim_scenario::text::Text;
 
 use super::pace::Pace;
 use crate::intervals::Intervals;
-use crate::storyboard::{Ending, Move, Walk, hidden_steps};
+use crate::storyboard::{Ending, Line, Move, Walk, hidden_steps};
 
 /// The maximum number of stored records. The export names the number of the others.
 pub const MOST_RECORDS: usize = 100_000;
@@ -78,6 +79,8 @@ pub enum Until {
     Time(Time),
     /// An event, by its number.
     Event(u64),
+    /// The stop that ends with this line, which can lie inside a step.
+    Stop(Line),
 }
 
 impl Until {
@@ -87,14 +90,15 @@ impl Until {
             Until::FirstStop => walk.next_stop().is_none_or(|next| next.line != walk.stops()[0].line),
             Until::LastStep => walk.is_script_over() && walk.event().is_some(),
             Until::Time(time) => walk.next_due().is_none_or(|due| due > time),
+            Until::Stop(line) => walk.next_line() > line,
             Until::Event(last) => walk.event().is_some_and(|event| event >= last),
         }
     }
 
-    /// Limits the events of a walk. Except for `End` and `FirstStop`, the walk may go past the end of the story.
+    /// Limits the events of a walk. On its way to a step, a time or an event, it may go past the end of the story.
     fn prepare(self, walk: Walk, budget: usize) -> Walk {
         let walk = walk.with_max_events(budget as u64);
-        if matches!(self, Until::End | Until::FirstStop) { walk } else { walk.endless() }
+        if matches!(self, Until::End | Until::FirstStop | Until::Stop(_)) { walk } else { walk.endless() }
     }
 
     fn next_move(self, walk: &mut Walk) -> Option<Move> {
@@ -106,7 +110,12 @@ impl Excerpt {
     /// Runs a scenario and returns the part between two times; `None` for `to` means the last step. Returns `None` if
     /// the run exceeds the budget of events.
     pub fn of(scenario: Arc<Scenario>, from: Time, to: Option<Time>, budget: usize) -> Option<Excerpt> {
-        let until = to.map_or(Until::LastStep, Until::Time);
+        Excerpt::of_run(scenario, from, to.map_or(Until::LastStep, Until::Time), budget)
+    }
+
+    /// Like [`Excerpt::of`], with any end.
+    #[doc(hidden)]
+    pub fn of_run(scenario: Arc<Scenario>, from: Time, until: Until, budget: usize) -> Option<Excerpt> {
         let walk = until.prepare(Walk::from_start(&Labelled::plain(scenario)), budget);
         let mut excerpt = Excerpt::at(walk).play(from, until)?;
 
@@ -258,13 +267,19 @@ impl Excerpt {
         &self.end
     }
 
-    /// Returns the end as the moment of a link.
+    /// Returns the link to the end.
     #[doc(hidden)]
-    pub fn view(&self) -> View {
+    pub fn route(&self) -> Route {
+        let to_story = Route::from(route::Place::of_run(self.story()));
+        // Only the number of a stop addresses a moment inside a step.
+        if self.end.event().is_none() && self.end.present_stop().is_some() {
+            return Route { stop: Some(self.end.stops_reached().to_string()), ..to_story };
+        }
+
         // A link needs the event's number only if further events have the same time.
         let is_time_enough = Until::Time(self.to).is_reached(&self.end);
         let event = if is_time_enough { None } else { self.end.event() };
-        View { at: Some(self.to), event, ..View::default() }
+        Route { view: View { at: Some(self.to), event, ..View::default() }, ..to_story }
     }
 
     /// Returns the steps and expectations that failed until the end.

@@ -39,7 +39,7 @@ pub(super) struct Inspector<'a> {
 
 impl<'a> Inspector<'a> {
     pub fn new(timeline: &'a Timeline) -> Inspector<'a> {
-        Inspector::within(timeline.run().world(), timeline)
+        Inspector::within(timeline.world(), timeline)
     }
 
     pub fn within(world: &'a World, timeline: &'a Timeline) -> Inspector<'a> {
@@ -177,7 +177,7 @@ impl<'a> Inspector<'a> {
 /// step have the same event number, so only a replay shows how many of them have happened.
 fn records_until<'a>(world: &World, timeline: &'a Timeline) -> &'a [Record] {
     let records = timeline.records();
-    if core::ptr::eq(world, timeline.run().world()) || world.events() == 0 {
+    if core::ptr::eq(world, timeline.world()) || world.events() == 0 {
         return records;
     }
 

@@ -21,6 +21,7 @@ use core::ops::Range;
 
 use raft_core::Time;
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
+use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Failure, Record, Trace, What};
 use raft_sim_engine::world::run::Run;
@@ -53,6 +54,8 @@ pub struct Walk {
     trace: Trace,
     stops_reached: usize,
     moves_made: u64,
+    /// The number of records of the present event, which grows with each move inside a step.
+    records_of_event: usize,
     max_events: u64,
     /// The number of the story's last event, which is known when the script is over.
     last_event: Option<u64>,
@@ -142,6 +145,20 @@ impl Walk {
         Walk::after_steps(story, 0)
     }
 
+    /// Returns a story at the stop with this number, from 1. The number 0 is its beginning. If the run does not reach
+    /// the stop, the result is its end.
+    #[doc(hidden)]
+    pub fn at_stop(story: &Labelled, number: usize) -> Walk {
+        let mut walk = Walk::new(story);
+        while walk.stops_reached < number {
+            // One move at a time, because the moves of a long story would fill the memory.
+            if let Reached::End(_) = walk.advance(1, &mut Vec::new()) {
+                break;
+            }
+        }
+        walk
+    }
+
     fn after_steps(story: &Labelled, hidden: usize) -> Walk {
         let mut trace = Trace::new();
         let mut run = Run::new(story.scenario.clone(), &mut trace);
@@ -159,6 +176,7 @@ impl Walk {
             trace,
             stops_reached: 0,
             moves_made: 0,
+            records_of_event: 0,
             max_events: MAX_LINKED_EVENT,
             last_event: None,
             recent: Vec::new(),
@@ -197,7 +215,8 @@ impl Walk {
         Walk { last_event: Some(u64::MAX), ..self }
     }
 
-    /// Makes at most `budget` moves towards the next stop, and appends them to `moves`.
+    /// Makes at most `budget` moves towards the next stop, and appends them to `moves`. At the stop, [`Walk::world`] is
+    /// the world that its caption describes. The viewer, other embeds and `raftlab` all get there with this function.
     pub fn advance(&mut self, budget: usize, moves: &mut Vec<Move>) -> Reached {
         for next in self.by_ref().take(budget) {
             let stop = next.stop;
@@ -246,6 +265,30 @@ impl Walk {
     /// Returns all stops of the story's text.
     pub fn stops(&self) -> &[StopText] {
         &self.stops
+    }
+
+    /// Returns the number of stops up to this position.
+    #[doc(hidden)]
+    pub fn stops_reached(&self) -> usize {
+        self.stops_reached
+    }
+
+    /// Returns the first line that is not finished.
+    #[doc(hidden)]
+    pub fn next_line(&self) -> Line {
+        self.run.next_line()
+    }
+
+    /// Moves a timeline of the same story to this position, even inside a step.
+    #[doc(hidden)]
+    pub fn show_in(&self, timeline: &mut Timeline) {
+        timeline.seek_position(&self.run, self.records_of_event);
+    }
+
+    /// Returns the stop that the last move has reached.
+    #[doc(hidden)]
+    pub fn present_stop(&self) -> Option<&StopText> {
+        self.stops.get(self.present_stop?)
     }
 
     /// Returns the stop that comes next.
@@ -367,6 +410,7 @@ impl Walk {
 
     /// Saves what later moves need of the run as it is before the next event.
     fn begin_event(&mut self) {
+        self.records_of_event = 0;
         self.begin_instant();
 
         // A card costs a copy of the run, so the events of the queue get none.
@@ -499,6 +543,10 @@ impl Iterator for Walk {
 
         let at = self.world().now();
         let records: Vec<Record> = self.trace.drain().collect();
+        // The first move also has the records of the world's creation.
+        let event = self.world().events();
+        self.records_of_event += records.iter().filter(|record| record.event == event).count();
+
         let line = if let Moved::Action(line) = moved { Some(line) } else { None };
         let action = line.map(|line| &self.story.scenario.steps[line.step].actions[line.action]);
         let is_remark = action.map_or(moved == Moved::Wait, Action::is_remark);
