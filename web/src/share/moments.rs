@@ -27,6 +27,8 @@ pub struct Moment {
     pub until: Until,
     /// The digest of the world, for the present moment.
     pub digest: Option<u64>,
+    /// The number of its stop, if only that addresses it.
+    pub stop: Option<usize>,
 }
 
 impl Moment {
@@ -34,14 +36,21 @@ impl Moment {
         let world = playback.world();
         let now = playback.now();
         let is_after_all_events_of_now = playback.run().has_reached(Some(now));
-        let until = if is_after_all_events_of_now { Until::Time(now) } else { Until::Event(world.events()) };
-        Moment { name: texts::present(now), at: now, until, digest: Some(world.digest()) }
+        let stop = playback.stop_inside_step();
+        let until = match stop {
+            Some((_, line)) => Until::Stop(line),
+            None if is_after_all_events_of_now => Until::Time(now),
+            None => Until::Event(world.events()),
+        };
+
+        let stop = stop.map(|(number, _)| number);
+        Moment { name: texts::present(now), at: now, until, digest: Some(world.digest()), stop }
     }
 
     fn of_mark(record: &Record) -> Option<Moment> {
         let What::Marks(name) = &record.what else { return None };
         let name = texts::mark(name, record.at);
-        Some(Moment { name, at: record.at, until: Until::Event(record.event), digest: None })
+        Some(Moment { name, at: record.at, until: Until::Event(record.event), digest: None, stop: None })
     }
 }
 
@@ -54,7 +63,13 @@ pub fn moments(page: Page) -> Vec<Moment> {
         if playback.now() > Time::ZERO || playback.is_by_hand() {
             moments.push(Moment::present(playback));
         }
-        moments.push(Moment { name: texts::START.into(), at: Time::ZERO, until: Until::Event(0), digest: None });
+        moments.push(Moment {
+            name: texts::START.into(),
+            at: Time::ZERO,
+            until: Until::Event(0),
+            digest: None,
+            stop: None,
+        });
 
         // A run that is too long for the look ahead offers the marks that the page has recorded.
         let records = whole_run.as_ref().map_or(playback.all_records(), |run| &run.records[..]);
@@ -63,7 +78,7 @@ pub fn moments(page: Page) -> Vec<Moment> {
         if let Some(run) = &whole_run
             && !run.records.is_empty()
         {
-            moments.push(Moment { name: texts::END.into(), at: run.to, until: Until::End, digest: None });
+            moments.push(Moment { name: texts::END.into(), at: run.to, until: Until::End, digest: None, stop: None });
         }
         moments
     })

@@ -172,9 +172,9 @@ impl Playback {
     /// Returns the current world.
     pub fn world(&self) -> &World {
         match self.reader() {
-            // The viewer can show a moment inside a step, which the timeline cannot reach.
+            // The timeline follows the viewer only from event to event.
             Some(reader) => reader.walk().world(),
-            None => self.timeline.run().world(),
+            None => self.timeline.world(),
         }
     }
 

@@ -100,10 +100,10 @@ pub(super) fn changes_run(view: &View) -> bool {
 /// Shows a run outside the viewer.
 fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let sandbox = sandbox_of(page, &route)?;
-    let mut unknown_stop = None;
+    let mut linked_stop = Ok(None);
     if page.is_embed {
         route.frame = page.embed_options.frame(route.frame, run.is_drawn());
-        unknown_stop = stop::add_moment(&mut route, &run).err();
+        linked_stop = stop::add_moment(&mut route, &run);
     }
     let view = route.view;
 
@@ -120,6 +120,14 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     let has_trial = sandbox.trial.is_some();
     enter(page, route, sandbox, run, left);
 
+    // The route has led to the end of the stop's step. The whiteboard stays there, because it moves by whole steps.
+    if let Ok(Some(position)) = &linked_stop
+        && !opens_whiteboard
+    {
+        page.update(|model| model.playback.show_position(position));
+        page.refresh();
+    }
+
     if has_trial && !page.is_embed && page.layout.get_untracked() == Layout::Tools {
         page.show_panel(side_panel::SETTINGS);
         side_panel::scroll_to_top();
@@ -128,7 +136,7 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
         (tools.compare_clusters)(page, contrast);
     }
 
-    if let Some(unknown) = unknown_stop {
+    if let Err(unknown) = linked_stop {
         unknown.show_as_ignored(page);
     } else if lacks_program {
         page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");

@@ -1,8 +1,8 @@
-//! The `&stop=` of a link to a story. The viewer goes to it by its number, and any other embed by its moment.
+//! The `&stop=` of a link to a story. Every embed opens there, with the viewer or with other controls.
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{MAX_LINKED_EVENT, Route};
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::storyboard::{Walk, is_story, stops_in};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text;
@@ -43,23 +43,18 @@ pub(super) fn linked_position(route: &Route, story: &Labelled) -> Result<usize, 
     stop_position(stop, stops).ok_or_else(|| UnknownStop { found: stop.into(), stops })
 }
 
-/// Gives a route the time and the event of its stop, unless it names a moment of its own.
-pub(super) fn add_moment(route: &mut Route, run: &Labelled) -> Result<(), UnknownStop> {
+/// Plays a story to the stop of a route, and gives the route its time and event. Returns `None` for the beginning, and
+/// for a route that names a moment of its own.
+pub(super) fn add_moment(route: &mut Route, run: &Labelled) -> Result<Option<Walk>, UnknownStop> {
     if has_moment(&route.view) || !is_story(run) {
-        return Ok(());
+        return Ok(None);
     }
     let position = linked_position(route, run)?;
     if position == 0 {
-        return Ok(());
+        return Ok(None);
     }
 
-    let mut walk = Walk::new(run).with_max_events(MAX_LINKED_EVENT);
-    for step in walk.by_ref() {
-        if step.stop == Some(position - 1) {
-            break;
-        }
-    }
-
+    let walk = Walk::at_stop(run, position);
     route.view = View { at: Some(walk.world().now()), event: Some(walk.world().events()), ..route.view };
-    Ok(())
+    Ok(Some(walk))
 }

@@ -24,6 +24,11 @@ impl Page {
             return link_base::get() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
         }
 
+        if let Some((number, _)) = self.read(Playback::stop_inside_step) {
+            let stop = Some(stop_name(number));
+            return link_base::get() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
+        }
+
         if self.layout.get_untracked() == Layout::Whiteboard {
             return link_base::get() + &self.story_route().to_string();
         }

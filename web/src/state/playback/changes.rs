@@ -21,7 +21,9 @@ const MAX_UNCOMMITTED_ENTRIES: u64 = 32;
 impl Playback {
     /// Goes to the next change and pauses. If no change is in sight, it goes to the next event.
     pub fn next_change(&mut self) {
-        self.step(self.events_until_change().unwrap_or(1));
+        // The rest of an open step is the next change.
+        let events = if self.timeline.open_step().is_some() { None } else { self.events_until_change() };
+        self.step(events.unwrap_or(1));
     }
 
     /// Returns the arrived message that belongs to the caption. It is usually that of the present event: a step ends

@@ -26,7 +26,14 @@ impl Playback {
         let next_branch_index = self.branches().len();
         let had_failed_step = self.run().is_halted();
 
+        // At a stop inside a step, the action replaces the rest of that step too, unless it is refused.
+        let uncut = self.timeline.open_step().is_some().then(|| self.timeline.clone());
+        self.timeline.cut_open_step();
+
         if let Err(error) = add(self) {
+            if let Some(uncut) = uncut {
+                self.timeline = uncut;
+            }
             // Even a refused action can have stored a branch, and processed the remaining events of this time.
             self.timeline.drop_branch(next_branch_index);
             self.sync_history();

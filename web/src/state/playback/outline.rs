@@ -12,7 +12,7 @@ use raft_sim_classroom::prediction::Prediction;
 use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_explain::storyboard::{Ending, Move, Walk};
+use raft_sim_explain::storyboard::{Ending, Move, Reached, Walk};
 use raft_sim_picture::extent::Extent;
 use raft_sim_scenario::labels::Labelled;
 
@@ -97,9 +97,17 @@ impl Outline {
             if self.ending.is_some() {
                 return;
             }
-            match self.scout.next() {
-                Some(last_move) => self.add_move(last_move),
-                None => self.finish(),
+
+            // The schedule needs the world after each move.
+            let mut made = Vec::new();
+            let reached = self.scout.advance(1, &mut made);
+            if let Some(last_move) = made.pop() {
+                self.add_move(last_move);
+            }
+            match reached {
+                Reached::Stop(index) => self.add_stop(index),
+                Reached::End(ending) => self.finish(ending),
+                _ => {}
             }
         }
     }
@@ -117,14 +125,14 @@ impl Outline {
         self.last_records.extend(last_move.records.into_iter().filter(|record| !is_routine(&record.what)));
         let surplus = self.last_records.len().saturating_sub(MAX_LAST_RECORDS);
         self.last_records.drain(..surplus);
+    }
 
-        if let Some(index) = last_move.stop {
-            self.last_records.clear();
-            self.add_station();
-            self.stops += 1;
-            if self.scout.stops()[index].condition().is_some() {
-                self.open_question = Some(OpenQuestion { asked_at: self.stops, has_passed_halt: false });
-            }
+    fn add_stop(&mut self, index: usize) {
+        self.last_records.clear();
+        self.add_station();
+        self.stops += 1;
+        if self.scout.stops()[index].condition().is_some() {
+            self.open_question = Some(OpenQuestion { asked_at: self.stops, has_passed_halt: false });
         }
     }
 
@@ -180,8 +188,8 @@ impl Outline {
         self.stations.push(Station { walk: self.scout.clone(), schedule, outcome: self.outcome.take() });
     }
 
-    fn finish(&mut self) {
-        self.ending = Some(self.scout.ending().unwrap_or(Ending::Halted));
+    fn finish(&mut self, ending: Ending) {
+        self.ending = Some(ending);
         if let Some(question) = self.open_question {
             let condition = self.scout.stops()[question.asked_at - 1].condition();
             self.decide(condition.is_some_and(|condition| self.scout.world().holds(condition)));

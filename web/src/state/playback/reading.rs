@@ -79,6 +79,10 @@ impl Limit {
 impl Playback {
     /// Returns the caption of the present moment.
     pub fn caption(&self) -> Caption {
+        if let Some(position) = self.timeline.open_step() {
+            return situation::caption_inside_step(position, &mut self.past());
+        }
+
         let mut caption = situation::caption(self.run(), self.past());
         if let Some(reruns) = self.reruns() {
             caption.text = reruns.caption();

@@ -11,7 +11,7 @@
 mod tests;
 
 pub use raft_sim_explain::storyboard::is_story;
-use raft_sim_explain::storyboard::stops_in;
+use raft_sim_explain::storyboard::{Line, StopText, Walk, stops_in};
 use raft_sim_scenario::{Action, Answers};
 
 use super::reader::{CoverPhase, Reader};
@@ -34,7 +34,7 @@ pub enum StoryCommand {
     Back,
     /// Go to a position.
     To(usize),
-    /// Go to a position, and show the way from the one before it.
+    /// Go to a position, and show the way from the stop before it, if there is one.
     PlayTo(usize),
     /// Show the way to the present position again.
     Replay,
@@ -142,6 +142,32 @@ impl Playback {
         stops_in(&self.labelled()).partition_point(|stop| stop.line.step < self.run().steps_done())
     }
 
+    /// Shows a position of the story outside the viewer, with the text or the question of its stop.
+    pub fn show_position(&mut self, position: &Walk) {
+        self.stand_still();
+        self.halts.clear();
+        position.show_in(&mut self.timeline);
+        self.sync_history();
+
+        // The event can have earlier stops, whose halts come first.
+        self.halt_at_event();
+        let Some(stop) = position.present_stop() else { return };
+        while self.halt().is_some_and(|halt| is_of_another_stop(halt, stop)) {
+            self.halts.show_next();
+        }
+    }
+
+    /// Returns the latest stop with its number if the present moment is inside a step, which no time or event addresses.
+    pub fn stop_inside_step(&self) -> Option<(usize, Line)> {
+        let next_line = match self.reader().map(Reader::walk) {
+            Some(walk) if walk.event().is_none() => walk.next_line(),
+            _ => self.timeline.open_step()?.next_line(),
+        };
+        let stops = stops_in(&self.labelled());
+        let number = stops.partition_point(|stop| stop.line < next_line);
+        Some((number, stops.get(number.checked_sub(1)?)?.line))
+    }
+
     /// Returns true if a story needs further frames to simulate in the background, even if it is paused.
     pub fn is_preparing(&self) -> bool {
         self.viewer().is_some_and(|viewer| viewer.needs_catch_up || !viewer.reader.is_outlined())
@@ -188,7 +214,8 @@ impl Playback {
             StoryCommand::Back if reader.bookmark().is_first => return false,
             // Until the story is fully simulated, the position can be `END`, far beyond the last stop.
             StoryCommand::Back => reader.jump_to((reader.position() - 1).min(reader.walk().stops().len())),
-            StoryCommand::PlayTo(position) if *animates => reader.animate_to(position),
+            // The way to the first stop only prepares the story, and would first take its picture away.
+            StoryCommand::PlayTo(position @ 2..) if *animates => reader.animate_to(position),
             StoryCommand::To(position) | StoryCommand::PlayTo(position) => reader.jump_to(position),
             // The motion is all that this command asks for, so it also plays if motion is reduced.
             StoryCommand::Replay => reader.animate_to(reader.position()),
@@ -339,6 +366,14 @@ impl Playback {
         viewer.needs_catch_up = needs_catch_up;
         self.sync_history();
         needs_catch_up
+    }
+}
+
+fn is_of_another_stop(halt: &Halt, stop: &StopText) -> bool {
+    match halt {
+        Halt::Said(text) => !text.is_empty() && !stop.texts.contains(text),
+        Halt::Asked(asked) => stop.question.as_ref() != Some(&*asked.quiz),
+        _ => false,
     }
 }
 

@@ -1,13 +1,18 @@
 //! Tests that read stories as the viewer's buttons do.
 
+use raft_core::{Note, Time};
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED, find};
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::storyboard::Ending;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, MessageKind, Scenario, parse};
 
 use super::*;
 use crate::state::activity::END;
+use crate::state::paused_message;
 use crate::state::playback::changes::state_digest;
 use crate::state::playback::reader::Bookmark;
+use crate::state::reveal::Checks;
 
 const FRAME: u64 = 50_000;
 
@@ -64,6 +69,74 @@ fn the_way_to_any_stop_begins_at_the_stop_before_it() {
 
     playback.turn(StoryCommand::PlayTo(END));
     assert_eq!(playback.world().events(), events[events.len() - 2]);
+
+    playback.turn(StoryCommand::PlayTo(1));
+    assert_eq!(playback.world().events(), events[1], "nothing leads to the first stop");
+}
+
+#[test]
+fn each_stop_of_the_library_has_the_viewers_world_and_text_under_other_controls() {
+    for shipped in [SHIPPED, BROKEN, FIXES].into_iter().flatten() {
+        let mut viewer = told(shipped.text);
+        rest(&mut viewer);
+        let story = viewer.labelled();
+        let mut other = Playback::new(story.clone());
+
+        for (number, in_viewer) in reader(&viewer).positions().enumerate() {
+            let Some(stop) = in_viewer.present_stop() else { continue };
+            let place = format!("{}, stop {number}", shipped.name);
+            other.show_position(in_viewer);
+            assert_eq!(other.world().digest(), in_viewer.world().digest(), "{place}");
+
+            let shown = match other.halt() {
+                Some(Halt::Said(text)) => text.clone(),
+                Some(Halt::Asked(asked)) => asked.quiz.question.clone(),
+                _ if stop.texts.is_empty() => continue,
+                _ if other.timeline().open_step().is_some() => other.caption().text.to_string(),
+                _ => continue,
+            };
+            let question = stop.question.iter().map(|quiz| &quiz.question);
+            assert!(stop.texts.iter().chain(question).any(|text| shown.contains(text)), "{place}: {shown}");
+        }
+    }
+}
+
+#[test]
+fn at_a_stop_inside_a_step_only_a_possible_action_replaces_the_rest() {
+    let story = Labelled::plain(parse("raft 1\nat 1s note S1 will crash.\ncrash S1").expect("a scenario").scenario);
+    let action = |words: &str| parse(&format!("raft 1\nat 0ms {words}")).expect("an action").scenario.steps.remove(0);
+    let are_up = |playback: &Playback| [0, 1].map(|index| playback.world().servers()[index].is_up());
+    let at_stop = || {
+        let mut playback = Playback::new(story.clone());
+        playback.show_position(&Walk::at_stop(&story, 1));
+        playback
+    };
+
+    let mut playback = at_stop();
+    assert!(playback.act_all(action("deliver S1->S1").actions).is_err());
+    assert_eq!((are_up(&playback), playback.stop_inside_step().map(|(number, _)| number)), ([true, true], Some(1)));
+    playback.next_change();
+    assert_eq!((are_up(&playback), playback.now()), ([false, true], Time::seconds(1)));
+
+    let mut playback = at_stop();
+    playback.act_all(action("crash S2").actions).expect("a possible action");
+    assert_eq!(are_up(&playback), [true, false]);
+}
+
+#[test]
+fn the_vote_that_has_decided_an_election_has_its_checks_unless_they_are_hidden() {
+    let mut playback = told(find("first-election").expect("a story").text);
+    playback.turn(StoryCommand::To(3));
+    rest(&mut playback);
+
+    let leads = |record: &&Record| matches!(record.what, What::Decided(_, Note::Leads { .. }));
+    let event = playback.records().iter().rfind(leads).expect("an election").event;
+    let mut of_event = playback.records().iter().filter(|record| record.event == event);
+    let (vote, _) = of_event.find_map(|record| record.what.ended_trip()).expect("the deciding vote");
+
+    let card = |checks| paused_message::by_id(&playback, vote.id, checks).expect("a card");
+    assert!(card(Checks::Shown).checks.len() >= 3 && card(Checks::Shown).verdict.contains("leader"));
+    assert!(card(Checks::Hidden).checks.is_empty());
 }
 
 fn texts_of(scenario: &Scenario) -> Vec<String> {
