@@ -43,7 +43,7 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
         .into_any(),
         _ if is_inline => view! {
             <StoryCaption question=PassedQuestion />
-            <InlineControls />
+            {page.embed_options.has_controls().then(InlineControls)}
             <StoryMargin />
             <CardPlace />
         }

@@ -209,6 +209,11 @@ impl EmbedOptions {
         self.controls & control.bit() != 0
     }
 
+    /// Returns false if the author wants no controls at all.
+    pub fn has_controls(self) -> bool {
+        self.controls != 0
+    }
+
     /// Returns true if the user can put the run on the whiteboard.
     pub fn has_switch(self) -> bool {
         self.has(Control::Play) && !self.readonly && !self.raftscope
@@ -221,7 +226,7 @@ impl EmbedOptions {
 
     /// Returns true if the bar has any control.
     pub fn has_bar(self) -> bool {
-        self.links || self.controls != 0
+        self.links || self.has_controls()
     }
 
     /// Returns true if this command is available in the embed.

@@ -40,6 +40,7 @@ impl EmbedOptions {
         let exam = flag("exam").unwrap_or(false);
         let raftscope = query("like").as_deref() == Some("raftscope");
         let is_inline = flag("inline").unwrap_or(false);
+        let is_bare_picture = is_inline && controls.as_deref().is_some_and(is_off);
         let defaults = match (raftscope, is_inline) {
             (true, _) => RAFTSCOPE_DEFAULTS,
             (false, true) => INLINE_DEFAULTS,
@@ -62,7 +63,7 @@ impl EmbedOptions {
             has_caption: !exam && flag("caption").unwrap_or(defaults.caption),
             poster: flag("poster").unwrap_or(defaults.poster),
             raftscope,
-            uses_viewer: !raftscope && controls.is_none(),
+            uses_viewer: !raftscope && (controls.is_none() || is_bare_picture),
             is_inline,
             has_story_title: view.is_none() && !is_inline,
             charts: flag("charts"),

@@ -125,7 +125,9 @@ fn the_height_of_a_figure_depends_on_its_parts() {
 
 #[test]
 fn an_inline_embed_is_the_viewer_unless_an_option_rules_that_out() {
-    for query in ["inline=1", "inline", "inline=1&caption=0", "inline=1&caption=1&poster=1", "inline=1&view=ring"] {
+    for query in
+        ["inline", "inline=1&controls=0", "inline=1&caption=0", "inline=1&caption=1&poster=1", "inline=1&view=ring"]
+    {
         let options = embed(query);
         assert!(options.is_inline && options.uses_viewer && !options.poster && !options.has_story_title, "{query}");
         assert_eq!(options.has_caption, query.contains("caption=1"), "{query}");
