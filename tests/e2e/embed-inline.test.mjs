@@ -8,10 +8,10 @@ import { axe, pages } from "./lib/browser.mjs";
 import { staysTheSame } from "./lib/frames.mjs";
 import { arrivesAt, EXAMPLE_NOTES, embedOf, readPartition } from "./lib/inline.mjs";
 import { component, notes } from "./lib/notes.mjs";
-import { button } from "./lib/play.mjs";
+import { button, raftlab } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
 import { serveSite } from "./lib/server.mjs";
-import { chooseForm, embedCode } from "./lib/share.mjs";
+import { chooseForm, embedCode, stopLink } from "./lib/share.mjs";
 
 const openPage = pages({ before, after });
 
@@ -136,7 +136,8 @@ test("the snippet of Share opens at the stop in view, follows a dark page, and i
   const author = await openPage(t, { hash: "#demo=minority-leader-and-heal&stop=3" });
   await chooseForm(author, "Component");
   await author.getByRole("checkbox", { name: "Inline in my text" }).check();
-  const example = await author.getByRole("textbox", { name: /^A link for your text/ }).inputValue();
+  assert.equal(await author.getByRole("dialog").getByText("Only the majority commits").first().isVisible(), false);
+  const example = await stopLink(author, 4);
   const code = await embedCode(author, "Component");
   const [, id] = / theme="page" inline="1" id="(raft-[\w-]+)" stop="3" height="400" /.exec(code) ?? assert.fail(code);
 
@@ -168,6 +169,41 @@ at 2s stop Two.</pre>`;
     "",
     "",
   ]);
+});
+
+test("with any controls, stop 2 of Figure 8 comes before the crash that it announces", async (t) => {
+  const embed = (id, option) => component(openPage.server, `id="${id}" scenario="figure-8" stop="2" ${option}`);
+  const page = await openNotes(t, embed("viewer", "") + embed("player", 'controls="play"'));
+
+  const inViewer = await call(page, "viewer", "state");
+  assert.equal(inViewer.servers[4].role, "leader");
+  assert.deepEqual(await call(page, "player", "state"), inViewer);
+  assert.equal(JSON.parse(raftlab("run", "#demo=figure-8&stop=2", "--state")).digest, inViewer.digest);
+  await embedOf(page, "player").getByText("will crash before anyone receives").first().waitFor();
+  assert.equal(await embedOf(page, "player").locator(".picture").getByText("crashed").count(), 1, "only S1");
+
+  await call(page, "player", "step");
+  const { t: time, servers } = await call(page, "player", "state");
+  assert.deepEqual([time, servers[4].role], [inViewer.t, "down"]);
+});
+
+test("without controls, an inline embed is the bare picture, and a link shows stop 1 at once", async (t) => {
+  const attributes = 'id="bare" scenario="minority-leader-and-heal" inline="1" controls="0" stop="4"';
+  const page = await openNotes(
+    t,
+    `<a href="#bare" data-stop="1">the wall</a>${component(openPage.server, attributes)}`,
+    {
+      reducedMotion: "no-preference",
+    },
+  );
+  await arrivesAt(page, "bare", "Only the majority commits");
+  assert.equal(await embedOf(page, "bare").locator(".inline-controls, .bar").count(), 0);
+  assert.equal((await page.locator("#bare").boundingBox()).height, 380);
+
+  await link(page, "the wall").click();
+  const { digest, playing } = await call(page, "bare", "state");
+  const first = JSON.parse(raftlab("run", "#demo=minority-leader-and-heal&stop=1", "--state"));
+  assert.deepEqual([digest, playing], [first.digest, false]);
 });
 
 test("an embed outside the viewer opens at the moment of its stop", async (t) => {

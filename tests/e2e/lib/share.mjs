@@ -27,6 +27,18 @@ export async function embedCode(page, form) {
 }
 
 /**
+ * Returns the link to a stop of an inline component, and first unfolds the links.
+ * @param {import("playwright-core").Page} page
+ * @param {number} stop
+ * @returns {Promise<string>}
+ */
+export async function stopLink(page, stop) {
+  const toggle = button(page, "Links for your text");
+  if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+  return page.getByRole("textbox", { name: `Link to stop ${stop}` }).inputValue();
+}
+
+/**
  * Returns the SVG of the preview, once the browser has drawn it.
  * @param {import("playwright-core").Page} page
  * @returns {Promise<string>}

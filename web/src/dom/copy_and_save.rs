@@ -4,6 +4,7 @@ use leptos::html;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Clipboard, HtmlInputElement, HtmlTextAreaElement};
+use raft_sim_scenario::text::Text;
 
 use super::events::select_all;
 use super::{browser, js, scheduler};
@@ -36,11 +37,12 @@ const COPIED_MILLIS: u64 = 2_000;
 
 /// Copies a text. If the browser refuses, selects it in its field, so that the reader can copy it. `feedback` gets the
 /// message about either outcome.
-pub fn copy(field_id: &'static str, text: String, feedback: RwSignal<&'static str>) {
+pub fn copy(field_id: &str, text: String, feedback: RwSignal<&'static str>) {
     // The field can be gone when the browser answers.
     let report = move |message| _ = feedback.try_set(message);
+    let field_id = field_id.to_owned();
     let select_instead = move || {
-        select_field(field_id);
+        select_field(&field_id);
         report("Selected: press Ctrl+C");
     };
 
@@ -86,8 +88,8 @@ pub fn CopyButton(field: &'static str, words: &'static str) -> impl IntoView {
 /// A field with a text to copy. Its children appear between its name and the text.
 #[component]
 pub fn CopyField(
-    id: &'static str,
-    name: &'static str,
+    #[prop(into)] id: String,
+    #[prop(into)] name: Text,
     text: impl Fn() -> String + Send + Sync + 'static,
     /// Without rows, it has one line and takes the focus.
     #[prop(optional)]
@@ -100,7 +102,8 @@ pub fn CopyField(
     let text = Memo::new(move |_| text());
     let feedback = RwSignal::new("");
 
-    let copy_text = move |_| copy(id, text.get_untracked(), feedback);
+    let field_id = id.clone();
+    let copy_text = move |_| copy(&field_id, text.get_untracked(), feedback);
 
     let label_id = format!("{id}-label");
     let value = move || text.get();

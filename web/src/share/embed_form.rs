@@ -3,6 +3,7 @@
 use raft_core::Time;
 use raft_library::trials::{OPENING_TIME, Trial};
 use raft_sim_explain::export::Until;
+use raft_sim_explain::storyboard::stops_in;
 use raft_sim_scenario::labels::Labelled;
 
 use super::embed_snippets::{Run, Theme};
@@ -29,7 +30,7 @@ pub enum Source {
 /// The moment at which an embed opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Opening {
-    /// The beginning of the story or the chapter, or the stop of an inline embed.
+    /// The beginning of the story or the chapter, or the chosen stop of a story.
     Story,
     /// The present move of the whiteboard, or stop of the chapter.
     Present,
@@ -64,8 +65,14 @@ pub struct EmbedForm {
     pub is_block: bool,
     /// True for the shape of a slide.
     pub is_slide: bool,
-    /// The stop that the author sees, from 1; `None` if the run is no story.
-    pub stop_in_view: Option<usize>,
+    /// The number of stops; 0 if the run is no story.
+    pub stop_count: usize,
+    /// The stop at which an inline embed opens until the author chooses one, from 1.
+    pub proposed_stop: usize,
+    /// The stop that the author has chosen; 0 is the beginning.
+    pub chosen_stop: Option<usize>,
+    /// The id of an inline component.
+    pub id: String,
     /// True for an inline embed.
     pub is_inline: bool,
     /// True if an inline embed shows its captions.
@@ -94,13 +101,29 @@ impl EmbedForm {
 
     /// Returns true if the embed can be inline.
     pub fn takes_inline(&self) -> bool {
-        self.stop_in_view.is_some() && !self.is_slide
+        self.stop_count > 0 && !self.is_slide
     }
 
     /// Returns the choices for an inline embed, if the author wants one.
     pub fn inline_choice(&self) -> Option<InlineChoice> {
         let has_logs = self.has_logs || self.is_staged();
-        self.is_inline.then_some(InlineChoice { stop: self.stop_in_view?, has_logs, has_captions: self.has_captions })
+        self.is_inline.then_some(InlineChoice { has_logs, has_captions: self.has_captions })
+    }
+
+    /// Returns true if the author can choose the stop at which the embed opens.
+    pub fn takes_stop(&self) -> bool {
+        self.stop_count > 0 && self.opening() == Opening::Story
+    }
+
+    /// Returns the stop at which the embed opens; `None` for the beginning of a story, and for a moment.
+    pub fn stop(&self) -> Option<usize> {
+        match self.chosen_stop {
+            _ if !self.takes_stop() => None,
+            Some(stop @ 1..) => Some(stop),
+            // An inline embed has no beginning.
+            Some(_) => self.is_inline.then_some(1),
+            None => self.is_inline.then_some(self.proposed_stop),
+        }
     }
 
     /// Returns true if a code block can stand for the run. It lacks the card of a trial and the other runs of a
@@ -122,6 +145,10 @@ impl EmbedForm {
     /// Returns the moment of the preview. `at` is the time of the chosen moment, and `exact` its position among the
     /// events of that time.
     pub fn preview_until(&self, at: Time, exact: Until, story: &Labelled) -> Until {
+        if let Some(stop) = self.stop().and_then(|number| stops_in(story).into_iter().nth(number - 1)) {
+            return Until::Stop(stop.line);
+        }
+
         match self.opening() {
             Opening::Story if story.is_drawn() || story.opens_at_first_stop() => Until::FirstStop,
             Opening::Story => Until::Event(0),
@@ -147,6 +174,8 @@ impl EmbedForm {
             dashboard: if self.takes_dashboard() { dashboard } else { Dashboard::default() },
             theme: self.theme,
             is_slide: self.is_slide,
+            stop: self.stop().or(linked.stop),
+            id: self.id.clone(),
             ..linked
         }
     }
@@ -156,7 +185,7 @@ impl EmbedForm {
         if !self.is_component {
             run.frame(if self.is_staged() && !self.is_inline { STAGED_HEIGHT as i32 } else { run.height() })
         } else if self.is_block {
-            let opens_after_start = self.opening() != Opening::Story && at > Time::ZERO;
+            let opens_after_start = self.opening() != Opening::Story && run.stop.is_none() && at > Time::ZERO;
             run.code_block(text, opens_after_start.then(|| at.to_string()))
         } else {
             run.component()
@@ -206,6 +235,23 @@ mod tests {
         assert!(code(&form).contains("&view=rows,legend&controls=step,play,clock,scrub,faults#"));
         assert!(!code(&EmbedForm { has_actions: false, ..form.clone() }).contains("controls="));
         assert!(!code(&EmbedForm { source: Source::Run, ..form }).contains("controls="));
+    }
+
+    #[test]
+    fn a_story_opens_at_the_chosen_stop_and_only_an_inline_one_at_the_proposed_stop() {
+        for (is_inline, chosen_stop, stop) in [
+            (false, None, None),
+            (false, Some(0), None),
+            (false, Some(2), Some(2)),
+            (true, None, Some(3)),
+            (true, Some(0), Some(1)),
+            (true, Some(2), Some(2)),
+        ] {
+            let story = EmbedForm { is_story: true, stop_count: 4, proposed_stop: 3, ..EmbedForm::default() };
+            let form = EmbedForm { is_inline, chosen_stop, ..story };
+            assert_eq!(form.stop(), stop, "{form:?}");
+            assert_eq!(code(&form).contains("&stop="), stop.is_some(), "{form:?}");
+        }
     }
 
     #[test]

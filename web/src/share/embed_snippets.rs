@@ -5,7 +5,7 @@ use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 
-use super::inline_embed::{InlineEmbed, element_id};
+use super::inline_embed::{InlineEmbed, LinkedStop};
 use crate::state::embed_options::dashboard::Dashboard;
 use crate::state::embed_options::{EmbedOptions, TALL_STORY};
 
@@ -36,6 +36,10 @@ pub struct Run {
     pub dashboard: Dashboard,
     /// The details of an inline embed; `None` for one with a box.
     pub inline: Option<InlineEmbed>,
+    /// The stop at which it opens, if it does not open where its link does.
+    pub stop: Option<usize>,
+    /// The id of an inline component.
+    pub id: String,
 }
 
 /// The colours of an embed. An iframe cannot see those of the page around it, so its author chooses.
@@ -108,6 +112,8 @@ impl Run {
             picture: None,
             dashboard: Dashboard::default(),
             inline: None,
+            stop: None,
+            id: String::new(),
         }
     }
 
@@ -117,8 +123,8 @@ impl Run {
     }
 
     fn fragment_with_stop(&self) -> String {
-        match &self.inline {
-            Some(inline) => format!("{}&stop={}", self.fragment, inline.choice.stop),
+        match self.stop {
+            Some(stop) => format!("{}&stop={stop}", self.fragment),
             None => self.fragment.clone(),
         }
     }
@@ -135,13 +141,20 @@ impl Run {
         embed.height(WIDTH) + room_for_text + self.dashboard.height()
     }
 
-    /// Returns an iframe that also works in MDX, which refuses a string as `style`, and in LiaScript, which does not
-    /// decode `&amp;`.
+    /// Returns an iframe that also works in LiaScript, which does not decode `&amp;`. MDX refuses a string as `style`,
+    /// so the iframe has one only if it must.
     pub fn frame(&self, height: i32) -> String {
         let src = escape_attribute(&self.embed_url()).replace("&amp;", "&");
         let title = escape_attribute(&self.title);
+
+        // A browser paints a background behind an iframe whose colour scheme differs from that of its content.
+        let style = match self.theme {
+            Theme::Dark if self.inline.is_some() => " style=\"color-scheme: dark\"",
+            Theme::System if self.inline.is_some() => " style=\"color-scheme: light dark\"",
+            _ => "",
+        };
         format!(
-            "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{height}\" frameborder=\"0\" loading=\"lazy\" {SANDBOX}></iframe>"
+            "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{height}\" frameborder=\"0\"{style} loading=\"lazy\" {SANDBOX}></iframe>"
         )
     }
 
@@ -149,7 +162,7 @@ impl Run {
     pub fn component(&self) -> String {
         let link = escape_attribute(&self.fragment);
         let title = escape_attribute(&self.title);
-        let options = self.options(" ", "\"") + &self.inline_attributes("\"");
+        let options = self.options(" ", "\"") + &self.own_attributes("\"");
         let clicker = if self.is_slide { " clicker=\"1\"" } else { "" };
 
         // The default height squeezes the logs of a story, but it cannot change, because published pages rely on it.
@@ -160,22 +173,20 @@ impl Run {
         format!("{}\n<raft-playground {attributes}>{}</raft-playground>", self.script(""), self.fallback())
     }
 
-    /// Returns the attributes of an inline component that an iframe does not have in its query.
-    fn inline_attributes(&self, quote: &str) -> String {
-        let Some(inline) = &self.inline else { return String::new() };
-        let attributes =
-            [("id", self.id()), ("stop", inline.choice.stop.to_string()), ("height", inline.height().to_string())];
-        attributes.iter().flat_map(|(name, value)| [" ", name, "=", quote, value, quote]).collect()
+    /// Returns the attributes of a component that an iframe does not have in its query.
+    fn own_attributes(&self, quote: &str) -> String {
+        let attributes = [
+            ("id", self.inline.is_some().then(|| self.id.clone())),
+            ("stop", self.stop.map(|stop| stop.to_string())),
+            ("height", self.inline.as_ref().map(|inline| inline.height().to_string())),
+        ];
+        let written = |(name, value): (&str, Option<String>)| Some([" ", name, "=", quote, &value?, quote].concat());
+        attributes.into_iter().filter_map(written).collect()
     }
 
-    fn id(&self) -> String {
-        element_id(&self.title, &self.fragment_with_stop())
-    }
-
-    /// Returns an example of a link that moves an inline component. HTML also passes strict Markdown tools.
-    pub fn stop_link(&self) -> Option<String> {
-        let InlineEmbed { example_stop, example_words, .. } = self.inline.as_ref()?;
-        Some(format!("<a href=\"#{}\" data-stop=\"{example_stop}\">{}</a>", self.id(), escape_content(example_words)))
+    /// Returns the link that moves an inline component to a stop. HTML also passes strict Markdown tools.
+    pub fn stop_link(&self, stop: &LinkedStop) -> String {
+        format!("<a href=\"#{}\" data-stop=\"{}\">{}</a>", self.id, stop.number, escape_content(stop.words()))
     }
 
     /// Returns the content of the element, for print and for readers without JavaScript.
@@ -194,7 +205,7 @@ impl Run {
 
     /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
     pub fn code_block(&self, text: &str, at: Option<String>) -> String {
-        let mut options = self.options(" ", "") + &self.inline_attributes("");
+        let mut options = self.options(" ", "") + &self.own_attributes("");
         if let Some(at) = at {
             options.extend([" at=", &at]);
         }

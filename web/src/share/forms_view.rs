@@ -13,8 +13,9 @@ use super::export::MAX_EVENTS;
 use super::inline_embed::InlineEmbed;
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
-use super::preview_view::{EmbedPreview, ExampleNotesLink};
+use super::preview_view::EmbedPreview;
 use super::settings_view::SettingsChoice;
+use super::stop_links_view::{IdField, StopField, StopLinks};
 use super::{subject_view, text as texts};
 use crate::dom::copy_and_save::CopyField;
 use crate::dom::events::on_number;
@@ -120,7 +121,8 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
         has_charts: page.layout.get_untracked() == Layout::Tools && page.read(Playback::has_load_series),
         has_actions: true,
         restarts_trial: true,
-        stop_in_view: stop_in_view(page),
+        stop_count: subject_view::stops(page).len(),
+        proposed_stop: proposed_stop(page),
         theme: themes(is_component)[0].0,
         ..EmbedForm::default()
     });
@@ -130,8 +132,21 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
         form.set_if_new(EmbedForm { has_logs: has_logs.get(), is_story: is_story.get(), ..form.get_untracked() })
     });
 
+    let id = field(form, |form| &mut form.id);
+    let shows_links = RwSignal::new(false);
+
+    // Only an embed with a box can open at the beginning, so the choices change with `is_inline`.
+    let chosen_stop = field(form, |form| &mut form.chosen_stop);
+    let first_stop = Memo::new(move |_| form.with(|form| form.takes_stop().then_some(usize::from(form.is_inline))));
+    let stop_field = move || {
+        let first = first_stop.get()?;
+        let form = form.get_untracked();
+        Some(view! { <StopField first last=form.stop_count shown=form.stop().unwrap_or(0) chosen=chosen_stop /> })
+    };
+
     view! {
         <div class="with">
+            <Anew view=stop_field />
             <span class="with" hidden=form.with_untracked(EmbedForm::is_staged)>
                 <span hidden=move || form.with(EmbedForm::opening) != Opening::Moment>
                     <MomentField name=texts::STARTS choices chosen=field(form, |form| &mut form.moment) />
@@ -164,7 +179,10 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
         <When holds=move || form.with(EmbedForm::takes_dashboard)>
             <SettingsChoice chosen=field(form, |form| &mut form.settings) />
         </When>
-        <Anew view=move || preview_and_code(page, &form.get(), &moments) />
+        <When holds=move || is_component && form.with(|form| form.is_inline)>
+            <IdField id is_block=Signal::derive(move || form.with(|form| form.is_block)) />
+        </When>
+        <Anew view=move || preview_and_code(page, &form.get(), &moments, shows_links) />
     }
 }
 
@@ -197,24 +215,24 @@ fn source(page: Page) -> Source {
     }
 }
 
-/// Returns the stop that the author sees or has passed last, from 1; `None` if the run is no story.
-fn stop_in_view(page: Page) -> Option<usize> {
-    if subject_view::stops(page).is_empty() {
-        return None;
-    }
-
+/// Returns the stop that a reader sees or has passed last, from 1. An author has usually just written the ending, and
+/// gets stop 1.
+fn proposed_stop(page: Page) -> usize {
     let stop = match page.bookmark.get_untracked() {
         Some(bookmark) => bookmark.stop,
+        None if subject_view::is_in_editor(page) => 1,
         None => page.read(Playback::stops_passed),
     };
-    Some(stop.max(1))
+    stop.max(1)
 }
 
-fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<AnyView> {
+fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment], shows_links: RwSignal<bool>) -> Option<AnyView> {
     let moment = moments.get(form.moment)?;
+    let stop = if form.opening() == Opening::Moment { moment.stop } else { None };
     let link = match form.opening() {
         opening @ (Opening::Story | Opening::Present) => subject_view::link(page, opening == Opening::Story),
         Opening::Trial(trial) => Route::from(Place::Trial(trial.name.into())).to_string(),
+        Opening::Moment if stop.is_some() => subject_view::link(page, true),
         Opening::Moment => page.link_at(moment.at, moment.digest),
     };
 
@@ -228,34 +246,20 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<
     };
 
     let inline = form.inline_choice().map(|choice| InlineEmbed::of(&story, choice, MAX_EVENTS, in_language));
-    let until = inline.as_ref().map_or(until, |inline| Until::Event(inline.event));
-
     let linked = Run::of_link(link_base::get(), &link, page.shared_title(common::NAME));
-    let run = form.applied_to(Run { picture: hosted_picture(page), inline, ..linked });
+    let run = form.applied_to(Run { picture: hosted_picture(page), inline, stop, ..linked });
     let code = form.code(&run, &page.text(), moment.at);
 
     // Only the component's script can make a link move an embed.
-    let stop_link = if form.is_component { run.stop_link() } else { None };
-    let stop_link = stop_link.map(|link| {
-        view! {
-            <CopyField
-                id="share-stop-link"
-                name=texts::STOP_LINK
-                rows=1
-                text=move || link.clone()
-                notes=ExampleNotesLink
-            >
-                <small>{t(texts::STOP_LINK_HINT)}</small>
-            </CopyField>
-        }
-    });
+    let has_links = form.is_component && form.is_inline;
+    let stop_links = has_links.then(|| view! { <StopLinks run=run.clone() open=shows_links /> });
 
     let lacks_script = form.is_component && link_base::is_single_file(&run.page);
     let rows = if form.is_block { 5 } else { 2 };
     let parts = view! {
         <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() />
         {lacks_script.then(|| view! { <p role="note">{t(texts::NEEDS_FOLDER)}</p> })}
-        {stop_link}
+        {stop_links}
         <EmbedPreview story until run />
     };
     Some(parts.into_any())

@@ -1,6 +1,7 @@
-//! The choices that *Share* makes for an inline embed: its id, a height that suits its story, and an example link.
+//! The choices that *Share* makes for an inline embed: a height that suits its story, and the words of its links.
 
 use raft_sim_classroom::lesson::heading_and_rest;
+use raft_sim_explain::export::stop_caption;
 use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Seating};
@@ -28,13 +29,9 @@ const USUAL_MAX_HEIGHT: i32 = 400;
 const USUAL_SERVERS: usize = 5;
 const HEIGHT_PER_FURTHER_SERVER: i32 = 36;
 
-const MAX_WORDS_IN_ID: usize = 3;
-
 /// The author's choices for an inline embed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct InlineChoice {
-    /// The stop at which it opens, from 1.
-    pub stop: usize,
     /// True if it shows the logs.
     pub has_logs: bool,
     /// True if it shows the captions.
@@ -46,14 +43,26 @@ pub struct InlineChoice {
 pub struct InlineEmbed {
     /// The author's choices.
     pub choice: InlineChoice,
-    /// The number of events up to the chosen stop.
-    pub event: u64,
     /// The height in pixels, without the captions.
     pub bare_height: i32,
-    /// The stop of the example link.
-    pub example_stop: usize,
-    /// The words of the example link.
-    pub example_words: String,
+    /// The stops that the story reaches.
+    pub stops: Vec<LinkedStop>,
+}
+
+/// A stop to which a link in the author's text can lead.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LinkedStop {
+    /// Its number, from 1.
+    pub number: usize,
+    /// Its caption, or else its question.
+    pub caption: String,
+}
+
+impl LinkedStop {
+    /// Returns the words that *Share* proposes for its link.
+    pub fn words(&self) -> &str {
+        heading_and_rest(&self.caption).0
+    }
 }
 
 impl InlineEmbed {
@@ -61,13 +70,11 @@ impl InlineEmbed {
     pub fn of(story: &Labelled, choice: InlineChoice, max_events: usize, translate: fn(Text) -> String) -> InlineEmbed {
         let arrangement = if choice.has_logs { Arrangement::Rows } else { Arrangement::Ring };
         let mut walk = Walk::new(story).with_max_events(max_events as u64);
-        let mut event = 0;
+        let mut stops = Vec::new();
         let mut tight_height = 0;
         while let Some(step) = walk.next() {
             let Some(index) = step.stop else { continue };
-            if index < choice.stop {
-                event = walk.world().events();
-            }
+            stops.push(LinkedStop { number: index + 1, caption: translate(stop_caption(&walk.stops()[index])) });
             tight_height = tight_height.max(height_on_phone(&walk, arrangement, translate));
         }
 
@@ -75,14 +82,7 @@ impl InlineEmbed {
         let max_height = USUAL_MAX_HEIGHT + further_servers * HEIGHT_PER_FURTHER_SERVER;
         let min_height = if choice.has_logs { MIN_ROWS_HEIGHT } else { MIN_RING_HEIGHT };
         let bare_height = (tight_height + SPARE_HEIGHT + INLINE_CONTROLS).clamp(min_height, max_height);
-
-        // The example leads to another stop, so that the author sees it work.
-        let example_stop = if choice.stop < walk.stops().len() { choice.stop + 1 } else { 1 };
-        let example_words = match walk.stops().get(example_stop - 1) {
-            Some(stop) if !stop.texts.is_empty() => heading_and_rest(&translate(stop.caption())).0.to_owned(),
-            _ => translate(raft_sim_scenario::text!("Stop {number}", number = example_stop)),
-        };
-        InlineEmbed { choice, event, bare_height, example_stop, example_words }
+        InlineEmbed { choice, bare_height, stops }
     }
 
     /// Returns the height of the whole embed.
@@ -97,16 +97,6 @@ fn height_on_phone(walk: &Walk, arrangement: Arrangement, translate: fn(Text) ->
     Seating::of(&moment, &stop.view(&moment, Surface::Embed, (PHONE_WIDTH, TOO_LOW))).height as i32
 }
 
-/// Returns an id such as `raft-split-vote-3f2`, whose prefix a code block requires. The last part is a hash of the
-/// embed's link, because one page can have several embeds with the same title.
-pub fn element_id(title: &str, link: &str) -> String {
-    let title = title.to_ascii_lowercase();
-    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    let name: String = words.take(MAX_WORDS_IN_ID).flat_map(|word| [word, "-"]).collect();
-    let hash = link.bytes().fold(0, |hash, byte| (hash * 31 + u32::from(byte)) % 4093);
-    format!("raft-{name}{hash:03x}")
-}
-
 #[cfg(test)]
 mod tests {
     use raft_library::scenarios::find;
@@ -114,29 +104,24 @@ mod tests {
 
     use super::*;
 
-    fn embed(text: &str, stop: usize) -> InlineEmbed {
+    fn embed(text: &str) -> InlineEmbed {
         let story = Labelled::plain(parse(text).expect("a scenario").scenario);
-        InlineEmbed::of(&story, InlineChoice { stop, has_logs: true, has_captions: false }, 100_000, String::from)
+        InlineEmbed::of(&story, InlineChoice { has_logs: true, has_captions: false }, 100_000, String::from)
     }
 
     #[test]
     fn the_height_grows_with_the_cluster_and_is_at_most_400_for_five_servers() {
-        let height = |servers| embed(&format!("raft 1\nservers {servers}\nat 1s stop Look.\n"), 1).height();
+        let height = |servers| embed(&format!("raft 1\nservers {servers}\nat 1s stop Look.\n")).height();
         assert!(height(3) < height(7) && height(7) < height(9));
 
         let partition = find("minority-leader-and-heal").expect("a story").text;
-        assert_eq!(embed(partition, 1).height(), 400);
+        assert_eq!(embed(partition).height(), 400);
     }
 
     #[test]
-    fn the_example_leads_to_the_next_stop_or_else_the_first() {
-        let text = "raft 1\nat 1s stop One.\nat 2s stop Two.\n";
-        assert_eq!([1, 2].map(|stop| embed(text, stop).example_stop), [2, 1]);
-    }
-
-    #[test]
-    fn an_id_has_only_plain_letters_and_tells_two_links_apart() {
-        assert_eq!(element_id("Figure 8: \"why\" it fails", "a"), "raft-figure-8-why-061");
-        assert_eq!(element_id("选举", "b"), "raft-062");
+    fn only_a_stop_that_the_run_reaches_gets_a_link() {
+        let text = "raft 1\nat 1s stop One. More.\nat 2s stop Two.\nwhen S1 term = 99 within 1s\nstop Three.\n";
+        let stops = embed(text).stops;
+        assert_eq!(Vec::from_iter(stops.iter().map(|stop| (stop.number, stop.words()))), [(1, "One."), (2, "Two.")]);
     }
 }

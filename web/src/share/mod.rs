@@ -2,6 +2,7 @@
 
 pub mod qr_code;
 pub mod embed_form;
+pub mod embed_ids;
 pub mod embed_snippets;
 pub mod inline_embed;
 pub mod preview;
@@ -13,6 +14,8 @@ pub(crate) mod forms_view;
 mod moments;
 #[cfg(target_arch = "wasm32")]
 mod settings_view;
+#[cfg(target_arch = "wasm32")]
+mod stop_links_view;
 #[cfg(target_arch = "wasm32")]
 mod picture_view;
 #[cfg(target_arch = "wasm32")]

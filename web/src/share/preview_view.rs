@@ -30,12 +30,12 @@ const MIN_WIDTH: f64 = 280.0;
 pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] is_thumbnail: bool) -> impl IntoView {
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
-    let Run { has_logs, theme, dashboard, inline, is_story, .. } = run;
+    let Run { has_logs, theme, dashboard, inline, is_story, stop, .. } = run;
 
     let mut preview = Preview::of(&story, until, has_logs, MAX_EVENTS);
     match (&mut preview, inline) {
         (Some(preview), Some(inline)) => preview.make_inline(&inline),
-        (Some(preview), None) if is_story => preview.add_cover(&story),
+        (Some(preview), None) if is_story && stop.is_none() => preview.add_cover(&story),
         _ => {}
     }
 

@@ -30,6 +30,11 @@ pub fn stops(page: Page) -> Vec<StopText> {
     if tells_story { stops_in(&page.labelled()) } else { Vec::new() }
 }
 
+/// Returns true on the whiteboard and in the sandbox's story editor.
+pub fn is_in_editor(page: Page) -> bool {
+    untrack(|| page.layout.get() == Layout::Whiteboard || page.shows_story_editor()) && !page.is_embed
+}
+
 /// Returns true if the dialog opens with the story. Whoever only explores a run shares a moment.
 pub fn begins_with_story(page: Page) -> bool {
     let prefers_story = match page.layout.get_untracked() {
@@ -183,9 +188,8 @@ fn draw(page: Page, moment: &Moment<'_>) -> Picture {
 #[component]
 pub fn CaptionWarning() -> impl IntoView {
     let page = use_page();
-    let is_author = untrack(|| page.layout.get() == Layout::Whiteboard || page.shows_story_editor()) && !page.is_embed;
     let find_warning = page.state::<ByHand>().caption_warning.get()?;
-    if !is_author {
+    if !is_in_editor(page) {
         return None;
     }
 

@@ -60,11 +60,10 @@ pub const FOR_SLIDE: &str = "For a reveal.js slide";
 pub const INLINE: &str = "Inline in my text";
 /// The tick box for the captions of an inline embed.
 pub const WITH_CAPTIONS: &str = "With the captions";
-/// The name of the example link to a stop.
-pub const STOP_LINK: &str = "A link for your text, which moves the embed to a stop";
-/// The note on how to adapt that link.
-pub const STOP_LINK_HINT: &str =
-    "For another stop, change the number in data-stop. To mark the current link, style a[aria-current] in your CSS.";
+/// The button that unfolds the links to the stops.
+pub const STOP_LINKS: &str = "Links for your text";
+/// The note on these links.
+pub const STOP_LINKS_HINT: &str = "Each link moves the embed to a stop, and you can change its words. This browser remembers the id, so the links still work after you correct the story and paste the new code.";
 /// The theme of a component that follows the page around it.
 pub const PAGES_THEME: &str = "same as my page";
 /// The theme of an embed that follows the system.

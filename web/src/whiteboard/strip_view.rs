@@ -248,7 +248,7 @@ fn UsesOfStops(present: fn(Page)) -> impl IntoView {
             <div class="uses-of-stops" role="group" aria-labelledby="uses-of-stops">
                 <span id="uses-of-stops">{move || t(texts::use_stops(count.get()))}</span>
                 {button("Link", None)}
-                {button("Embed", Some(Form::Frame))}
+                {button("Embed", Some(Form::Component))}
                 {button("Slides", Some(Form::Slides))}
                 {button("Figure", Some(Form::Picture))}
                 <button hidden=!page.can_open_in_viewer() on:click=move |_| present(page)>

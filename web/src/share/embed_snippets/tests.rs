@@ -20,6 +20,8 @@ fn run(title: &str, has_logs: bool) -> Run {
         picture: None,
         dashboard: Dashboard::default(),
         inline: None,
+        stop: None,
+        id: String::new(),
     }
 }
 
@@ -111,16 +113,29 @@ fn the_component_of_a_story_with_logs_asks_for_their_height_except_on_a_slide() 
     }
 }
 
+fn inline_run() -> Run {
+    let choice = InlineChoice { has_logs: true, has_captions: false };
+    let inline = Some(InlineEmbed { choice, bare_height: 340, stops: Vec::new() });
+    let linked = Run::of_link("https://host/raft/".into(), "#demo=terms", "Terms".into());
+    Run { inline, stop: Some(2), id: "raft-terms".into(), is_story: true, has_logs: true, ..linked }
+}
+
 #[test]
 fn each_inline_snippet_has_its_stop_and_height_and_the_id_of_its_link() {
-    let choice = InlineChoice { stop: 2, has_logs: true, has_captions: false };
-    let inline = InlineEmbed { choice, event: 0, bare_height: 340, example_stop: 3, example_words: "a <b>".into() };
-    let linked = Run::of_link("https://host/raft/".into(), "#demo=terms", "Terms".into());
-    let run = Run { inline: Some(inline), is_story: true, has_logs: true, ..linked };
-    let id = run.id();
-
-    assert!(run.component().contains(&format!(r#" inline="1" id="{id}" stop="2" height="340" same-origin"#)));
-    assert!(run.code_block("raft 1\n", None).contains(&format!(" inline=1 id={id} stop=2 height=340\n")));
+    let run = inline_run();
+    assert!(run.component().contains(r#" inline="1" id="raft-terms" stop="2" height="340" same-origin"#));
+    assert!(run.code_block("raft 1\n", None).contains(" inline=1 id=raft-terms stop=2 height=340\n"));
     assert!(run.embed_url().ends_with("&inline=1#demo=terms&stop=2"));
-    assert_eq!(run.stop_link(), Some(format!(r##"<a href="#{id}" data-stop="3">a &lt;b&gt;</a>"##)));
+
+    let link = run.stop_link(&LinkedStop { number: 3, caption: "a <b>".into() });
+    assert_eq!(link, r##"<a href="#raft-terms" data-stop="3">a &lt;b&gt;</a>"##);
+}
+
+#[test]
+fn only_an_inline_iframe_that_can_be_dark_has_a_style() {
+    let frame = |theme| Run { theme, ..inline_run() }.frame(340);
+    assert!(frame(Theme::Dark).contains(r#" style="color-scheme: dark" "#));
+    assert!(frame(Theme::System).contains(r#" style="color-scheme: light dark" "#));
+    assert!(!frame(Theme::Light).contains("style="));
+    assert!(!Run { theme: Theme::Dark, inline: None, ..inline_run() }.frame(340).contains("style="));
 }
