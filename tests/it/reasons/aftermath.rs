@@ -89,6 +89,14 @@ fn a_server_that_was_no_candidate_says_why_another_has_won() {
     check(&three("spares S4", "add S4"), 1500, server(4), "S4 was not a voter when S1 started the election of term 1.");
 }
 
+/// The vote request of S2 waits for the disk of S3, which crashes, so no record shows that S3 was asked.
+#[test]
+fn a_voter_without_an_answer_stays_a_voter_when_another_server_joins() {
+    let text = "servers 3\nspares S4\nset fsync 200ms on S3\nset disk-blocks on\nset election-timeout 2s\n\
+                at 0ms timeout S1\nat 100ms timeout S2\nat 150ms crash S3\nat 160ms restart S3\nat 200ms add S4";
+    check(text, 1500, server(3), "and a majority voted for S2.");
+}
+
 #[test]
 fn a_wait_names_a_transfer_a_slow_disk_or_a_slow_link() {
     for (steps, cause) in [

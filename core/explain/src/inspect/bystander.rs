@@ -80,7 +80,7 @@ impl Inspector<'_> {
             Obstacle::Down.past_clause(server, &[server])
         } else if self.was_paused(server, campaign..campaign) {
             Obstacle::Paused.past_clause(server, &[server])
-        } else if self.has_changed_members(campaign) && !self.was_asked(server, election) {
+        } else if self.has_become_voter_since(server, election) {
             text!("{server} was not a voter", server)
         } else {
             return None;
@@ -88,8 +88,21 @@ impl Inspector<'_> {
         Some(text!("{cause} when {winner} started the election of term {term}", cause, winner, term))
     }
 
-    fn was_asked(&self, server: ServerId, election: WonElection) -> bool {
-        self.fates_of_votes(election.winner, election.term, election.campaign).iter().any(|(id, _)| *id == server)
+    /// Returns true if a server that is a voter now had no vote in an election.
+    fn has_become_voter_since(&self, server: ServerId, election: WonElection) -> bool {
+        let WonElection { winner, term, campaign, .. } = election;
+        let had_vote = self.records[..campaign].iter().rev().find_map(|record| match &record.what {
+            What::Decided(_, Note::ChangesMembers { membership, .. }) => Some(membership.votes(server)),
+            _ => None,
+        });
+        let had_vote = had_vote.unwrap_or_else(|| self.world.members_at_start().votes(server));
+        if had_vote || !self.has_changed_members(campaign) {
+            return false;
+        }
+
+        // The winner may have used another configuration. The fates alone would not do: they lack a request that
+        // arrives very late, or that a crash takes from a blocked server.
+        self.fates_of_votes(winner, term, campaign).iter().all(|(voter, _)| *voter != server)
     }
 
     /// Returns a clause if a server's own timer expired before the election was won, and started no election.
