@@ -6,7 +6,7 @@
 use core::ops::Range;
 
 use raft_core::{Note, Position, ServerId, Time};
-use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::network::{Loss, Place};
 use raft_sim_scenario::text::Text;
 
@@ -26,61 +26,25 @@ enum Stage {
     Loss(ServerId),
 }
 
+/// An entry that the leader which created it has also committed. The numbers are indexes into the records.
+#[derive(Clone, Copy)]
+struct CommitPath {
+    entry: Position,
+    leader: ServerId,
+    creation: usize,
+    commit: usize,
+}
+
 impl Inspector<'_> {
     /// Names the slowest part of the path to an entry's commit, as a clause; `None` if no part was slow.
     pub(super) fn slow_commit(&self, entry: Position) -> Option<Text> {
-        if self.committed_at(entry.index) != Some(entry) {
-            return None;
-        }
-        let (creation, commit) = (self.creation_of(entry)?, self.commit_of(entry)?);
-        let leader = self.records[creation].what.subject()?.server()?;
-        if self.records[commit].what.subject()?.server()? != leader {
-            return None;
-        }
-
-        let disk_wait = |server, from: Time, until: Time| {
-            let records = self.records[creation..commit].iter();
-            let has_waited = records.rev().any(|record| record.at == until && record.what == What::Synced(server));
-            (if has_waited { until.since(from) } else { Time::ZERO }, Stage::Disk(server))
-        };
-        let (appended, committed) = (self.records[creation].at, self.records[commit].at);
+        let path = self.commit_path(entry)?;
+        let CommitPath { leader, creation, commit, .. } = path;
 
         let (time, stage) = match self.trigger(commit) {
-            None => disk_wait(leader, appended, committed),
-            Some(reply) => {
-                let follower = reply.from.server()?;
-                let copy = (creation..commit).find(|record_index| {
-                    matches!(self.records[*record_index].what, What::Decided(id, Note::Stores { first, last })
-                        if id == follower && (first..=last).contains(&entry.index))
-                })?;
-                let (request, stored) = (self.trigger(copy)?, self.records[copy].at);
-
-                // A message that arrives during a blocking write waits for the disk, and not for its link.
-                let arrival = |id, handled: Time| {
-                    let is_waiting = |what: &What| matches!(what, What::WaitsForDisk(trip) if trip.id == id);
-                    self.last_record(&is_waiting).map_or(handled, |waiting| self.records[waiting].at)
-                };
-                let (request_arrived, reply_arrived) = (arrival(request.id, stored), arrival(reply.id, committed));
-                let loss_wait = |window: Range<usize>, from, to, time| {
-                    let link = (Place::Server(from), Place::Server(to));
-                    let has_loss = self.records[window].iter().any(|record| {
-                        matches!(record.what, What::Lost(trip, Loss::Chance | Loss::Dropped) if (trip.from, trip.to) == link)
-                    });
-                    (if has_loss { time } else { Time::ZERO }, Stage::Loss(follower))
-                };
-
-                // Of equally long stages, the later one is named.
-                let stages = [
-                    loss_wait(creation..copy, leader, follower, request.sent.since(appended)),
-                    loss_wait(copy..commit, follower, leader, reply.sent.since(stored)),
-                    disk_wait(leader, appended, request.sent),
-                    (request_arrived.since(request.sent), Stage::Link { from: leader, to: follower }),
-                    disk_wait(follower, request_arrived, reply.sent),
-                    (reply_arrived.since(reply.sent), Stage::Link { from: follower, to: leader }),
-                    (committed.since(reply_arrived), Stage::Disk(leader)),
-                ];
-                stages.into_iter().max_by_key(|(time, _)| *time)?
-            }
+            Some(reply) => self.slowest_stage(path, reply)?,
+            // No message has caused the commit, so the leader's own copy has completed the majority.
+            None => self.disk_wait(path, leader, self.records[creation].at..self.records[commit].at),
         };
         if time < self.world.settings().heartbeat(leader) {
             return None;
@@ -98,6 +62,72 @@ impl Inspector<'_> {
                     server = to
                 )
             }
+        })
+    }
+
+    fn commit_path(&self, entry: Position) -> Option<CommitPath> {
+        if self.committed_at(entry.index) != Some(entry) {
+            return None;
+        }
+
+        let creation = self.creation_of(entry)?;
+        let commit = self.commit_of(entry)?;
+        let leader = self.records[creation].what.subject()?.server()?;
+        let committer = self.records[commit].what.subject()?.server()?;
+        (committer == leader).then_some(CommitPath { entry, leader, creation, commit })
+    }
+
+    /// Returns the longest stage, with its time, on the way through the follower whose reply has caused the commit.
+    fn slowest_stage(&self, path: CommitPath, reply: &Trip) -> Option<(Time, Stage)> {
+        let CommitPath { entry, leader, creation, commit } = path;
+        let follower = reply.from.server()?;
+        let copy = (creation..commit).find(|record_index| {
+            matches!(self.records[*record_index].what, What::Decided(id, Note::Stores { first, last })
+                if id == follower && (first..=last).contains(&entry.index))
+        })?;
+        let request = self.trigger(copy)?;
+
+        let appended = self.records[creation].at;
+        let stored = self.records[copy].at;
+        let committed = self.records[commit].at;
+        let request_arrived = self.arrival_of(request, stored);
+        let reply_arrived = self.arrival_of(reply, committed);
+
+        let loss_wait = |window: Range<usize>, from: ServerId, to: ServerId, time: Time| {
+            (if self.has_loss_on_link(window, from, to) { time } else { Time::ZERO }, Stage::Loss(follower))
+        };
+
+        // Of equally long stages, the later one is named.
+        let stages = [
+            loss_wait(creation..copy, leader, follower, request.sent.since(appended)),
+            loss_wait(copy..commit, follower, leader, reply.sent.since(stored)),
+            self.disk_wait(path, leader, appended..request.sent),
+            (request_arrived.since(request.sent), Stage::Link { from: leader, to: follower }),
+            self.disk_wait(path, follower, request_arrived..reply.sent),
+            (reply_arrived.since(reply.sent), Stage::Link { from: follower, to: leader }),
+            (committed.since(reply_arrived), Stage::Disk(leader)),
+        ];
+        stages.into_iter().max_by_key(|(time, _)| *time)
+    }
+
+    /// Returns the stage of a server's disk. A wait counts for it only if a write ended at the end of that wait.
+    fn disk_wait(&self, path: CommitPath, server: ServerId, wait: Range<Time>) -> (Time, Stage) {
+        let records = self.records[path.creation..path.commit].iter();
+        let has_waited = records.rev().any(|record| record.at == wait.end && record.what == What::Synced(server));
+        let time = if has_waited { wait.end.since(wait.start) } else { Time::ZERO };
+        (time, Stage::Disk(server))
+    }
+
+    /// Returns the time at which a message has left its link. During a blocking write, it is handled only later.
+    fn arrival_of(&self, message: &Trip, handled: Time) -> Time {
+        let is_waiting = |what: &What| matches!(what, What::WaitsForDisk(trip) if trip.id == message.id);
+        self.last_record(&is_waiting).map_or(handled, |waiting| self.records[waiting].at)
+    }
+
+    fn has_loss_on_link(&self, window: Range<usize>, from: ServerId, to: ServerId) -> bool {
+        let link = (Place::Server(from), Place::Server(to));
+        self.records[window].iter().any(|record| {
+            matches!(record.what, What::Lost(trip, Loss::Chance | Loss::Dropped) if (trip.from, trip.to) == link)
         })
     }
 
