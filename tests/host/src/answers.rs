@@ -119,7 +119,8 @@ impl World<'_> {
 
     fn check_answer(&mut self, at: usize, id: u64, answer: &Answer) -> Checked {
         let process = self.servers[at].running();
-        let (node, requests) = (&process.node, &mut process.requests);
+        let node = &process.node;
+        let requests = &mut process.requests;
         let mut count = 1;
         let mut moment = None;
 

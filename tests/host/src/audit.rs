@@ -173,7 +173,8 @@ impl World<'_> {
                 self.audit_write(at, write)?;
             }
             Effect::Apply(indexes) => {
-                let (log, commit) = (process.node.log(), process.node.brief().commit);
+                let log = process.node.log();
+                let commit = process.node.brief().commit;
                 let follows = *indexes.start() == audit.handed_out.next();
                 let is_there = *indexes.start() > log.base().index && *indexes.end() <= commit;
                 ensure!(follows && is_there, "wrong Apply", "{id:?}: {indexes:?} after {:?}", audit.handed_out);
@@ -249,7 +250,8 @@ impl World<'_> {
         let id = server_id(at);
         let server = &mut self.servers[at];
         let process = server.process.as_mut().expect("the server runs");
-        let (view, written) = (process.node.view_in_place(), &process.audit.written);
+        let view = process.node.view_in_place();
+        let written = &process.audit.written;
         let in_memory = (view.term, view.voted_for, view.last, view.snapshot);
         let on_disk = (written.state.term, written.state.voted_for, written.log.last(), written.snapshot.last);
         ensure!(in_memory == on_disk, "writes differ from memory", "{id:?} has {in_memory:?}, wrote {on_disk:?}");
@@ -275,7 +277,8 @@ impl World<'_> {
     fn audit_members(&mut self, at: usize, before: Brief, after: Brief) -> Checked {
         let id = server_id(at);
         let process = self.servers[at].running();
-        let (node, members) = (&process.node, process.node.members());
+        let node = &process.node;
+        let members = node.members();
         let uncommitted = Index::all(after.commit.next()..=after.last.index).rev().find_map(|index| {
             let Payload::Membership(members) = &node.log().entry(index)?.payload else { return None };
             Some(members)
@@ -284,7 +287,8 @@ impl World<'_> {
             uncommitted.map_or_else(|| self.history.has_members(after.commit, members), |it| **it == *members);
         ensure!(is_latest, "wrong configuration", "{id:?} uses {members:?}");
 
-        let (committed, is_removed) = (self.history.members(after.commit), node.is_removed());
+        let committed = self.history.members(after.commit);
+        let is_removed = node.is_removed();
         ensure!(!is_removed || !committed.contains(id), "member counts as removed", "{id:?} in {committed:?}");
 
         if process.audit.members != *members {

@@ -77,7 +77,8 @@ impl World<'_> {
     fn store_commit(&mut self, at: usize) {
         let server = &mut self.servers[at];
         let node = &server.running().node;
-        let (commit, is_needed) = (node.commit_to_store(), node.needs_commit_at_start());
+        let commit = node.commit_to_store();
+        let is_needed = node.needs_commit_at_start();
         if is_needed || self.random.percent(self.mix.stores_commit) {
             server.disk.commit = commit;
         }

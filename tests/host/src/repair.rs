@@ -137,7 +137,8 @@ impl World<'_> {
         let members: Vec<usize> = view.members.all().into_iter().map(slot).collect();
         let is_changing = view.members_index > view.commit || (view.members.is_joint() && view.members.auto_leave);
         let is_busy = is_changing || view.joining.is_some() || view.reads > 0 || process.requests.awaits_leader();
-        let (last, is_handing_over) = (view.last.index, view.transfer.is_some());
+        let last = view.last.index;
+        let is_handing_over = view.transfer.is_some();
         // A promotion waits for the end of joint consensus, which may be the operator's job.
         let needs_leave = view.joining.is_some() && view.members.is_joint() && !view.members.auto_leave;
         let all_applied = |index| members.iter().all(|&at| self.servers[at].machine.applied >= index);

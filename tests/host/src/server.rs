@@ -73,7 +73,8 @@ impl World<'_> {
         self.log(at, format_args!("starts with commit {}", self.servers[at].disk.commit.0));
 
         let server = &mut self.servers[at];
-        let (config, disk) = (server.settings.config.clone(), server.disk.durable.clone());
+        let config = server.settings.config.clone();
+        let disk = server.disk.durable.clone();
         let mut out = Outbox::default();
         let node = Node::start(server_id(at), config, disk.clone(), server.disk.commit, &mut out);
         let is_ahead = server.machine.applied > node.brief().commit;

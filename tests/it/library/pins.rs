@@ -36,7 +36,8 @@ fn each_story_keeps_its_arrangement_and_the_number_and_moment_of_each_stop() {
 
     let mut errors = Vec::new();
     for shipped in SHIPPED.iter().chain(BROKEN).chain(FIXES) {
-        let (name, row) = (shipped.name, row_of_stops(&story(shipped.text)));
+        let name = shipped.name;
+        let row = row_of_stops(&story(shipped.text));
         match pinned.remove(name) {
             None => errors.push(format!("add this row: {name} {row}")),
             Some(released) if row == released => {}

@@ -90,7 +90,8 @@ impl Inspector<'_> {
         if self.committed_at(entry.index) != Some(entry) {
             return None;
         }
-        let (creation, commit) = (self.creation_of(entry)?, self.commit_of(entry)?);
+        let creation = self.creation_of(entry)?;
+        let commit = self.commit_of(entry)?;
         let leader = self.records[creation].what.subject()?.server()?;
         let leadership = self.newest_leadership(creation + 1, &|leadership| leadership.term == entry.term)?;
         let end = self.end_of_office(leadership).filter(|end| *end < commit);

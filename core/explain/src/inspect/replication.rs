@@ -70,7 +70,8 @@ impl Inspector<'_> {
             self.majority_size(view.members)
         } else {
             let tally = self.tally(view.members, &|voter| stored(view, voter) >= entry.index);
-            let (leader, have, need) = (view.id, tally.have, tally.need);
+            let leader = view.id;
+            let (have, need) = (tally.have, tally.need);
             let mut learners = view.members.learners.clone();
             learners.retain(|learner| stored(view, *learner) >= entry.index);
 

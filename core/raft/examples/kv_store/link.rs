@@ -75,7 +75,9 @@ impl Link {
 
     fn connect(&self) -> io::Result<Receiver<io::Result<std::net::TcpStream>>> {
         let (opened, result) = mpsc::channel();
-        let (folder, to, alarm) = (self.folder.clone(), self.to, self.alarm.clone());
+        let folder = self.folder.clone();
+        let to = self.to;
+        let alarm = self.alarm.clone();
         thread::Builder::new().spawn(move || {
             _ = opened.send(Connection::open(&folder, to).map(Connection::into_stream));
             alarm.wake();

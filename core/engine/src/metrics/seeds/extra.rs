@@ -53,7 +53,8 @@ impl ExtraMetrics {
         let mut unchecked = runs.iter().filter(|run| run.is_unchecked);
         let count = unchecked.clone().count();
         let seed = unchecked.next()?.seed;
-        let (all, verdict) = (runs.len(), Verdict::GaveUp.text());
+        let all = runs.len();
+        let verdict = Verdict::GaveUp.text();
         Some((text!("In {count} of {all} runs, {verdict}. First seed: {seed}.", count, all, verdict, seed), seed))
     }
 }
