@@ -134,10 +134,10 @@ impl Inspector<'_> {
     /// Returns a clause if a crash or a pause was the end of the candidacy that began at the record `campaign`.
     fn stop_of_candidate(&self, campaign: usize) -> Option<Text> {
         let server = self.records[campaign].what.subject()?.server()?;
+        let later = &self.records[campaign + 1..];
+
         let mut stop = None;
-        for record in
-            self.records[campaign + 1..].iter().filter(|record| record.what.subject() == Some(Place::Server(server)))
-        {
+        for record in later.iter().filter(|record| record.what.subject() == Some(Place::Server(server))) {
             match record.what {
                 What::Crashed(..) => return Some(text!("{server} crashed before it had counted enough votes", server)),
                 What::Paused(_) => stop = Some(text!("{server} was paused before it had counted enough votes", server)),

@@ -103,12 +103,11 @@ impl Inspector<'_> {
         if self.has_changed_members(since) {
             return None;
         }
-        Some(
-            self.world
-                .server(server)
-                .and_then(Server::view)
-                .map_or_else(|| self.committed_members().1, |view| view.members),
-        )
+
+        Some(match self.world.server(server).and_then(Server::view) {
+            Some(view) => view.members,
+            None => self.committed_members().1,
+        })
     }
 
     /// Returns true if a leader has appended a configuration at the record `since` or later.

@@ -214,24 +214,26 @@ fn keywords(question: &str) -> Vec<&str> {
 
 /// Turns "isn't S2 leader" and "S2 isn't leader" into "is S2 not leader".
 fn without_contraction(mut words: Vec<&str>) -> Vec<&str> {
-    let verb_of =
-        |word: &str| match word.strip_suffix("n't").or(word.strip_suffix("n’t")).or(word.strip_suffix("not"))? {
-            "is" => Some("is"),
-            "was" => Some("was"),
-            "does" | "ca" | "can" | "wo" => Some("does"),
-            "did" | "could" => Some("did"),
-            _ => None,
-        };
-    let Some((position, verb)) = words.iter().enumerate().find_map(|(position, word)| Some((position, verb_of(word)?)))
-    else {
-        return words;
-    };
+    let negation = words.iter().enumerate().find_map(|(position, word)| Some((position, negated_verb(word)?)));
+    let Some((position, verb)) = negation else { return words };
 
     words.remove(position);
     let subject_len = if words.first() == Some(&"entry") { 2 } else { 1 };
     words.insert(subject_len.min(words.len()), "not");
     words.insert(0, verb);
     words
+}
+
+/// Returns the verb that the patterns have for a word such as "isn't", "won't" or "cannot".
+fn negated_verb(word: &str) -> Option<&'static str> {
+    let stem = word.strip_suffix("n't").or(word.strip_suffix("n’t")).or(word.strip_suffix("not"))?;
+    match stem {
+        "is" => Some("is"),
+        "was" => Some("was"),
+        "does" | "ca" | "can" | "wo" => Some("does"),
+        "did" | "could" => Some("did"),
+        _ => None,
+    }
 }
 
 /// Returns an error if the server, client or entry of a question does not exist.
