@@ -119,6 +119,16 @@ pub fn lines(
     lines
 }
 
+/// Adds a last line to a server's [`lines`]. In a cramped row, the word "follower" makes way for it.
+pub fn append(lines: &mut Vec<Words>, line: Words, sheet: &Sheet<'_>, server: &ServerState<'_>) {
+    lines.push(line);
+    let is_plain_follower = server.role == RoleName::Follower && server.condition == Condition::Up;
+    let starts_with_role = matches!(lines[..], [Words::Text { name: "role", .. }, _, _, ..]);
+    if is_plain_follower && starts_with_role && is_cramped(sheet, lines.len()) {
+        lines.remove(0);
+    }
+}
+
 /// Returns the sign of a server's role, and its term. The body still shows a crash, a candidate and a learner.
 fn brief_lines(sheet: &Sheet<'_>, server: &ServerState<'_>, is_lit: bool) -> Vec<Words> {
     let mut lines = Vec::new();

@@ -2,6 +2,9 @@
 //!
 //! A body is a *disc* with the name above the value, or a *pill* with both side by side. `server_words` writes the
 //! lines beside it, which a *compact* disc lacks. All marks have their origin at the centre of the body.
+//!
+//! A value must not seem lost when a client turns to another key. So two values that do not fit into the body stand
+//! beside it, and a server that lacks the key of the latest request shows another one.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -22,6 +25,9 @@ use crate::seating::Seat;
 use crate::text;
 use crate::view::Arrangement;
 
+/// The gap that keeps a rounding error from making the name and the value overlap.
+const LINE_GAP: f64 = 0.05;
+
 pub fn draw(sheet: &mut Sheet<'_>) {
     for (server, seat) in sheet.moment.servers.iter().zip(&sheet.seating.servers) {
         draw_server(sheet, server, seat);
@@ -40,15 +46,10 @@ fn draw_server(sheet: &mut Sheet<'_>, server: &ServerState<'_>, seat: &Seat) {
         add_name_and_state(&mut marks, sheet, server, is_lit);
     } else {
         lines = server_words::lines(sheet, server, membership, is_lit);
-        let value_beside = value_beside(sheet, server, &lines);
-        let content = if server.condition == Condition::Down {
-            Content::NameAndCross
-        } else if value_beside.is_none() && shows_value(sheet, server) {
-            Content::NameAndValue
-        } else {
-            Content::Name
-        };
-        lines.extend(value_beside);
+        let (content, values_beside) = divide_values(sheet, server, &lines);
+        if let Some(values) = values_beside {
+            server_words::append(&mut lines, values, sheet, server);
+        }
         add_content(&mut marks, sheet, server, content, ink_in_body(server, is_lit));
     }
 
@@ -176,14 +177,15 @@ fn add_name_and_state(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
 
 /// The content of a body that has words beside it.
 #[derive(Clone, Copy, PartialEq)]
-enum Content {
+enum Content<'k> {
     Name,
-    NameAndValue,
+    /// The name, and the value of this key.
+    NameAndValue(&'k str),
     /// The server is down, and a cross takes the place of its value.
     NameAndCross,
 }
 
-fn add_content(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content, ink: Colour) {
+fn add_content(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content<'_>, ink: Colour) {
     let half = sheet.seating.half;
     let is_disc = sheet.seating.has_discs;
     let (name_size, value_size) = font_sizes(sheet, server, content);
@@ -193,12 +195,9 @@ fn add_content(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_
         return;
     }
 
-    // The name makes way for the value: upwards in a disc, and to the left in a pill.
+    // The value is under the name in a disc, and right of it in a pill.
     let (value_at, value_room) = if is_disc {
-        let value_y = half.y * 0.24;
-        let line_distance = (half.y * 0.62).max((name_size + value_size) * 0.6);
-        name.at.y = value_y - line_distance;
-        (point(0.0, value_y), room_in_disc(half))
+        (point(0.0, half.y * 0.27), room_in_disc(half))
     } else {
         let padding = 9.0;
         let name_width = name.font.width(&name.words);
@@ -206,20 +205,25 @@ fn add_content(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_
         let room = 2.0 * half.x - 2.0 * padding - name_width;
         (point(half.x - 6.0 - room / 2.0, 0.0), room)
     };
-    marks.push(name.into());
 
-    marks.push(if content == Content::NameAndValue {
-        let (words, font) = fitted_values(sheet, server, value_size, value_room);
-        Label::new("value", value_at, words, font, ink).into()
-    } else if is_disc {
-        LARGE_NO.lined(value_at.plus(0.0, 2.0), Colour::Fault, 2.6)
-    } else {
-        NO.lined(value_at, Colour::Fault, 2.6)
-    });
+    let (value, value_height) = match content {
+        Content::NameAndValue(key) => {
+            let (words, font) = fitted_values(sheet, server, key, value_size, value_room);
+            (Label::new("value", value_at, words, font, ink).into(), font.height())
+        }
+        _ if is_disc => (LARGE_NO.lined(value_at.plus(0.0, 2.0), Colour::Fault, 2.6), 0.0),
+        _ => (NO.lined(value_at, Colour::Fault, 2.6), 0.0),
+    };
+    if is_disc {
+        // In a small disc, the name is as low as the value allows, so that it keeps clear of the rim.
+        let line_distance = (name.font.height() + value_height.max(name.font.height())) / 2.0 + LINE_GAP;
+        name.at.y = value_at.y - line_distance.max(half.y * 0.62);
+    }
+    marks.extend([name.into(), value]);
 }
 
 /// Returns the largest font sizes of the name and of the value.
-fn font_sizes(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content) -> (f64, f64) {
+fn font_sizes(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content<'_>) -> (f64, f64) {
     let smallest = sheet.view.smallest();
     if sheet.view.is_whiteboard && server.store.is_none() && content != Content::NameAndCross {
         return (smallest + 4.0, smallest);
@@ -238,12 +242,12 @@ fn font_sizes(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content) -> 
 }
 
 /// Returns the name at the centre of its body, shrunk or shortened to leave room for the other content.
-fn name_label(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content, size: f64, ink: Colour) -> Label {
+fn name_label(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content<'_>, size: f64, ink: Colour) -> Label {
     let half = sheet.seating.half;
     let room = match content {
         Content::Name => 2.0 * half.x - 12.0,
         _ if sheet.seating.has_discs => half.x * 1.5,
-        Content::NameAndValue => half.x * 0.8,
+        Content::NameAndValue(_) => half.x * 0.8,
         Content::NameAndCross => 2.0 * half.x - 34.0,
     };
     let font = Font::bold(size).shrunk(&sheet.view.name_of(server), room, sheet.view.smallest());
@@ -257,11 +261,11 @@ fn name_label(sheet: &Sheet<'_>, server: &ServerState<'_>, content: Content, siz
 }
 
 /// Returns the values of a server, with a font of at most `size` in which they fit into a width.
-fn fitted_values(sheet: &Sheet<'_>, server: &ServerState<'_>, size: f64, room: f64) -> (String, Font) {
+fn fitted_values(sheet: &Sheet<'_>, server: &ServerState<'_>, key: &str, size: f64, room: f64) -> (String, Font) {
     let is_disc = sheet.seating.has_discs;
     // Other keys are added only if the whole text fits in this font.
     let plain = Font::regular(size.min(16.0));
-    let (words, is_set) = values(sheet, server, &|text| plain.width(text) <= room);
+    let (words, is_set) = values(sheet, server, key, &|text| plain.width(text) <= room);
 
     let font = if is_set { Font { size, is_bold: is_disc } } else { plain };
     // A large text reaches down to where a disc is narrower.
@@ -275,23 +279,45 @@ fn room_in_disc(half: Point) -> f64 {
     half.x * 1.72 - 3.0
 }
 
-/// Returns the value of a server as one more line beside it, if it is too wide for the body and fits there.
-fn value_beside(sheet: &Sheet<'_>, server: &ServerState<'_>, lines: &[Words]) -> Option<Words> {
+/// Returns the content of a body, and one more line beside it for the values that are too wide for the body.
+fn divide_values<'s>(sheet: &Sheet<'s>, server: &ServerState<'s>, lines: &[Words]) -> (Content<'s>, Option<Words>) {
     let seating = sheet.seating;
-    if server.condition == Condition::Down || seating.has_one_line() || lines.len() >= room_for_lines(sheet) {
-        return None;
+    if server.condition == Condition::Down {
+        return (Content::NameAndCross, None);
     }
 
-    let key = sheet.moment.key;
-    let words = [key, "=", server.store?.value(key)?].concat();
-    let width = Font::regular(sheet.view.smallest()).width(&words);
+    // The serial numbers of a generated load tell the reader nothing.
+    let is_of_interest = |key: &str| key == sheet.moment.key || (key != FILLER && !sheet.moment.has_load);
+    let stored = || server.store.into_iter().flat_map(|store| store.iter()).filter(|(key, _)| is_of_interest(key));
+    let requested = stored().find(|(key, _)| *key == sheet.moment.key);
+    let key = requested.or_else(|| stored().last()).map_or(sheet.moment.key, |(key, _)| key);
+    if !shows_value(sheet, server, key) {
+        return (Content::Name, None);
+    }
+
+    let font = Font::regular(sheet.view.smallest());
     let room_inside = if seating.has_discs { room_in_disc(seating.half) } else { seating.half.x };
-    let is_beside = room_inside < width && width <= seating.words.x && shows_value(sheet, server);
-    is_beside.then_some(Words::plain("value", words, Colour::Ink))
+    let has_free_line = !seating.has_one_line() && lines.len() < room_for_lines(sheet);
+    let is_beside = |words: &str| has_free_line && (room_inside..=seating.words.x).contains(&font.width(words));
+
+    // Of two values, the body keeps the first.
+    let pair = |(key, value): (&str, &str)| [key, "=", value].concat();
+    let mut all = stored();
+    if let (Some(first), Some(second), None) = (all.next(), all.next(), all.next()) {
+        let both = [pair(first), pair(second)].join(" ");
+        if is_beside(&both) && font.width(&pair(first)) <= room_inside {
+            return (Content::NameAndValue(first.0), Some(Words::plain("values", both, Colour::Ink)));
+        }
+    }
+
+    match stored().find(|(other, _)| *other == key).map(pair) {
+        Some(words) if is_beside(&words) => (Content::Name, Some(Words::plain("value", words, Colour::Ink))),
+        _ => (Content::NameAndValue(key), None),
+    }
 }
 
 /// Returns true if a running server shows its value. Beside a log with x=2, "no x" would read as a contradiction.
-fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>) -> bool {
+fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>, key: &str) -> bool {
     let moment = sheet.moment;
     let Some(store) = server.store else { return false };
 
@@ -302,13 +328,13 @@ fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>) -> bool {
     }
 
     let has_logs = sheet.view.arrangement != Arrangement::Ring && moment.parts.has(RaftPart::Logs);
-    if !has_logs || store.value(moment.key).is_some() {
+    if !has_logs || store.value(key).is_some() {
         return true;
     }
 
     // Only the first chapters, which lack the paper's names, show "no x" beside a log, because their text mentions it.
     let mut entries = server.log.into_iter().flat_map(|log| log.iter());
-    !moment.parts.has(RaftPart::Names) && !entries.any(|entry| writes_key(entry, moment.key))
+    !moment.parts.has(RaftPart::Names) && !entries.any(|entry| writes_key(entry, key))
 }
 
 fn writes_key(entry: &Entry, key: &str) -> bool {
@@ -316,10 +342,9 @@ fn writes_key(entry: &Entry, key: &str) -> bool {
     Request::decode(command).is_some_and(|request| &**request.operation.key() == key)
 }
 
-/// Returns the values of a server, and true if the moment's key has one. If the values of all keys do not fit, `…`
-/// stands for the others.
-fn values(sheet: &Sheet<'_>, server: &ServerState<'_>, fits: &dyn Fn(&str) -> bool) -> (String, bool) {
-    let key = sheet.moment.key;
+/// Returns the values of a server, and true if `key` has one. If the values of all keys do not fit, `…` stands for the
+/// others.
+fn values(sheet: &Sheet<'_>, server: &ServerState<'_>, key: &str, fits: &dyn Fn(&str) -> bool) -> (String, bool) {
     let value = server.store.and_then(|store| store.value(key));
     let main = sheet.view.say(text::value(key, value));
     let (Some(store), Some(_)) = (server.store, value) else { return (main, false) };

@@ -1,7 +1,8 @@
 //! A server shows its own value, role, term, votes and place in the configuration.
 
 use raft_core::{Payload, RoleName, View};
-use raft_sim::world::kv_store::Request;
+use raft_sim::scenario::operation::FILLER;
+use raft_sim::world::kv_store::{Request, Store};
 use raft_sim::world::node_host::{Condition, Server};
 use raft_sim_picture::marks::{Colour, Group};
 use raft_sim_picture::{Arrangement, Moment};
@@ -12,6 +13,10 @@ use super::{Case, Findings, hue, is_term};
 pub fn check(findings: &mut Findings, case: &Case<'_>) {
     for (server, group, _) in case.servers() {
         check_value(findings, case, server, reading::text(group, "value"));
+        if let Some((words, store)) = reading::text(group, "values").zip(server.store()) {
+            let pairs = store.iter().filter(|(key, _)| *key != FILLER).map(|(key, value)| format!("{key}={value}"));
+            findings.check("the values beside a server are all that it has", pairs.eq(words.split(' ')), &words);
+        }
         check_role(findings, server, group);
         if let Some(words) = reading::text(group, "term") {
             findings.check("a server shows its term", is_term(words, server.term()), &(server.id, words));
@@ -29,8 +34,9 @@ fn check_value(findings: &mut Findings, case: &Case<'_>, server: &Server, shown:
     let is_ring = case.drawn.seating.arrangement == Arrangement::Ring;
     let has_requests = case.world.clients().iter().any(|client| client.last_call().is_some());
     let shows_only_load = is_heavy_load || (has_load && !has_requests);
-    let has_value =
-        server.is_up() && !shows_only_load && server.store().is_some_and(|store| is_ring || store.value(key).is_some());
+    let is_shown = |other: &str| other == key || (other != FILLER && !has_load);
+    let has_key = |store: &Store| is_ring || store.iter().any(|(other, _)| is_shown(other));
+    let has_value = server.is_up() && !shows_only_load && server.store().is_some_and(has_key);
     findings.check("a running server shows its value", shown.is_some() == has_value, &server.id);
     let Some((shown, store)) = shown.zip(server.store()) else { return };
     let (words, has_more) = shown.strip_suffix(" …").map_or((shown, false), |words| (words, true));
