@@ -246,7 +246,8 @@ impl Seating {
         let can_fit = if view.insists_on_ring {
             seats <= MAX_REQUESTED_RING
         } else {
-            seats <= MAX_RING_BESIDE_LOGS && view.width >= TIGHT
+            // A drawn story keeps the straight rows in which its author has drawn it.
+            seats <= MAX_RING_BESIDE_LOGS && view.width >= TIGHT && !view.is_whiteboard
         };
         if view.arrangement != Arrangement::Rows || view.is_board || seats < 3 || !can_fit {
             return None;
