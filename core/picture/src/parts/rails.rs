@@ -16,6 +16,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_sim_scenario::text::Text;
+
 use super::columns::Grid;
 use super::glyphs::{WAIT, YES};
 use super::{FOOT_INSET, Layer, Sheet, facts};
@@ -93,7 +95,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     for (rail, x) in rails_from_right(sheet, quorum) {
         let mut marks = rail_marks(sheet, rail, x, counted.is_some());
 
-        let title = sheet.view.say(&rail.title);
+        let title = sheet.view.say(title_of(quorum, rail, counted.is_some()));
         let width = font.width(&title);
         if width > RAIL {
             title_limit -= AFTER_TITLE / 2.0;
@@ -120,6 +122,15 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         let band = facts::column_band(grid, island, right - grid.step..right, island.rows_bottom + 2.0);
         sheet.add(Layer::Ground, band.into());
     }
+}
+
+/// Returns the title of a rail. A single one names what it counts, because an empty pip under "voters" would read as
+/// "has no vote".
+fn title_of(quorum: &Quorum, rail: &Rail, has_count: bool) -> Text {
+    if !has_count || quorum.is_about_answers || quorum.rails.len() > 1 {
+        return rail.title.clone();
+    }
+    if quorum.column.is_some() { text!("copies") } else { text!("votes") }
 }
 
 /// Returns a capsule around each run of neighbouring voters, a line between the capsules, and the pips. Without a
