@@ -10,7 +10,7 @@ use raft_core::{Entry, Index};
 use raft_sim_scenario::Quiz;
 
 use crate::caption::Caption;
-use crate::entry_size::{BEFORE_TERM, BETWEEN_ROWS, PADDING, THINNEST_FOLD, TWO_LINES, has_room_for_strip};
+use crate::entry_size::{BEFORE_TERM, BETWEEN_ROWS, PADDING, STRIP, THINNEST_FOLD, TWO_LINES, has_room_for_strip};
 use crate::lettering::Font;
 use crate::mentions::{Mention, mentions};
 use crate::moment::{Moment, RaftPart, ServerState};
@@ -19,6 +19,9 @@ use crate::view::View;
 
 /// The most columns that a stop can demand.
 const MAX_COLUMNS: usize = 12;
+
+/// The length of a log in which a phone can show every write of a story, named or not.
+pub(crate) const SHORT_LOG: u64 = 5;
 
 /// The number of latest entries of a log among which a value is looked for.
 const SEARCHED_ENTRIES: u64 = 32;
@@ -128,10 +131,8 @@ impl Named {
         let mut demand = Demand { columns: (last - first + 1) as u8, has_fold: first > 1, ..Demand::default() };
         for server in &moment.servers {
             let mut entries = moment.removed_entries(server);
-            // Several removed entries stay under their successors even in a low row.
-            let is_split = entries.len() > 1;
             entries.retain(|(index, _)| (first..=last).contains(&index.0));
-            demand.is_split |= is_split && !entries.is_empty();
+            demand.is_split |= !entries.is_empty();
 
             entries.extend((first..=last).filter_map(|index| Some((Index(index), server.entry(index)?.clone()))));
             for (index, entry) in &entries {
@@ -234,7 +235,7 @@ impl Demands {
 
     /// Returns the demands in rows that are `pitch` apart.
     pub fn at(&self, pitch: f64) -> impl Iterator<Item = &Demand> {
-        let all = if has_room_for_strip(pitch, TWO_LINES) { &self.in_high_rows } else { &self.in_low_rows };
+        let all = if has_room_for_strip(pitch, STRIP) { &self.in_high_rows } else { &self.in_low_rows };
         all.iter().flatten()
     }
 

@@ -125,7 +125,7 @@ fn a_phone_folds_the_entries_that_the_caption_is_not_about_but_shows_figure_7_wh
 
 #[test]
 fn folded_entries_on_a_phone_look_neither_blank_nor_lost() {
-    let drawn = stop_picture("demo=leader-crash", 5, PHONE);
+    let drawn = stop_picture("demo=leader-crash", 5, (358.0, 480.0));
     assert!(drawn.labels().iter().any(|(label, _)| label.words == "ends at 2"), "the log of S3");
 
     let folds = reading::groups(&drawn).into_iter().filter(|(group, _)| group.subject == Subject::Part("fold"));

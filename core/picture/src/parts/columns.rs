@@ -25,7 +25,7 @@ use crate::marks::Columns;
 use crate::mechanisms::Mechanism;
 use crate::mentions::Mention;
 use crate::moment::{Moment, RaftPart};
-use crate::named::{Demand, Named, THINNEST_GAP};
+use crate::named::{Demand, Named, SHORT_LOG, THINNEST_GAP};
 use crate::text;
 
 /// The usual steps, the widest first.
@@ -529,11 +529,13 @@ impl<'s> Space<'s> {
     }
 }
 
-/// Returns true if the servers have given up their words for entries with content. The logs then fold as late as they
-/// can, also between the stops.
+/// Returns true if the logs fold as late as they can, also between the stops: if the servers have given up their words
+/// for entries with content, or if a phone shows a story with short logs.
 fn wants_whole_logs(sheet: &Sheet<'_>) -> bool {
-    let Sheet { view, seating, .. } = sheet;
-    seating.is_compact && view.extent.demands.has_content() && view.first_column.is_none()
+    let Sheet { moment, view, seating, .. } = sheet;
+    let has_lost_words = seating.is_compact && view.extent.demands.has_content();
+    let is_short_story = view.extent.is_known() && view.final_index.max(moment.last_index()) <= SHORT_LOG;
+    (has_lost_words || (view.is_phone && is_short_story)) && view.first_column.is_none()
 }
 
 /// Returns the indexes that should have a column, the most important one first. The logs reach from `start` to `end`.
@@ -551,7 +553,8 @@ fn wanted_indexes(sheet: &Sheet<'_>, named: &Named, start: u64, end: u64) -> Vec
 
     let mut wanted = sheet.subjects.indexes(&columns);
     if wants_whole_logs(sheet) && start <= end {
-        wanted.extend([end, start]);
+        // Most logs start with a no-op, which is the first to fold.
+        wanted.extend([end, (start + 1).min(end), start]);
     }
     wanted
 }

@@ -1,5 +1,6 @@
 //! The entries that a server has removed a moment ago. Each is struck out in its column, under its successor if it has
-//! one. In a row that is too low for both, they fall out after the end of the log.
+//! one. In a row that is too low for both, they fall out after the end of the log, and a line leads back to
+//! their column.
 
 use alloc::vec::Vec;
 
@@ -23,14 +24,8 @@ const FALLING_WIDTH: f64 = 84.0;
 /// Returns the removed entries of a server if they stay in their columns. The result is empty if the row is too low,
 /// or if one of them is unknown. They then fall out after the log.
 pub fn in_columns(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Vec<(Index, Entry)> {
-    let Some(replaced) = server.replaced else { return Vec::new() };
-
-    // The successor needs two lines for its content and its term. It gives one up only for several removed entries, or
-    // on the whiteboard. A "drawn" entry has only a term.
-    let has_content = server.entry(replaced.at.index.0).is_some_and(|entry| !sheet.moment.is_drawn(entry));
-    let keeps_two_lines = has_content && replaced.count == 1 && !sheet.view.is_whiteboard;
-    let successor = if keeps_two_lines { TWO_LINES } else { STRIP };
-    if has_room_for_strip(sheet.seating.pitch, successor) { sheet.moment.removed_entries(server) } else { Vec::new() }
+    // The successor gives up its second line if necessary, and is then as low as the removed entry.
+    if has_room_for_strip(sheet.seating.pitch, STRIP) { sheet.moment.removed_entries(server) } else { Vec::new() }
 }
 
 /// Returns the last column that a log needs with its removed entries.
@@ -71,7 +66,11 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
 
     let mut marks = Vec::new();
     if removed.is_empty() && last.0 <= grid.last_shown() {
-        marks.extend(falling(sheet, grid, replaced, grid.edge(last.0)));
+        let fallen = falling(sheet, grid, replaced, grid.edge(last.0));
+        if fallen.is_some() && replaced.at.index <= last && grid.shows(replaced.at.index.0) {
+            marks.push(trail(grid, replaced.at.index, last));
+        }
+        marks.extend(fallen);
     }
 
     for (index, entry) in removed.iter().filter(|(index, _)| grid.shows(index.0)) {
@@ -83,6 +82,14 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
         marks.push(Group::new(subject, area.centre(), struck_out(face, label)).into());
     }
     marks
+}
+
+/// Returns the line under a log, from the column of a removed entry to the place where it has fallen out.
+fn trail(grid: &Grid, from: Index, last: Index) -> Mark {
+    let cell = grid.cell(from.0, 0.0);
+    let end = grid.edge(last.0) + 8.0;
+    let line = path(&[("M", cell.left + 3.0), (" ", cell.bottom - 3.0), ("v", 5.0), ("H", end)], "v-3");
+    Shape::path(line).named("trail").lined(Pen::new(Colour::Fault, 1.6)).into()
 }
 
 /// Returns the first removed entry with the number of the others. `left` is the end of the log.

@@ -19,6 +19,7 @@ use super::{LARGE_WORDS, Seating, TERM_COLUMN, TIGHT, seat_count};
 use crate::geometry::{Rect, bounded};
 use crate::lettering::Font;
 use crate::moment::{Moment, RaftPart};
+use crate::named::SHORT_LOG;
 use crate::text;
 use crate::view::{Arrangement, View};
 
@@ -229,6 +230,8 @@ impl Seating {
             return match entries {
                 ..=2 => 100.0,
                 4 => 165.0,
+                // A fold for the first no-op, and four entries with their contents.
+                SHORT_LOG => 170.0,
                 _ => PHONE_LOGS,
             };
         }
