@@ -174,13 +174,14 @@ fn draw_size(sheet: &mut Sheet<'_>, layer: Layer, island: &Island, count: Counte
     let before_logs =
         |words: &str| (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(words)).max(26.0);
     // Further left, the lines of messages can cross the words.
+    let leftmost = (seating.foot_start(island) + 2.0).max(30.0);
     let candidates = [
         (&long, best_x),
         (&long, before_logs(&long)),
-        (&long, 30.0),
+        (&long, leftmost),
         (&short, best_x),
         (&short, before_logs(&short)),
-        (&short, 30.0),
+        (&short, leftmost),
         (&short, 10.0),
     ];
 

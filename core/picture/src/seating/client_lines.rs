@@ -22,6 +22,11 @@ const ARROW_ROOM: f64 = 24.0;
 /// The grid of bends inside the ring, as shares of its width and height.
 const BEND_SHARES: [f64; 5] = [0.3, 0.42, 0.5, 0.58, 0.7];
 
+/// Returns the y at which a line leaves a card through the edge that faces its target.
+fn edge_towards(card: Rect, target: Point) -> f64 {
+    if target.y < card.top { card.top - EXIT_GAP } else { card.bottom + EXIT_GAP }
+}
+
 impl Seating {
     /// Returns the line from a client's card to a server.
     pub(super) fn client_line(&self, card: Rect, seat: &Seat, track: Track) -> Curve {
@@ -30,7 +35,10 @@ impl Seating {
         }
 
         let straight = self.exits(card, seat.at).map(|exit| self.straight_line(exit, seat));
-        let mut roomy = straight.filter(|line| line.length() >= ROOM_FOR_TOKEN - 8.0);
+        // A token lies across a line from a foot, and a detour from there would pass the messages of other servers.
+        let is_in_foot = self.client_place == ClientPlace::Above && card.top > self.rows_top();
+        let min_length = if is_in_foot { ARROW_ROOM } else { ROOM_FOR_TOKEN - 8.0 };
+        let mut roomy = straight.filter(|line| line.length() >= min_length);
         roomy.find(|line| self.is_clear(*line)).unwrap_or_else(|| self.around_servers(card, seat))
     }
 
@@ -72,9 +80,9 @@ impl Seating {
             return Curve::through(&[exit, point(x, exit.y), point(x, end.y), end]);
         }
 
-        // From a card above, the line runs down the lane, right of the vertical lines between servers.
+        // From a card above or in a foot, the line runs along the lane, right of the vertical lines between servers.
         let x = (self.lane - 72.0).max(38.0);
-        let exit = point(bounded(x, card.left + INSET, card.right - INSET), card.bottom + EXIT_GAP);
+        let exit = point(bounded(x, card.left + INSET, card.right - INSET), edge_towards(card, end));
         Curve::through(&[exit, point(x, self.rows_top().max(exit.y)), point(x, end.y), end])
     }
 
@@ -85,7 +93,7 @@ impl Seating {
 
         // A card in a column has no exit through its upper or lower edge, where the other cards are.
         let faces_edge = self.client_place != ClientPlace::Column && !(card.top..card.bottom).contains(&target.y);
-        let y = if target.y < card.top { card.top - EXIT_GAP } else { card.bottom + EXIT_GAP };
+        let y = edge_towards(card, target);
         let (min_x, max_x) = (card.left + INSET, card.right - INSET);
         let xs = [bounded(target.x, min_x, max_x), min_x, max_x];
         let on_edge = faces_edge.then_some(xs.map(|x| point(x, y)));
@@ -125,7 +133,7 @@ impl Seating {
     fn line_through(&self, card: Rect, bend: Point, seat: &Seat) -> Option<Curve> {
         let exit = self.exits(card, bend).next()?;
         // A line from above first moves sideways above the rows, so that it does not cross the logs.
-        let is_above = self.client_place == ClientPlace::Above;
+        let is_above = self.client_place == ClientPlace::Above && card.top < self.rows_top();
         let entrance = if is_above { point(bend.x, (self.rows_top() - 6.0).max(exit.y)) } else { exit };
 
         let is_in_rows = (self.rows_top()..self.rows_bottom()).contains(&bend.y);

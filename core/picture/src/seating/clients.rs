@@ -1,5 +1,6 @@
 //! The positions of the clients' cards: in the row of their server, in the free corners of the ring, or above the
-//! servers.
+//! servers. From above, a line would pass through the wall of a partition, so in a story a card moves down to the foot
+//! of its server's island.
 //!
 //! Beside the servers, each card has a [`Wish`]. The cards take their positions in turn, each as near to its wish as
 //! the earlier ones allow.
@@ -10,7 +11,7 @@ use core::ops::RangeInclusive;
 use raft_sim_engine::world::kv_store::ClientId;
 
 use super::board::ROOMY_WHITEBOARD;
-use super::{Seating, WALL};
+use super::{Island, Seating, TIGHT, WALL};
 use crate::geometry::{Rect, bounded, point};
 use crate::moment::{ClientState, Moment};
 use crate::subjects::{Card, cards};
@@ -65,6 +66,14 @@ const GAP: f64 = 6.0;
 /// The limits for the width of a card above the servers.
 const MIN_STRIP_CARD_WIDTH: f64 = 170.0;
 const MAX_STRIP_CARD_WIDTH: f64 = 280.0;
+
+/// The height of a card in the foot of an island, and that of the lowest foot with room for it.
+const FOOT_CARD: f64 = 22.0;
+const FOOT_FOR_CARD: f64 = 24.0;
+
+/// The share of the picture's width that such a card takes, and its limit. The facts of the cluster need the rest.
+const FOOT_CARD_SHARE: f64 = 0.42;
+const MAX_FOOT_CARD_WIDTH: f64 = 200.0;
 
 /// The width in which the heading can name an exchange and its sender.
 const NARROWEST_HEADING: f64 = 180.0;
@@ -193,7 +202,10 @@ impl Seating {
         match self.client_place {
             ClientPlace::Column => self.seat_in_column(&self.wishes(moment, &clients)),
             ClientPlace::Corners => self.seat_in_corners(&self.wishes(moment, &clients), view),
-            ClientPlace::Above => self.seat_above(moment, view),
+            ClientPlace::Above => {
+                self.seat_above(moment, view);
+                self.move_behind_walls(moment, view, &clients);
+            }
         }
     }
 
@@ -316,5 +328,33 @@ impl Seating {
             let corner = point(MARGIN + (n % columns) as f64 * width, top + (n / columns) as f64 * (LOW_CARD + GAP));
             *card = Rect::new(0.0, 0.0, width - GAP, LOW_CARD).moved(corner);
         }
+    }
+
+    /// Moves one card from above into the foot of each island under a wall: that of its latest client.
+    fn move_behind_walls(&mut self, moment: &Moment<'_>, view: &View<'_>, clients: &[&ClientState<'_>]) {
+        // Some facts leave no room in a foot that is narrow, or that also has the key.
+        let is_foot_tight = self.width < TIGHT || self.legend_y.is_none();
+        let has_long_facts = self.reserved.rails > 0.0 || moment.shows_violation() || moment.has_lost_entry();
+        // Outside a story, a client can change sides many times in a second.
+        if !view.extent.is_known() || view.is_board || (is_foot_tight && has_long_facts) {
+            return;
+        }
+
+        let right = MARGIN + (self.width * FOOT_CARD_SHARE).min(MAX_FOOT_CARD_WIDTH);
+        for island in self.islands.iter().skip(1).filter(|island| island.foot >= FOOT_FOR_CARD) {
+            let asks_here = |card: &usize| clients[*card].asked.is_some_and(|id| island.servers.contains(&id));
+            let recency = |card: &usize| (clients[*card].verdict.is_none(), clients[*card].ended);
+            if let Some(card) = (0..clients.len()).filter(asks_here).max_by_key(recency) {
+                let top = island.rows_bottom + 2.0;
+                self.clients[card].1 = Rect::new(MARGIN, top, right, top + FOOT_CARD);
+            }
+        }
+    }
+
+    /// Returns the x from which the foot of an island is free of cards.
+    pub(crate) fn foot_start(&self, island: &Island) -> f64 {
+        let foot = island.rows_bottom..island.rows_bottom + island.foot;
+        let in_foot = self.clients.iter().filter(|(_, card)| foot.contains(&card.top));
+        in_foot.map(|(_, card)| card.right).fold(0.0, f64::max) + GAP
     }
 }
