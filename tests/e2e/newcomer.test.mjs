@@ -21,7 +21,7 @@ const LANGUAGES = {
     rules: "Your rules",
     help: "Help",
     moreState: "Replication, timers",
-    key: ["stored", "committed"],
+    key: ["stored", "this server knows it is committed"],
     position: (index, term) => `${index} of term ${term}`,
   },
   zh: {
@@ -30,7 +30,7 @@ const LANGUAGES = {
     rules: "你的规则",
     help: "帮助",
     moreState: "复制、计时器、磁盘和会话",
-    key: ["已存入", "已提交"],
+    key: ["已存入", "这台服务器知道它已提交"],
     position: (index, term) => `${index}（任期 ${term}）`,
   },
 };

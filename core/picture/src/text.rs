@@ -19,7 +19,7 @@ use crate::moment::{ClientState, Counted, RaftPart, ShownParts, Standing, Wait, 
 use crate::wording::Wording;
 
 pub(crate) const COMMITTED: &str = "committed";
-pub(crate) const IN_CLUSTER: &str = "committed in the cluster";
+pub(crate) const NOT_KNOWN_TO_ALL: &str = "committed, not yet known to all";
 pub(crate) const EMPTY_LOG: &str = "log: empty";
 pub(crate) const OPEN_LINKS: &str = "only these links work";
 pub(crate) const NO_LOG: &str = "log: not reported";
@@ -166,6 +166,11 @@ pub(crate) fn short_index(index: u64) -> Text {
     Text::verbatim(format!("[{index}]"))
 }
 
+/// Returns the number of messages that share a token. A bare `×2` would read as a value such as `x=2`.
+pub(crate) fn times(count: usize) -> String {
+    format!("({count}×)")
+}
+
 /// Returns a range of indexes.
 pub(crate) fn range(first: u64, last: u64) -> String {
     if first == last { first.to_string() } else { format!("{first}–{last}") }
@@ -243,6 +248,7 @@ pub(crate) fn standing(standing: Standing, copies: Counted, parts: ShownParts) -
         Standing::Few if missing == 1 => "lacks 1 copy".into(),
         Standing::Few => text!("lacks {n} copies", n = missing),
         Standing::FewOfOldTerm => "of an old term".into(),
+        Standing::InConflict => "in conflict".into(),
         Standing::Enough => "enough copies".into(),
         Standing::Replaceable => "not committed".into(),
         Standing::OnMajority => "on a majority".into(),
@@ -335,8 +341,8 @@ pub(crate) mod legend {
     pub const TALLY: &str = "votes or copies, one for each voter: the stroke follows the majority";
     pub const UNSAVED: &str = "entry that is not on disk yet";
     pub const STORED: &str = "entry that is stored";
-    pub const COMMITTED: &str =
-        "entry that this server knows to be committed; solid if it is new or the caption names it";
+    pub const COMMITTED: &str = "entry that this server knows to be committed";
+    pub const STRESSED: &str = "the full colour only draws attention: the entry is new, or the caption names it";
     pub const HEARTBEAT: &str = "heartbeat, and a reply without news";
     pub const EXCHANGE: &str = "request and reply; the heading names their exchange";
     pub const DELAYED: &str = "delayed message, which waits near its receiver";

@@ -292,7 +292,7 @@ fn a_token_has_its_words_at_every_size() {
                     reading::groups(drawn).into_iter().filter(|(it, _)| matches!(it.subject, Subject::Message(_)));
                 let worded: Vec<_> = tokens.collect();
                 let counts = worded.iter().map(|(group, _)| match reading::text(group, "merged") {
-                    Some(count) => count.trim_start_matches('×').parse().unwrap(),
+                    Some(count) => reading::number(&count[1..]) as usize,
                     None => usize::from(reading::text(group, "kind").is_some()),
                 });
                 assert_eq!(counts.sum::<usize>(), moment.messages.len());
@@ -359,7 +359,7 @@ fn a_queue_on_one_link_is_one_token_with_a_count() {
     film(run, Time::millis(56), moving(DESKTOP, Arrangement::Rows), |moment, drawn| {
         words = readable(moment, drawn).into_iter().map(|(_, words, _)| words).collect();
     });
-    assert_eq!(words, ["2–4 ×3"; 2]);
+    assert_eq!(words, ["2–4 (3×)"; 2]);
 }
 
 #[test]

@@ -134,7 +134,7 @@ fn a_partition_says_each_term_name_and_count_once() {
     let drawn = stop("demo=minority-leader-and-heal", 4);
     assert_eq!(words(&drawn, "run-term"), ["term 1"]);
     assert_eq!(words(&drawn, "num"), [&["term 1"; 2][..], &["term 2"; 6]].concat());
-    assert_eq!(words(&drawn, "standing"), ["lacks 1 copy", "committed"]);
+    assert_eq!(words(&drawn, "standing"), ["in conflict", "committed"]);
     assert!(words(&drawn, "row-name").is_empty() && words(&drawn, "majority").is_empty() && !has_bracket(&drawn));
     assert_eq!(loud(&drawn), ["3@1", "4@2"].map(String::from).into());
 }
@@ -146,7 +146,7 @@ fn a_committed_entry_is_pale_after_its_leader_has_crashed() {
 
 #[test]
 fn a_duplicated_request_shows_both_copies() {
-    assert_eq!(words(&stop("demo=duplicate-request", 4), "queued"), ["×2"]);
+    assert_eq!(words(&stop("demo=duplicate-request", 4), "queued"), ["(2×)"]);
 }
 
 #[test]

@@ -661,7 +661,7 @@ fn export_writes_every_format_of_a_stretch() {
         (&["--as", "svg", "--view", "log", "--to", "400ms"], "<svg xmlns=", "logs at 400 ms"),
         (&["--as", "svg", "--view", "ring", "--to", "400ms"], "<svg xmlns=", "the cluster at 400 ms"),
         (&["--as", "svg", "--view", "rows", "--to", "400ms"], "<svg xmlns=", "the cluster and its logs at 400 ms"),
-        (&["--as", "svg", "--view", "moving-rows"], "<svg xmlns=", ">committed in the cluster</text>"),
+        (&["--as", "svg", "--view", "moving-rows"], "<svg xmlns=", ">committed, not yet known to all</text>"),
         (&["--as", "svg", "--view", "history"], "<svg xmlns=", ">done</text>"),
         (&["--as", "svg", "--view", "metrics"], "<svg xmlns=", ">entries committed</text>"),
         (&["--as", "svg", "--view", "moving", "--slower", "10"], "<svg xmlns=", "prefers-reduced-motion"),

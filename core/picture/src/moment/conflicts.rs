@@ -24,10 +24,13 @@ pub fn first_conflict(one: &Log, other: &Log) -> Option<Index> {
 }
 
 impl Moment<'_> {
-    /// Returns true if an entry of another term is committed at the index of this one.
+    /// Returns true if the committed log excludes an entry: it has another term at this index, or it ends before this
+    /// index with a higher term, and terms never decrease.
     pub(crate) fn conflicts_with_commit(&self, at: Position) -> bool {
-        let committed = self.history.and_then(|history| history.committed_entry(at.index));
-        self.protocol == Protocol::Raft && committed.is_some_and(|entry| entry.term != at.term)
+        let Some(history) = self.history else { return false };
+        let index = at.index.min(history.committed());
+        let excludes = |term| if index == at.index { term != at.term } else { term > at.term };
+        self.protocol == Protocol::Raft && history.committed_entry(index).is_some_and(|entry| excludes(entry.term))
     }
 
     /// Returns the first index at which two logs conflict, or did so a moment ago.

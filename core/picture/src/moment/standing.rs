@@ -13,6 +13,8 @@ pub(crate) enum Standing {
     Few,
     /// Too few voters store it, and its term is over, so more copies alone do not commit it (§5.4.2).
     FewOfOldTerm,
+    /// Too few voters store it, and it conflicts with the committed log, so no further copy helps.
+    InConflict,
     /// Enough voters store it, but a server without it can still win an election, as in Figure 8 (c).
     Replaceable,
     /// Enough voters store it, and no server has committed it yet. The logs do not show whether it is committed in the
@@ -93,6 +95,8 @@ impl Moment<'_> {
 
         let standing = if is_committed {
             Standing::Committed
+        } else if !copies.agreed && self.conflicts_with_commit(Position { term: entry.term, index }) {
+            Standing::InConflict
         } else if !copies.agreed {
             let is_of_old_term = self.parts.has(RaftPart::Commits) && self.is_over(entry.term);
             if is_of_old_term { Standing::FewOfOldTerm } else { Standing::Few }

@@ -86,7 +86,9 @@ fn has_uncommitted_up_to(moment: &Moment<'_>, grid: &Grid, server: &ServerState<
 /// Takes the room for the long or else the short label, under the middle of the bracket or else under its left end.
 fn claim_label(sheet: &mut Sheet<'_>, last: Index, left: f64, right: f64, y: f64) -> Option<Label> {
     let font = Font::regular(sheet.view.smallest());
-    let long = sheet.fitting(&[text::IN_CLUSTER.into()], font, right - left);
+    // The long words explain the dashed entries above them. They may start left of the bracket, unless the key is there.
+    let room = if sheet.seating.legend_y.is_some() { right } else { right - left };
+    let long = sheet.fitting(&[text::NOT_KNOWN_TO_ALL.into()], font, room);
     let has_later_entries = last.0 != sheet.moment.last_index();
 
     for words in long.into_iter().chain([sheet.view.say(text::COMMITTED)]) {

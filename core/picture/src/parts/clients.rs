@@ -310,7 +310,7 @@ fn width_before_time(sheet: &Sheet<'_>, client: &ClientState<'_>) -> f64 {
 
 fn name_of_several(sheet: &Sheet<'_>, n: usize, width: f64) -> String {
     let is_cramped = sheet.seating.client_place == ClientPlace::Above && width < ROOMY_LINE;
-    if is_cramped { alloc::format!("×{n}") } else { sheet.view.say(text!("{n} clients", n)) }
+    if is_cramped { alloc::format!("{n}×") } else { sheet.view.say(text!("{n} clients", n)) }
 }
 
 /// Returns the servers that some clients have asked, if their names fit into a width.

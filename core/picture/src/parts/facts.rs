@@ -5,7 +5,6 @@
 //! the *foot*, the room under the island's rows, and a band ties it to the entry's column. A [`Held`] is an entry
 //! together with a server that has it.
 
-use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 
@@ -18,7 +17,7 @@ use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Shape, Subject};
-use crate::moment::{Counted, Load, Moment, RaftPart, ServerState, Standing};
+use crate::moment::{Load, Moment, RaftPart, ServerState, Standing};
 use crate::seating::Island;
 use crate::subjects::Held;
 use crate::text;
@@ -188,12 +187,12 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_
     }
     add_copies(&mut line, sheet, if copies.old.is_some() { text::NEW } else { "" }, copies.voters, colour);
     let middle_of_copies = (before_copies + line.width) / 2.0 + 2.0;
-    let words = standing_words(sheet, at, standing, copies);
+    let words = view.say(text::standing(standing, copies, moment.parts));
     line.add_text(7.0, Label::new("standing", Point::default(), words, font, Colour::Ink));
 
     // The pips are centred under the column, in the first free line of the foot.
     let x = grid.middle(at.index.0);
-    let left = bounded(x - middle_of_copies, 6.0, seating.width - 8.0 - line.width);
+    let left = bounded(x - middle_of_copies, seating.foot_start(island), seating.width - 8.0 - line.width);
     for down in [FOOT_INSET, island.foot - FOOT_INSET] {
         let y = island.rows_bottom + down;
         if sheet.claim(Rect::new(left, y - 8.0, left + line.width, y + 8.0)) {
@@ -227,14 +226,6 @@ fn entry_name(sheet: &Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_>, c
     } else {
         None
     }
-}
-
-fn standing_words(sheet: &Sheet<'_>, at: Position, standing: Standing, copies: Counted) -> String {
-    let Sheet { moment, view, .. } = *sheet;
-    let is_made_in_sandbox = view.is_sandbox || view.labels.starts_at_stop;
-    // "lacks 1 copy" would mislead if a conflicting entry is already committed.
-    let is_beaten = is_made_in_sandbox && standing == Standing::Few && moment.conflicts_with_commit(at);
-    view.say(if is_beaten { text!("in conflict") } else { text::standing(standing, copies, moment.parts) })
 }
 
 /// Returns the band behind a counted column. In the first island, it includes the index above the rows.

@@ -74,7 +74,7 @@ pub struct MessageSigns {
     pub answer: bool,
     pub held: bool,
     pub lost: bool,
-    /// The number in "×3", on one of the shapes that stand for several messages.
+    /// The number in "(3×)", on one of the shapes that stand for several messages.
     pub queued: Option<usize>,
     /// The index on one of the replies that have no room for the word "entry".
     pub short_index: Option<Index>,
@@ -98,7 +98,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
     let items = if sheet.moment.mechanisms.has_basic_key {
         Vec::from([
             item(Sign::Entry(EntryState::Stored), text::STORED),
-            item(Sign::Entry(EntryState::Committed), text::COMMITTED),
+            (Sign::Entry(EntryState::Committed), text::known(sheet.moment.parts)),
         ])
     } else if sheet.view.is_moving {
         items_in_motion(sheet, grid)
@@ -233,7 +233,7 @@ fn message_items(sheet: &Sheet<'_>, signs: MessageSigns) -> Vec<Item> {
 
     items.extend(check_items(sheet));
     if let Some(n) = signs.queued {
-        items.push(item(Sign::Nothing, text!("×{n}: {n} messages", n)));
+        items.push(item(Sign::Nothing, text!("({n}×): {n} messages", n)));
     }
     items
 }
@@ -349,22 +349,22 @@ impl Sign {
     fn width(self) -> f64 {
         match self {
             Sign::Nothing => 0.0,
-            Sign::Entry(EntryState::Committed) | Sign::Answers => 27.0,
+            Sign::Answers => 27.0,
             Sign::Dot | Sign::HollowDot | Sign::Tick => 11.0,
             _ => 16.0,
         }
     }
 
     fn add(self, marks: &mut Vec<Mark>, at: Point, leader_hue: u8) {
-        let small = |x: f64, width| Rect::around(at.plus(x, 0.0), width, 13.0);
+        let small = Rect::around(at, 16.0, 13.0);
         match self {
             Sign::Nothing => {}
-            // The key shows a pale and a lit entry, because both mean "committed".
-            Sign::Entry(EntryState::Committed) => {
-                marks.push(entries::plate(small(-7.0, 13.0), GREY, EntryState::Committed, false).into());
-                marks.push(entries::plate(small(7.0, 13.0), GREY, EntryState::Committed, true).into());
+            Sign::Entry(state) => {
+                // The fill means "committed". A dark one only draws attention, so the key has the usual pale one.
+                let mut plate = entries::plate(small, GREY, state, state != EntryState::Committed);
+                plate.pen = plate.pen.map(|pen| Pen { width: 1.3, ..pen.pale(false) });
+                marks.push(plate.into());
             }
-            Sign::Entry(state) => marks.push(entries::plate(small(0.0, 16.0), GREY, state, true).into()),
             Sign::Dot => marks.extend(Dots::one(at, Colour::Soft, false)),
             Sign::HollowDot => marks.extend(Dots::one(at, Colour::Soft, true)),
             Sign::Tick => marks.push(YES.lined(at, Colour::Soft, 1.8)),
@@ -394,7 +394,7 @@ impl Sign {
                 marks.push(line.lined(Pen::new(Colour::Tint(leader_hue), 7.0)).into());
             }
             Sign::BlockedStream => {
-                let pipe = Shape::plate(small(0.0, 16.0), 6.0).filled(Colour::FaultTint);
+                let pipe = Shape::plate(small, 6.0).filled(Colour::FaultTint);
                 marks.push(pipe.lined(Pen::new(Colour::Fault, 2.5)).into());
             }
             Sign::Progress => {

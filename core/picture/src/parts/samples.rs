@@ -34,9 +34,8 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
     let leader = ServerState { role: RoleName::Leader, ..follower() };
     let crashed = ServerState { condition: Condition::Down, ..follower() };
 
-    let entry = |state| Vec::from([entries::plate(Rect::around(origin, 36.0, 24.0), ENTRY_HUE, state, LIT).into()]);
-    let committed = |x, is_lit| {
-        Mark::from(entries::plate(Rect::around(point(x, 0.0), 26.0, 24.0), ENTRY_HUE, EntryState::Committed, is_lit))
+    let entry = |x, state, is_lit| {
+        Mark::from(entries::plate(Rect::around(point(x, 0.0), 26.0, 24.0), ENTRY_HUE, state, is_lit))
     };
 
     let colour = Colour::Term(hue(TERM));
@@ -49,16 +48,17 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
     glyphs::add_fault(&mut fault, origin);
     let wall = Shape::path("M-24-4l12 8 12-8 12 8 12-8".into()).lined(Pen::new(Colour::Fault, 2.5));
 
-    let samples: [(Vec<Mark>, &'static str); 14] = [
+    let samples: [(Vec<Mark>, &'static str); 15] = [
         (server(&follower(), Look::LIT_VOTER, None), legend::FOLLOWER),
         (server(&candidate, Look::LIT_VOTER, None), legend::CANDIDATE),
         (server(&leader, Look::LIT_VOTER, Some(CROWN.filled(origin, Colour::On))), legend::LEADER),
         (server(&follower(), Look { is_voteless: true, is_lit: true }, None), legend::LEARNER),
         (server(&crashed, Look::LIT_VOTER, Some(NO.lined(origin, Colour::Fault, 2.4))), legend::CRASHED),
         (pips, legend::TALLY),
-        (entry(EntryState::Unsaved), legend::UNSAVED),
-        (entry(EntryState::Stored), legend::STORED),
-        (Vec::from([committed(-14.0, PALE), committed(14.0, LIT)]), legend::COMMITTED),
+        (Vec::from([entry(0.0, EntryState::Unsaved, PALE)]), legend::UNSAVED),
+        (Vec::from([entry(0.0, EntryState::Stored, PALE)]), legend::STORED),
+        (Vec::from([entry(0.0, EntryState::Committed, PALE)]), legend::COMMITTED),
+        (Vec::from([entry(-14.0, EntryState::Stored, LIT), entry(14.0, EntryState::Committed, LIT)]), legend::STRESSED),
         (
             [Dots::one(point(-13.0, 0.0), colour, FILLED), Dots::one(point(13.0, 0.0), colour, HOLLOW)].concat(),
             legend::HEARTBEAT,

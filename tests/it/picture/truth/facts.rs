@@ -136,6 +136,11 @@ fn is_true(case: &Case<'_>, word: &str, (index, entry): (Index, &Entry), members
     };
     match word {
         _ if case.is_committed(index, entry) => word == "committed",
+        "in conflict" => {
+            let history = case.world.checker();
+            let has_other_entry = history.committed_entry(index).is_some();
+            has_other_entry || history.committed_entry(history.committed()).is_some_and(|last| last.term > entry.term)
+        }
         "not committed" => case.world.protocol() == Protocol::Raft && case.world.servers().iter().any(can_win),
         "of an old term" => !sets.iter().all(is_enough) && case.world.servers().iter().any(|it| it.term() > entry.term),
         "on a majority" => sets.iter().all(is_majority),

@@ -117,7 +117,8 @@ fn check_words(findings: &mut Findings, case: &Case<'_>, queue: &[&Flight], caps
         let is_read = queue.iter().filter_map(|flight| read_value(case, flight)).any(|it| abbreviates(shown, &it));
         findings.check("a message has its words", is_right || is_read, &(shown, queue));
     }
-    let count = reading::text(capsule, "queued").map_or(1, |words| words.trim_start_matches('×').parse().unwrap());
+    let count =
+        reading::text(capsule, "queued").map_or(1, |words| words.trim_matches(['(', '×', ')']).parse().unwrap());
     findings.check("a queue has its count", count == queue.len(), &(count, queue));
     if reading::text(capsule, "size").is_some() {
         return;

@@ -1,6 +1,5 @@
 //! The shape of a message. A request is filled, and a reply is hollow.
 
-use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -12,6 +11,7 @@ use crate::marks::{Colour, Label, Mark, Pen, Shape};
 use crate::motion::Form;
 use crate::parts::glyphs::{Glyph, NO, YES};
 use crate::parts::{Line, Sheet};
+use crate::text;
 
 /// The diameter of a message without words.
 pub const DOT: f64 = 10.0;
@@ -78,7 +78,7 @@ impl Token {
     pub fn of_several(sheet: &Sheet<'_>, queue: &Queue<'_>, count: usize) -> Token {
         let mut token = Token::of(sheet, queue, if queue.first().agrees.is_some() { Form::Sign } else { Form::Brief });
         let font = Font::bold(sheet.view.smallest());
-        let words = format!("×{count}");
+        let words = text::times(count);
         let width = font.width(&words);
 
         let at = point(token.size.x - 1.0 + width / 2.0, 0.0);
@@ -120,7 +120,7 @@ fn texts(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Vec<(&
         None => texts.extend(words::load(sheet, queue, form, font).map(|load| ("cmd", load))),
     }
     if queue.messages.len() > 1 {
-        texts.push(("queued", format!("×{}", queue.messages.len())));
+        texts.push(("queued", text::times(queue.messages.len())));
     }
     texts
 }
