@@ -7,7 +7,6 @@ use std::process::ExitCode;
 
 use clap::{Args, ValueEnum, ValueHint};
 use raft_core::Time;
-use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel, Until};
@@ -262,7 +261,7 @@ impl Export {
             ));
         }
 
-        let link = self.link(story, View::default())?;
+        let link = self.link(Place::of_run(story).into())?;
         let frames = (0..).map_while(|number| {
             let svg = reel.next_frame()?;
             Some(export::linked(&svg, &format!("{link}&at={}", reel.moment(number))))
