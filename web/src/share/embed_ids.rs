@@ -16,8 +16,8 @@ const PREFIX: &str = "raft-";
 const MAX_WORDS_IN_ID: usize = 3;
 const MAX_ID_LENGTH: usize = 60;
 
-/// The number of stored lines: two for each story that the browser can save.
-const MAX_LINES: usize = 2 * crate::saved::MAX_RUNS;
+/// The number of stored lines, which is enough for 500 stories.
+const MAX_LINES: usize = 1_000;
 
 /// The names under which the browser remembers the ids of a story.
 #[derive(Clone, PartialEq, Eq, Debug)]
