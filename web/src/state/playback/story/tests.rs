@@ -113,7 +113,7 @@ fn at_a_stop_inside_a_step_only_a_possible_action_replaces_the_rest() {
     };
 
     let mut playback = at_stop();
-    assert!(playback.act_all(action("deliver S1->S1").actions).is_err());
+    assert!(playback.act_all(action("deliver S1->S2 #99").actions).is_err());
     assert_eq!((are_up(&playback), playback.stop_inside_step().map(|(number, _)| number)), ([true, true], Some(1)));
     playback.next_change();
     assert_eq!((are_up(&playback), playback.now()), ([false, true], Time::seconds(1)));
