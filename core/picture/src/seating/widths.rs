@@ -391,6 +391,9 @@ impl Seating {
             let has_lost_words = self.has_brief_words || (self.is_compact && view.extent.demands.has_content());
             let max_lane = if has_lost_words {
                 LANE_BESIDE_NAMED
+            } else if view.is_whiteboard {
+                // Most stops of a drawn story have no message.
+                160.0
             } else if view.has_wide_lane {
                 260.0
             } else {
