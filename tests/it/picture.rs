@@ -16,6 +16,7 @@ mod crowd;
 mod clutter;
 mod room;
 mod named;
+mod first_stories;
 mod stories;
 mod stops;
 mod causes;
