@@ -63,6 +63,7 @@ pub const ABOUT: [&str; 11] = [VOTES, LOGS, COMMIT, NETWORK, CLIENTS, DISK, SNAP
 const ROWS: &[(&str, &str, &str)] = &[
     ("terms", VOTES, "§5.1"),
     ("first-election", VOTES, "§5.2"),
+    ("three-roles", VOTES, "§5.1, §5.2, Figure 4"),
     ("leader-crash", VOTES, "§5.2, §5.3"),
     ("split-vote", VOTES, "§5.2"),
     ("repeated-split", VOTES, "§5.2, §9.3"),

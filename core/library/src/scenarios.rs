@@ -22,6 +22,7 @@ pub struct Shipped {
 pub const SHIPPED: &[Shipped] = &[
     shipped("terms", include_str!("../scenarios/terms.raft")),
     shipped("first-election", include_str!("../scenarios/first-election.raft")),
+    shipped("three-roles", include_str!("../scenarios/three-roles.raft")),
     shipped("leader-crash", include_str!("../scenarios/leader-crash.raft")),
     shipped("split-vote", include_str!("../scenarios/split-vote.raft")),
     shipped("repeated-split", include_str!("../scenarios/repeated-split.raft")),
