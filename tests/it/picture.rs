@@ -21,6 +21,7 @@ mod stories;
 mod stops;
 mod causes;
 mod statements;
+mod roles;
 
 use std::collections::BTreeMap;
 

@@ -25,6 +25,7 @@
 //! - `stop`: the view of a story's stop in the viewer, in an embed and on a slide.
 //! - [`slide`]: the picture with its sentences on a slide; [`link`]: the link inside a saved picture.
 //! - `figure`: several moments as lettered panels, for print.
+//! - `roles`: the diagram of the roles; `arrow_labels`: the heads and names in a space-time diagram.
 //!
 //! # Rules of the picture
 //!
@@ -92,6 +93,10 @@ pub mod slide;
 pub mod figure;
 #[doc(hidden)]
 pub mod stroke;
+#[doc(hidden)]
+pub mod arrow_labels;
+#[doc(hidden)]
+pub mod roles;
 pub mod link;
 pub mod geometry;
 pub mod lettering;

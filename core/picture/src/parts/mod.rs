@@ -68,6 +68,7 @@ pub(crate) use messages::{Flight, Pose, name_of_message};
 pub(crate) use pointer::ring;
 pub(crate) use removed::struck_out;
 pub use samples::samples;
+pub(crate) use servers::{Look, body};
 pub(crate) use terms::add_heading as add_term_heading;
 pub(crate) use violation::frame as conflict_frame;
 

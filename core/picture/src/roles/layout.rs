@@ -1,0 +1,226 @@
+//! The positions in the diagram of the roles, and its marks. The diagram always fits its view.
+//!
+//! The boxes that arrows connect form the *row*. The boxes of crashed servers and non-voters stand *aside*: to its
+//! right, or under it in a narrow, tall view. With little room, the tokens become pills. Then the arrows lose their words,
+//! and a *footnote* names the cause of the lit one. Last, the tokens of a crowded box shrink.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use super::arrows::Arrows;
+use super::tokens::Form;
+use super::{Role, Roles, Transition, text};
+use crate::geometry::{Curve, Point, Rect, point};
+use crate::lettering::{ARIAL_WIDTH_RATIO, Font, wrapped};
+use crate::marks::{Colour, Group, Label, Mark, Pen, Shape, Subject};
+use crate::view::View;
+
+const MAX_WIDTH: f64 = 920.0;
+
+/// The width from which the boxes aside are to the right of the row.
+const MIN_WIDE: f64 = 600.0;
+
+/// The height below which the arrows stay close to the boxes, and no box is under them.
+const MIN_TALL: f64 = 200.0;
+
+/// The width of the followers' box, relative to the other boxes of the row.
+const FOLLOWER_SHARE: f64 = 1.5;
+
+const TITLE_HEIGHT: f64 = 24.0;
+const FOOTNOTE_HEIGHT: f64 = 20.0;
+const ASIDE_HEIGHT: f64 = 54.0;
+
+/// The height to which a box grows if there is room, even if its tokens need less.
+const ROOMY_BOX_HEIGHT: f64 = 112.0;
+
+/// The most lines of words on an arrow.
+const MAX_LINES: usize = 3;
+
+/// The number of tokens whose room counts for more than the words on the arrows.
+const USUAL_SERVERS: usize = 5;
+
+/// The diagram of the roles in a view.
+pub struct Layout<'a> {
+    pub(super) roles: &'a Roles<'a>,
+    pub(super) view: &'a View<'a>,
+    boxes: Vec<(Role, Rect)>,
+    /// The area of the row.
+    row: Rect,
+    arrows: Arrows,
+    form: Form,
+    /// The middle of the footnote, if there is room for one.
+    footnote: Option<Point>,
+}
+
+impl<'a> Layout<'a> {
+    /// Arranges the diagram in the size of a view, whose names, colours and language it has, too.
+    pub fn new(roles: &'a Roles<'a>, view: &'a View<'a>) -> Layout<'a> {
+        let extra = roles.extra_boxes;
+        let aside = present([(Role::NonVoter, extra.non_voters), (Role::Crashed, extra.crashed)]);
+        let is_wide = view.width >= MIN_WIDE;
+        let is_low = view.height < MIN_TALL;
+        let is_aside_right = is_wide || is_low;
+        let (gap, aside_width) = if is_wide { (24.0, 104.0) } else { (8.0, 72.0) };
+        let margin = ((view.width - MAX_WIDTH) / 2.0).max(2.0);
+        let (left, right) = (margin, view.width - margin);
+
+        let row_right = if is_aside_right && !aside.is_empty() { right - aside_width - gap } else { right };
+        let mut boxes = row_of_boxes(extra.pre_candidates, left, row_right, gap);
+        let rise = match (is_low, is_wide) {
+            (true, _) => 11.0,
+            (false, false) => 16.0,
+            (false, true) => 22.0,
+        };
+        let mut arrows = Arrows::between(&boxes, roles, view, rise);
+        let follower_width = boxes[0].1.width();
+
+        // The heights, from the top: the arrows, the row, the arrows back, the footnote, and the boxes aside.
+        let aside_height = if is_aside_right || aside.is_empty() { 0.0 } else { ASIDE_HEIGHT + gap };
+        let free_height = |arrows: &Arrows| view.height - arrows.height_above() - arrows.height_below() - aside_height;
+        let (disc, pill) = (Form::disc(roles, view), Form::pill(roles, view));
+        let box_height = |form: Form, count| TITLE_HEIGHT + form.height_of(count, follower_width);
+
+        let count = roles.tokens.len();
+        let has_words = roles.names_causes
+            && arrows.most_lines() <= MAX_LINES
+            && free_height(&arrows) >= box_height(pill, count.min(USUAL_SERVERS));
+        if !has_words {
+            arrows.drop_words();
+        }
+        let has_footnote = roles.remark.is_some() || (roles.names_causes && !has_words);
+        let footnote_height = if has_footnote { FOOTNOTE_HEIGHT } else { 0.0 };
+
+        let max_height = (free_height(&arrows) - footnote_height).max(TITLE_HEIGHT + 8.0);
+        let has_discs =
+            aside_height == 0.0 && disc.capacity(Rect::new(0.0, TITLE_HEIGHT, follower_width, max_height)) >= count;
+        let form = if has_discs { disc } else { pill };
+        let height = (box_height(form, count) + 6.0).max(ROOMY_BOX_HEIGHT).min(max_height);
+
+        let top = (max_height - height) / 2.0 + arrows.height_above();
+        let row = Rect::new(left, top, row_right, top + height);
+        for (_, area) in &mut boxes {
+            (area.top, area.bottom) = (row.top, row.bottom);
+        }
+
+        let under_arrows = row.bottom + arrows.height_below();
+        if is_aside_right {
+            // One box is level with the row, and two share the height of the row and its arrows.
+            let (top, bottom) = if aside.len() == 1 { (row.top, row.bottom) } else { (0.0, view.height) };
+            let column = Rect::new(right - aside_width, top, right, bottom);
+            boxes.extend(aside.iter().copied().zip(halves(column, aside.len(), true)));
+        } else {
+            let top = under_arrows + footnote_height + gap;
+            let strip = Rect::new(left, top, right, top + ASIDE_HEIGHT);
+            boxes.extend(aside.iter().copied().zip(halves(strip, aside.len(), false)));
+        }
+
+        let footnote = has_footnote.then(|| point(row.centre().x, under_arrows + FOOTNOTE_HEIGHT / 2.0));
+        Layout { roles, view, boxes, row, arrows, form, footnote }
+    }
+
+    /// Returns the resting position and the scale of each token, in the order of the servers.
+    pub(super) fn places(&self) -> Vec<(Point, f64)> {
+        let tokens = &self.roles.tokens;
+        let place = |(index, role): (usize, Role)| {
+            let area = self.boxes.iter().find(|(other, _)| *other == role).map(|(_, area)| *area).unwrap_or_default();
+            let earlier = tokens[..index].iter().filter(|token| token.role == role).count();
+            self.form.place(earlier, self.roles.in_box(role).count(), Rect { top: area.top + TITLE_HEIGHT, ..area })
+        };
+        tokens.iter().map(|token| token.role).enumerate().map(place).collect()
+    }
+
+    /// Returns the line of a transition's arrow, if it has one.
+    pub(super) fn curve(&self, transition: Transition) -> Option<Curve> {
+        Some(self.arrows.curve(self.arrows.find(transition.from, transition.to)?, self.row))
+    }
+
+    /// Draws the diagram with its tokens at rest.
+    pub fn marks(&self) -> Vec<Mark> {
+        self.marks_with(&self.places())
+    }
+
+    pub(super) fn marks_with(&self, places: &[(Point, f64)]) -> Vec<Mark> {
+        let Layout { roles, view, .. } = *self;
+        if roles.tokens.is_empty() {
+            return self.remark_alone();
+        }
+
+        let latest_server = roles.latest.and_then(|latest| roles.token(latest.server));
+        let lit_colour = latest_server.map_or(Colour::Ink, |token| view.colour_of(token.server.term));
+        let mut ground: Vec<Mark> = self.boxes.iter().map(|(role, area)| self.draw_box(*role, *area)).collect();
+        ground.extend(self.arrows.draw(self.row, roles, view, lit_colour));
+        ground.extend(self.draw_footnote(lit_colour));
+
+        let tokens = roles.tokens.iter().zip(places).map(|(token, &(at, scale))| {
+            Group { scale, ..Group::new(Subject::Server(token.server.id), at, self.form.draw(token, view)) }.into()
+        });
+        Vec::from([Group::part("ground", ground).into(), Group::part("servers", tokens.collect()).into()])
+    }
+
+    fn draw_box(&self, role: Role, area: Rect) -> Mark {
+        // No arrow leads to the crashed servers, so a crash lights their box.
+        let is_lit = role == Role::Crashed && self.roles.latest.is_some_and(|latest| latest.to == role);
+        let pen = if is_lit { Pen::new(Colour::Fault, 2.0) } else { Pen::new(Colour::Line, 1.0) };
+        let plate = Shape::plate(area.grown(-1.0), 14.0).named("role-box").filled(Colour::Faint).lined(pen);
+
+        let title = self.view.say(text::title(role));
+        let font = Font::bold(14.0).shrunk(&title, area.width() - 6.0, self.view.smallest());
+        let title = font.fit(title, area.width());
+        let colour = if matches!(role, Role::Crashed | Role::NonVoter) { Colour::Soft } else { Colour::Ink };
+        let title = Label::new("role", point(area.centre().x, area.top + 14.0), title, font, colour);
+        Group::part("role", Vec::from([plate.into(), title.into()])).into()
+    }
+
+    fn draw_footnote(&self, lit_colour: Colour) -> Option<Mark> {
+        let size = self.view.smallest();
+        let (words, font, colour) = match &self.roles.remark {
+            Some(remark) => (remark.clone(), Font::regular(size), Colour::Soft),
+            None => (text::event(self.roles.latest?), Font::bold(size), lit_colour),
+        };
+        let words = font.fit(self.view.say(words), self.row.width());
+        Some(Label::new("footnote", self.footnote?, words, font, colour).into())
+    }
+
+    /// Draws the remark in the place of a diagram that would be wrong.
+    fn remark_alone(&self) -> Vec<Mark> {
+        let font = Font::regular(14.0);
+        let words = self.view.say(self.roles.remark.clone().unwrap_or_default());
+        let lines = wrapped(&words, font, self.view.width * ARIAL_WIDTH_RATIO);
+
+        let label = |(n, line): (usize, &&str)| {
+            let at = point(self.view.width / 2.0, (self.view.height + (2 * n) as f64 * 20.0 - 20.0) / 2.0);
+            Label::new("footnote", at, String::from(*line), font, Colour::Soft).into()
+        };
+        Vec::from([Group::part("ground", lines.iter().enumerate().map(label).collect()).into()])
+    }
+}
+
+fn present<const N: usize>(roles: [(Role, bool); N]) -> Vec<Role> {
+    roles.into_iter().filter(|(_, is_present)| *is_present).map(|(role, _)| role).collect()
+}
+
+/// Returns the boxes of the row, which have no height yet. The first one is that of the followers.
+fn row_of_boxes(has_pre_candidates: bool, mut left: f64, right: f64, gap: f64) -> Vec<(Role, Rect)> {
+    use Role::*;
+    let roles = present([(Follower, true), (PreCandidate, has_pre_candidates), (Candidate, true), (Leader, true)]);
+    let others = (roles.len() - 1) as f64;
+    let unit = (right - left - others * gap) / (others + FOLLOWER_SHARE);
+
+    let mut boxes = Vec::new();
+    for role in roles {
+        let width = if role == Follower { unit * FOLLOWER_SHARE } else { unit };
+        boxes.push((role, Rect::new(left, 0.0, left + width, 0.0)));
+        left += width + gap;
+    }
+    boxes
+}
+
+/// Divides an area among one or two boxes.
+fn halves(area: Rect, count: usize, is_column: bool) -> [Rect; 2] {
+    let middle = area.centre();
+    match count {
+        2 if is_column => [Rect { bottom: middle.y - 3.0, ..area }, Rect { top: middle.y + 3.0, ..area }],
+        2 => [Rect { right: middle.x - 3.0, ..area }, Rect { left: middle.x + 3.0, ..area }],
+        _ => [area; 2],
+    }
+}
