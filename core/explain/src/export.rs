@@ -1,6 +1,7 @@
 //! Exports of a part of a run for other tools: sequence diagrams, a log with vector clocks, pictures and animations.
 //! All of them are texts without scripts, made from the same records as the page.
 
+mod chronicle;
 mod clocks;
 mod excerpt;
 mod figure;
@@ -24,6 +25,8 @@ use alloc::string::String;
 use raft_sim_engine::world::event_log::Trip;
 use raft_sim_scenario::MessageKind;
 
+#[doc(hidden)]
+pub use chronicle::{Chronicle, Passage, PassageEnd};
 pub use clocks::{PATTERN, shiviz};
 #[doc(hidden)]
 pub use excerpt::Until;

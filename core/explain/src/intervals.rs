@@ -83,10 +83,10 @@ pub struct Intervals {
 }
 
 impl Intervals {
-    /// Returns the states and the cuts of a world whose earlier records are not read.
-    pub(crate) fn starting_in(world: &World) -> Intervals {
+    /// Returns the states and the cuts of a world whose earlier records are not read. They begin at a given time.
+    pub(crate) fn starting_at(world: &World, at: Time) -> Intervals {
         let mut intervals = Intervals { cuts: world.network().cuts.iter().copied().collect(), ..Intervals::default() };
-        intervals.update_partition(world.now());
+        intervals.update_partition(at);
 
         for server in world.servers() {
             let state = match server.view().map(|view| view.role) {
@@ -95,9 +95,9 @@ impl Intervals {
                 Some(RoleName::Candidate | RoleName::PreCandidate) => Some(State::Stands),
                 _ => None,
             };
-            intervals.set_state(server.id, state, world.now());
+            intervals.set_state(server.id, state, at);
             if server.condition() == Condition::Paused {
-                push(&mut intervals.states, (server.id, State::Paused), world.now());
+                push(&mut intervals.states, (server.id, State::Paused), at);
             }
         }
         intervals

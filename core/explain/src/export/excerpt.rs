@@ -143,6 +143,20 @@ impl Excerpt {
         Excerpt { hides_set_up, ..Excerpt::at(walk) }.play(from, until)
     }
 
+    /// Returns the first position of a story in the viewer, the moves from there without the records of the set-up, and
+    /// its end. Returns `None` if the run exceeds the budget of events.
+    pub(super) fn moves_of_story(story: &Labelled, budget: usize) -> Option<(Walk, Vec<Move>, Walk)> {
+        let mut start = Until::End.prepare(Walk::new(story), budget);
+        if story.opens_at_first_stop() {
+            while Until::FirstStop.next_move(&mut start).is_some() {}
+        }
+
+        let hides_set_up = story.is_drawn() || hidden_steps(story) > 0;
+        let mut excerpt = Excerpt { hides_set_up, ..Excerpt::at(start) };
+        let moves = core::iter::from_fn(|| excerpt.advance(Until::End)).collect();
+        Until::End.is_reached(&excerpt.end).then_some((excerpt.start, moves, excerpt.end))
+    }
+
     /// Returns the part that has only one position.
     pub(super) fn at(walk: Walk) -> Excerpt {
         let world = walk.world();
@@ -154,7 +168,7 @@ impl Excerpt {
             to: world.now(),
             records: Vec::new(),
             left_out: 0,
-            lanes: Intervals::starting_in(world),
+            lanes: Intervals::starting_at(world, world.now()),
             term_starts: term_starts.collect(),
             start: walk.clone(),
             end: walk,

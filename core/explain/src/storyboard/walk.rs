@@ -306,6 +306,11 @@ impl Walk {
         (!self.run.is_inside_step()).then(|| self.world().events())
     }
 
+    /// Returns the number of moves since the beginning.
+    pub(crate) fn moves_made(&self) -> u64 {
+        self.moves_made
+    }
+
     /// Returns the number of finished steps.
     pub fn steps_done(&self) -> usize {
         self.run.run().steps_done()

@@ -12,6 +12,8 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Term, Time};
 use raft_sim_engine::world::event_log::Trip;
 use raft_sim_engine::world::network::Place;
+use raft_sim_picture::arrow_labels::{self, Arrow};
+use raft_sim_picture::geometry::{Point, Rect, point};
 use raft_sim_picture::lettering::Font;
 use raft_sim_picture::stroke::Stroke;
 
@@ -50,6 +52,10 @@ const STOPPED: &str = " stroke-width=\"4\" stroke-dasharray=\"2 5\"";
 /// A bold text with a white edge, which hides the lines behind it.
 const ABOVE_LINES: &str = " font-weight=\"bold\" stroke=\"#ffffff\" stroke-width=\"3\" paint-order=\"stroke\"";
 
+/// The name of an arrow, with the same edge.
+const ARROW_NAME: &str =
+    " font-size=\"12\" text-anchor=\"middle\" stroke=\"#ffffff\" stroke-width=\"3\" paint-order=\"stroke\"";
+
 /// Returns the space-time diagram of a part of a run.
 pub fn space_time(excerpt: &Excerpt) -> String {
     // `shown` has the records and intervals on the diagram's clock, and `excerpt` the run's times and final world.
@@ -63,16 +69,22 @@ pub fn space_time(excerpt: &Excerpt) -> String {
     let mut canvas = Canvas::new(WIDTH, height, "space-time diagram", excerpt);
     canvas.bold((LEFT, HEADING_Y), excerpt.title());
 
+    let mut drawn = DrawnMessages::of(shown, MAX_ARROWS);
+    if let Some(note) = drawn.omission_note() {
+        canvas.text((RIGHT, HEADING_Y), SOFT, RIGHT_ALIGNED, &note);
+    }
+    if paced.is_some() {
+        drawn.messages.extend(doomed_messages(excerpt));
+    }
+
     // Later layers cover earlier ones.
     draw_partitions(&mut canvas, shown, &layout);
     draw_lanes(&mut canvas, excerpt, &layout);
     draw_stops(&mut canvas, excerpt, &layout, &stops);
-    draw_messages(&mut canvas, shown, &layout);
-    if paced.is_some() {
-        draw_doomed_messages(&mut canvas, excerpt, &layout);
-    }
+    let arrows = draw_messages(&mut canvas, &layout, &drawn.messages);
     draw_states(&mut canvas, shown, &layout);
     draw_calls(&mut canvas, shown, &layout);
+    draw_names(&mut canvas, &layout, &arrows);
 
     draw_axis(&mut canvas, excerpt, &layout);
     draw_legend(&mut canvas, layout.bottom + FOOTER_HEIGHT - 12);
@@ -203,38 +215,47 @@ fn draw_terms(canvas: &mut Canvas, layout: &Layout, y: i64, style: &str, terms: 
     }
 }
 
-fn draw_messages(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
-    let drawn = DrawnMessages::of(excerpt, MAX_ARROWS);
-    for message in &drawn.messages {
-        draw_arrow(canvas, layout, message);
+/// Draws an arrow for each message, and returns the arrows.
+fn draw_messages(canvas: &mut Canvas, layout: &Layout, messages: &[EndedMessage]) -> Vec<Arrow> {
+    let placed = messages.iter().filter_map(|message| Some((arrow_of(layout, message)?, message.is_lost)));
+    let (arrows, are_lost): (Vec<Arrow>, Vec<bool>) = placed.unzip();
+
+    for (arrow, is_lost) in arrows.iter().zip(are_lost) {
+        let colour = canvas::colour(arrow.trip.gist.term());
+        let (x, y) = pixel(arrow.tip);
+        canvas.line(pixel(arrow.tail), (x, y), colour, style(Stroke::of(arrow.trip.kind)));
+
+        if is_lost {
+            canvas.cross((x, y), FAULT);
+        } else if let Some(head) = arrow.head(&arrows) {
+            canvas.put(format_args!("<path d=\"{head}\" fill=\"{colour}\"/>\n"));
+        } else {
+            canvas.put(format_args!("<circle cx=\"{x}\" cy=\"{y}\" r=\"2.5\" fill=\"{colour}\"/>\n"));
+        }
     }
-    if let Some(note) = drawn.omission_note() {
-        canvas.text((RIGHT, HEADING_Y), SOFT, RIGHT_ALIGNED, &note);
-    }
+    arrows
 }
 
-/// Draws the messages in flight that the network will lose. If no time passes, their loss never gets a record.
-fn draw_doomed_messages(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
+/// Returns the messages in flight that the network will lose. If no time passes, their loss never gets a record.
+fn doomed_messages(excerpt: &Excerpt) -> Vec<EndedMessage> {
     let sent_earlier = excerpt.start.world().flights_sent();
     let flights = excerpt.world().flights();
     let doomed = flights.into_iter().filter(|flight| flight.lost.is_some() && flight.id > sent_earlier);
     let half_beat = Time(excerpt.pace.time_of(1).0 / 2);
 
-    for flight in doomed.take(MAX_ARROWS) {
-        let trip = flight.trip();
+    let message = |trip: Trip| {
         let sent = excerpt.pace.departure(&trip);
-        let message = EndedMessage { trip: Trip { sent, ..trip }, ended_at: sent + half_beat, is_lost: true };
-        draw_arrow(canvas, layout, &message);
-    }
+        EndedMessage { trip: Trip { sent, ..trip }, ended_at: sent + half_beat, is_lost: true }
+    };
+    doomed.take(MAX_ARROWS).map(|flight| message(flight.trip())).collect()
 }
 
-fn draw_arrow(canvas: &mut Canvas, layout: &Layout, message: &EndedMessage) {
+fn arrow_of(layout: &Layout, message: &EndedMessage) -> Option<Arrow> {
     let EndedMessage { trip, ended_at, is_lost } = *message;
-    let Some(&sender_y) = layout.lane_ys.get(&trip.from) else { return };
-    let Some(&receiver_y) = layout.lane_ys.get(&trip.to) else { return };
+    let sender_y = *layout.lane_ys.get(&trip.from)?;
+    let receiver_y = *layout.lane_ys.get(&trip.to)?;
 
     // The arrow of a lost message ends after six tenths of the way.
-    let end_x = layout.x(ended_at);
     let end_y = if is_lost { sender_y + (receiver_y - sender_y) * 6 / 10 } else { receiver_y };
 
     // A message that was sent before the start comes from the left edge, with a part of its way behind it.
@@ -242,13 +263,29 @@ fn draw_arrow(canvas: &mut Canvas, layout: &Layout, message: &EndedMessage) {
     let visible_time = ended_at.since(trip.sent.max(layout.from)).0 as i64;
     let start_y = end_y - (end_y - sender_y) * visible_time / flight_time;
 
-    let colour = canvas::colour(trip.gist.term());
-    canvas.line((layout.x(trip.sent), start_y), (end_x, end_y), colour, style(Stroke::of(trip.kind)));
-    if is_lost {
-        canvas.cross((end_x, end_y), FAULT);
-    } else {
-        canvas.put(format_args!("<circle cx=\"{end_x}\" cy=\"{end_y}\" r=\"2.5\" fill=\"{colour}\"/>\n"));
+    Some(Arrow::new(trip, point_at(layout.x(trip.sent), start_y), point_at(layout.x(ended_at), end_y)))
+}
+
+/// Names the arrows where they are few. The names stay clear of the lanes, and of the labels above those.
+fn draw_names(canvas: &mut Canvas, layout: &Layout, arrows: &[Arrow]) {
+    let strip = |top: i64, bottom: i64| {
+        let (start, end) = (point_at(layout.left, top), point_at(WIDTH, bottom));
+        Rect::new(start.x, start.y, end.x, end.y)
+    };
+    let lanes = layout.lane_ys.values().map(|y| strip(y - LABEL_RISE - 12, y + 3)).collect();
+
+    for (middle, name) in arrow_labels::names(arrows, strip(TOP, layout.bottom), lanes, &|name| name.into()) {
+        let (x, y) = pixel(middle);
+        canvas.text((x, y + 4), INK, ARROW_NAME, &name);
     }
+}
+
+fn point_at(x: i64, y: i64) -> Point {
+    point((x as i32).into(), (y as i32).into())
+}
+
+fn pixel(at: Point) -> (i64, i64) {
+    (at.x as i64, at.y as i64)
 }
 
 /// Returns the attributes of a stroke, as `space-time.css` has them for the page.
