@@ -12,9 +12,9 @@ import { button, command, openLink, openSettings, openTab, state } from "./lib/p
 import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
 import { bestMoves, lessons, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 
-const LATER = /split_(course|game|board|details|tools)\.wasm$|\/([\w-]+)\.json$/;
+const LATER = /split_(course|game|board|details|diagrams|tools)\.wasm$|\/([\w-]+)\.json$/;
 const SANDBOX = `${SHARE_LINK}&in=tools`;
-const SMALL_FILES = ["course", "game", "board", "details"];
+const SMALL_FILES = ["course", "game", "board", "details", "diagrams"];
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
 const openPage = pages({ before, after }, { fresh: true });
@@ -52,7 +52,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
     assert.deepEqual(fetched, []);
     await button(page, "Pause").click();
     await page.locator("html[data-loaded=all]").waitFor({ state: "attached" });
-    assert.deepEqual(fetched.sort(), ["board", "course", "details", "game", "tools"]);
+    assert.deepEqual(fetched.sort(), ["board", "course", "details", "diagrams", "game", "tools"]);
   });
 
   test("comes with the scenario or chunk of the URL", async (t) => {

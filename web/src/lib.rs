@@ -53,9 +53,9 @@
 //!   an interpreter.
 //! - **The servers of a run** are the built-in Raft, the reader's program, or a recording. A feature that opens a run
 //!   does not choose them: `app/own_program.rs` does, before the next frame, with `Servers::of`.
-//! - **Chunks.** A release downloads the course, the game, the details and the tools on demand (`dom/loading.rs`). A
-//!   new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs a row in a table of
-//!   `app/chunks.rs`. The texts of scenarios come from `Page::shipped`.
+//! - **Chunks.** A release downloads the course, the game, the details, the diagrams and the tools on demand
+//!   (`dom/loading.rs`). A new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs
+//!   a row in a table of `app/chunks.rs`. The texts of scenarios come from `Page::shipped`.
 //! - **Files that load late** report a failure in the place of their part, with `<NotLoaded>`: the name of the
 //!   file, and *Try again*. A browser remembers a failed module by its URL, so the next attempt adds a query.
 //!   `boot.js` has a card of its own for `later.css`.
@@ -88,6 +88,7 @@ pub mod controls;
 pub mod trials;
 pub mod timeline;
 pub mod spacetime;
+pub mod roles;
 pub mod event_list;
 pub mod viewer;
 pub mod inspector;

@@ -50,9 +50,12 @@ export async function startRelease(host, page) {
   const instantiated = downloadModule(load, FIRST_FILE).then(instantiate);
 
   /** @param {string} name */
+  const comesWithTools = (name) => name !== "tools" && !(host.embed && name === "diagrams");
+
+  /** @param {string} name */
   async function loadChunk(name) {
     const files = (page.files[name] ?? []).map((file) => downloadModule(load, file));
-    const others = name === "tools" ? Object.keys(page.files).filter((other) => other !== name) : [];
+    const others = name === "tools" ? Object.keys(page.files).filter(comesWithTools) : [];
     await Promise.all([
       instantiated,
       ...files,
@@ -84,7 +87,8 @@ export async function startRelease(host, page) {
     const [, kind, name = ""] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
     if (kind) return kind === "demo" ? loadScenario(name) : loadChunk(kind === "lesson" ? "course" : "game");
   }
-  const preloaded = preload().catch(() => host.reloadIfOutdated());
+  const hasDiagram = host.embed && /[?&]view=(roles|time)(&|$)/.test(location.search);
+  const preloaded = Promise.all([preload(), hasDiagram && loadChunk("diagrams")]).catch(() => host.reloadIfOutdated());
   await Promise.all([instantiated, host.prepared]);
   await Promise.race([preloaded, new Promise((giveUp) => setTimeout(giveUp, PATIENCE))]);
 

@@ -39,6 +39,7 @@ const MAIN_FILES: &[&str] = &[
     "controls",
     "editor",
     "embed-component",
+    "embed-diagrams",
     "embed-edited",
     "embed-inline",
     "embed-messages",

@@ -8,13 +8,17 @@ use raft_library::recognition::recognise;
 use raft_library::trials::Trial;
 
 use super::bars::OpenCard;
-use super::chunks::{COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard};
+use super::chunks::{
+    COURSE, Course, DETAILS, DIAGRAMS, Details, Diagrams, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard,
+};
+use super::diagrams::{self, DiagramAlone};
 use super::dialogs::{self, OpenDialog};
 use super::embed_dashboard::EmbedDashboard;
 use super::{
     cards, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
 };
 use crate::answers::chunks::AnswerTools;
+use crate::components::diagram_preview::DiagramPreview;
 use crate::components::load_charts::LoadCharts;
 use crate::components::term_view::GlossaryCards;
 use crate::controls::random_faults_view;
@@ -22,6 +26,7 @@ use crate::course::chunks::{CourseCards, CourseTools};
 use crate::dom::loading::split_functions;
 use crate::exercise::chunks::{ExerciseCards, ExerciseTools};
 use crate::library::chunks::LibraryTools;
+use crate::roles::view::RolesDiagram;
 use crate::state::library_texts::LibraryTexts;
 use crate::why::chunks::WhyTools;
 use crate::{answers, compare, course, game, grade, highlights, inspector, rules, whiteboard, why};
@@ -95,6 +100,14 @@ split_functions! {
     }
 }
 
+split_functions! {
+    DIAGRAMS: Diagrams {
+        alone = |kind| view! { <DiagramAlone kind /> }.into_any();
+        roles = || view! { <RolesDiagram is_alone=false /> }.into_any();
+        paint = diagrams::paint;
+    }
+}
+
 /// Declares the tables that arrive with each chunk.
 macro_rules! chunks {
     ($($chunk:ident: $($table:ident),*;)*) => {
@@ -130,5 +143,6 @@ chunks! {
     game: Game;
     board: Whiteboard;
     details: Details, GlossaryCards;
+    diagrams: Diagrams, DiagramPreview;
     tools: Tools, AnswerTools, CourseTools, ExerciseTools, LibraryTools, LibraryTexts, WhyTools;
 }

@@ -27,6 +27,7 @@ use crate::state::keymap::Command;
 use crate::state::popover::Popover;
 use crate::state::side_panel::{Panel, PanelId};
 use crate::state::tasks::Task;
+use crate::state::workspace::DiagramKind;
 
 split_points! {
     /// The dialogs, cards, panels and commands that a user of a link does not need.
@@ -103,5 +104,15 @@ split_points! {
         load_charts: fn() -> AnyView;
         impossible_start: fn() -> AnyView;
         repair: fn(Page, &str) -> Option<String>;
+    }
+}
+
+split_points! {
+    /// The diagram of the roles, and the sequence diagram.
+    pub(super) static DIAGRAMS: Diagrams in Diagrams {
+        alone: fn(DiagramKind) -> AnyView;
+        roles: fn() -> AnyView;
+        // The number is the real time of the frame in microseconds.
+        paint: fn(&mut Model, Page, u64);
     }
 }

@@ -54,7 +54,7 @@ fn printout(page: Page) -> Option<Printout> {
         model.origin.as_ref().is_none_or(|origin| origin.route.stop.is_some() || has_moment(&origin.route.view))
     });
     let tells_story = page.embed_options.has_caption && !page.embed_options.is_inline;
-    if link_names_moment || !is_untouched(page) || !tells_story {
+    if link_names_moment || !is_untouched(page) || !tells_story || page.embed_options.diagram.is_some() {
         return None;
     }
 

@@ -7,7 +7,7 @@ use raft_sim_engine::share_link::route::Place;
 use raft_sim_picture::Arrangement;
 use raft_sim_scenario::Protocol;
 
-use super::chunks::{DETAILS, TOOLS};
+use super::chunks::{DETAILS, DIAGRAMS, TOOLS};
 use super::text as texts;
 use crate::answers::own_cluster_view::OwnClusterCard;
 use crate::cluster_view::log_tools::LogTools;
@@ -46,11 +46,19 @@ pub fn MainArea(children: Children) -> impl IntoView {
     }
 }
 
-/// The picture, with its description for screen readers.
+/// The picture with its description for screen readers, or the diagram that an embed has in its place.
 #[component]
 pub fn PictureArea() -> impl IntoView {
     let page = use_page();
     let layout = page.layout.get_untracked();
+    // A chapter, a level and the whiteboard need the picture for their own controls.
+    if let Some(kind) = page.embed_options.diagram
+        && matches!(layout, Layout::Viewer | Layout::Tools)
+    {
+        let diagram = DIAGRAMS.view(move |diagrams| (diagrams.alone)(kind));
+        return view! { <div class="picture-box">{diagram}</div> }.into_any();
+    }
+
     // With all tools, the controls of the logs are in the side panel.
     let has_log_tools = layout == Layout::Answer || (page.is_embed && layout == Layout::Tools);
 
@@ -73,6 +81,7 @@ pub fn PictureArea() -> impl IntoView {
             </When>
         </ClusterPicture>
     }
+    .into_any()
 }
 
 /// The sign that the servers do not run Raft.

@@ -224,7 +224,8 @@ fn activate(page: Page, selection: Selection, event: &Event) {
     browser::enter(".menu");
 }
 
-fn handle_server_key(page: Page, event: &Event) {
+/// Handles a key on the control of a server.
+pub fn handle_server_key(page: Page, event: &Event) {
     let Some(server) = server_of(event) else { return };
     let servers: Vec<_> = page.roster.get_untracked().servers.into_iter().map(Selection::Server).collect();
     handle_key(page, server, &servers, event);

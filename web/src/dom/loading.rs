@@ -27,7 +27,10 @@ pub enum Chunk {
     Whiteboard,
     /// The cards with their reasons, the charts of a load, the glossary, and the repairs of a text.
     Details,
-    /// Everything else, with the texts of all scenarios. The other chunks arrive before it.
+    /// The diagram of the roles, and the sequence diagram.
+    Diagrams,
+    /// Everything else, with the texts of all scenarios. The other chunks arrive before it, except that an embed leaves
+    /// out the diagrams.
     Tools,
 }
 
@@ -38,6 +41,7 @@ impl Chunk {
             Chunk::Game => "game",
             Chunk::Whiteboard => "board",
             Chunk::Details => "details",
+            Chunk::Diagrams => "diagrams",
             Chunk::Tools => "tools",
         }
     }

@@ -7,6 +7,7 @@
 mod frame;
 mod arrows;
 mod heartbeats;
+pub mod figure;
 
 use core::ops::Range;
 

@@ -10,6 +10,7 @@ use super::embed_snippets::{Run, Theme};
 use super::inline_embed::InlineChoice;
 use crate::state::embed_options::STAGED_HEIGHT;
 use crate::state::embed_options::dashboard::Dashboard;
+use crate::state::workspace::DiagramKind;
 
 /// The place from which a run is shared.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -55,6 +56,8 @@ pub struct EmbedForm {
     pub moment: usize,
     /// True if the author wants the logs.
     pub has_logs: bool,
+    /// The diagram that the author wants in the place of the cluster.
+    pub diagram: Option<DiagramKind>,
     /// True if the author wants the action buttons.
     pub has_actions: bool,
     /// True if the author wants the charts.
@@ -107,7 +110,16 @@ impl EmbedForm {
     /// Returns the choices for an inline embed, if the author wants one.
     pub fn inline_choice(&self) -> Option<InlineChoice> {
         let has_logs = self.has_logs || self.is_staged();
-        self.is_inline.then_some(InlineChoice { has_logs, has_captions: self.has_captions })
+        self.is_inline.then_some(InlineChoice {
+            has_logs,
+            has_captions: self.has_captions,
+            is_diagram: self.diagram().is_some(),
+        })
+    }
+
+    /// Returns the diagram that the embed shows. The form offers one for a whole story.
+    pub fn diagram(&self) -> Option<DiagramKind> {
+        if self.takes_stop() { self.diagram } else { None }
     }
 
     /// Returns true if the author can choose the stop at which the embed opens.
@@ -162,12 +174,13 @@ impl EmbedForm {
     pub fn applied_to(&self, linked: Run) -> Run {
         let is_chapter = self.source == Source::Chapter;
         let is_sandbox = self.source == Source::Sandbox;
-        let has_logs = self.has_logs || self.is_staged();
+        let has_logs = (self.has_logs || self.is_staged()) && self.diagram().is_none();
         let trial = if let Source::Trial(trial) = self.source { Some(trial) } else { None };
         let dashboard = Dashboard { has_charts: self.has_charts, trial, settings: self.settings.clone() };
 
         Run {
             has_logs,
+            diagram: self.diagram(),
             has_actions: is_sandbox && self.has_actions,
             is_story: self.is_story && !is_chapter,
             names_view: is_sandbox || (!is_chapter && has_logs != self.has_logs_by_default),
@@ -227,6 +240,14 @@ mod tests {
             let form = EmbedForm { source, has_logs, ..EmbedForm::default() };
             assert_eq!(code(&form).contains("view="), names_view, "{form:?}");
         }
+    }
+
+    #[test]
+    fn only_a_whole_story_can_be_a_diagram() {
+        let form =
+            EmbedForm { stop_count: 2, has_logs: true, diagram: Some(DiagramKind::Roles), ..EmbedForm::default() };
+        assert!(code(&form).contains("&view=rows,legend#"));
+        assert!(code(&EmbedForm { is_story: true, ..form }).contains("&view=roles#"));
     }
 
     #[test]

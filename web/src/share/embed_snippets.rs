@@ -8,6 +8,7 @@ use raft_sim_scenario::labels::Labelled;
 use super::inline_embed::{InlineEmbed, LinkedStop};
 use crate::state::embed_options::dashboard::Dashboard;
 use crate::state::embed_options::{EmbedOptions, TALL_STORY};
+use crate::state::workspace::DiagramKind;
 
 /// The data of a run for a snippet.
 #[derive(Clone, Debug)]
@@ -20,6 +21,8 @@ pub struct Run {
     pub title: String,
     /// True if the embed shows the logs.
     pub has_logs: bool,
+    /// The diagram that it shows in the place of the cluster.
+    pub diagram: Option<DiagramKind>,
     /// True if the embed has the buttons that write, crash and partition.
     pub has_actions: bool,
     /// True if the embed opens in the viewer.
@@ -104,6 +107,7 @@ impl Run {
             fragment,
             title,
             has_logs: false,
+            diagram: None,
             has_actions: false,
             is_story: false,
             names_view: false,
@@ -234,7 +238,9 @@ impl Run {
                 options.push(("caption", "1".into()));
             }
         }
-        if self.names_view {
+        if let Some(kind) = self.diagram {
+            options.push(("view", if kind == DiagramKind::Roles { "roles" } else { "time" }.into()));
+        } else if self.names_view {
             let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
             options.push(("view", parts.into()));
         }

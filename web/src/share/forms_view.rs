@@ -29,6 +29,7 @@ use crate::state::embed_options::STAGED_HEIGHT;
 use crate::state::link_base;
 use crate::state::playback::Playback;
 use crate::state::share_form::{ChosenForm, Form};
+use crate::state::workspace::DiagramKind;
 use crate::text::common;
 use crate::text::language::{in_language, t};
 
@@ -147,7 +148,10 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
     view! {
         <div class="with">
             <Anew view=stop_field />
-            <span class="with" hidden=form.with_untracked(EmbedForm::is_staged)>
+            <span hidden=move || !form.with(EmbedForm::takes_stop)>
+                <DiagramField chosen=field(form, |form| &mut form.diagram) />
+            </span>
+            <span class="with" hidden=move || form.with(|form| form.is_staged() || form.diagram().is_some())>
                 <span hidden=move || form.with(EmbedForm::opening) != Opening::Moment>
                     <MomentField name=texts::STARTS choices chosen=field(form, |form| &mut form.moment) />
                 </span>
@@ -281,6 +285,22 @@ fn themes(is_component: bool) -> &'static [(Theme, &'static str)] {
         (Theme::System, texts::READERS_THEME),
     ];
     if is_component { THEMES } else { &THEMES[1..] }
+}
+
+/// The choice between the cluster and a diagram.
+#[component]
+fn DiagramField(chosen: RwSignal<Option<DiagramKind>>) -> impl IntoView {
+    const DIAGRAMS: [Option<DiagramKind>; 3] = [None, Some(DiagramKind::Roles), Some(DiagramKind::SpaceTime)];
+
+    view! {
+        <Labelled name="Shows">
+            <select on:change=on_number(move |index| chosen.set(DIAGRAMS[index as usize]))>
+                <Choice value="0".to_owned() name="Cluster" is_chosen=true />
+                <Choice value="1".to_owned() name="Diagram of the roles" is_chosen=false />
+                <Choice value="2".to_owned() name="Sequence diagram" is_chosen=false />
+            </select>
+        </Labelled>
+    }
 }
 
 /// The choice of an embed's colours.

@@ -8,7 +8,7 @@ use raft_sim_picture::{Arrangement, Seating};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
-use crate::state::embed_options::{INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS};
+use crate::state::embed_options::{DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS};
 
 /// The width of a column of text on a phone, where the rows need the most height.
 const PHONE_WIDTH: f64 = 358.0;
@@ -28,6 +28,7 @@ const MIN_RING_HEIGHT: i32 = 360;
 const USUAL_MAX_HEIGHT: i32 = 400;
 const USUAL_SERVERS: usize = 5;
 const HEIGHT_PER_FURTHER_SERVER: i32 = 36;
+const DIAGRAM_HEIGHT_PER_FURTHER_SERVER: i32 = 16;
 
 /// The author's choices for an inline embed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -36,6 +37,8 @@ pub struct InlineChoice {
     pub has_logs: bool,
     /// True if it shows the captions.
     pub has_captions: bool,
+    /// True if it shows a diagram in the place of the cluster.
+    pub is_diagram: bool,
 }
 
 /// An inline embed of a story.
@@ -81,7 +84,11 @@ impl InlineEmbed {
         let further_servers = walk.world().servers().len().saturating_sub(USUAL_SERVERS) as i32;
         let max_height = USUAL_MAX_HEIGHT + further_servers * HEIGHT_PER_FURTHER_SERVER;
         let min_height = if choice.has_logs { MIN_ROWS_HEIGHT } else { MIN_RING_HEIGHT };
-        let bare_height = (tight_height + SPARE_HEIGHT + INLINE_CONTROLS).clamp(min_height, max_height);
+        let bare_height = if choice.is_diagram {
+            DIAGRAM_ALONE_HEIGHT + further_servers * DIAGRAM_HEIGHT_PER_FURTHER_SERVER
+        } else {
+            (tight_height + SPARE_HEIGHT + INLINE_CONTROLS).clamp(min_height, max_height)
+        };
         InlineEmbed { choice, bare_height, stops }
     }
 
@@ -106,7 +113,12 @@ mod tests {
 
     fn embed(text: &str) -> InlineEmbed {
         let story = Labelled::plain(parse(text).expect("a scenario").scenario);
-        InlineEmbed::of(&story, InlineChoice { has_logs: true, has_captions: false }, 100_000, String::from)
+        InlineEmbed::of(
+            &story,
+            InlineChoice { has_logs: true, has_captions: false, is_diagram: false },
+            100_000,
+            String::from,
+        )
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 use raft_sim_engine::world::World;
 use raft_sim_explain::export::{Excerpt, Until};
+use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating};
 use raft_sim_scenario::labels::Labelled;
@@ -41,6 +42,11 @@ impl Preview {
     /// Makes it the preview of an inline embed, which has its own height and no open question.
     pub fn make_inline(&mut self, inline: &InlineEmbed) {
         self.inline_height = Some(f64::from(inline.bare_height - INLINE_CONTROLS));
+    }
+
+    /// Returns the position.
+    pub fn position(&self) -> &Walk {
+        self.excerpt.end()
     }
 
     /// Returns its world.

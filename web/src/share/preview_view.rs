@@ -11,6 +11,7 @@ use super::embed_snippets::Run;
 use super::export::MAX_EVENTS;
 use super::preview::Preview;
 use super::text as texts;
+use crate::components::diagram_preview::DIAGRAM_PREVIEW;
 use crate::components::load_charts::StillCharts;
 use crate::dom::browser;
 use crate::dom::icons::PlayIcon;
@@ -30,7 +31,7 @@ const MIN_WIDTH: f64 = 280.0;
 pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] is_thumbnail: bool) -> impl IntoView {
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
-    let Run { has_logs, theme, dashboard, inline, is_story, stop, .. } = run;
+    let Run { has_logs, diagram, theme, dashboard, inline, is_story, stop, .. } = run;
 
     let mut preview = Preview::of(&story, until, has_logs, MAX_EVENTS);
     match (&mut preview, inline) {
@@ -47,11 +48,21 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
     };
 
     let picture = preview.map(|preview| {
+        if let Some(kind) = diagram {
+            let diagram = DIAGRAM_PREVIEW.view(move |table| (table.draw)(kind, preview.position()));
+            return view! {
+                <div class="diagram-preview" role="img" aria-label=t(texts::PREVIEW)>
+                    {diagram}
+                </div>
+            }
+            .into_any();
+        }
+
         let preview = StoredValue::new_local(preview);
         let picture = Box::new(move |width: f64| {
             preview.with_value(|preview| preview.picture(width.max(min_width), in_language))
         });
-        view! { <WidePicture picture sentences=Box::new(|| vec![texts::PREVIEW.into()]) /> }
+        view! { <WidePicture picture sentences=Box::new(|| vec![texts::PREVIEW.into()]) /> }.into_any()
     });
 
     let question_of = |trial: &'static Trial| {

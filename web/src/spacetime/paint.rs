@@ -32,8 +32,7 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, updates_des
 
     let history = &playback.history;
     let drawing = Drawing::of(&frame, playback.world(), playback.records(), &history.lanes, &history.leaders);
-    write_tinted_paths(painter, &drawing, filled_paths);
-    write_plain_paths_and_captions(painter, drawing);
+    write_drawing(painter, drawing, filled_paths);
 
     let marks = event_marks::marks(&frame, &history.listed, playback.now());
     for (kind, path) in Kind::ALL.into_iter().zip(marks) {
@@ -57,6 +56,12 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, updates_des
     if updates_description {
         painter.write("st", "aria-label", description(playback, &frame));
     }
+}
+
+/// Fills the elements of `DrawingElements`.
+pub(super) fn write_drawing(painter: &mut Painter, drawing: Drawing, filled_paths: &Cell<u64>) {
+    write_tinted_paths(painter, &drawing, filled_paths);
+    write_plain_paths_and_captions(painter, drawing);
 }
 
 /// Writes the paths that have the colour of a term. Most colours do not occur in a window, so it skips each path that
@@ -109,7 +114,7 @@ fn write_plain_paths_and_captions(painter: &mut Painter, drawing: Drawing) {
 }
 
 /// Shows a text at its position, or hides it.
-fn write_caption(painter: &mut Painter, id: &str, caption: Option<&Caption>) {
+pub(super) fn write_caption(painter: &mut Painter, id: &str, caption: Option<&Caption>) {
     let Some(Caption { at, words }) = caption else { return painter.say(id, "") };
     painter.place(id, *at);
     painter.say(id, words);

@@ -13,6 +13,8 @@ use leptos::web_sys::{Element, MouseEvent};
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::Place;
+use raft_sim_picture::lettering::Font;
+use raft_sim_scenario::text::Text;
 
 use super::zoom::Zoom;
 use super::zoom_view;
@@ -26,6 +28,7 @@ use crate::drawing::spacetime;
 use crate::drawing::spacetime::{Drawing, ENDS, Frame, MAX_CAPTIONS, MIN_CLIENT_LINES};
 use crate::state::app_state::{Page, Roster, Selection, use_page};
 use crate::state::playback::Playback;
+use crate::state::workspace::DiagramKind;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -95,22 +98,6 @@ pub fn SpaceTimeDiagram() -> impl IntoView {
     }
 }
 
-/// The button that shows and hides the diagram.
-#[component]
-pub fn DiagramButton() -> impl IntoView {
-    let page = use_page();
-    view! {
-        <button
-            class="show-diagram"
-            aria-label=t("Show the space-time diagram")
-            aria-expanded=move || page.workspace.get().shows_diagram().to_string()
-            on:click=move |_| page.toggle_diagram()
-        >
-            {t("Diagram")}
-        </button>
-    }
-}
-
 /// The buttons that scroll, zoom and hide the diagram.
 #[component]
 fn ZoomButtons() -> impl IntoView {
@@ -129,7 +116,7 @@ fn ZoomButtons() -> impl IntoView {
             {button("Show later times", "›", |page| zoom_view::turn(page, SCROLL_THOUSANDTHS))}
             {button("Show less time", "+", |page| zoom_view::zoom(page, -1, None))}
             {button("Show more time", "−", |page| zoom_view::zoom(page, 1, None))}
-            {button("Hide the space-time diagram", "×", |page| page.toggle_diagram())}
+            {button("Hide the space-time diagram", "×", |page| page.toggle_diagram(DiagramKind::SpaceTime))}
         </div>
     }
 }
@@ -138,16 +125,6 @@ fn ZoomButtons() -> impl IntoView {
 #[component]
 fn DiagramDrawing() -> impl IntoView {
     let page = use_page();
-
-    let path = |class: String, id: String| view! { <path class=class id=id /> };
-    let texts = |class: &'static str, id: &str, count: usize| {
-        (0..count).map(|n| view! { <text class=class id=format!("{id}-{n}") /> }).collect_view()
-    };
-
-    // An empty drawing has the same paths as any other.
-    let empty = Drawing::default();
-    let tinted = empty.tinted().enumerate();
-    let tinted = tinted.map(|(n, (class, tint, _))| path(format!("{class} hue{tint}"), format!("st-path-{n}")));
 
     let names = move || {
         let max_lines = page.state::<DiagramState>().max_lines.get();
@@ -169,25 +146,46 @@ fn DiagramDrawing() -> impl IntoView {
             on:wheel=move |event| zoom_view::handle_event(page, &event)
             on:click=move |event| go_to_click(page, &event)
         >
-            <path class="empty-time" id="st-empty" />
-            <path class="parted-time" id="st-parted" />
-            <path class="line" id="st-lines" />
-            <path class="silent" id="st-silent" />
-            <path class="lost-heartbeats" id="st-lost-heartbeats" />
-            <path class="stands-line" id="st-stands" />
-            {ENDS.map(|end| path(format!("call {end}"), format!("st-call-{end}"))).collect_view()}
-            {tinted.collect_view()}
-            <path class="lost" id="st-lost" />
-            <path class="crashed" id="st-crashes" />
-            {texts("gap-words", "st-gap", MAX_CAPTIONS)}
-            {texts("gap-words", "st-apart", MAX_CAPTIONS)}
-            {texts("band-words", "st-band", MAX_CAPTIONS)}
-            {texts("asked", "st-asked", MAX_CAPTIONS)}
+            <DrawingElements />
             {texts("tick", "st-tick", MAX_TICKS)}
             <path class="hand" id="st-hand" />
             <Anew view=names />
         </svg>
     }
+}
+
+/// The empty paths and texts for a [`Drawing`].
+#[component]
+pub(super) fn DrawingElements() -> impl IntoView {
+    let path = |class: String, id: String| view! { <path class=class id=id /> };
+
+    // An empty drawing has the same paths as any other.
+    let empty = Drawing::default();
+    let tinted = empty.tinted().enumerate();
+    let tinted = tinted.map(|(n, (class, tint, _))| path(format!("{class} hue{tint}"), format!("st-path-{n}")));
+
+    view! {
+        <path class="empty-time" id="st-empty" />
+        <path class="parted-time" id="st-parted" />
+        <path class="line" id="st-lines" />
+        <path class="silent" id="st-silent" />
+        <path class="lost-heartbeats" id="st-lost-heartbeats" />
+        <path class="stands-line" id="st-stands" />
+        {ENDS.map(|end| path(format!("call {end}"), format!("st-call-{end}"))).collect_view()}
+        {tinted.collect_view()}
+        <path class="lost" id="st-lost" />
+        <path class="crashed" id="st-crashes" />
+        {texts("gap-words", "st-gap", MAX_CAPTIONS)}
+        {texts("gap-words", "st-apart", MAX_CAPTIONS)}
+        {texts("band-words", "st-band", MAX_CAPTIONS)}
+        {texts("asked", "st-asked", MAX_CAPTIONS)}
+    }
+    .into_any()
+}
+
+/// Returns empty texts, whose ids end in their numbers.
+pub(super) fn texts(class: &'static str, id: &str, count: usize) -> AnyView {
+    (0..count).map(|n| view! { <text class=class id=format!("{id}-{n}") /> }).collect_view().into_any()
 }
 
 /// Goes to the time under the pointer.
@@ -218,6 +216,8 @@ fn LineNames(servers: Vec<ServerId>, clients: Vec<ClientId>, left_out: usize) ->
 
     let name = |(n, (line, _)): (usize, (Place, f64))| {
         let fact = Fact::of_endpoint(line);
+        // The margin has room only for a short name of the author's.
+        let name = Some(t(Text::from(line))).filter(|name| Font::bold(12.0).width(name) <= scrub::MARGIN);
         let select = move |_| {
             if let Place::Server(id) = line {
                 page.select(Selection::Server(id));
@@ -225,7 +225,7 @@ fn LineNames(servers: Vec<ServerId>, clients: Vec<ClientId>, left_out: usize) ->
         };
         view! {
             <text class="line-name" data-fact=fact.to_string() id=format!("st-name-{n}") x="16" on:click=select>
-                {line.to_string()}
+                {name.unwrap_or_else(|| line.to_string())}
             </text>
         }
     };

@@ -8,6 +8,7 @@ use raft_sim_engine::share_link::route::Frame;
 use raft_sim_picture::Arrangement;
 
 use super::keymap::Command;
+use super::workspace::DiagramKind;
 
 mod query;
 mod height;
@@ -15,7 +16,9 @@ pub mod dashboard;
 #[cfg(test)]
 mod table;
 
-pub use height::{INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS, STAGED_HEIGHT, TALL_STORY, rows_fit, story_height};
+pub use height::{
+    DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS, STAGED_HEIGHT, TALL_STORY, rows_fit, story_height,
+};
 pub use query::view_error;
 
 /// A visible part of the page.
@@ -35,6 +38,8 @@ pub enum Part {
     EventList,
     /// The space-time diagram and the full scrub bar.
     Time,
+    /// The diagram of the roles.
+    Roles,
 }
 
 /// A control of the bar.
@@ -68,11 +73,11 @@ impl Control {
     }
 }
 
-/// The bit set with every part, or with every control.
-const ALL: u8 = u8::MAX;
+/// The bit set for `all`: every control, or every part but the roles, which embeds of earlier releases must not gain.
+const ALL: u8 = !(1 << Part::Roles as u8);
 
 /// The names of the parts in the query.
-pub const PARTS: [(&str, Part); 7] = [
+pub const PARTS: [(&str, Part); 8] = [
     ("ring", Part::Ring),
     ("rows", Part::Rows),
     ("legend", Part::Legend),
@@ -80,6 +85,7 @@ pub const PARTS: [(&str, Part); 7] = [
     ("logs", Part::Logs),
     ("events", Part::EventList),
     ("time", Part::Time),
+    ("roles", Part::Roles),
 ];
 
 /// The names of the controls in the query.
@@ -111,6 +117,8 @@ pub struct EmbedOptions {
     parts: u8,
     /// The visible controls, with one bit for each [`Control`].
     controls: u8,
+    /// The diagram that is the only part. It takes the place of the ring, and `parts` has the ring for it.
+    pub diagram: Option<DiagramKind>,
     choice: Choice,
     /// True if the run decides between the ring and the rows.
     follows_run: bool,
@@ -143,6 +151,7 @@ impl EmbedOptions {
     pub const WHOLE: EmbedOptions = EmbedOptions {
         parts: ALL,
         controls: ALL,
+        diagram: None,
         choice: Choice::Nothing,
         follows_run: false,
         links: true,

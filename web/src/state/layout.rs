@@ -13,14 +13,14 @@ use super::activity::Layout;
 use super::app_state::Page;
 use super::embed_options::{EmbedOptions, Part};
 use super::side_panel::first_tab;
-use super::workspace::{Diagram, Fold, Workspace};
+use super::workspace::{Diagram, DiagramKind, Fold, Workspace};
 use crate::dom::browser;
 use crate::dom::signal::SetIfNew as _;
 
 /// The name under which the browser stores that the user uses the tools; `loader/chunks.js` reads it.
 const LAYOUT_KEY: &str = "layout";
 
-/// The name under which the browser stores that the user has opened the space-time diagram.
+/// The name under which the browser stores that the user has opened a diagram.
 const DIAGRAM_KEY: &str = "diagram";
 
 /// The name under which the browser stores that the user has opened or folded the side panel.
@@ -38,13 +38,32 @@ pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
         None => Fold::Automatic,
     };
 
-    let has_diagram =
-        if is_embed { options.shows(Part::Time) } else { browser::stored(DIAGRAM_KEY).as_deref() == Some("open") };
-    let diagram = if has_diagram { Diagram::IfRoom } else { Diagram::Closed };
+    let kind = if is_embed {
+        options.shows(Part::Time).then_some(DiagramKind::SpaceTime)
+    } else {
+        let stored = browser::stored(DIAGRAM_KEY);
+        [DiagramKind::SpaceTime, DiagramKind::Roles]
+            .into_iter()
+            .find(|kind| stored.as_deref() == Some(stored_name(*kind)))
+    };
+    let diagram = match kind {
+        None => Diagram::Closed,
+        // An embed of both diagrams can be low, because it needs no picture.
+        Some(_) if options.shows(Part::Roles) => Diagram::Asked,
+        Some(_) => Diagram::IfRoom,
+    };
 
     let mut workspace = Workspace::new(browser::width(), browser::height(), fold, diagram);
     workspace.tab = first_tab(is_embed);
+    workspace.diagram_kind = kind.unwrap_or(DiagramKind::SpaceTime);
     workspace
+}
+
+fn stored_name(kind: DiagramKind) -> &'static str {
+    match kind {
+        DiagramKind::SpaceTime => "open",
+        DiagramKind::Roles => "roles",
+    }
 }
 
 /// Stores that the user works with the tools, so that later visits load them at the start.
@@ -121,8 +140,8 @@ impl Page {
         if opens { self.open_side_panel() } else { self.fold_side_panel() }
     }
 
-    /// Shows or hides the space-time diagram, now and at the next visit.
-    pub fn toggle_diagram(&self) {
+    /// Shows a diagram in the place of the other one, or hides it, now and at the next visit.
+    pub fn toggle_diagram(&self, kind: DiagramKind) {
         let workspace = self.workspace.get_untracked();
         // In a narrow window, the side panel is a bottom sheet that takes the diagram's place.
         let is_behind_sheet = !self.is_embed && workspace.has_sheet();
@@ -130,8 +149,11 @@ impl Page {
             self.fold_side_panel();
         }
 
-        let shows = is_behind_sheet || !workspace.shows_diagram();
-        browser::store(DIAGRAM_KEY, if shows { "open" } else { "" });
-        self.arrange(|workspace| workspace.set_diagram(shows));
+        let shows = is_behind_sheet || !workspace.shows(kind);
+        browser::store(DIAGRAM_KEY, if shows { stored_name(kind) } else { "" });
+        self.arrange(|workspace| {
+            workspace.diagram_kind = kind;
+            workspace.set_diagram(shows);
+        });
     }
 }

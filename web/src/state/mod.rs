@@ -35,6 +35,8 @@ pub(crate) mod actions;
 #[cfg(target_arch = "wasm32")]
 mod card;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod chronicle;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod app_state;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod chapter_link;

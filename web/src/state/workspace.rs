@@ -67,7 +67,16 @@ pub enum Fold {
     Folded,
 }
 
-/// The user's choice about the space-time diagram.
+/// A diagram of the run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DiagramKind {
+    /// A line for each server, and an arrow for each message.
+    SpaceTime,
+    /// A box for each role, and a token for each server.
+    Roles,
+}
+
+/// The user's choice about the diagram above the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Diagram {
     /// It is hidden.
@@ -123,6 +132,8 @@ pub struct Workspace {
     pub fold: Fold,
     /// True if the user has enlarged the sheet.
     pub is_enlarged: bool,
+    /// The diagram that is above the timeline, if one is open.
+    pub diagram_kind: DiagramKind,
     diagram: Diagram,
     has_charts: bool,
     edits_story: bool,
@@ -140,6 +151,7 @@ impl Workspace {
             card: None,
             fold,
             is_enlarged: false,
+            diagram_kind: DiagramKind::SpaceTime,
             diagram,
             has_charts: false,
             edits_story: false,
@@ -255,6 +267,11 @@ impl Workspace {
             }
             Diagram::Asked => true,
         }
+    }
+
+    /// Returns true if this diagram is the open one.
+    pub fn shows(&self, kind: DiagramKind) -> bool {
+        self.shows_diagram() && self.diagram_kind == kind
     }
 
     /// Shows or hides the diagram.

@@ -9,11 +9,12 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::message::outcome;
 use raft_sim_explain::narration;
 use raft_sim_explain::why::{Question, Step};
+pub use raft_sim_picture::arrow_labels::message_name as kind;
 use raft_sim_picture::moment::ServerState;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 pub use raft_sim_scenario::units::length;
-use raft_sim_scenario::{MessageKind, ParseError, text};
+use raft_sim_scenario::{ParseError, text};
 
 /// The message about a file of the page that did not arrive. `boot.js` has the same words.
 pub const NOT_LOADED: &str = "A part of the page could not be loaded. Check the connection and try again.";
@@ -189,30 +190,6 @@ pub fn cut(text: &str, max_chars: usize) -> String {
 pub fn original_name(name: &str) -> Text {
     const MAX_CHARS: usize = 60;
     Text::verbatim(cut(name, MAX_CHARS))
-}
-
-/// Returns the name of a kind of message.
-pub fn kind(kind: MessageKind) -> &'static str {
-    match kind {
-        MessageKind::PreVote => "RequestPreVote",
-        MessageKind::PreVoteReply => "pre-vote reply",
-        MessageKind::TimeoutNow => "TimeoutNow",
-        MessageKind::Vote => "RequestVote",
-        MessageKind::VoteReply => "vote reply",
-        MessageKind::Append => "AppendEntries",
-        MessageKind::AppendReply => "append reply",
-        MessageKind::Heartbeat => "heartbeat",
-        MessageKind::Snapshot => "InstallSnapshot",
-        MessageKind::SnapshotReply => "snapshot reply",
-        MessageKind::ReadIndex => "ReadIndex",
-        MessageKind::ReadIndexReply => "ReadIndex reply",
-        MessageKind::HeartbeatReply => "heartbeat reply",
-        MessageKind::StreamOpen => "stream handshake",
-        MessageKind::Stream => "stream entries",
-        MessageKind::StreamAck => "stream acknowledgement",
-        MessageKind::Request => "request",
-        MessageKind::Answer => "answer",
-    }
 }
 
 /// Returns the name of a message.

@@ -3,11 +3,12 @@
 use leptos::prelude::*;
 
 use crate::app::bars::GoToButton;
-use crate::app::chunks::DETAILS;
+use crate::app::chunks::{DETAILS, DIAGRAMS};
 use crate::components::place_link::ReadButton;
 use crate::dom::flow::When;
-use crate::spacetime::view::{DiagramButton, SpaceTimeDiagram};
+use crate::spacetime::view::SpaceTimeDiagram;
 use crate::state::app_state::use_page;
+use crate::state::workspace::DiagramKind;
 use crate::text::language::t;
 use crate::timeline::branches_view::BranchesButton;
 use crate::timeline::scrubber::ScrubBar;
@@ -21,11 +22,17 @@ pub fn TimePlace() -> impl IntoView {
     view! {
         <section class="time" aria-label=t("Time")>
             <div class="time-grid">
-                <When holds=move || page.workspace.get().shows_diagram()>
+                <When holds=move || page.workspace.get().shows(DiagramKind::SpaceTime)>
                     <SpaceTimeDiagram />
                 </When>
+                <When holds=move || page.workspace.get().shows(DiagramKind::Roles)>
+                    <div class="roles-strip">{DIAGRAMS.view(|diagrams| (diagrams.roles)())}</div>
+                </When>
                 <When holds=shows_charts>{DETAILS.view(|details| (details.load_charts)())}</When>
-                <DiagramButton />
+                <div class="diagram-choice">
+                    <DiagramButton kind=DiagramKind::SpaceTime name="Show the space-time diagram" words="Diagram" />
+                    <DiagramButton kind=DiagramKind::Roles name="Show the roles" words="Roles" />
+                </div>
                 <ScrubBar />
                 <div class="time-tools">
                     <ReadButton />
@@ -36,5 +43,21 @@ pub fn TimePlace() -> impl IntoView {
                 </div>
             </div>
         </section>
+    }
+}
+
+/// The button that shows and hides a diagram.
+#[component]
+fn DiagramButton(kind: DiagramKind, name: &'static str, words: &'static str) -> impl IntoView {
+    let page = use_page();
+    view! {
+        <button
+            class="show-diagram"
+            aria-label=t(name)
+            aria-expanded=move || page.workspace.get().shows(kind).to_string()
+            on:click=move |_| page.toggle_diagram(kind)
+        >
+            {t(words)}
+        </button>
     }
 }

@@ -75,18 +75,19 @@ impl BandBuilder {
     /// Returns `None` if the frame has room for the arrow of each heartbeat.
     pub fn if_crowded(frame: &Frame, world: &World) -> Option<BandBuilder> {
         let interval = world.settings().all().heartbeat;
-        if frame.x(interval) - frame.x(Time::ZERO) >= MIN_DISTANCE {
-            return None;
-        }
+        (frame.x(interval) - frame.x(Time::ZERO) < MIN_DISTANCE).then(|| BandBuilder::new(world))
+    }
 
+    pub fn new(world: &World) -> BandBuilder {
+        let interval = world.settings().all().heartbeat;
         let servers: Vec<ServerId> = world.ids().collect();
-        Some(BandBuilder {
+        BandBuilder {
             bands: Vec::new(),
             // Latency varies, and a leader may skip a heartbeat after it has sent entries.
             max_gap: Time(interval.0.saturating_mul(3)),
             exchanges: vec![Exchange::default(); servers.len() * servers.len()],
             servers,
-        })
+        }
     }
 
     /// Adds a message that has ended at a time. Returns true if it is idle, and so needs no arrow.

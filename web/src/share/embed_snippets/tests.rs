@@ -114,7 +114,7 @@ fn the_component_of_a_story_with_logs_asks_for_their_height_except_on_a_slide() 
 }
 
 fn inline_run() -> Run {
-    let choice = InlineChoice { has_logs: true, has_captions: false };
+    let choice = InlineChoice { has_logs: true, has_captions: false, is_diagram: false };
     let inline = Some(InlineEmbed { choice, bare_height: 340, stops: Vec::new() });
     let linked = Run::of_link("https://host/raft/".into(), "#demo=terms", "Terms".into());
     Run { inline, stop: Some(2), id: "raft-terms".into(), is_story: true, has_logs: true, ..linked }

@@ -15,6 +15,9 @@ pub const INLINE_CONTROLS: i32 = 32;
 pub const INLINE_CAPTION_ON_PHONE: i32 = 120;
 const INLINE_CAPTION: i32 = 80;
 
+/// The height of a diagram in the place of the picture. Inline, it includes the row of controls.
+pub const DIAGRAM_ALONE_HEIGHT: i32 = 320;
+
 /// The width below which a caption has more lines, and a row of logs is higher.
 const NARROW_WIDTH: i32 = 560;
 
@@ -27,6 +30,7 @@ const ROWS_HEIGHT: i32 = 440;
 const LOGS_HEIGHT: i32 = 290;
 const EVENT_LIST_HEIGHT: i32 = 260;
 const DIAGRAM_HEIGHT: i32 = 220;
+const ROLES_HEIGHT: i32 = 232;
 const BAR_HEIGHT: i32 = 48;
 
 /// Without the option `view`, the rows fit the iframes of 640×475 that other pages have for a ring.
@@ -50,12 +54,14 @@ impl EmbedOptions {
         let picture_and_events = if has_two_columns { picture.max(events) } else { picture + events };
 
         let bar = if self.has_bar() { BAR_HEIGHT } else { 0 };
-        if_shown(Part::Title, TITLE_HEIGHT) + picture_and_events + if_shown(Part::Time, DIAGRAM_HEIGHT) + bar
+        let diagrams = if_shown(Part::Time, DIAGRAM_HEIGHT) + if_shown(Part::Roles, ROLES_HEIGHT);
+        if_shown(Part::Title, TITLE_HEIGHT) + picture_and_events + diagrams + bar
     }
 
     /// Returns the height of an inline embed. `www/embed/v1.js` has the same numbers, to reserve the room.
     pub fn inline_height(self, width: i32) -> i32 {
         let (bare, caption) = if width < NARROW_WIDTH { (400, INLINE_CAPTION_ON_PHONE) } else { (380, INLINE_CAPTION) };
+        let bare = if self.diagram.is_some() { DIAGRAM_ALONE_HEIGHT } else { bare };
         if self.has_caption { bare + caption } else { bare }
     }
 }

@@ -7,6 +7,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{distance, text};
 
 use super::{ALL, CONTROLS, Choice, Control, EmbedOptions, PARTS, Part};
+use crate::state::workspace::DiagramKind;
 use crate::text::common;
 
 /// The greatest number of wrong letters for which an error suggests a name.
@@ -55,6 +56,7 @@ impl EmbedOptions {
         let mut options = EmbedOptions {
             parts: part_bits(view.as_deref().unwrap_or(defaults.view)),
             controls: control_bits(controls.as_deref().unwrap_or(defaults.controls)),
+            diagram: None,
             choice,
             follows_run: view.is_none() && !exam && !raftscope,
             links: !exam && flag("links").unwrap_or(true),
@@ -71,15 +73,33 @@ impl EmbedOptions {
         };
 
         // In this order: the conflicts depend on the ring, which `rows` implies, and an exam removes the title.
-        options.combine_picture_parts();
+        options.choose_diagram();
+        options.combine_picture_parts(view.as_deref() == Some("all"));
         options.resolve_conflicts();
         options.has_story_title |= options.shows(Part::Title);
         options
     }
 
+    /// Puts a diagram in the place of the picture if it is the only part. A legend does not count, because it is inside
+    /// the picture.
+    fn choose_diagram(&mut self) {
+        let visible = self.parts & !Part::Legend.bit();
+        self.diagram = if visible == Part::Time.bit() {
+            Some(DiagramKind::SpaceTime)
+        } else if visible & !Part::Title.bit() == Part::Roles.bit() {
+            Some(DiagramKind::Roles)
+        } else {
+            return;
+        };
+
+        self.parts = Part::Ring.bit() | (visible & Part::Title.bit());
+        // A cover is a picture of the cluster.
+        self.poster = false;
+    }
+
     /// Sets the parts that follow from `rows` and `ring,logs`, which both put the servers and logs into one picture.
-    fn combine_picture_parts(&mut self) {
-        if self.shows(Part::Rows) && self.parts != ALL {
+    fn combine_picture_parts(&mut self, is_all: bool) {
+        if self.shows(Part::Rows) && !is_all {
             // The rows include the servers, and have plain logs of their own.
             self.parts |= Part::Ring.bit();
             self.parts &= !Part::Logs.bit();
@@ -107,7 +127,8 @@ impl EmbedOptions {
             self.uses_viewer = false;
             self.choice = Choice::Own;
         }
-        let needs_tools = self.shows(Part::Logs) || self.shows(Part::EventList) || self.shows(Part::Time);
+        let needs_tools =
+            [Part::Logs, Part::EventList, Part::Time, Part::Roles].into_iter().any(|part| self.shows(part));
         // An inline embed hides its captions only from the eye, which is not enough for an exam.
         let tells_story = self.has_caption || (self.is_inline && !self.exam && self.shows(Part::Ring));
         if needs_tools || !tells_story {

@@ -7,8 +7,8 @@ pub type Row = &'static [&'static str];
 pub const OPTIONS: &[Row] = &[
     &[
         "view",
-        "`ring`, `rows`, `legend`, `title`, `logs`, `events`, `time`, or `all`; several with commas",
-        "visible parts. `ring` has no logs, and `logs` has no messages. `rows` and `ring,logs` have both in one picture. With little room, `rows` puts the servers above each other, while `ring,logs` first folds the logs to keep the ring. `events` also brings the Inspect tab",
+        "`ring`, `rows`, `legend`, `title`, `logs`, `events`, `time`, `roles`, or `all`; several with commas",
+        "visible parts. `ring` has no logs, and `logs` has no messages. `rows` and `ring,logs` have both in one picture. With little room, `rows` puts the servers above each other, while `ring,logs` first folds the logs to keep the ring. `events` also brings the Inspect tab. `roles` and `time` are [diagrams](#diagrams), and `all` leaves out `roles`",
         "`rows,legend` for a drawn story or a run with given logs, requests, snapshots or membership changes. Other runs get `ring,legend`, and so do an embed with `exam` and a library story that mentions no entry",
     ],
     &[
@@ -73,7 +73,7 @@ pub const OURS: &[Row] = &[
     &[
         "height",
         "pixels, or `css` if your style sheet sets the height",
-        "fixed height. The default follows the content. For an inline embed, it is 380 px, or 460 px with captions; in a column narrower than 560 px, it is 400 px, or 520 px with captions",
+        "fixed height. The default follows the content. For an inline embed, it is 380 px, or 460 px with captions; in a column narrower than 560 px, it is 400 px, or 520 px with captions. An inline diagram has 320 px without captions",
     ],
     &["picture", "URL of a picture", "a placeholder; the embed loads when the reader clicks it"],
     &["clicker", "`1`", "the keys and arrows of reveal.js step through the stops"],

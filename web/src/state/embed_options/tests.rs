@@ -137,6 +137,21 @@ fn an_inline_embed_is_the_viewer_unless_an_option_rules_that_out() {
     }
 }
 
+#[test]
+fn a_diagram_alone_takes_the_place_of_the_picture() {
+    use DiagramKind::{Roles, SpaceTime};
+    for (view, kind) in [("roles", Roles), ("roles,title", Roles), ("time", SpaceTime), ("time,legend", SpaceTime)] {
+        let options = embed(&format!("view={view}&inline=1"));
+        assert!(options.diagram == Some(kind) && options.is_inline, "{view}");
+        assert_eq!(options.inline_height(640), 320);
+    }
+    for view in ["all", "rows,time", "time,title", "time,events", "ring,roles", "roles,time"] {
+        let options = embed(&format!("view={view}"));
+        assert!(options.diagram.is_none() && !options.uses_viewer, "{view}");
+    }
+    check("view=ring,rows,legend,title,logs,events,time&controls=0", "ring rows legend title events time", "");
+}
+
 fn rows(head: &str, rows: impl Iterator<Item = Vec<String>>) -> String {
     let columns = head.matches('|').count() - 1;
     let rows = rows.map(|row| format!("| {} |\n", row.join(" | ")));
