@@ -8,7 +8,7 @@ pub const OPTIONS: &[Row] = &[
     &[
         "view",
         "`ring`, `rows`, `legend`, `title`, `logs`, `events`, `time`, `roles`, or `all`; several with commas",
-        "visible parts. `ring` has no logs, and `logs` has no messages. `rows` and `ring,logs` have both in one picture. With little room, `rows` puts the servers above each other, while `ring,logs` first folds the logs to keep the ring. `events` also brings the Inspect tab. `roles` and `time` are [diagrams](#diagrams), and `all` leaves out `roles`",
+        "visible parts. `ring` has no logs, and `logs` has no messages. `rows` and `ring,logs` have both in one picture. With little room, `rows` puts the servers above each other, while `ring,logs` first folds the logs to keep the ring. A drawn story has a ring beside its logs only with `ring,logs`. `events` also brings the Inspect tab. `roles` and `time` are [diagrams](#diagrams), and `all` leaves out `roles`",
         "`rows,legend` for a drawn story or a run with given logs, requests, snapshots or membership changes. Other runs get `ring,legend`, and so do an embed with `exam` and a library story that mentions no entry",
     ],
     &[
