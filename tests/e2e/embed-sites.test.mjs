@@ -140,13 +140,14 @@ describe("warnings", () => {
     await add(page, '<raft-playground id="late"></raft-playground>');
     const expected = [
       'raft-playground: the id "twice" is used more than once. Give each embed an id of its own.',
-      'raft-playground: the link "in HTML" to stop "2" of #old: no embed on this page has this id.',
-      'raft-playground: the link "in Markdown" to stop "end" of #old: no embed on this page has this id.',
+      'raft-playground: the link "in HTML" to stop "2" of #old: no embed on this page has this id. Add id="old" to its embed.',
+      'raft-playground: the link "in Markdown" to stop "end" of #old: no embed on this page has this id. Add id="old" to its embed.',
     ];
     assert.deepEqual(await warnings(), expected);
 
     await add(page, '<a href="#gone" data-stop="3">later</a>');
-    const later = 'raft-playground: the link "later" to stop "3" of #gone: no embed on this page has this id.';
+    const later =
+      'raft-playground: the link "later" to stop "3" of #gone: no embed on this page has this id. Add id="gone" to its embed.';
     assert.deepEqual(await warnings(), [...expected, later]);
   });
 

@@ -129,7 +129,9 @@
       // The code block with this id may still be waiting for its site to start.
       const namesId = (/** @type {Element} */ block) => block.textContent?.split(/\s/).includes(`id=${id}`);
       if ([...document.querySelectorAll("pre")].some(namesId)) continue;
-      mistakes.push(`the link "${link.textContent}" to stop "${stop}" of #${id}: no embed on this page has this id.`);
+      mistakes.push(
+        `the link "${link.textContent}" to stop "${stop}" of #${id}: no embed on this page has this id. Add id="${id}" to its embed.`,
+      );
     }
     return mistakes;
   }
