@@ -36,10 +36,14 @@ async function makeStory(t) {
   return page;
 }
 
-async function embedInline(page, title) {
+async function openShare(page, title) {
   await page.getByRole("button", { name: "Embed", exact: true }).click();
   await page.getByRole("button", { name: /^Component/, pressed: true }).waitFor();
   await type(page.getByRole("textbox", { name: "Title", exact: true }), title);
+}
+
+async function embedInline(page, title) {
+  await openShare(page, title);
   await page.getByRole("checkbox", { name: "Inline in my text" }).check();
   return embedCode(page, "Component");
 }
@@ -61,7 +65,8 @@ test("an old link works after the caption and the title are corrected", async (t
   await author.reload();
   await new Author(author).press("Stop 2: It has crshed.", "Edit caption");
   await new Author(author).keep("The leader has crashed.");
-  const corrected = await embedInline(author, "The leader crashes");
+  await openShare(author, "The leader crashes");
+  const corrected = await embedCode(author, "Component");
   assert.notEqual(corrected, first);
 
   const page = await publish(t, `${oldLink}<div>${corrected}</div>`);
@@ -70,7 +75,7 @@ test("an old link works after the caption and the title are corrected", async (t
   await arrivesAt(page, idIn(first), "The leader has crashed.");
 });
 
-test("two embeds of one story have their own ids, also the next time", async (t) => {
+test("two embeds of one story have their own ids and options, also the next time", async (t) => {
   const author = await makeStory(t);
   await embedInline(author, "A crash");
   await type(idField(author), "two words");
@@ -80,6 +85,7 @@ test("two embeds of one story have their own ids, also the next time", async (t)
 
   await button(author, "Add another embed of this story").click();
   await author.getByRole("combobox", { name: "Starts at" }).first().selectOption("2");
+  await author.getByRole("checkbox", { name: "With the captions" }).check();
   const lower = [await embedCode(author, "Component"), await stopLink(author, 1)];
   assert.deepEqual([idIn(upper[0]), idIn(lower[0])], ["crash", "crash-2"]);
 
@@ -93,7 +99,8 @@ test("two embeds of one story have their own ids, also the next time", async (t)
   await arrivesAt(page, "crash", "It has crshed.");
 
   await author.keyboard.press("Escape");
-  assert.equal(idIn(await embedInline(author, "Another title")), "crash");
-  await author.getByRole("combobox", { name: "Embed", exact: true }).selectOption({ label: "crash-2" });
-  assert.equal(idIn(await embedCode(author, "Component")), "crash-2");
+  await openShare(author, "A crash");
+  assert.equal(await embedCode(author, "Component"), upper[0]);
+  await author.getByRole("combobox", { name: "Your embeds of this story" }).selectOption({ label: "crash-2" });
+  assert.equal(await embedCode(author, "Component"), lower[0]);
 });

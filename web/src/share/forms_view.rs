@@ -11,11 +11,12 @@ use super::embed_form::{EmbedForm, Opening, Source};
 use super::embed_snippets::{Run, Theme};
 use super::export::MAX_EVENTS;
 use super::inline_embed::InlineEmbed;
+use super::known_embeds::KnownEmbed;
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
 use super::preview_view::EmbedPreview;
 use super::settings_view::SettingsChoice;
-use super::stop_links_view::{IdField, StopField, StopLinks};
+use super::stop_links_view::{EmbedChoice, IdField, StopField, StopLinks, StoryEmbeds};
 use super::{subject_view, text as texts};
 use crate::dom::copy_and_save::CopyField;
 use crate::dom::events::on_number;
@@ -91,7 +92,17 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
             }
             Form::Frame | Form::Component => {
                 let is_component = form == Form::Component;
-                view! { <EmbedFields is_component has_logs is_story /> }.into_any()
+                let embeds = StoryEmbeds::load(page);
+                let fields = move || {
+                    // Each known embed has choices of its own, so the fields start anew with it.
+                    let known = embeds.chosen();
+                    view! { <EmbedFields is_component has_logs is_story embeds known /> }
+                };
+                view! {
+                    {is_component.then(|| view! { <EmbedChoice embeds /> })}
+                    <Anew view=fields />
+                }
+                .into_any()
             }
         })
     };
@@ -108,14 +119,22 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
     }
 }
 
-/// A form that embeds the run, with the choice of its first moment and of its parts.
+/// A form that embeds the run, with the choice of its first moment and of its parts. The component of a story starts as
+/// the `known` embed.
 #[component]
-fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> impl IntoView {
+fn EmbedFields(
+    is_component: bool,
+    has_logs: RwSignal<bool>,
+    is_story: RwSignal<bool>,
+    embeds: StoryEmbeds,
+    known: Option<KnownEmbed>,
+) -> impl IntoView {
     let page = use_page();
     let moments = moments(page);
     let choices: Vec<_> = moments.iter().map(|moment| moment.name.clone()).collect();
     let source = source(page);
-    let form = RwSignal::new(EmbedForm {
+
+    let mut first_form = EmbedForm {
         source,
         is_component,
         has_logs_by_default: page.embeds_logs_of(&page.labelled()),
@@ -126,6 +145,23 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
         proposed_stop: proposed_stop(page),
         theme: themes(is_component)[0].0,
         ..EmbedForm::default()
+    };
+    if let Some(known) = known
+        && is_component
+        && first_form.stop_count > 0
+    {
+        first_form = known.restore(first_form);
+        // Only a whole story can be inline.
+        first_form.is_inline = is_story.get_untracked();
+        has_logs.set(first_form.has_logs);
+    }
+
+    let form = RwSignal::new(first_form);
+    react(move || {
+        let form = form.get();
+        if is_component && form.is_inline && !form.id.is_empty() {
+            embeds.remember(&form);
+        }
     });
 
     // The other parts of the dialog share these two choices.
@@ -184,7 +220,7 @@ fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<
             <SettingsChoice chosen=field(form, |form| &mut form.settings) />
         </When>
         <When holds=move || is_component && form.with(|form| form.is_inline)>
-            <IdField id is_block=Signal::derive(move || form.with(|form| form.is_block)) />
+            <IdField id embeds is_block=Signal::derive(move || form.with(|form| form.is_block)) />
         </When>
         <Anew view=move || preview_and_code(page, &form.get(), &moments, shows_links) />
     }
@@ -307,8 +343,8 @@ fn DiagramField(chosen: RwSignal<Option<DiagramKind>>) -> impl IntoView {
 #[component]
 fn ThemeField(is_component: bool, theme: RwSignal<Theme>) -> impl IntoView {
     let themes = themes(is_component);
-    let choice = |(index, (_, name)): (usize, (Theme, &'static str))| {
-        view! { <Choice value=index.to_string() name is_chosen=index == 0 /> }
+    let choice = |(index, (offered, name)): (usize, (Theme, &'static str))| {
+        view! { <Choice value=index.to_string() name is_chosen=offered == theme.get_untracked() /> }
     };
     let choices = themes.iter().copied().enumerate().map(choice).collect_view();
 

@@ -2,9 +2,9 @@
 
 pub mod qr_code;
 pub mod embed_form;
-pub mod embed_ids;
 pub mod embed_snippets;
 pub mod inline_embed;
+pub mod known_embeds;
 pub mod preview;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod export;

@@ -4,9 +4,10 @@ use leptos::prelude::*;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::embed_ids::{StoryKeys, error_in, error_in_block, further_id};
+use super::embed_form::EmbedForm;
 use super::embed_snippets::Run;
 use super::inline_embed::LinkedStop;
+use super::known_embeds::{KnownEmbed, StoryKeys, error_in, error_in_block};
 use super::preview_view::ExampleNotesLink;
 use super::text as texts;
 use crate::dom::copy_and_save::CopyField;
@@ -14,14 +15,87 @@ use crate::dom::direction::directed;
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled, for_code};
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::react;
 use crate::dom::storage;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::text::language::t;
 
-/// The name under which the browser stores the ids.
-const EMBED_IDS: &str = "embed-ids";
+/// The name under which the browser stores the embeds.
+const EMBEDS: &str = "embeds";
+
+/// The known embeds of the open story, and the one that the form edits.
+#[derive(Clone, Copy)]
+pub struct StoryEmbeds {
+    keys: StoredValue<StoryKeys>,
+    all: RwSignal<Vec<KnownEmbed>>,
+    chosen: RwSignal<usize>,
+}
+
+impl StoryEmbeds {
+    /// Reads them from the browser's storage.
+    pub fn load(page: Page) -> StoryEmbeds {
+        let keys = untrack(|| StoryKeys::of(&page.scenario(), page.saved_story()));
+        let all = keys.embeds(&storage::read(EMBEDS).text);
+        StoryEmbeds { keys: StoredValue::new(keys), all: RwSignal::new(all), chosen: RwSignal::new(0) }
+    }
+
+    /// Returns the chosen embed, and subscribes to the choice of another one.
+    pub fn chosen(self) -> Option<KnownEmbed> {
+        self.all.get_untracked().get(self.chosen.get()).cloned()
+    }
+
+    /// Stores a form as the chosen embed. The author can copy its code at any moment, so call this for each change.
+    pub fn remember(self, form: &EmbedForm) {
+        let mut all = self.all.get_untracked();
+        match all.get_mut(self.chosen.get_untracked()) {
+            Some(chosen) => *chosen = KnownEmbed::of(form),
+            None => all.push(KnownEmbed::of(form)),
+        }
+        self.all.set(all.clone());
+
+        let keys = self.keys.get_value();
+        storage::change(EMBEDS, move |stored| keys.remember(stored, &all));
+    }
+
+    fn others(self) -> Vec<KnownEmbed> {
+        let chosen = self.chosen.get_untracked();
+        let all = self.all.get_untracked().into_iter().enumerate();
+        all.filter(|(index, _)| *index != chosen).map(|(_, embed)| embed).collect()
+    }
+
+    fn add_copy(self) {
+        let Some(original) = untrack(|| self.chosen()) else { return };
+        self.all.update(|all| all.push(original.copy_among(all)));
+        self.chosen.set(self.all.with_untracked(Vec::len) - 1);
+    }
+}
+
+/// The choice among the story's embeds, if it has several.
+#[component]
+pub fn EmbedChoice(embeds: StoryEmbeds) -> impl IntoView {
+    let StoryEmbeds { all, chosen, .. } = embeds;
+    let has_several = move || all.with(Vec::len) > 1;
+    let ids = Memo::new(move |_| Vec::from_iter(all.get().into_iter().map(|embed| embed.id)));
+    let choices = move || {
+        let choice = |(index, id): (usize, String)| {
+            let is_chosen = index == chosen.get_untracked();
+            view! { <Choice value=index.to_string() name=Text::verbatim(id) is_chosen /> }
+        };
+        ids.get().into_iter().enumerate().map(choice).collect_view()
+    };
+
+    view! {
+        <When holds=has_several>
+            <div class="with">
+                <Labelled name="Your embeds of this story">
+                    <select on:change=on_number(move |index| chosen.set(index as usize))>
+                        <Anew view=choices />
+                    </select>
+                </Labelled>
+            </div>
+        </When>
+    }
+}
 
 /// The choice of the stop at which an embed opens, from `first` to `last`. Stop 0 is the story's beginning.
 #[component]
@@ -39,60 +113,27 @@ pub fn StopField(first: usize, last: usize, shown: usize, chosen: RwSignal<Optio
     }
 }
 
-/// The id of an inline component, and the choice among the story's embeds. It writes the valid id to `id`.
+/// The id of an inline component. It proposes one if `id` is empty, and only ever writes a valid one.
 #[component]
-pub fn IdField(id: RwSignal<String>, is_block: Signal<bool>) -> impl IntoView {
+pub fn IdField(id: RwSignal<String>, is_block: Signal<bool>, embeds: StoryEmbeds) -> impl IntoView {
     let page = use_page();
-    let keys = untrack(|| StoryKeys::of(&page.scenario(), page.saved_story()));
-    let ids = RwSignal::new(keys.ids(&storage::read(EMBED_IDS).text, &untrack(|| page.shared_title(""))));
-    let chosen = RwSignal::new(ids.get_untracked().iter().position(|known| *known == id.get_untracked()).unwrap_or(0));
     let typing_error = RwSignal::new(None::<Text>);
-
-    // The author can copy the snippet at any moment, so even a proposal is stored.
-    react(move || {
-        let ids = ids.get();
-        id.set(ids[chosen.get()].clone());
-        let keys = keys.clone();
-        storage::change(EMBED_IDS, move |stored| keys.remember(stored, &ids));
-    });
+    if id.with_untracked(String::is_empty) {
+        id.set(embeds.keys.get_value().propose_id(&untrack(|| page.shared_title(""))));
+    }
 
     let rename = move |event| {
         let typed = event_target_value(&event).trim().to_owned();
-        let mut others = ids.get_untracked();
-        others.remove(chosen.get_untracked());
-
-        let error = error_in(&typed, &others);
+        let error = error_in(&typed, &embeds.others());
         if error.is_none() {
-            ids.update(|ids| ids[chosen.get_untracked()] = typed);
+            id.set(typed);
         }
         typing_error.set(error);
     };
-    let choose = move |index: usize| {
-        typing_error.set(None);
-        chosen.set(index);
-    };
-    let add = move |_| {
-        ids.update(|ids| ids.push(further_id(ids)));
-        choose(ids.with_untracked(Vec::len) - 1);
-    };
-
     let error = move || typing_error.get().or_else(|| if is_block.get() { error_in_block(&id.get()) } else { None });
-    let choices = move || {
-        let choice = |(index, id): (usize, String)| {
-            view! { <Choice value=index.to_string() name=Text::verbatim(id) is_chosen=index == chosen.get() /> }
-        };
-        ids.get().into_iter().enumerate().map(choice).collect_view()
-    };
 
     view! {
         <div class="with embed-id">
-            <When holds=move || ids.with(Vec::len) != 1>
-                <Labelled name="Embed">
-                    <select on:change=on_number(move |index| choose(index as usize))>
-                        <Anew view=choices />
-                    </select>
-                </Labelled>
-            </When>
             <Labelled name="Id for your links">
                 <input
                     type="text"
@@ -102,7 +143,7 @@ pub fn IdField(id: RwSignal<String>, is_block: Signal<bool>) -> impl IntoView {
                     on:change=rename
                 />
             </Labelled>
-            <button on:click=add>{t("Add another embed of this story")}</button>
+            <button on:click=move |_| embeds.add_copy()>{t("Add another embed of this story")}</button>
         </div>
         <When holds=move || error().is_some()>
             <p class="warm" role="alert">

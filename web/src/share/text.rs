@@ -63,7 +63,7 @@ pub const WITH_CAPTIONS: &str = "With the captions";
 /// The button that unfolds the links to the stops.
 pub const STOP_LINKS: &str = "Links for your text";
 /// The note on these links.
-pub const STOP_LINKS_HINT: &str = "Each link moves the embed to a stop, and you can change its words. This browser remembers the id, so the links still work after you correct the story and paste the new code.";
+pub const STOP_LINKS_HINT: &str = "Each link moves the embed to a stop, and you can change its words. This browser remembers the embed with its id, so the links still work after you correct the story and paste the new code.";
 /// The theme of a component that follows the page around it.
 pub const PAGES_THEME: &str = "same as my page";
 /// The theme of an embed that follows the system.
