@@ -181,3 +181,22 @@ fn a_drawn_story_keeps_its_servers_in_a_column_unless_its_author_asks_for_the_ri
     view.insists_on_ring = true;
     assert!(picture(&run.moment(), &view).seating.has_ring_beside_logs());
 }
+
+#[test]
+fn no_doomed_entry_stands_in_the_band_of_a_committed_one() {
+    for size in SIZES {
+        let drawn = &pictures(MINORITY, size)[4];
+        let ground = reading::groups(drawn)[0].0;
+        let band = reading::shapes(ground).find(|shape| shape.name == "counted").map(reading::area).unwrap();
+        let rows = [2, 3].map(|server| drawn.seating.seat(ServerId(server)).unwrap().at.y);
+        assert!(rows[0] < band.top && band.top < rows[1], "{size:?}: {band:?}, {rows:?}");
+    }
+}
+
+#[test]
+fn the_key_does_not_turn_a_majority_into_a_majority_stored() {
+    for drawn in pictures(MINORITY, PHONE) {
+        let key = groups_of(&drawn, |subject| subject == Subject::Part("legend"));
+        assert!(key.iter().all(|key| reading::texts(key, "") != ["stored"]));
+    }
+}

@@ -28,6 +28,9 @@ const PIP: f64 = 13.0;
 /// The width that the pips of one set of voters share at most.
 const MAX_PIPS_WIDTH: f64 = 66.0;
 
+/// The least height of the band above a count.
+const MIN_BAND: f64 = 4.0;
+
 /// The width to which the name of a counted entry is cut.
 const MAX_NAME_WIDTH: f64 = 76.0;
 
@@ -196,11 +199,16 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_
     for down in [FOOT_INSET, island.foot - FOOT_INSET] {
         let y = island.rows_bottom + down;
         if sheet.claim(Rect::new(left, y - 8.0, left + line.width, y + 8.0)) {
-            let band = column_band(grid, island, x - grid.step / 2.0..x + grid.step / 2.0, y - 9.0);
+            let is_committed = standing == Standing::Committed;
+            let column = x - grid.step / 2.0..x + grid.step / 2.0;
+            // Inside the band, an entry that has lost this index would seem committed too.
+            let band = match lowest_rival(sheet, island, held) {
+                Some(edge) if is_committed => band(grid, column, edge.min(y - 9.0 - MIN_BAND)..y - 9.0),
+                _ => column_band(grid, island, column, y - 9.0),
+            };
             sheet.add(Layer::Ground, band.named("counted").into());
             sheet.add(Layer::Facts, Group::new(Subject::Count(at), point(left, y), line.marks).into());
 
-            let is_committed = standing == Standing::Committed;
             sheet.counts.push(DrawnCount { holder: holder.id, has_enough: copies.agreed, is_committed });
             return;
         }
@@ -213,8 +221,7 @@ fn entry_name(sheet: &Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_>, c
     let Held { at, entry, .. } = held;
     let font = Font::bold(view.smallest());
     let caption = || Caption::of_entry_or_index(moment, at.index, entry);
-    let has_rival =
-        servers_in(moment, island).filter_map(|server| server.entry(at.index.0)).any(|other| other != entry);
+    let has_rival = lowest_rival(sheet, island, held).is_some();
     let is_whole = moment.is_drawn(entry) || entries::shows_whole(sheet, grid, at.index, caption());
 
     if has_rival || !is_whole {
@@ -228,10 +235,21 @@ fn entry_name(sheet: &Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_>, c
     }
 }
 
+/// Returns the lower edge of an island's last row that has another entry at the same index.
+fn lowest_rival(sheet: &Sheet<'_>, island: &Island, Held { at, entry, .. }: Held<'_>) -> Option<f64> {
+    let has_rival = |server: &&ServerState<'_>| server.entry(at.index.0).is_some_and(|other| other != entry);
+    let seats = servers_in(sheet.moment, island).filter(has_rival).filter_map(|server| sheet.seating.seat(server.id));
+    seats.map(|seat| seat.at.y + sheet.seating.pitch / 2.0).reduce(f64::max)
+}
+
 /// Returns the band behind a counted column. In the first island, it includes the index above the rows.
 pub fn column_band(grid: &Grid, island: &Island, x: Range<f64>, bottom: f64) -> Shape {
     let top = if island.top == 0.0 { island.rows_top - 21.0 } else { island.rows_top };
-    Shape::plate(Rect::new(x.start, top, x.end, bottom), grid.step.min(60.0) / 5.0).filled(Colour::Tint(GREY))
+    band(grid, x, top..bottom)
+}
+
+fn band(grid: &Grid, x: Range<f64>, y: Range<f64>) -> Shape {
+    Shape::plate(Rect::new(x.start, y.start, x.end, y.end), grid.step.min(60.0) / 5.0).filled(Colour::Tint(GREY))
 }
 
 pub fn servers_in<'m>(moment: &'m Moment<'m>, island: &Island) -> impl Iterator<Item = &'m ServerState<'m>> {

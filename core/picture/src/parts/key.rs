@@ -131,6 +131,7 @@ fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
     };
 
     let mut line = Line::default();
+    let mut drawn = Vec::new();
     for (sign, wording) in items {
         for length in lengths {
             let words = sheet.view.say(wording.get(*length));
@@ -139,9 +140,16 @@ fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
                 let at = line.make_room(gap, sign.width());
                 sign.add(&mut line.marks, at, leader_hue);
                 line.add_text(AFTER_SIGN, Label::new("", Point::default(), words, font, Colour::Soft));
+                drawn.push(sign);
                 break;
             }
         }
+    }
+
+    // Alone after the size of a partition's side, the word would read as "a majority stored".
+    let follows_size = sheet.seating.legend_y.is_none() && sheet.seating.islands.len() > 1;
+    if follows_size && matches!(drawn[..], [Sign::Entry(EntryState::Stored)]) {
+        line = Line::default();
     }
     sheet.add(Layer::Ground, Group::new(Subject::Part("legend"), point(GAP, y), line.marks).into());
 }
