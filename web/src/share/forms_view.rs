@@ -327,13 +327,14 @@ fn themes(is_component: bool) -> &'static [(Theme, &'static str)] {
 #[component]
 fn DiagramField(chosen: RwSignal<Option<DiagramKind>>) -> impl IntoView {
     const DIAGRAMS: [Option<DiagramKind>; 3] = [None, Some(DiagramKind::Roles), Some(DiagramKind::SpaceTime)];
+    let is_chosen = move |index: usize| DIAGRAMS[index] == chosen.get_untracked();
 
     view! {
         <Labelled name="Shows">
             <select on:change=on_number(move |index| chosen.set(DIAGRAMS[index as usize]))>
-                <Choice value="0".to_owned() name="Cluster" is_chosen=true />
-                <Choice value="1".to_owned() name="Diagram of the roles" is_chosen=false />
-                <Choice value="2".to_owned() name="Sequence diagram" is_chosen=false />
+                <Choice value="0".to_owned() name="Cluster" is_chosen=is_chosen(0) />
+                <Choice value="1".to_owned() name="Diagram of the roles" is_chosen=is_chosen(1) />
+                <Choice value="2".to_owned() name="Sequence diagram" is_chosen=is_chosen(2) />
             </select>
         </Labelled>
     }

@@ -11,6 +11,7 @@ use raft_sim_scenario::{Scenario, format, text};
 
 use super::embed_form::EmbedForm;
 use super::embed_snippets::Theme;
+use crate::state::workspace::DiagramKind;
 use crate::text::common;
 
 /// The start of each id that the script for code blocks accepts.
@@ -23,6 +24,7 @@ const MAX_ID_LENGTH: usize = 60;
 const MAX_LINES: usize = 1_000;
 
 const THEMES: [(&str, Theme); 3] = [("light", Theme::Light), ("dark", Theme::Dark), ("system", Theme::System)];
+const DIAGRAMS: [(&str, DiagramKind); 2] = [("roles", DiagramKind::Roles), ("time", DiagramKind::SpaceTime)];
 
 /// An inline component with the choices that shape it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -38,9 +40,10 @@ impl KnownEmbed {
     pub fn of(form: &EmbedForm) -> KnownEmbed {
         let ticked = [("logs", form.has_logs), ("captions", form.has_captions), ("block", form.is_block)];
         let themes = THEMES.map(|(word, theme)| (word, form.theme == theme));
+        let diagrams = DIAGRAMS.map(|(word, kind)| (word, form.diagram == Some(kind)));
 
         let mut choices = form.stop().unwrap_or(1).to_string();
-        for (word, _) in ticked.into_iter().chain(themes).filter(|(_, is_chosen)| *is_chosen) {
+        for (word, _) in ticked.into_iter().chain(themes).chain(diagrams).filter(|(_, is_chosen)| *is_chosen) {
             choices.extend([",", word]);
         }
         KnownEmbed { id: form.id.clone(), choices }
@@ -58,6 +61,7 @@ impl KnownEmbed {
             has_captions: has("captions"),
             is_block: has("block"),
             theme: THEMES.into_iter().find(|(word, _)| has(word)).map_or(Theme::Page, |(_, theme)| theme),
+            diagram: DIAGRAMS.into_iter().find(|(word, _)| has(word)).map(|(_, kind)| kind),
             ..form
         }
     }
@@ -196,6 +200,7 @@ mod tests {
         let story = keys("A", "at 1s stop One.", None);
         for form in [
             plain.clone(),
+            EmbedForm { diagram: Some(DiagramKind::SpaceTime), ..plain.clone() },
             EmbedForm { has_logs: true, theme: Theme::Dark, ..plain.clone() },
             EmbedForm { has_captions: true, is_block: true, theme: Theme::System, ..plain.clone() },
         ] {
