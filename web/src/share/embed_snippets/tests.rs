@@ -12,6 +12,7 @@ fn run(title: &str, has_logs: bool) -> Run {
         fragment: "s1.Kys&at=1.2s".into(),
         title: title.into(),
         has_logs,
+        diagram: None,
         has_actions: false,
         is_story: false,
         names_view: has_logs,
