@@ -26,6 +26,12 @@ const MIN_NAMED_WIDTH: f64 = 12.0;
 /// The most arrows of other names that a name may cover.
 const MAX_COVERED: usize = 2;
 
+/// The most arrows above and under a name. Among more, nobody could tell which one it means.
+const MAX_NEIGHBOURS: usize = 20;
+
+/// The length below which a name would hide its arrow, and so stands after its tip.
+const MIN_COVERED_LENGTH: f64 = 36.0;
+
 /// The places that a name tries, as shares of its arrow.
 const SHARES: [f64; 7] = [0.5, 0.38, 0.62, 0.25, 0.75, 0.15, 0.85];
 
@@ -100,14 +106,22 @@ pub fn names(
         }
 
         let words = say(message_name(arrow.trip.kind));
-        let area_at = |share| Rect::around(arrow.tail.towards(arrow.tip, share), FONT.width(&words), FONT.size + 1.0);
+        let width = FONT.width(&words);
+        let is_short = arrow.tail.distance(arrow.tip) < MIN_COVERED_LENGTH;
+        let area_at = |share| {
+            let middle =
+                if is_short { arrow.tip.plus(width / 2.0 + 8.0, 0.0) } else { arrow.tail.towards(arrow.tip, share) };
+            Rect::around(middle, width, FONT.size + 1.0)
+        };
         let is_free = |area: &Rect| bounds.contains(*area) && !taken.iter().any(|other| other.overlaps(*area));
         let covered = |area: &Rect| {
             arrows.iter().filter(|other| other.trip.kind != arrow.trip.kind && other.crosses(*area)).count()
         };
+        let neighbours =
+            |area: &Rect| arrows.iter().filter(|other| other.tail.x < area.right && area.left < other.tip.x).count();
 
         let best = SHARES.map(area_at).into_iter().filter(is_free).min_by_key(covered);
-        if let Some(area) = best.filter(|area| covered(area) <= MAX_COVERED) {
+        if let Some(area) = best.filter(|area| covered(area) <= MAX_COVERED && neighbours(area) <= MAX_NEIGHBOURS) {
             named.push(arrow);
             let is_said = |(at, other): &(Point, String)| *other == words && at.distance(area.centre()) < area.width();
             if !names.iter().any(is_said) {

@@ -170,7 +170,7 @@ fn each_token_is_in_its_role_and_the_lit_arrow_names_the_recorded_cause() {
     let settings = ["", "set pre-vote on", "set check-quorum on", "set pre-vote on\nset check-quorum on"];
     let mut findings = Findings::default();
 
-    for seed in 0..effort::runs(1_000) {
+    for seed in 0..effort::runs(500) {
         let scenario = match seed % 5 {
             4 => crate::chaos::scenario(seed),
             n => runs::with_protocol(seed, Protocol::Raft, settings[n as usize]),

@@ -9,6 +9,7 @@ use raft_sim_picture::geometry::path;
 use raft_sim_picture::marks::Mark;
 use raft_sim_picture::roles::{ExtraBoxes, Layout, Roles, Slides, Transitions};
 use raft_sim_picture::{Arrangement, View};
+use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::resize::watch_size;
@@ -22,6 +23,7 @@ use crate::state::app_state::{Model, Page, Selection, use_page};
 use crate::state::chronicle::transitions_in;
 use crate::state::playback::Playback;
 use crate::state::reveal::{Reasons, Reveal};
+use crate::state::workspace::DiagramKind;
 use crate::text::language::t;
 
 /// The width below which the words have the size of a phone's.
@@ -95,7 +97,10 @@ pub fn RolesSummary() -> impl IntoView {
 
 /// Draws the present moment, and writes its summary.
 pub fn paint(model: &mut Model, page: Page, real_micros: u64) {
-    if browser::by_id("roles-summary").is_none() {
+    // A sequence diagram has the summary too, but must not get the remark that Paxos has no diagram.
+    let is_sequence = page.embed_options.diagram == Some(DiagramKind::SpaceTime);
+    let is_raft = model.playback.world().protocol() == Protocol::Raft;
+    if browser::by_id("roles-summary").is_none() || (is_sequence && !is_raft) {
         return;
     }
 

@@ -17,7 +17,7 @@ use crate::view::View;
 const GAP: f64 = 3.0;
 
 /// The width that the words of a loop need.
-const MAX_LOOP_WORDS_WIDTH: f64 = 140.0;
+const MAX_LOOP_WORDS_WIDTH: f64 = 124.0;
 
 /// The course of an arrow. Each end is a box with a share of its width.
 #[derive(Clone, Copy)]

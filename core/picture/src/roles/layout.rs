@@ -26,6 +26,12 @@ const MIN_TALL: f64 = 200.0;
 /// The width of the followers' box, relative to the other boxes of the row.
 const FOLLOWER_SHARE: f64 = 1.5;
 
+/// The width that the title of a box needs. Below it, the followers' box gives up its larger share.
+const TITLE_WIDTH: f64 = 70.0;
+
+/// The font size to which a title or the footnote shrinks before it is cut.
+const MIN_FONT_SIZE: f64 = 10.0;
+
 const TITLE_HEIGHT: f64 = 24.0;
 const FOOTNOTE_HEIGHT: f64 = 20.0;
 const ASIDE_HEIGHT: f64 = 54.0;
@@ -81,9 +87,10 @@ impl<'a> Layout<'a> {
         let box_height = |form: Form, count| TITLE_HEIGHT + form.height_of(count, follower_width);
 
         let count = roles.tokens.len();
+        let remark_height = if roles.remark.is_some() { FOOTNOTE_HEIGHT } else { 0.0 };
         let has_words = roles.names_causes
             && arrows.most_lines() <= MAX_LINES
-            && free_height(&arrows) >= box_height(pill, count.min(USUAL_SERVERS));
+            && free_height(&arrows) - remark_height >= box_height(pill, count.min(USUAL_SERVERS));
         if !has_words {
             arrows.drop_words();
         }
@@ -164,7 +171,7 @@ impl<'a> Layout<'a> {
         let plate = Shape::plate(area.grown(-1.0), 14.0).named("role-box").filled(Colour::Faint).lined(pen);
 
         let title = self.view.say(text::title(role));
-        let font = Font::bold(14.0).shrunk(&title, area.width() - 6.0, self.view.smallest());
+        let font = Font::bold(14.0).shrunk(&title, area.width() - 3.0, MIN_FONT_SIZE);
         let title = font.fit(title, area.width());
         let colour = if matches!(role, Role::Crashed | Role::NonVoter) { Colour::Soft } else { Colour::Ink };
         let title = Label::new("role", point(area.centre().x, area.top + 14.0), title, font, colour);
@@ -177,7 +184,9 @@ impl<'a> Layout<'a> {
             Some(remark) => (remark.clone(), Font::regular(size), Colour::Soft),
             None => (text::event(self.roles.latest?), Font::bold(size), lit_colour),
         };
-        let words = font.fit(self.view.say(words), self.row.width());
+        let words = self.view.say(words);
+        let font = font.shrunk(&words, self.row.width(), MIN_FONT_SIZE);
+        let words = font.fit(words, self.row.width());
         Some(Label::new("footnote", self.footnote?, words, font, colour).into())
     }
 
@@ -204,11 +213,12 @@ fn row_of_boxes(has_pre_candidates: bool, mut left: f64, right: f64, gap: f64) -
     use Role::*;
     let roles = present([(Follower, true), (PreCandidate, has_pre_candidates), (Candidate, true), (Leader, true)]);
     let others = (roles.len() - 1) as f64;
-    let unit = (right - left - others * gap) / (others + FOLLOWER_SHARE);
+    let total = right - left - others * gap;
+    let unit = (total / (others + FOLLOWER_SHARE)).max(TITLE_WIDTH).min(total / (others + 1.0));
 
     let mut boxes = Vec::new();
     for role in roles {
-        let width = if role == Follower { unit * FOLLOWER_SHARE } else { unit };
+        let width = if role == Follower { total - others * unit } else { unit };
         boxes.push((role, Rect::new(left, 0.0, left + width, 0.0)));
         left += width + gap;
     }
