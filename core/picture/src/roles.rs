@@ -106,6 +106,8 @@ pub struct Roles<'a> {
     pub names_causes: bool,
     /// The sentence about what the diagram cannot show of this run.
     remark: Option<Text>,
+    /// The sentence that explains why there are two leaders, if a partition is the reason.
+    old_leader: Option<Text>,
 }
 
 impl<'a> Roles<'a> {
@@ -120,6 +122,7 @@ impl<'a> Roles<'a> {
             has_check_quorum: settings.check_quorum,
             names_causes: true,
             remark: None,
+            old_leader: None,
         };
         if world.protocol() != Protocol::Raft {
             return Roles { remark: Some(text::NOT_RAFT.into()), ..roles };
@@ -138,10 +141,24 @@ impl<'a> Roles<'a> {
 
         roles.latest = transitions.latest().filter(|latest| roles.tokens.iter().any(|it| it.arrival == Some(*latest)));
         roles.remark = world.has_programs().then(|| text::NO_CAUSES.into());
+        roles.old_leader = roles.explain_old_leader(world);
         roles.extra_boxes.pre_candidates |= roles.has_pre_vote || roles.is_occupied(Role::PreCandidate);
         roles.extra_boxes.non_voters |= roles.is_occupied(Role::NonVoter);
         roles.extra_boxes.crashed |= roles.is_occupied(Role::Crashed);
         roles
+    }
+
+    fn explain_old_leader(&self, world: &World) -> Option<Text> {
+        let leaders = || self.in_box(Role::Leader).map(|token| token.server);
+        let newest = leaders().max_by_key(|leader| leader.term)?;
+        let old = leaders().find(|old| old.term < newest.term && world.is_cut(newest.id, old.id))?;
+        Some(text::old_leader(old, newest.id))
+    }
+
+    /// Returns the sentence that helps most to read this picture.
+    fn hint(&self) -> Option<Text> {
+        let has_timers = self.tokens.iter().any(|token| token.server.timer.is_some());
+        self.old_leader.clone().or_else(|| has_timers.then(|| text::TIMER.into()))
     }
 
     /// Returns the sentences for a screen reader: the servers in each role, and the latest transition.

@@ -25,6 +25,7 @@ struct Reading {
     /// The points of the lit arrow, and its words or else the footnote.
     lit: Option<Vec<Point>>,
     lit_words: String,
+    hint: String,
     /// The areas of the words outside the tokens.
     words: Vec<Rect>,
 }
@@ -37,6 +38,10 @@ impl Reading {
             for mark in &layer.marks {
                 match mark {
                     Mark::Group(group) => reading.add(group),
+                    Mark::Label(hint) if hint.name == "hint" => {
+                        reading.hint.clone_from(&hint.words);
+                        reading.words.push(hint.area());
+                    }
                     Mark::Label(footnote) => reading.lit_words.clone_from(&footnote.words),
                     _ => {}
                 }
@@ -227,11 +232,17 @@ fn the_story_of_the_three_roles_takes_each_arrow_of_figure_4() {
     let text = raft_library::scenarios::find("three-roles").unwrap().text;
     let mut watched = Watched::new(parse(text).unwrap().scenario);
     let mut taken = Vec::new();
+    let mut hints = Vec::new();
     while !watched.run.is_over() && watched.step().is_some() {
         let reading = watched.draw(SIZES[0], &mut |layout| layout.marks());
         let arrow = reading.lit_ends().map(|(from, to)| format!("{from} to {to}"));
         taken.extend(arrow.filter(|arrow| !taken.contains(arrow)));
+        hints.push(reading.hint);
     }
+
+    hints.dedup();
+    let timer = "A server times out when its ring is empty.";
+    assert_eq!(hints, [timer, "S1 still leads term 2: it is cut off from S3.", timer]);
 
     let arrows = ["Follower to Candidate", "Candidate to Candidate", "Candidate to Follower", "Candidate to Leader"];
     assert_eq!(taken, [&arrows[..], &["Leader to Follower"]].concat());

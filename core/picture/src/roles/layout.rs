@@ -56,6 +56,8 @@ pub struct Layout<'a> {
     form: Form,
     /// The middle of the footnote, if there is room for one.
     footnote: Option<Point>,
+    /// The middle of the hint, if it has a free line without taking room from anything else.
+    hint: Option<Point>,
 }
 
 impl<'a> Layout<'a> {
@@ -121,8 +123,11 @@ impl<'a> Layout<'a> {
             boxes.extend(aside.iter().copied().zip(halves(strip, aside.len(), false)));
         }
 
-        let footnote = has_footnote.then(|| point(row.centre().x, under_arrows + FOOTNOTE_HEIGHT / 2.0));
-        Layout { roles, view, boxes, row, arrows, form, footnote }
+        let last_line = point(row.centre().x, under_arrows + FOOTNOTE_HEIGHT / 2.0);
+        let has_free_line = !has_footnote && aside_height == 0.0 && under_arrows + FOOTNOTE_HEIGHT <= view.height;
+        let footnote = has_footnote.then_some(last_line);
+        let hint = (has_words && has_free_line).then_some(last_line);
+        Layout { roles, view, boxes, row, arrows, form, footnote, hint }
     }
 
     /// Returns the resting position and the scale of each token, in the order of the servers.
@@ -157,6 +162,7 @@ impl<'a> Layout<'a> {
         let mut ground: Vec<Mark> = self.boxes.iter().map(|(role, area)| self.draw_box(*role, *area)).collect();
         ground.extend(self.arrows.draw(self.row, roles, view, lit_colour));
         ground.extend(self.draw_footnote(lit_colour));
+        ground.extend(self.draw_hint());
 
         let tokens = roles.tokens.iter().zip(places).map(|(token, &(at, scale))| {
             Group { scale, ..Group::new(Subject::Server(token.server.id), at, self.form.draw(token, view)) }.into()
@@ -188,6 +194,13 @@ impl<'a> Layout<'a> {
         let font = font.shrunk(&words, self.row.width(), MIN_FONT_SIZE);
         let words = font.fit(words, self.row.width());
         Some(Label::new("footnote", self.footnote?, words, font, colour).into())
+    }
+
+    fn draw_hint(&self) -> Option<Mark> {
+        let font = Font::regular(self.view.smallest());
+        let words = self.view.say(self.roles.hint()?);
+        let fits = font.width(&words) <= self.row.width();
+        fits.then_some(Label::new("hint", self.hint?, words, font, Colour::Soft).into())
     }
 
     /// Draws the remark in the place of a diagram that would be wrong.

@@ -1,5 +1,6 @@
 //! The words of the diagram of the roles. The words on an arrow continue the name of a server.
 
+use raft_core::ServerId;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
@@ -9,6 +10,12 @@ use crate::moment::ServerState;
 pub const NOT_RAFT: &str = "This diagram shows the roles of Raft, but these servers run Multi-Paxos.";
 
 pub const NO_CAUSES: &str = "A program does not report why its role changes.";
+
+pub const TIMER: &str = "A server times out when its ring is empty.";
+
+pub fn old_leader(old: &ServerState<'_>, newest: ServerId) -> Text {
+    text!("{server} still leads term {term}: it is cut off from {newest}.", server = old.id, term = old.term, newest)
+}
 
 pub fn title(role: Role) -> &'static str {
     match role {
