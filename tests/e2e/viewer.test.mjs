@@ -290,7 +290,7 @@ test("a stop shows the messages that caused it, and the keyboard reaches the oth
   await shows(2);
   await page.locator("#picture-summary").getByText("Vote, from S2 to S1, arrived.").waitFor({ state: "attached" });
   await page.getByRole("button", { name: "from S2 to S1, arrived" }).click();
-  await page.locator(".message-card").getByText("voteGranted").waitFor();
+  await page.locator(".message-card").getByText("Is voteGranted true?").waitFor();
   await page.getByRole("button", { name: "Show 2 other messages" }).press("Enter");
   await shows(4);
   await page.getByRole("button", { name: "Hide other messages" }).press("Space");
