@@ -171,3 +171,18 @@ describe("raftlab play", () => {
     await expectEntries(page, 1, "a lesson");
   });
 });
+
+test("the diagram shows the roles that a program reports, and names no cause", { timeout: 180_000 }, async (t) => {
+  const page = await openPage(t, { stored: ["tools", "panel"] });
+  await write(page, PROGRAM);
+  await run(page);
+  await expectEntries(page, 0, "the program");
+  await button(page, "Show the space-time diagram").click();
+  await button(page, "Show the roles").click();
+
+  const { servers } = await state(page);
+  const { id, term } = servers.find(({ role }) => role === "leader");
+  await page.locator("#roles-summary", { hasText: `Leader: ${id} (term ${term}).` }).waitFor({ state: "attached" });
+  await page.locator("#roles").getByText("A program does not report why its role changes.").waitFor();
+  assert.equal(await page.locator(".transition.lit").count(), 0);
+});

@@ -44,7 +44,7 @@ for (const viewport of [
 }
 
 test("the link, its preview and the embed follow the choice between the story and this moment", async (t) => {
-  const page = await openPage(t, { hash: "#demo=figure-8&at=300ms", stored: ["panel"] });
+  const page = await openPage(t, { hash: "#demo=figure-8&at=700ms", stored: ["panel"] });
   await button(page, "Make a story").click();
   await button(page, /^Stop 1/).waitFor();
   await axe(page);
@@ -56,9 +56,9 @@ test("the link, its preview and the embed follow the choice between the story an
   ]) {
     await button(page, choice).click();
     const shared = await page.locator("#share-link").inputValue();
-    assert.match(shared, isMoment ? /&at=300ms/ : /#s2\.[^&]+$/);
+    assert.match(shared, isMoment ? /&at=700ms/ : /#s2\.[^&]+$/);
     assert.equal(await link(preview, "Open as the recipient").getAttribute("href"), shared);
-    assert.equal((await preview.locator("svg").textContent()).includes("term 4"), isMoment);
+    assert.equal((await preview.locator("svg").textContent()).includes("term 5"), isMoment);
     assert.ok((await embedCode(page, "Iframe")).includes(`?embed=1&theme=light${new URL(shared).hash}"`));
   }
   await axe(page);
