@@ -6,6 +6,7 @@ use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Seating};
 use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::state::embed_options::{DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS};
@@ -57,7 +58,7 @@ pub struct InlineEmbed {
 pub struct LinkedStop {
     /// Its number, from 1.
     pub number: usize,
-    /// Its caption, or else its question.
+    /// Its caption and its question, or else a name such as "Stop 2".
     pub caption: String,
 }
 
@@ -77,7 +78,10 @@ impl InlineEmbed {
         let mut tight_height = 0;
         while let Some(step) = walk.next() {
             let Some(index) = step.stop else { continue };
-            stops.push(LinkedStop { number: index + 1, caption: translate(stop_caption(&walk.stops()[index])) });
+            let number = index + 1;
+            let caption = stop_caption(&walk.stops()[index]);
+            let caption = if caption.is_empty() { text!("Stop {number}", number) } else { caption };
+            stops.push(LinkedStop { number, caption: translate(caption) });
             tight_height = tight_height.max(height_on_phone(&walk, arrangement, translate));
         }
 
@@ -135,5 +139,11 @@ mod tests {
         let text = "raft 1\nat 1s stop One. More.\nat 2s stop Two.\nwhen S1 term = 99 within 1s\nstop Three.\n";
         let stops = embed(text).stops;
         assert_eq!(Vec::from_iter(stops.iter().map(|stop| (stop.number, stop.words()))), [(1, "One."), (2, "Two.")]);
+    }
+
+    #[test]
+    fn the_link_to_a_stop_without_a_caption_has_words() {
+        let stops = embed("raft 1\nat 1s stop One.\nat 2s stop\n").stops;
+        assert_eq!(Vec::from_iter(stops.iter().map(LinkedStop::words)), ["One.", "Stop 2"]);
     }
 }
