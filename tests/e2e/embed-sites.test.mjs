@@ -48,6 +48,12 @@ describe("links to stops", () => {
     await arrivesAt(page, "a", "One.");
   });
 
+  test("a link inside an SVG does not keep the others from being marked", async (t) => {
+    const drawing = '<svg><a href="#a" data-stop="2"><text y="20">drawn</text></a></svg>';
+    const page = await openNotes(t, `${drawing}<a href="#a" data-stop="1">first</a>${story('id="a"')}`);
+    await isCurrent(page, "first");
+  });
+
   test("a router that gets each click first adds no history entry, even on its next page", async (t) => {
     const router = `<script>
       addEventListener("click", ({ target }) => target.target || history.pushState({}, "", target.href), true);

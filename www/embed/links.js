@@ -62,7 +62,11 @@
     return { link, id, stop, embed };
   }
 
-  const allStopLinks = () => [...document.querySelectorAll("a")].flatMap((link) => readLink(link) ?? []);
+  function allStopLinks() {
+    // The selector also finds the links of an SVG, which lack `hash` and the other parts of a URL.
+    const links = [...document.querySelectorAll("a")].filter((link) => link instanceof HTMLAnchorElement);
+    return links.flatMap((link) => readLink(link) ?? []);
+  }
 
   /**
    * Returns true if something, such as the site's header, covers more of an embed's top than may be missing.
