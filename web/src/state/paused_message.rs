@@ -20,7 +20,7 @@ pub fn by_id(playback: &Playback, id: u64, checks: Checks) -> Option<Facts> {
         return Some(facts);
     }
 
-    let world = shown_world(playback);
+    let world = playback.world();
     if let Some(flight) = in_flight(world, id) {
         return Some(forecast(world, flight, checks).unwrap_or_else(|| figure_2::fields(world, flight).into()));
     }
@@ -42,16 +42,12 @@ pub fn of_stop(playback: &Playback, checks: Checks) -> Option<Facts> {
 
 /// Returns a message that is in flight, or whose end has caused the present stop.
 pub fn flight(playback: &Playback, id: u64) -> Option<&Flight> {
-    let world = shown_world(playback);
+    let world = playback.world();
     let cause = match playback.reader() {
         Some(reader) => reader.walk().cause(),
         None => playback.lesson_run().and_then(|run| run.cause(world)),
     };
     in_flight(world, id).or_else(|| cause?.ended_flight(id))
-}
-
-fn shown_world(playback: &Playback) -> &World {
-    playback.reader().map_or(playback.world(), |reader| reader.walk().world())
 }
 
 fn in_flight(world: &World, id: u64) -> Option<&Flight> {
