@@ -65,7 +65,7 @@ impl Why {
             Err(error) => Err(error),
         };
         let report = match report {
-            Ok(report) => report.or_past(&ask_past(&text, world)),
+            Ok(report) => report.or_past(ask_past(&text, &timeline)),
             Err(AskError::NotUnderstood(_)) if bottleneck::is_asked(&text) => {
                 return slow_writes::answer(&timeline, self.json, out);
             }

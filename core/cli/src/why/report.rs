@@ -79,10 +79,10 @@ impl<'a> Report<'a> {
         Report { timeline, subject, question, premise_holds, explanation, facts, goal: None }
     }
 
-    /// Answers about the first of these events that has happened instead, unless the present reason tells of it.
-    pub fn or_past(self, events: &[PastEvent]) -> Report<'a> {
-        let explained = |event: &PastEvent| Some((*event, inspect::explain_past(*event, self.timeline)?));
-        let Some((event, reason)) = events.iter().find_map(explained) else { return self };
+    /// Answers about an event instead, if it has happened and the present reason does not tell of it.
+    pub fn or_past(self, event: Option<PastEvent>) -> Report<'a> {
+        let Some(event) = event else { return self };
+        let Some(reason) = inspect::explain_past(event, self.timeline) else { return self };
         if self.explanation.reason.as_ref().is_some_and(|present| present.text().contains(reason.first.as_str())) {
             return self;
         }

@@ -63,6 +63,20 @@ fn a_question_in_the_past_tense_is_about_its_event_even_after_newer_ones() {
 }
 
 #[test]
+fn a_loss_without_an_object_is_the_latest_one() {
+    let defeat =
+        "servers 3\nset election-timeout 5s\nat 0ms isolate S1\ntimeout S1\nat 100ms timeout S2\nat 200ms heal";
+    let led = format!("{defeat}\nat 400ms timeout S1\nat 600ms mark leads");
+    let deposed = format!("{led}\ntimeout S3\nat 800ms mark end");
+
+    assert!(why(&led, "why did S1 lose?").contains("S1 lost the election of term 1"));
+    assert_eq!(why(&led, "why wasn't S1 the leader?"), why(&led, "why did S1 lose the election?"));
+    assert_eq!(why(&deposed, "why did S1 lose?"), why(&deposed, "why did S1 step down?"));
+    assert_ne!(why(&deposed, "why did S1 lose?"), why(&deposed, "why did S1 lose the election?"));
+    assert!(why(&deposed, "why was S1 the leader?").contains("S1 won term 2"));
+}
+
+#[test]
 fn a_contraction_asks_the_same_question() {
     let lines = "servers 3\nat 0ms timeout S1\nat 100ms crash S1\nafter 1ms mark end";
     for (short, long) in [

@@ -2,12 +2,13 @@
 
 use alloc::format;
 use alloc::string::String;
-use alloc::vec;
 use alloc::vec::Vec;
 use core::fmt;
 
-use raft_core::{Index, Position, ServerId, Term};
+use raft_core::{Index, Note, Position, RoleName, ServerId, Term};
+use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_scenario::text::Text;
 
@@ -116,7 +117,7 @@ pub fn ask(text: &str, world: &World) -> Result<Question, AskError> {
         | ["did", id, "not", "win"]
         | ["did", id, "not", "win", "election"]
         | ["did", id, "not", "become", "leader"]
-        | ["was", id, "not", "elected"]
+        | ["was", id, "not", "leader" | "leading" | "elected"]
         | ["is", id, "no", "longer", "leader"] => Question::NotLeader(server(id)?),
         ["is" | "was", "entry", index, "not", "committed"] | ["does" | "did", "entry", index, "not", "commit"] => {
             Question::NotCommitted(parse_index(index)?)
@@ -149,7 +150,7 @@ pub fn ask_about(text: &str, world: &World) -> Result<Asked, AskError> {
         | ["did", id, "win"]
         | ["did", id, "win", "election"]
         | ["did", id, "become", "leader"]
-        | ["was", id, "elected"] => {
+        | ["was", id, "leader" | "leading" | "elected"] => {
             let server = id.strip_prefix('s').and_then(|id| id.parse().ok()).map(ServerId).ok_or_else(unknown)?;
             validate(Question::NotLeader(server), world)?;
             Ok(Asked::Leader(server))
@@ -162,8 +163,9 @@ pub fn ask_about(text: &str, world: &World) -> Result<Asked, AskError> {
     }
 }
 
-/// Returns the events that a question in the past tense may mean, the likelier first.
-pub fn ask_past(text: &str, world: &World) -> Vec<PastEvent> {
+/// Returns the event that a question in the past tense means.
+pub fn ask_past(text: &str, timeline: &Timeline) -> Option<PastEvent> {
+    let world = timeline.world();
     let text = text.to_lowercase();
     let words = keywords(&text);
     let server = words.get(1).and_then(|id| id.strip_prefix('s')?.parse().ok()).map(ServerId);
@@ -171,19 +173,38 @@ pub fn ask_past(text: &str, world: &World) -> Vec<PastEvent> {
 
     match (&words[..], server) {
         (["did", _, "step", "down"] | ["did", _, "lose", "leadership"], Some(id)) => {
-            vec![PastEvent::LostLeadership(id)]
+            Some(PastEvent::LostLeadership(id))
         }
-        (["did", _, "lose", "election"], Some(id)) => vec![PastEvent::LostElection(id)],
-        (["did", _, "lose"], Some(id)) => vec![PastEvent::LostElection(id), PastEvent::LostLeadership(id)],
+        (["did", _, "lose", "election"], Some(id)) => Some(PastEvent::LostElection(id)),
+        (["did", _, "lose"], Some(id)) => latest_loss(id, timeline),
         // The present reason of any other server is about the latest election.
-        (["did" | "was", _, "not", ..], Some(id)) if leads(id) => vec![PastEvent::LostElection(id)],
-        (["did", _, "win" | "become", ..] | ["was", _, "elected"], Some(id)) => vec![PastEvent::Won(id)],
-        (["was", "there", ..], _) => vec![PastEvent::NoLeader],
-        (["was" | "did", "entry", word, "not", _], _) => {
-            parse_entry(word, &text, world).map(PastEvent::Uncommitted).into_iter().collect()
+        (["did" | "was", _, "not", ..], Some(id)) if leads(id) => Some(PastEvent::LostElection(id)),
+        (["did", _, "win" | "become", ..] | ["was", _, "leader" | "leading" | "elected"], Some(id)) => {
+            Some(PastEvent::Won(id))
         }
-        _ => Vec::new(),
+        (["was", "there", ..], _) => Some(PastEvent::NoLeader),
+        (["was" | "did", "entry", word, "not", _], _) => {
+            parse_entry(word, &text, world).map(PastEvent::Uncommitted).ok()
+        }
+        _ => None,
     }
+}
+
+/// Returns the loss of a leadership or of an election, whichever ended the server's last campaign that is over.
+fn latest_loss(server: ServerId, timeline: &Timeline) -> Option<PastEvent> {
+    let view = timeline.world().server(server)?.view();
+    let open_term =
+        view.filter(|view| matches!(view.role, RoleName::Candidate | RoleName::Leader)).map(|view| view.term);
+
+    timeline.records().iter().rev().find_map(|record| match record.what {
+        What::Decided(id, Note::Leads { term, .. }) if id == server && Some(term) != open_term => {
+            Some(PastEvent::LostLeadership(server))
+        }
+        What::Decided(id, Note::Campaigns { term, .. }) if id == server && Some(term) != open_term => {
+            Some(PastEvent::LostElection(server))
+        }
+        _ => None,
+    })
 }
 
 /// Parses a word of a question as `index` or `index@term`.
