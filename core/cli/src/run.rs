@@ -17,6 +17,7 @@ use raft_sim_engine::metrics::seeds::ExtraMetrics;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::{LONGEST, Timeline};
 use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::by_move::RunByMove;
 use raft_sim_engine::world::run::{PATIENCE, Run as Simulation};
 use raft_sim_explain::export;
 use raft_sim_explain::state::State;
@@ -175,7 +176,7 @@ impl Run {
     fn print_events(&self, timeline: &Timeline, from: Time, out: &mut Output) -> Outcome {
         note_late_start(from, timeline.now());
         transcript::print(timeline, from, self.all, out)?;
-        Ok(verdict(timeline.run().failures().is_empty()))
+        Ok(verdict(has_no_failure(timeline)))
     }
 }
 
@@ -183,7 +184,12 @@ fn print_state(timeline: &Timeline, out: &mut Output) -> Outcome {
     let is_playing = false;
     let state = State::of(timeline.world(), is_playing);
     writeln!(out, "{}", serde_json::to_string(&state)?)?;
-    Ok(verdict(timeline.run().failures().is_empty()))
+    Ok(verdict(has_no_failure(timeline)))
+}
+
+/// Returns true if nothing has failed up to the present moment. At a stop, the rest of its step does not count.
+fn has_no_failure(timeline: &Timeline) -> bool {
+    timeline.open_step().map_or(timeline.run(), RunByMove::run).failures().is_empty()
 }
 
 /// Plays a scenario without records. Its metrics count from `from`, and a note says if a limit distorts them.

@@ -70,6 +70,22 @@ fn a_stop_comes_before_the_crash_that_it_announces() {
 }
 
 #[test]
+fn the_lines_after_a_stop_change_neither_its_verdict_nor_its_reasons() {
+    let story = "raft 1\nservers 3\nat 0ms timeout S1\nat 50ms write x=1\n\
+                 at 200ms note Before.\nwipe S2\nexpect no leader\nnote After.\n";
+    let link = raftlab(&["link", "-"], story).out.trim().to_owned();
+
+    for (stop, code, is_damaged) in [(1, 0, false), (2, 1, true)] {
+        let link = format!("{link}&stop={stop}");
+        for options in [&[][..], &["--state"], &["--json"]] {
+            assert_eq!(raftlab(&[&["run", &link], options].concat(), "").code, code, "stop {stop}: {options:?}");
+        }
+        let reason = raftlab(&["why", &link, "why is entry 2 committed?"], "").out;
+        assert_eq!(reason.contains("has damaged a disk"), is_damaged, "{reason}");
+    }
+}
+
+#[test]
 fn the_link_of_a_slide_keeps_its_stop_and_a_missing_stop_is_an_error() {
     assert!(raftlab(&["link", "#demo=figure-8&stop=3"], "").out.ends_with("&stop=3\n"));
     let missing = raftlab(&["run", "#demo=figure-8&stop=8"], "");

@@ -10,10 +10,10 @@ use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, Trip, What};
 use raft_sim_engine::world::network::{Flight, Place};
-use raft_sim_engine::world::run::by_move::RunByMove;
+use raft_sim_engine::world::run::by_move::{Line, RunByMove};
 use raft_sim_scenario::budget::Fault;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Protocol, Start, Step, format_action};
+use raft_sim_scenario::{Action, Protocol, Start, Step, format_action};
 
 use super::reason::MAX_SENTENCES;
 use super::{Reason, Subject};
@@ -31,8 +31,10 @@ pub(super) struct Inspector<'a> {
     pub starts: &'a [Start],
     /// The servers that run from the start without being members.
     pub spares: &'a [ServerId],
-    /// The steps until now.
+    /// The steps until now. The last one may have only begun.
     pub steps: &'a [Step],
+    /// The first line that is not finished, if the moment is inside a step.
+    pub next_line: Option<Line>,
     /// The messages in flight, and the held ones.
     pub flights: Vec<&'a Flight>,
 }
@@ -44,9 +46,11 @@ impl<'a> Inspector<'a> {
 
     pub fn within(world: &'a World, timeline: &'a Timeline) -> Inspector<'a> {
         let run = timeline.run();
+        let Past { records, next_line } = past_of(world, timeline);
         Inspector {
             world,
-            records: records_until(world, timeline),
+            records,
+            next_line,
             has_all_records: timeline.first_record() == 0,
             starts: &run.scenario().starts,
             spares: &run.scenario().spares,
@@ -101,14 +105,21 @@ impl<'a> Inspector<'a> {
             return Some(text!("the bug {bug} changes a rule", bug = Text::verbatim(bug.name())));
         }
 
-        let mut actions = self.steps.iter().flat_map(|step| &step.actions);
-        if let Some(damage) = actions.find(|action| Fault::of(action) == Some(Fault::Loss)) {
+        if let Some(damage) = self.finished_actions().find(|action| Fault::of(action) == Some(Fault::Loss)) {
             return Some(text!("“{step}” has damaged a disk", step = Text::verbatim(format_action(damage))));
         }
 
         // A scenario can declare an entry as committed although a server without it could win an election.
         let given = self.committed_at(self.starts.iter().map(|start| start.commit).max()?)?;
         (!self.rivals(given).is_empty()).then(|| text!("the initial logs do not protect their committed entries"))
+    }
+
+    fn finished_actions(&self) -> impl Iterator<Item = &'a Action> {
+        let next_line = self.next_line;
+        self.steps.iter().enumerate().flat_map(move |(index, step)| {
+            let open_line = next_line.filter(|line| line.step == index);
+            step.actions.iter().take(open_line.map_or(usize::MAX, |line| line.action))
+        })
     }
 
     pub fn is_under_load(&self) -> bool {
@@ -173,12 +184,18 @@ impl<'a> Inspector<'a> {
     }
 }
 
-/// Returns the records that precede a world, which may be in the middle of a step of the scenario. All records of a
-/// step have the same event number, so only a replay shows how many of them have happened.
-fn records_until<'a>(world: &World, timeline: &'a Timeline) -> &'a [Record] {
+/// The part of a run that precedes a world.
+struct Past<'a> {
+    records: &'a [Record],
+    next_line: Option<Line>,
+}
+
+/// Returns the past of a world, which may be in the middle of a step of the scenario. All records of a step have the
+/// same event number, so only a replay shows how many of them have happened.
+fn past_of<'a>(world: &World, timeline: &'a Timeline) -> Past<'a> {
     let records = timeline.records();
     if core::ptr::eq(world, timeline.world()) || world.events() == 0 {
-        return records;
+        return Past { records, next_line: timeline.open_step().map(RunByMove::next_line) };
     }
 
     // Replay the last step move by move until it arrives at this world, and count the records on the way.
@@ -192,5 +209,5 @@ fn records_until<'a>(world: &World, timeline: &'a Timeline) -> &'a [Record] {
     }
 
     let end = records.partition_point(|record| record.event < world.events()) + trace.drain().count();
-    records.get(..end).unwrap_or(records)
+    Past { records: records.get(..end).unwrap_or(records), next_line: run.is_inside_step().then(|| run.next_line()) }
 }
