@@ -177,7 +177,7 @@ impl Mention {
         self.names_entry(at, &text::caption(entry)).then_some(at)
     }
 
-    /// Returns true if it names a visible entry at these indexes, where an entry of another term is committed.
+    /// Returns true if it names a visible entry at these indexes that the committed log excludes.
     fn names_lost_entry(&self, moment: &Moment<'_>, indexes: Range<u64>) -> bool {
         let mut visible = Vec::new();
         for server in &moment.servers {

@@ -161,8 +161,8 @@ fn a_name_keeps_clear_of_the_rim_of_a_small_disc() {
 
 #[test]
 fn a_single_rail_is_named_after_what_it_counts() {
-    for (milliseconds, title) in [(5, "votes"), (105, "copies")] {
-        let run = played("at 0ms timeout S1\nat 100ms write x=1", milliseconds);
+    for (pre_vote, milliseconds, title) in [("off", 5, "votes"), ("on", 5, "pre-votes"), ("off", 105, "copies")] {
+        let run = played(&format!("set pre-vote {pre_vote}\nat 0ms timeout S1\nat 100ms write x=1"), milliseconds);
         let mut moment = run.moment();
         moment.show_mechanisms(run.world(), &run.records, MechanismSet::named(&["voters"]));
         let drawn = picture(&moment, &View::new(DESKTOP.0, DESKTOP.1, Arrangement::Rows));

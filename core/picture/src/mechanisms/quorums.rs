@@ -48,6 +48,8 @@ pub struct Quorum {
     pub is_harm: bool,
     /// True if it counts the answers to a leader.
     pub is_about_answers: bool,
+    /// True if it counts pre-votes.
+    pub is_about_pre_votes: bool,
     /// The index whose copies are counted.
     pub column: Option<Index>,
 }

@@ -130,7 +130,12 @@ fn title_of(quorum: &Quorum, rail: &Rail, has_count: bool) -> Text {
     if !has_count || quorum.is_about_answers || quorum.rails.len() > 1 {
         return rail.title.clone();
     }
-    if quorum.column.is_some() { text!("copies") } else { text!("votes") }
+
+    match quorum.column {
+        Some(_) => text!("copies"),
+        None if quorum.is_about_pre_votes => text!("pre-votes"),
+        None => text!("votes"),
+    }
 }
 
 /// Returns a capsule around each run of neighbouring voters, a line between the capsules, and the pips. Without a

@@ -111,7 +111,10 @@ fn have_diverged(world: &World, one: &View<'_>, other: &View<'_>) -> bool {
 }
 
 fn rival_basis(view: &View<'_>, column: Option<Index>) -> Wording {
-    let Some(index) = column else { return Wording { long: basis(view, None), short: text!("votes") } };
+    let Some(index) = column else {
+        let short = if view.role == RoleName::PreCandidate { text!("pre-votes") } else { text!("votes") };
+        return Wording { long: basis(view, None), short };
+    };
     Wording { long: text!("copies of {server}'s entry {index}", server = view.id, index), short: text!("copies") }
 }
 
@@ -185,5 +188,7 @@ fn own_sets(world: &World, view: &View<'_>, dissenter: Option<&View<'_>>) -> Quo
         None if view.role == RoleName::Leader => Wording::same(text!("elected")),
         _ => lack_in_words(&rails),
     };
-    Quorum { rails, basis: Wording::same(basis(view, column)), verdict, column, ..Quorum::default() }
+    let basis = Wording::same(basis(view, column));
+    let is_about_pre_votes = view.role == RoleName::PreCandidate;
+    Quorum { rails, basis, verdict, is_about_pre_votes, column, ..Quorum::default() }
 }
