@@ -43,7 +43,7 @@ pub fn usual_causes(from: Role, to: Role, has_check_quorum: bool) -> &'static st
 /// Returns the words for the cause for which a server leaves a role.
 pub fn cause(from: Role, cause: Cause) -> &'static str {
     match cause {
-        Cause::Timeout if from == Role::Follower => "hears from no leader, and times out",
+        Cause::Timeout if from == Role::Follower => "times out before it hears from a leader",
         Cause::Timeout => "times out again",
         Cause::TimeoutNow => "gets TimeoutNow from the leader",
         Cause::PreVotes => "wins the pre-vote",
