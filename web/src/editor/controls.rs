@@ -203,7 +203,10 @@ fn ErrorItem(editor: Editor, error: ParseError) -> impl IntoView {
 pub fn TextLinkCard(text: String) -> impl IntoView {
     let page = use_page();
     let event = page.read(Playback::linked_event);
-    let view = View { at: Some(page.now()), event, digest: Some(page.world(World::digest)), ..View::default() };
+    // A link by time opens after a whole step, where the digest of a moment inside it would not match.
+    let is_inside_step = page.read(Playback::stop_inside_step).is_some();
+    let digest = (!is_inside_step).then(|| page.world(World::digest));
+    let view = View { at: Some(page.now()), event, digest, ..View::default() };
     let commented_fragment = fragment_with_comments(&text, &view);
     let note = match &commented_fragment {
         Some(_) => texts::LINK_WITH,

@@ -139,6 +139,9 @@ impl Playback {
 
     /// Returns the number of stops that an ordinary run has passed.
     pub fn stops_passed(&self) -> usize {
+        if let Some((number, _)) = self.stop_inside_step() {
+            return number;
+        }
         stops_in(&self.labelled()).partition_point(|stop| stop.line.step < self.run().steps_done())
     }
 

@@ -124,6 +124,17 @@ fn at_a_stop_inside_a_step_only_a_possible_action_replaces_the_rest() {
 }
 
 #[test]
+fn the_later_stops_of_an_open_step_are_not_passed() {
+    let text = "raft 1\nat 1s note S1 will crash.\ncrash S1\nnote It is down.";
+    let story = Labelled::plain(parse(text).expect("a scenario").scenario);
+    for stop in [1, 2] {
+        let mut playback = Playback::new(story.clone());
+        playback.show_position(&Walk::at_stop(&story, stop));
+        assert_eq!(playback.stops_passed(), stop);
+    }
+}
+
+#[test]
 fn the_vote_that_has_decided_an_election_has_its_checks_unless_they_are_hidden() {
     let mut playback = told(find("first-election").expect("a story").text);
     playback.turn(StoryCommand::To(3));
