@@ -239,7 +239,7 @@ impl Run {
             }
         }
         if let Some(kind) = self.diagram {
-            options.push(("view", if kind == DiagramKind::Roles { "roles" } else { "time" }.into()));
+            options.push(("view", kind.option().into()));
         } else if self.names_view {
             let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
             options.push(("view", parts.into()));

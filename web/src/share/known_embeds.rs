@@ -24,7 +24,7 @@ const MAX_ID_LENGTH: usize = 60;
 const MAX_LINES: usize = 1_000;
 
 const THEMES: [(&str, Theme); 3] = [("light", Theme::Light), ("dark", Theme::Dark), ("system", Theme::System)];
-const DIAGRAMS: [(&str, DiagramKind); 2] = [("roles", DiagramKind::Roles), ("time", DiagramKind::SpaceTime)];
+const DIAGRAMS: [DiagramKind; 2] = [DiagramKind::Roles, DiagramKind::SpaceTime];
 
 /// An inline component with the choices that shape it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -40,7 +40,7 @@ impl KnownEmbed {
     pub fn of(form: &EmbedForm) -> KnownEmbed {
         let ticked = [("logs", form.has_logs), ("captions", form.has_captions), ("block", form.is_block)];
         let themes = THEMES.map(|(word, theme)| (word, form.theme == theme));
-        let diagrams = DIAGRAMS.map(|(word, kind)| (word, form.diagram == Some(kind)));
+        let diagrams = DIAGRAMS.map(|kind| (kind.option(), form.diagram == Some(kind)));
 
         let mut choices = form.stop().unwrap_or(1).to_string();
         for (word, _) in ticked.into_iter().chain(themes).chain(diagrams).filter(|(_, is_chosen)| *is_chosen) {
@@ -61,7 +61,7 @@ impl KnownEmbed {
             has_captions: has("captions"),
             is_block: has("block"),
             theme: THEMES.into_iter().find(|(word, _)| has(word)).map_or(Theme::Page, |(_, theme)| theme),
-            diagram: DIAGRAMS.into_iter().find(|(word, _)| has(word)).map(|(_, kind)| kind),
+            diagram: DIAGRAMS.into_iter().find(|kind| has(kind.option())),
             ..form
         }
     }

@@ -76,6 +76,16 @@ pub enum DiagramKind {
     Roles,
 }
 
+impl DiagramKind {
+    /// Returns its word in the embed option `view`.
+    pub fn option(self) -> &'static str {
+        match self {
+            DiagramKind::SpaceTime => "time",
+            DiagramKind::Roles => "roles",
+        }
+    }
+}
+
 /// The user's choice about the diagram above the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Diagram {
