@@ -76,7 +76,8 @@
       const src = this.getAttribute("picture");
       if (!src) return near.observe(this);
       const press = () => {
-        this.play();
+        // The host may remove the component before it is ready, and nobody waits for this answer.
+        this.play().catch(() => {});
         this.#frame.focus();
       };
       const poster = make("button", { ariaLabel: `Play: ${title}`, onclick: press }, "background:0 0;cursor:pointer");
