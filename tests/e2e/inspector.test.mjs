@@ -148,9 +148,9 @@ test("is it linearizable? no: who clashes, and what would have been right", asyn
 });
 
 test("a hard history does not hold up the page", async (t) => {
-  // S1 does not know that it leads no more. Of twelve writes nobody can say whether they happened, and a read
-  // of an old value has no place in any order of them: all orders would have to be tried.
-  const writes = Array.from({ length: 12 }, (_, n) => `at ${290 + 90 * Math.floor(n / 6) + (n % 6)}ms write x=${n} to S1 by C${(n % 6) + 2}`);
+  // S1 does not know that it leads no more. Seven clients append at once, twice, and each order gives another value.
+  // A read of an old value has no place in any of them, so all 7! × 7! orders would have to be tried.
+  const writes = Array.from({ length: 14 }, (_, n) => `at ${290 + 90 * Math.floor(n / 7)}ms append x ${"abcdefghijklmn"[n]} to S2 by C${(n % 7) + 1}`);
   const page = await openPage(t, {
     hash: text(
       [
