@@ -177,7 +177,7 @@ test("a hard history does not hold up the page", async (t) => {
   await page.keyboard.press("0");
   const seen = await pictures(page);
   await page.getByRole("button", { name: "Is this linearizable?" }).click();
-  await page.getByRole("status").filter({ hasText: /^Unknown:/ }).waitFor();
+  await page.getByRole("status").filter({ hasText: /^Not checked:/ }).waitFor();
   goesOn(t, await seen());
 });
 
