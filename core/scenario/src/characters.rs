@@ -5,6 +5,9 @@ use alloc::string::{String, ToString};
 /// The maximum number of characters that a message quotes.
 const MAX_SHOWN: usize = 60;
 
+/// The maximum number of characters of a suggested form. It leaves room for a condition on each of 15 servers.
+const MAX_SUGGESTED: usize = 400;
+
 /// Returns true for characters that no text may contain: those that control a terminal, and those that reorder or hide
 /// the text around them. Tabs are white space. The joiners U+200C and U+200D are allowed, because Persian and emoji
 /// need them.
@@ -73,12 +76,22 @@ pub fn without_escape_codes(text: &str) -> String {
 
 /// Returns a piece of unknown text for a message: at most 60 characters, without invisible ones.
 pub fn shown(text: &str) -> String {
+    cut(text, MAX_SHOWN)
+}
+
+/// Returns a suggested form for a message. It can repeat the user's words, so it needs a limit, too.
+pub(crate) fn suggested(form: &str) -> String {
+    // A tab separates words, so it must not vanish.
+    cut(&form.replace('\t', " "), MAX_SUGGESTED)
+}
+
+fn cut(text: &str, max_chars: usize) -> String {
     let visible = |c: &char| !is_forbidden(*c) && *c != '\t';
-    if text.chars().nth(MAX_SHOWN).is_none() && text.chars().all(|c| visible(&c)) {
+    if text.chars().nth(max_chars).is_none() && text.chars().all(|c| visible(&c)) {
         return text.to_string();
     }
 
-    let mut short: String = text.chars().filter(visible).take(MAX_SHOWN - 1).collect();
+    let mut short: String = text.chars().filter(visible).take(max_chars - 1).collect();
     short.push('…');
     short
 }

@@ -10,7 +10,7 @@ use core::fmt;
 
 use raft_core::{ServerId, Time};
 
-use super::characters::is_right_to_left;
+use super::characters::{is_right_to_left, suggested};
 use super::{MAX_BYTES, MAX_SERVERS};
 use crate::operation::ClientId;
 use crate::text::Text;
@@ -124,7 +124,7 @@ impl ParseError {
     pub fn text(&self) -> Text {
         let mistake = self.problem.mistake(&self.found);
         if let Some(word) = &self.nearest {
-            return text!("{mistake}; did you mean \"{word}\"?", mistake, word = Text::verbatim(word));
+            return text!("{mistake}; did you mean \"{word}\"?", mistake, word = Text::verbatim(suggested(word)));
         }
 
         match self.problem.correction(&self.found) {
@@ -214,11 +214,13 @@ impl Problem {
             Problem::Version => "write \"raft 1\"".into(),
             Problem::Second => "keep one of them, or make two files".into(),
             Problem::Document(_) => "save it as plain text".into(),
-            Problem::Unclear(forms) => text!("write {forms}", forms = either(forms)),
+            Problem::Unclear(forms) => text!("write {forms}", forms = either(forms.iter().map(|form| suggested(form)))),
             Problem::Forbidden(_) | Problem::OtherProtocol(_) => "delete it".into(),
             Problem::Unknown(what) => text!("write one such as {forms}", forms = either([example(what)?])),
             Problem::Leftover => "end the line before it".into(),
-            Problem::NextLine(action) => text!("write \"{action}\" on the next line", action = Text::verbatim(action)),
+            Problem::NextLine(action) => {
+                text!("write \"{action}\" on the next line", action = Text::verbatim(suggested(action)))
+            }
             Problem::Superfluous(words) => text!("delete \"{words}\"", words = Text::verbatim(*words)),
             Problem::LooksBack => "write it after \"expect\", without \"within\"".into(),
             Problem::BeforeSteps => "write a time before it, such as \"at 0ms\"".into(),

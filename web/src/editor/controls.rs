@@ -174,6 +174,8 @@ fn ErrorList(editor: Editor, errors: Vec<ParseError>) -> impl IntoView {
 /// An error with its position and its correction.
 #[component]
 fn ErrorItem(editor: Editor, error: ParseError) -> impl IntoView {
+    const MAX_IN_BUTTON: usize = 60;
+
     let fix_button = error.nearest.as_deref().map(|word| {
         let error = error.clone();
         let fix = move |_| {
@@ -181,7 +183,7 @@ fn ErrorItem(editor: Editor, error: ParseError) -> impl IntoView {
                 editor.replace(range, &word);
             }
         };
-        view! { <button on:click=fix>{t(texts::instead(word))}</button> }
+        view! { <button on:click=fix>{t(texts::instead(&common::cut(word, MAX_IN_BUTTON)))}</button> }
     });
 
     let position = texts::position(error.line, error.column);

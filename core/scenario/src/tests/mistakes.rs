@@ -96,6 +96,27 @@ fn the_advice_for_words_after_a_statement_gives_a_valid_text() {
 }
 
 #[test]
+fn advice_that_repeats_a_very_long_word_is_cut() {
+    let zeros = "0".repeat(3_000);
+    for statement in [
+        format!("expect key{zeros} = 1 on all"),
+        format!("expect key{zeros} = 1"),
+        format!("expect leader S{zeros}"),
+        format!("write x=1 S{zeros}"),
+        format!("pause S1{} for 1s", " ".repeat(3_000)),
+    ] {
+        let error = parse(&format!("raft 1\nat 0ms {statement}\n")).expect_err("a mistake").to_string();
+        assert!(error.len() < 600 && error.contains("…\""), "{error}");
+    }
+}
+
+#[test]
+fn advice_for_each_of_fifteen_servers_is_whole() {
+    let error = parse("raft 1\nservers 15\nat 0ms expect colour = green on all\n").expect_err("a mistake").to_string();
+    assert!(error.ends_with(" and S15 colour = green\"?"), "{error}");
+}
+
+#[test]
 fn no_advice_names_a_line_that_would_fail() {
     check_mistake("crash S1 seed 3", "2:17: \"seed\" is unexpected here: end the line before it");
     check_refused("raft 1\nseed 3 crash S1", "2:8: \"crash\" is unexpected here: end the line before it");
