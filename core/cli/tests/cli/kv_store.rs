@@ -16,6 +16,7 @@ use std::io::{BufRead, BufReader, ErrorKind, Write};
 use std::net::TcpListener;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, mpsc};
+use std::time::Duration;
 use std::{fs, thread};
 
 use cluster::{Cluster, LIMIT};
@@ -126,6 +127,18 @@ fn a_bad_request_gets_an_error_and_leaves_the_connection_usable() {
     assert!(error.to_string().ends_with("the limit is 262144"), "{error}");
     assert_eq!(cluster.read(1, &["x"]), [Some("1".into())]);
     assert!(!cluster.folder.join("trace.jsonl").exists());
+}
+
+#[test]
+fn only_an_unanswered_put_warns_of_a_later_effect() {
+    let cluster = Cluster::new("kv-store-no-servers");
+    let error_of = |request| {
+        let limit = Duration::from_millis(100);
+        Client::new(&cluster.folder).call(&request, limit).expect_err("no server runs").to_string()
+    };
+
+    assert_eq!(error_of(Request::Get("x".into())), "no leader answers");
+    assert_eq!(error_of(Request::Put("x".into(), "1".into())), "no leader answers: the put may still take effect");
 }
 
 #[test]

@@ -90,7 +90,11 @@ impl Client {
             }
             thread::sleep(RETRY_PAUSE);
         }
-        Err(io::Error::other("no leader answers: a put may still take effect"))
+
+        Err(io::Error::other(match request {
+            Request::Put(..) => "no leader answers: the put may still take effect",
+            Request::Get(_) | Request::Raft(..) => "no leader answers",
+        }))
     }
 }
 
