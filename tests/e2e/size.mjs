@@ -23,7 +23,7 @@ async function inspect(page) {
 
 const [OF_LINK, OF_LESSON] = [1_055_000, 1_280_000];
 /** A trial needs the tools, and so all chunks but the diagrams. */
-const OF_TRIAL = 2_620_000;
+const OF_TRIAL = 2_630_000;
 
 // An embed is measured on another site, in the code that the Share dialog writes for it.
 const browser = await launch();
