@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim::checks::linearizability::Verdict;
+use raft_sim::checks::linearizability::{Asked, Verdict};
 use raft_sim::checks::safety::SafetyProperty;
 use raft_sim::explore::Chance;
 use raft_sim::scenario::parse;
@@ -46,6 +46,18 @@ fn a_read_of_the_load_stays_right_after_snapshots() {
     let reads = "after 100ms read load\n".repeat(8);
     let run = played(&format!("set load 500/s\nset snapshot-every 20\nat 0ms timeout S1\n{reads}after 1s mark end"));
     assert!(matches!(run.world().linearize(), Verdict::Linearizable(_)), "{}", run.world().linearize());
+}
+
+#[test]
+fn a_committed_command_of_a_start_line_counts_as_answered() {
+    let lines = |commit| {
+        format!(
+            "set reads local\nstart S1 log 1:x=1 1:x=2 commit {commit}\nstart S2 log 1:x=1 1:x=2 commit 1\n\
+             start S3 log 1:x=1 commit 1\nat 0ms isolate S3\nread x from S3\nat 100ms expect C1 got 1"
+        )
+    };
+    assert_eq!(violated(&lines(2)), [SafetyProperty::Linearizability]);
+    assert_eq!(violated(&lines(1)), []);
 }
 
 /// Returns a short run with a few requests for one key. Local reads and a cut-off server break some of them.
@@ -100,7 +112,8 @@ fn answer_to(call: &Call) -> Option<(Time, Outcome)> {
 /// Collects the requests from the scenario and the clients, without `World::history`. Each client has one operation.
 fn requests(run: &Run) -> Vec<Request> {
     let given = run.scenario().starts.first().and_then(|start| start.log[0].1.clone());
-    let mut all = Vec::from_iter(given.map(|operation| Request { operation, from: Time::ZERO, answer: None }));
+    let answer = Some((Time::ZERO, Outcome::Done));
+    let mut all = Vec::from_iter(given.map(|operation| Request { operation, from: Time::ZERO, answer }));
 
     let reads_use_log = run.world().settings().all().reads == raft_sim::scenario::Reads::Log;
     for client in run.world().clients() {
@@ -127,6 +140,31 @@ fn has_order(left: &[&Request], value: Option<Arc<str>>) -> bool {
     left.iter().all(|request| request.answer.is_none()) || left.iter().enumerate().any(can_come_first)
 }
 
+/// Checks that the last answer of a counterexample is the first one of the whole history that no order explains.
+fn check_blame(history: &[Asked], conflict: &[Asked], lines: &str) {
+    let blamed = conflict.iter().filter_map(|asked| Some(asked.told.as_ref()?.0)).max().expect("an answer");
+    let has_order_before = |history: &[Asked], end: Time| {
+        let request = |asked: &Asked| {
+            let answer = asked.told.clone().filter(|(at, _)| *at < end);
+            Request { operation: asked.operation.clone(), from: asked.invoked, answer }
+        };
+        has_order(&Vec::from_iter(&Vec::from_iter(history.iter().map(request))), None)
+    };
+    for requests in [history, conflict] {
+        assert!(has_order_before(requests, blamed) && !has_order_before(requests, blamed + Time(1)), "{lines}");
+    }
+}
+
+#[test]
+fn a_counterexample_keeps_a_write_without_an_answer_that_a_right_read_has_seen() {
+    let lines = "set reads local\nat 0ms timeout S1\nat 100ms isolate S2\nhold S1->C3 all\nwrite x=7 to S1 by C3\n\
+                 at 200ms read x from S3\nat 300ms read x from S2\nat 400ms mark end";
+    let run = played(lines);
+    let Verdict::Broken(conflict) = run.world().linearize() else { panic!("the second read is stale") };
+    check_blame(&run.world().history(), &conflict, lines);
+    assert_eq!(conflict.len(), 3);
+}
+
 #[test]
 fn the_check_of_a_run_agrees_with_trying_every_order() {
     let mut seen = BTreeSet::new();
@@ -138,7 +176,7 @@ fn the_check_of_a_run_agrees_with_trying_every_order() {
         let is_linearizable = has_order(&Vec::from_iter(&requests(&run)), None);
         match world.linearize() {
             Verdict::Linearizable(_) if is_linearizable => {}
-            Verdict::Broken(_) if !is_linearizable => {}
+            Verdict::Broken(conflict) if !is_linearizable => check_blame(&world.history(), &conflict, &lines),
             verdict => panic!("{verdict}\n{lines}"),
         }
 

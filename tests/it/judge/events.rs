@@ -180,7 +180,7 @@ pub fn holds(s: &Sentence, m: &Moment, history: &History) -> Option<bool> {
         "{server} applies {client}'s request #{serial} twice, at index {first} and at index {second}." => {
             applied(s, history, s.subject(), "second")? && applied(s, history, s.subject(), "first")?
         }
-        "{server} answers {client}'s read with the state after entry {applied}. The write of entry {missed} is missing, although it was acknowledged before the read." =>
+        "{server} answers {client}'s read with the state after entry {applied}. The write of entry {missed} is missing, although a client knew of it before the read." =>
         {
             let answers = m.sent().any(|flight| Some(flight.to) == client().map(|client| Place::Client(client.id)));
             answers

@@ -6,6 +6,7 @@
 //! counterexample.
 
 mod asked;
+mod given;
 mod history;
 mod observed;
 mod search;
@@ -20,6 +21,8 @@ use raft_core::compact::{self, SortedMap};
 use raft_sim_scenario::text::Text;
 
 pub use self::asked::Asked;
+pub(crate) use self::given::GivenCommands;
+use self::observed::Observed;
 use self::search::{OrderSearch, SearchResult};
 use crate::world::World;
 use crate::world::kv_store::Outcome;
@@ -43,7 +46,7 @@ pub enum Verdict {
     /// The answers are correct in this order of the operations, one key after another. Operations that are missing in
     /// the list did not take effect.
     Linearizable(Vec<usize>),
-    /// No order exists. One of these answers is wrong; the operations are in the order of their requests.
+    /// No order exists. The latest of these answers is wrong; the operations are in the order of their requests.
     Broken(Vec<Asked>),
     /// The check reached its limit without a result.
     GaveUp,
@@ -97,9 +100,10 @@ impl Check {
                 SearchResult::Paused => return None,
                 SearchResult::GaveUp => return Some(Verdict::GaveUp),
                 SearchResult::NoOrder => {
-                    let counterexample: Vec<&Asked> = key_history().collect();
+                    let counterexample = key_history().cloned().collect();
+                    let prefix = up_to_wrong_answer(counterexample, self.max_work);
                     let budget = self.max_work.min(slice.saturating_mul(SLICES_FOR_SHRINKING));
-                    return Some(Verdict::Broken(shrink(&counterexample, budget)));
+                    return Some(Verdict::Broken(shrink(prefix, budget)));
                 }
             }
 
@@ -110,37 +114,46 @@ impl Check {
     }
 }
 
-/// Returns the shortest prefix of a history that still has no order, without irrelevant reads. If the budget runs out,
-/// the result is only nearly minimal.
-fn shrink(history: &[&Asked], mut budget: usize) -> Vec<Asked> {
-    let mut answer_times: Vec<Time> =
-        history.iter().filter_map(|asked| asked.told.as_ref().map(|(at, _)| *at)).collect();
-    compact::sort(&mut answer_times);
+/// Returns the shortest prefix of a history that has no order. It has one without its last answer, so that answer is
+/// the wrong one. If the budget runs out, the prefix can be longer.
+fn up_to_wrong_answer(mut history: Vec<Asked>, mut budget: usize) -> Vec<Asked> {
+    compact::sort_by_key(&mut history, |asked| asked.invoked);
+    let answer = |(position, asked): (usize, &Asked)| Some((asked.told.as_ref()?.0, position));
+    let mut answers: Vec<(Time, usize)> = history.iter().enumerate().filter_map(answer).collect();
+    compact::sort(&mut answers);
 
     // If a prefix has no order, every longer prefix has none. A binary search therefore finds the first answer that
     // makes it impossible.
-    let first_wrong = answer_times.partition_point(|at| !has_no_order(&known_at(history, *at), &mut budget));
-    let end = answer_times.get(first_wrong).copied().unwrap_or(Time(u64::MAX));
-    let mut shortest = known_at(history, end);
-    compact::sort_by_key(&mut shortest, |asked| asked.invoked);
-    if shortest.len() > MAX_SHRINKABLE_OPERATIONS {
-        return shortest;
+    let first_wrong = answers.partition_point(|answer| !has_no_order(&known_at(&history, *answer), &mut budget));
+    match answers.get(first_wrong) {
+        Some(answer) => known_at(&history, *answer),
+        None => history,
+    }
+}
+
+/// Removes the operations that do not matter for the conflict. If the budget runs out, some of them stay.
+///
+/// A write stays if any answer may depend on it, even without an answer of its own: a correct read of its value would
+/// look wrong without it. So no removal makes another answer wrong, and the wrong one cannot be removed.
+fn shrink(mut conflict: Vec<Asked>, mut budget: usize) -> Vec<Asked> {
+    if conflict.len() > MAX_SHRINKABLE_OPERATIONS {
+        return conflict;
     }
 
-    // Drop each operation without which there is still no order. Acknowledged writes stay, because a correct read of
-    // their value would look wrong without them.
     let mut index = 0;
-    while index < shortest.len() {
-        let mut shorter = shortest.clone();
-        let removed = shorter.remove(index);
-        let is_acknowledged_write = matches!(removed.told, Some((_, Outcome::Done)));
-        if !is_acknowledged_write && has_no_order(&shorter, &mut budget) {
-            shortest = shorter;
+    while index < conflict.len() {
+        let mut shorter = conflict.clone();
+        let changed_nothing = matches!(shorter.remove(index).told, Some((_, outcome)) if outcome != Outcome::Done);
+        if changed_nothing && has_no_order(&shorter, &mut budget) {
+            conflict = shorter;
         } else {
             index += 1;
         }
     }
-    shortest
+
+    let observed = Observed::in_history(conflict.iter());
+    conflict.retain(|asked| asked.told.is_some() || observed.may_depend_on(&asked.operation));
+    conflict
 }
 
 /// Returns true if a search within the budget proves that the history of one key has no order.
@@ -149,11 +162,12 @@ fn has_no_order(history: &[Asked], budget: &mut usize) -> bool {
     matches!(OrderSearch::new(history.iter()).run(budget, &mut endless_slice), SearchResult::NoOrder)
 }
 
-/// Returns a history without the requests and answers after a time.
-fn known_at(history: &[&Asked], time: Time) -> Vec<Asked> {
+/// Returns a history without the requests and answers after the answer to the operation at a position. Answers of the
+/// same time count in the order of their positions.
+fn known_at(history: &[Asked], (time, last_position): (Time, usize)) -> Vec<Asked> {
     let mut known = Vec::new();
-    for &asked in history.iter().filter(|asked| asked.invoked <= time) {
-        let told = asked.told.clone().filter(|(answered_at, _)| *answered_at <= time);
+    for (position, asked) in history.iter().enumerate().filter(|(_, asked)| asked.invoked <= time) {
+        let told = asked.told.clone().filter(|(answered_at, _)| (*answered_at, position) <= (time, last_position));
         known.push(Asked { told, ..asked.clone() });
     }
     known
@@ -193,6 +207,9 @@ impl Asked {
     pub fn text(&self) -> Text {
         let request = match self.client {
             Some(client) => Text::verbatim(format!("{client} {}", self.operation)),
+            None if self.is_initial_value() => {
+                return text!("{write} from the start", write = Text::verbatim(&self.operation));
+            }
             None => Text::verbatim(&self.operation),
         };
         let start = Text::verbatim(self.invoked);

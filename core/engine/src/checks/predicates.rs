@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_core::compact::{self, SortedMap};
 use raft_core::{Index, Position, RoleName, Rules, ServerId, Term};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Compare, Field, Got, On, Predicate, State, Who};
+use raft_sim_scenario::{Compare, Field, Got, MAX_LOG, On, Predicate, State, Who};
 
 use super::linearizability;
 use super::safety::SafetyProperty;
@@ -28,7 +28,10 @@ impl World {
             Predicate::SomeLeader => self.leader_count() > 0,
             Predicate::NoLeader => self.leader_count() == 0,
             Predicate::OneLeader => self.leader_count() == 1,
-            Predicate::LeaderIs(who) => self.leader().is_some_and(|leader| self.resolve(*who) == Ok(leader)),
+            Predicate::LeaderIs(who) => self.resolve_server(*who).is_some_and(|server| {
+                // With a bug, two servers can lead the highest term.
+                server.leads() && self.leading().is_some_and(|leader| leader.term() == server.term())
+            }),
             Predicate::Follows(who, leader) => self.is_follower_of(*who, *leader),
 
             Predicate::Number { who, field, compare, value } => {
@@ -40,7 +43,9 @@ impl World {
             }),
             Predicate::Votes(compare, votes) => compare.holds(&self.votes(), votes),
             Predicate::Log(who, compare, terms) => {
-                self.resolve_server(*who).is_some_and(|server| compare.holds(&terms_of(server), terms))
+                // One more term than the condition has decides every comparison.
+                self.resolve_server(*who)
+                    .is_some_and(|server| compare.holds(&self.first_terms(server, terms.len() + 1), terms))
             }
             Predicate::Last(who, compare, last) => {
                 self.resolve_server(*who).is_some_and(|server| compare.holds(&server.log().last(), last))
@@ -77,6 +82,11 @@ impl World {
     fn is_follower_of(&self, who: Who, leader: Who) -> bool {
         let Some(view) = self.resolve_server(who).and_then(Server::view) else { return false };
         view.role == RoleName::Follower && view.leader.is_some_and(|id| self.resolve(leader) == Ok(id))
+    }
+
+    /// Returns at most `count` terms of a server's log, from index 1.
+    fn first_terms(&self, server: &Server, count: usize) -> Vec<Term> {
+        (1..).take(count).map_while(|index| self.term_of_entry(server, Index(index))).collect()
     }
 
     fn leader_count(&self) -> usize {
@@ -129,7 +139,7 @@ impl World {
                 [] => "no server has voted in the newest term".into(),
                 votes => text!("the candidates of the newest term have these votes: {votes}", votes = spaced(votes)),
             },
-            Predicate::Log(who, ..) => self.describe_server(*who, describe_log),
+            Predicate::Log(who, ..) => self.describe_server(*who, |server| self.describe_log(server)),
             Predicate::Last(who, ..) => self.describe_server(*who, describe_last_entry),
             Predicate::Config { who, .. } => self.describe_server(*who, describe_configuration),
             Predicate::Joint => self.describe_server(Who::Leader, describe_configuration),
@@ -161,6 +171,15 @@ impl World {
 
     fn describe_client(&self, client: ClientId, describe: fn(&Client) -> Text) -> Text {
         self.client(client).map_or_else(|| text!("there is no client {client}", client), describe)
+    }
+
+    fn describe_log(&self, server: &Server) -> Text {
+        match self.first_terms(server, MAX_LOG + 1).as_slice() {
+            [] => empty_log(server),
+            // No condition can list so many terms.
+            terms if terms.len() > MAX_LOG => describe_last_entry(server),
+            terms => text!("{server}'s log has the terms {terms}", server = server.id, terms = spaced(terms)),
+        }
     }
 
     fn describe_leaders(&self) -> Text {
@@ -213,13 +232,6 @@ fn describe_vote(server: &Server) -> Text {
     match server.voted_for() {
         Some(candidate) => text!("{server} voted for {candidate}", server = server.id, candidate),
         None => text!("{server} has not voted", server = server.id),
-    }
-}
-
-fn describe_log(server: &Server) -> Text {
-    match terms_of(server).as_slice() {
-        [] => empty_log(server),
-        terms => text!("{server}'s log has the terms {terms}", server = server.id, terms = spaced(terms)),
     }
 }
 
@@ -288,10 +300,6 @@ fn number(server: &Server, field: Field) -> u64 {
         Field::Commit => server.commit().0,
         Field::Applied => server.applied().0,
     }
-}
-
-fn terms_of(server: &Server) -> Vec<Term> {
-    server.log().iter().map(|entry| entry.term).collect()
 }
 
 fn has_got(client: &Client, got: &Got) -> bool {

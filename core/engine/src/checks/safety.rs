@@ -251,6 +251,13 @@ impl Checker {
         &self.violations
     }
 
+    /// Removes and returns the violations so far. The checker then has room for further ones, and can find the same
+    /// ones again.
+    #[doc(hidden)]
+    pub fn take_violations(&mut self) -> Vec<Violation> {
+        core::mem::take(&mut self.violations)
+    }
+
     /// Returns the lemmas that were broken so far, in order. A broken lemma alone is not a violation.
     pub fn broken_lemmas(&self) -> &[BrokenLemma] {
         self.lemmas.broken_lemmas()

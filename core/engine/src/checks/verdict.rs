@@ -88,7 +88,7 @@ pub fn conflict(conflict: &Conflict) -> Text {
             first
         ),
         Conflict::StaleRead { server, client, applied, missed } => text!(
-            "{server} answers {client}'s read with the state after entry {applied}. The write of entry {missed} is missing, although it was acknowledged before the read.",
+            "{server} answers {client}'s read with the state after entry {applied}. The write of entry {missed} is missing, although a client knew of it before the read.",
             server,
             client,
             applied,

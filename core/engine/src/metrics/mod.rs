@@ -58,7 +58,7 @@ pub struct Metrics {
     /// clears it once a leader has committed the entries that it had at its election.
     awaits_commit_since: Option<Time>,
     /// The first candidacy of the election in progress. `record_transition` sets it, and clears it at a win.
-    /// `World::measure_cluster` clears it when no candidate is left, for example after a failed pre-vote.
+    /// `World::measure_election` drops the candidacies that have led to nothing.
     election_since: Option<Time>,
     /// The commit index at the start of the open column.
     committed: Index,
@@ -110,7 +110,7 @@ pub struct Counted {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct ServerObservations {
     id: ServerId,
-    /// The entries that it appended as a leader and does not know to be committed.
+    /// The entries that it has appended as the leader of its present term, and not committed yet.
     appended: VecDeque<AppendedEntry>,
     /// The last entry of earlier leaders in its log, at its last election.
     inherited: Index,
@@ -140,6 +140,8 @@ struct LeaderContact {
     at: Time,
     /// The leader's heartbeat interval.
     heartbeat: Time,
+    /// The heartbeats of this silence that were missed before the count started.
+    missed_earlier: u64,
 }
 
 impl ServerObservations {
@@ -165,7 +167,8 @@ impl ServerObservations {
 impl LeaderContact {
     /// Returns the number of missed heartbeats in a silence: none below two intervals, then one for each interval.
     fn missed(&self, now: Time) -> u64 {
-        (now.since(self.at).0.checked_div(self.heartbeat.0).unwrap_or(0)).saturating_sub(1)
+        let intervals = now.since(self.at).0.checked_div(self.heartbeat.0).unwrap_or(0);
+        intervals.saturating_sub(1 + self.missed_earlier)
     }
 }
 
@@ -309,6 +312,12 @@ impl Metrics {
             server.bytes = 0;
             server.missed = 0;
             server.max_lag = 0;
+            if let Some(contact) = &mut server.last_contact {
+                contact.missed_earlier += contact.missed(now);
+            }
+        }
+        if let Some(writes) = &mut self.writes {
+            writes.lost = 0;
         }
     }
 
@@ -379,6 +388,16 @@ impl Metrics {
         let column = &mut self.series.open.servers[index];
         column.entries += entries as u32;
         column.bytes += bytes as u64;
+    }
+
+    /// Records that a server gets entries, and that its log matched the committed one at most up to `had` before. Its
+    /// lag peaks at such a moment, which the ends of the columns can miss.
+    pub(crate) fn catches_up(&mut self, id: ServerId, had: Index, committed: Index) {
+        if had < committed
+            && let Some(server) = self.server_mut(id)
+        {
+            server.max_lag = server.max_lag.max((committed.0 - had.0) as u32);
+        }
     }
 
     fn server_mut(&mut self, id: ServerId) -> Option<&mut ServerObservations> {

@@ -77,9 +77,9 @@ pub struct Sample {
     /// The time from the start of a client's operation to its answer: 99 of 100 operations took no longer. `None` if no
     /// operation succeeded.
     pub answer_p99: Option<u64>,
-    /// The writes that failed or whose outcome the client does not know, and the refused writes of the load.
+    /// The writes that failed or whose outcome the client does not know, and the refused and lost writes of the load.
     pub failed_writes: u64,
-    /// The writes that have no answer at the end.
+    /// The writes of clients and of the load that have no result at the end.
     pub open_writes: u64,
     /// The cost of its elections.
     pub elections: ElectionCost,
@@ -356,6 +356,7 @@ impl Sample {
         let now = world.now();
         let elected = metrics.elections().count();
         let (failed, open) = failed_and_open_writes(world, metrics.since());
+        let (lost_load, waiting_load) = metrics.writes().map_or((0, 0), |writes| (writes.lost, writes.waiting()));
 
         Sample {
             seed: 0,
@@ -367,8 +368,8 @@ impl Sample {
             commit_p50: metrics.commits().quantile_if_any(500),
             commit_p99: metrics.commits().quantile_if_any(990),
             answer_p99: metrics.answers().quantile_if_any(990),
-            failed_writes: failed + metrics.refused_load(),
-            open_writes: open,
+            failed_writes: failed + metrics.refused_load() + lost_load,
+            open_writes: open + waiting_load,
             elections: metrics.election_cost(),
             violations: Vec::new(),
             problems: Vec::new(),

@@ -8,6 +8,7 @@ use raft_sim_scenario::Protocol;
 
 use super::{AppendedEntry, Column, LeaderContact, Metrics, ServerColumn};
 use crate::world::World;
+use crate::world::network::{Hold, Place};
 use crate::world::node_host::{Condition, Host, Server};
 use crate::world::progress::Progress;
 use crate::world::server_summary::ServerSummary;
@@ -137,12 +138,13 @@ impl World {
         let has_committed = after.commit > before.commit;
         let has_new_role_or_term = (before.role, before.term) != (after.role, after.term);
 
-        // This comes first, because `record_commit` and `measure_next_commit` read what it stores.
+        // This comes first, because `measure_commits` and `measure_next_commit` read what it stores.
         if after.leads().is_some() && before != after {
             self.measure_leader_log(id, before, after);
         }
-        if has_committed && let Some(server) = self.servers.iter().find(|server| server.id == id) {
-            self.metrics.record_commit(self.now, id, after.commit, |index| server.log().term(index));
+        self.measure_commits(id, before, after);
+        if after.last > before.last {
+            self.metrics.catches_up(id, before.last, self.committed());
         }
         self.measure_contact(id, before, after, heartbeat_from);
         self.record_progress(id, before, after);
@@ -181,6 +183,25 @@ impl World {
         leader.appended.extend(new_indexes.map(|index| AppendedEntry { index, term: after.term, at: self.now }));
     }
 
+    /// Counts the entries that a leader has committed in this step. What a deposed leader learns later does not count.
+    fn measure_commits(&mut self, id: ServerId, before: ServerSummary, after: ServerSummary) {
+        // A leader that commits its own removal steps down in the same step.
+        let has_led = after.leads().or(before.leads()) == Some(after.term);
+        if has_led
+            && after.commit > before.commit
+            && let Some(server) = self.servers.iter().find(|server| server.id == id)
+        {
+            self.metrics.record_commit(self.now, id, after.commit, |index| server.log().term(index));
+        }
+
+        if before.leads().is_some()
+            && after.leads().is_none()
+            && let Some(server) = self.metrics.server_mut(id)
+        {
+            server.appended.clear();
+        }
+    }
+
     /// Records that a server has heard from its leader, or no longer follows it.
     fn measure_contact(
         &mut self,
@@ -193,7 +214,8 @@ impl World {
         if let Some(leader) = followed
             && heartbeat_from == followed
         {
-            let contact = LeaderContact { leader, at: self.now, heartbeat: self.settings.heartbeat(leader) };
+            let heartbeat = self.settings.heartbeat(leader);
+            let contact = LeaderContact { leader, at: self.now, heartbeat, missed_earlier: 0 };
             self.metrics.record_contact(self.now, id, Some(contact));
         } else if followed != before.leader {
             self.metrics.record_contact(self.now, id, None);
@@ -219,24 +241,37 @@ impl World {
             return;
         }
 
-        let runs = |id| self.server(id).is_some_and(Server::runs);
-        let has_leader = self.has_leader_among(runs);
-        let is_available = has_leader && self.has_leader_among(|id| runs(id) && !self.is_blocked_for_long(id));
+        // This comes first, because it asks whether there was a leader until now.
+        self.measure_election();
+
+        let leaders = || self.servers.iter().filter(|server| server.leads());
+        let has_leader = leaders().any(|leader| self.has_majority(leader, &|id| self.is_uncut(leader.id, id)));
+        let is_available = has_leader && leaders().any(|leader| self.has_usable_majority(leader));
         self.metrics.record_availability(self.now, is_available);
         self.measure_next_commit();
         // Stall detection counts a blocked leader as a leader, because it can commit between its long disk writes.
         self.progress.led(self.now, has_leader);
 
-        // An election ends without a result when its last candidate is gone.
-        let is_candidate = |server: &Server| {
-            let role = server.view().map(|view| view.role);
-            server.is_up() && matches!(role, Some(RoleName::PreCandidate | RoleName::Candidate))
+        self.measure_stopped_servers();
+    }
+
+    /// Drops the candidacies that have led to nothing from the election in progress.
+    fn measure_election(&mut self) {
+        let Some(since) = self.metrics.election_since else { return };
+        let is_candidate = |server: &&Server| {
+            matches!(server.view().map(|view| view.role), Some(RoleName::PreCandidate | RoleName::Candidate))
         };
-        if !self.servers.iter().any(is_candidate) {
-            self.metrics.election_since = None;
+        let mut candidates = self.servers.iter().filter(is_candidate);
+
+        // Without a leader, all attempts belong to one election, until its last candidate is gone.
+        if self.metrics.leaderless_since.is_some() {
+            self.metrics.election_since = candidates.next().and(Some(since));
+            return;
         }
 
-        self.measure_stopped_servers();
+        // While a leader works, only the present attempt of a candidate that reaches a majority can replace it.
+        let attempt = |server: &Server| server.election_timer().map_or(since, |(started, _)| started.max(since));
+        self.metrics.election_since = candidates.filter(|server| self.has_usable_majority(server)).map(attempt).min();
     }
 
     /// Stops counting missed heartbeats for servers that do not run, and commit latencies for those that are down.
@@ -253,13 +288,29 @@ impl World {
         }
     }
 
-    /// Returns true if the servers that work include a leader, and the connected majority that it needs.
-    fn has_leader_among(&self, works: impl Fn(ServerId) -> bool) -> bool {
-        let leaders = self.servers.iter().filter(|server| server.leads() && works(server.id));
-        leaders.filter_map(Server::view).any(|leader| {
-            let is_connected = |id| id == leader.id || !(self.is_cut(leader.id, id) || self.is_cut(id, leader.id));
-            leader.members.tally(&Rules::PAPER, |id| works(id) && is_connected(id)).agreed
+    /// Returns true if a server and a majority of its voters run, and pass a test.
+    fn has_majority(&self, server: &Server, passes: &dyn Fn(ServerId) -> bool) -> bool {
+        let works = |id| self.server(id).is_some_and(Server::runs) && passes(id);
+        works(server.id) && server.view().is_some_and(|view| view.members.tally(&Rules::PAPER, works).agreed)
+    }
+
+    /// Returns true if a server can exchange messages with a majority, in which no disk blocks a server for long.
+    fn has_usable_majority(&self, server: &Server) -> bool {
+        let carries = |from, to| from == to || !self.stops_all_messages(from, to);
+        self.has_majority(server, &|id| {
+            carries(server.id, id) && carries(id, server.id) && !self.is_blocked_for_long(id)
         })
+    }
+
+    fn is_uncut(&self, one: ServerId, other: ServerId) -> bool {
+        one == other || !(self.is_cut(one, other) || self.is_cut(other, one))
+    }
+
+    /// Returns true if a link is cut, loses every message, or holds every message.
+    fn stops_all_messages(&self, from: ServerId, to: ServerId) -> bool {
+        let link = (Place::Server(from), Place::Server(to));
+        let holds_all = |hold: &Hold| hold.kind.is_none() && hold.link.is_none_or(|held| held == link);
+        self.is_cut(from, to) || self.settings.loss_percent(from, to) >= 100 || self.network.holds.iter().any(holds_all)
     }
 
     /// Returns true if a disk write blocks a server for longer than the shortest election timeout of the others. For

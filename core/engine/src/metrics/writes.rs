@@ -140,6 +140,8 @@ pub struct Writes {
     open: VecDeque<OpenWrite>,
     /// The term of the last committed entry.
     committed_term: Term,
+    /// The writes that were lost since the metrics last started to count.
+    pub(super) lost: u64,
 }
 
 impl Writes {
@@ -161,6 +163,7 @@ impl Writes {
             recent: Span::empty(Time(start), Time(start)).counts,
             open: VecDeque::new(),
             committed_term: Term(0),
+            lost: 0,
         }
     }
 
@@ -315,7 +318,10 @@ impl Writes {
     fn lose(&mut self, is_lost: impl Fn(&OpenWrite) -> bool) {
         let before = self.waiting();
         self.open.retain(|write| !is_lost(write));
-        self.tick.counts.lost += before - self.waiting();
+
+        let lost = before - self.waiting();
+        self.tick.counts.lost += lost;
+        self.lost += lost;
     }
 
     fn index_of(&self, serial: u64) -> Option<usize> {

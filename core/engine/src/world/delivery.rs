@@ -9,7 +9,7 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Input, Time};
+use raft_core::{Input, ServerId, Time};
 use raft_paxos::Vote;
 use raft_sim_scenario::network_limits::MOST_IN_FLIGHT;
 use raft_sim_scenario::programs::contract::Input::Message;
@@ -140,7 +140,7 @@ impl World {
     ) -> Time {
         let rate = self.bandwidth(from, to);
         let lane = parcel.lane();
-        let is_ordered = lane == Lane::Stream || self.settings_between(from, to).ordered_links;
+        let is_ordered = self.is_ordered(from, to, lane);
 
         // With unlimited bandwidth and no order to keep, a message does not depend on the others.
         if rate == 0 && !is_ordered {
@@ -157,6 +157,10 @@ impl World {
 
         let transmission = Transmission { flight, rate, duration, latency, is_ordered };
         self.network.lanes.get_or_default((from, to, lane)).send(self.now, transmission)
+    }
+
+    fn is_ordered(&self, from: Place, to: Place, lane: Lane) -> bool {
+        lane == Lane::Stream || self.settings_between(from, to).ordered_links
     }
 
     /// Returns the bytes per second of a link; 0 means unlimited.
@@ -190,11 +194,13 @@ impl World {
             self.metrics.lost(kind);
             return self.record(&mut trace.recorder, || What::Lost(flight.trip(), loss));
         }
+        // The time for which a heartbeat then waits at its receiver is no delay of the network.
+        if kind == MessageKind::Heartbeat && !flight.waited {
+            self.metrics.heartbeat(self.now.since(flight.sent));
+        }
         let Some(flight) = self.wait_for_receiver(flight, trace) else { return };
 
-        if kind == MessageKind::Heartbeat {
-            self.metrics.heartbeat(self.now.since(flight.sent));
-        } else if self.metrics.counts() {
+        if kind != MessageKind::Heartbeat && self.metrics.counts() {
             self.metrics.arrived(&flight);
         }
 
@@ -225,16 +231,23 @@ impl World {
     fn wait_for_receiver(&mut self, flight: Arc<Flight>, trace: &mut Trace) -> Option<Arc<Flight>> {
         match flight.to {
             Place::Server(id) => {
-                if let Some(Server { host: Host::Paused(_, inbox), .. }) = self.server_mut(id) {
+                let turn = self.turn_on_ordered_link(id, &flight);
+                if turn.is_none()
+                    && let Some(Server { host: Host::Paused(_, inbox), .. }) = self.server_mut(id)
+                {
                     let trip = flight.trip();
                     inbox.push(delayed_arrival(flight));
                     self.record(&mut trace.recorder, || What::Waits(trip));
                     return None;
                 }
 
-                if let Some(until) = self.blocked_until(id) {
-                    if !flight.waited {
+                let blocked = self.blocked_until(id);
+                if let Some(until) = turn.or(blocked) {
+                    if blocked.is_some() && !flight.waited {
                         self.record(&mut trace.recorder, || What::WaitsForDisk(flight.trip()));
+                    }
+                    if let Some(process) = self.process_mut(id) {
+                        process.messages_wait_until = process.messages_wait_until.max(until);
                     }
                     self.schedule(until, delayed_arrival(flight));
                     return None;
@@ -250,6 +263,20 @@ impl World {
             }
         }
         Some(flight)
+    }
+
+    /// Returns the time until which a message that has just crossed an ordered link stays behind an earlier one, which
+    /// still waits for the receiver. A delivery by hand keeps no order.
+    #[inline(always)]
+    fn turn_on_ordered_link(&self, receiver: ServerId, flight: &Flight) -> Option<Time> {
+        let until = self.server(receiver)?.process()?.messages_wait_until;
+        if until < self.now || flight.waited || flight.held.is_some() || flight.due != self.now {
+            return None;
+        }
+        if !self.is_ordered(flight.from, flight.to, flight.parcel.lane()) {
+            return None;
+        }
+        self.queue.last_waiting_before(flight, until)
     }
 
     /// Passes the content of a message to its receiver.

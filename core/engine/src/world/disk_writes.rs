@@ -3,7 +3,7 @@
 //! With `disk-blocks on`, everything that reaches a server during a write waits until the write is complete: messages,
 //! requests and timers. Then the server handles all of it at one moment, messages before timers, and its new writes
 //! share one flush. etcd works this way, because one loop writes the log, sends the heartbeats and counts the ticks of
-//! the election timer.
+//! the election timer. Only a read lease ends on time (`timers.rs`).
 //!
 //! A [`Token`] identifies a write to its server. `habits` holds the hooks for deliberate bugs (`broken_rules.rs`).
 

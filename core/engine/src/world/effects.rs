@@ -25,6 +25,10 @@ impl World {
             return self.drive_paxos(id, input.map(Into::into), trace);
         }
 
+        if input.as_ref().is_some_and(|input| !matches!(input, Input::TimerFired(_))) {
+            self.end_overdue_leases(id, trace);
+        }
+
         let mut first_input = input;
         let known_violations = self.checker.violations().len();
         let mut after_last_step = None;

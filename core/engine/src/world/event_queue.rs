@@ -106,6 +106,22 @@ impl Queue {
         self.arrivals = self.events.iter().filter(|(_, event)| matches!(event, Event::Arrival(_))).count();
     }
 
+    /// Removes the ends of a server's disk writes.
+    pub(crate) fn forget_tokens(&mut self, id: ServerId) {
+        self.events.retain(|(_, event)| !matches!(event, Event::Synced(server, _) if *server == id));
+    }
+
+    /// Returns the time of the last message up to `until` that was sent before a flight on its lane, and waits at
+    /// its receiver.
+    pub(crate) fn last_waiting_before(&self, flight: &Flight, until: Time) -> Option<Time> {
+        let lane = |flight: &Flight| (flight.from, flight.to, flight.parcel.lane());
+        let first = self.events.partition_point(|((due, _), _)| *due > until);
+        self.events.range(first..).find_map(|((due, _), event)| match event {
+            Event::Arrival(other) if other.waited && other.id < flight.id && lane(other) == lane(flight) => Some(*due),
+            _ => None,
+        })
+    }
+
     /// Returns the queue keys of a server's [`Event::Expiry`] events.
     pub(crate) fn expiries(&self, id: ServerId) -> Vec<Key> {
         let is_own_expiry = |event: &Event| matches!(event, Event::Expiry(server, _) if *server == id);

@@ -44,6 +44,7 @@ mod redirects;
 pub(crate) mod expiry;
 pub(crate) mod reads;
 pub(crate) mod snapshots;
+mod compacted_terms;
 pub(crate) mod log_sharing;
 #[doc(hidden)]
 pub mod load;
@@ -74,7 +75,7 @@ use self::client::Client;
 use self::event_log::{Recorder, Trace, What};
 use self::event_queue::{Event, Queue};
 use self::expiry::Removal;
-use self::kv_store::{ClientId, Operation};
+use self::kv_store::ClientId;
 use self::load::Load;
 use self::network::{Flight, Network, Place};
 use self::node_host::{Process, Server};
@@ -83,6 +84,7 @@ use self::outside::Outside;
 use self::progress::Progress;
 use self::rng::Random;
 use self::rules_in_force::InForce;
+use crate::checks::linearizability::GivenCommands;
 use crate::checks::safety::Checker;
 use crate::metrics::Metrics;
 
@@ -97,8 +99,8 @@ pub(crate) struct Setup {
     pub(crate) in_force: InForce,
     /// The highest term of an entry in a `start` line.
     pub(crate) given_term: Term,
-    /// The commands of the `start` lines, in the order of the logs. Snapshots remove them everywhere else.
-    pub(crate) given_operations: Vec<Operation>,
+    /// The commands of the `start` lines. Snapshots remove them everywhere else.
+    pub(crate) given: GivenCommands,
 }
 
 /// The world at one moment.

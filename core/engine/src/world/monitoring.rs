@@ -5,6 +5,7 @@
 use alloc::boxed::Box;
 
 use raft_core::{Durable, Effect, Entry, Index, Position, ServerId, Term, Write};
+use raft_sim_scenario::Protocol;
 use raft_sim_scenario::hasher::Digest;
 
 use super::event_log::{Trace, What};
@@ -40,6 +41,10 @@ impl World {
     fn check_log_write(&mut self, id: ServerId, first: Index, entries: &[Entry]) {
         if self.metrics.counts() {
             self.metrics.stored(id, entries.len(), entries.iter().map(|entry| entry.payload.len()).sum());
+            // Multi-Paxos also rewrites entries that the log has already.
+            if self.protocol() == Protocol::Raft {
+                self.metrics.catches_up(id, first.previous(), self.committed());
+            }
         }
 
         let Some(process) = self.server(id).and_then(Server::process) else { return };

@@ -11,6 +11,7 @@ use raft_core::{
 };
 use raft_sim_scenario::clock::Pace;
 
+use super::compacted_terms::CompactedTerms;
 use super::event_queue::Event;
 use super::kv_store::{ClientId, Store};
 use super::participant::{Participant, ProgramDisk};
@@ -26,9 +27,11 @@ pub struct Server {
     pub(crate) kept_commit: Index,
     /// The disk of its program, if it is one.
     pub(crate) stored: Option<Box<ProgramDisk>>,
+    /// Only conditions read them, so they outlast a crash.
+    pub(crate) compacted_terms: CompactedTerms,
 }
 
-clone_by_field!(Server { id, host, pace, kept_commit, stored });
+clone_by_field!(Server { id, host, pace, kept_commit, stored, compacted_terms });
 
 /// The process.
 #[derive(PartialEq, Eq, Hash, Debug)]
@@ -85,9 +88,11 @@ pub struct Process {
     pub applied: Index,
     /// The reads without an answer.
     pub reads: Reads,
+    /// No message waits for the process in the event queue after this time.
+    pub(crate) messages_wait_until: Time,
 }
 
-clone_by_field!(Process { node, disk, timers, store, waiting, applied, reads });
+clone_by_field!(Process { node, disk, timers, store, waiting, applied, reads, messages_wait_until });
 
 /// A client that waits for an entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -143,6 +148,8 @@ pub(crate) struct Timers {
     armed: [Option<Armed>; Timer::ALL.len()],
     /// The timers that only a program has.
     custom: Vec<Option<Armed>>,
+    /// True from the end of a pause in which a read lease has expired, until the next input.
+    pub(crate) has_overdue_lease: bool,
 }
 
 /// The ID of a server's timer. Raft's timers have the first numbers, and the custom timers of a user's program follow.
@@ -159,6 +166,11 @@ impl Alarm {
     /// Returns the ID of a program's custom timer.
     pub(crate) fn custom(index: usize) -> Alarm {
         Alarm(Timer::ALL.len() + index)
+    }
+
+    /// Returns true for the two timers that must never be late (`HOST.md`, Timers).
+    pub(crate) fn is_read_lease(self) -> bool {
+        matches!(self.timer(), Ok(Timer::ReadLease | Timer::OtherReadLease))
     }
 
     /// Returns the timer of Raft, or the index of a custom timer as the error.
@@ -214,7 +226,14 @@ impl Disk {
 impl Server {
     /// Creates a server that has never run.
     pub(crate) fn not_started(id: ServerId) -> Server {
-        Server { id, host: Host::Down(Durable::default()), pace: Pace::TRUE, kept_commit: Index(0), stored: None }
+        Server {
+            id,
+            host: Host::Down(Durable::default()),
+            pace: Pace::TRUE,
+            kept_commit: Index(0),
+            stored: None,
+            compacted_terms: CompactedTerms::default(),
+        }
     }
 
     /// Returns the condition of its process.

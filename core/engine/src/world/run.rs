@@ -378,6 +378,10 @@ impl Run {
         let step = self.cursor.step;
         match action {
             Action::Expect { within: None, .. } => self.decide_expectation(step, index, trace),
+            // A later action of the step could end the condition before it is checked again.
+            Action::Expect { predicate, .. } if self.world.question().is_none() && self.world.holds(predicate) => {
+                self.decide_expectation(step, index, trace);
+            }
             Action::Expect { within: Some(within), .. } => {
                 let until = self.world.now + *within;
                 self.cursor.open.push(Expectation { step, action: index, until });

@@ -15,18 +15,20 @@ impl World {
     pub(crate) fn snapshot(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.running(who)?;
         let (index, image) = self.newer_image(id).ok_or(ActError::NothingToKeep(id))?;
+        self.note_terms_up_to(id, index);
         self.feed(id, Input::Compact(index, image), trace);
         Ok(())
     }
 
     /// Returns the snapshot that a server has to take after it applied so many entries, if the settings request one.
-    pub(crate) fn due_snapshot(&self, id: ServerId, applied: Index) -> Option<Input> {
+    pub(crate) fn due_snapshot(&mut self, id: ServerId, applied: Index) -> Option<Input> {
         let every = u64::from(self.settings.snapshot_every(id));
         let last = self.server(id)?.view()?.snapshot.index;
         if every == 0 || applied.0 < last.0 + every {
             return None;
         }
 
+        self.note_terms_up_to(id, applied);
         let store = self.server(id)?.store()?;
         Some(Input::Compact(applied, self.image_of(store)))
     }
@@ -48,6 +50,8 @@ impl World {
 
     /// Replaces a server's store by the content of a snapshot.
     pub(crate) fn restore(&mut self, id: ServerId, snapshot: &Snapshot) {
+        self.adopt_compacted_terms(id, snapshot.last);
+
         let Some(process) = self.process_mut(id) else { return };
         // Images come from `image_of`, and no simulated fault corrupts bytes, so decoding is not expected to fail.
         process.store = Store::from_image(&snapshot.image).unwrap_or_default();

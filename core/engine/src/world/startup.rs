@@ -12,7 +12,7 @@ use raft_sim_scenario::{Protocol, Scenario, Scoped, Start};
 use super::client::Client;
 use super::event_log::Trace;
 use super::event_queue::Queue;
-use super::kv_store::{ClientId, Operation, Request, Sessions, Store};
+use super::kv_store::{ClientId, Request, Sessions, Store};
 use super::load::Load;
 use super::network::Network;
 use super::node_host::{Disk, Host, Process, Server, Timers};
@@ -21,6 +21,7 @@ use super::participant::Participant;
 use super::progress::Progress;
 use super::rng::Random;
 use super::rules_in_force::InForce;
+use crate::checks::linearizability::GivenCommands;
 use crate::checks::safety::Checker;
 use crate::metrics::Metrics;
 use crate::world::{Setup, World};
@@ -44,7 +45,7 @@ impl World {
                 members,
                 in_force: InForce::with_edits(&scenario.bugs, &scenario.rules),
                 given_term,
-                given_operations: given_operations(&scenario.starts),
+                given: GivenCommands::of(&scenario.starts),
             }),
             settings: Arc::new(Scoped::new(&scenario.settings)),
             now: Time::ZERO,
@@ -98,6 +99,7 @@ impl World {
             waiting: SortedMap::new(),
             applied: Index(0),
             reads: SortedMap::new(),
+            messages_wait_until: Time::ZERO,
         };
         if let Some(server) = self.server_mut(id) {
             server.host = Host::Up(Box::new(process));
@@ -114,15 +116,6 @@ impl World {
         apply_bugs(&mut config);
         config
     }
-}
-
-/// Returns the commands of the `start` lines. An entry that several servers have counts once.
-fn given_operations(starts: &[Start]) -> Vec<Operation> {
-    let mut entries = SortedMap::new();
-    for (offset, (term, operation)) in starts.iter().flat_map(|start| start.log.iter().enumerate()) {
-        entries.insert((offset, *term), operation);
-    }
-    entries.into_values().flatten().cloned().collect()
 }
 
 /// Returns a disk with the term, vote and log of a scenario's `start` line; an empty disk without such a line.

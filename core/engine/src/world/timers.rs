@@ -40,8 +40,9 @@ impl World {
     }
 
     /// Fires a server's timer. A paused server receives it when it resumes, and a blocked one after its disk write.
+    /// Only a read lease ends during the write, because a read that waits for the disk must not find it valid.
     pub(super) fn fire_timer(&mut self, id: ServerId, alarm: Alarm, trace: &mut Trace) {
-        let blocked = self.blocked_until(id);
+        let blocked = if alarm.is_read_lease() { None } else { self.blocked_until(id) };
         match self.server_mut(id).map(|server| &mut server.host) {
             Some(Host::Paused(_, inbox)) => inbox.push(Event::Timer(id, alarm)),
             Some(Host::Up(process)) => {
@@ -55,9 +56,26 @@ impl World {
                 if timer == Timer::Heartbeat {
                     self.record(&mut trace.recorder, || What::Heartbeats(id));
                 }
-                self.feed(id, Input::TimerFired(timer), trace);
+                self.drive_server(id, Some(Input::TimerFired(timer)), trace);
             }
             _ => {}
+        }
+    }
+
+    /// Ends the read leases that have expired during a pause. Their timers are queued when the server resumes, but a
+    /// delivery by hand, or a message that was due at that very moment, can come first.
+    #[inline]
+    pub(super) fn end_overdue_leases(&mut self, id: ServerId, trace: &mut Trace) {
+        if !self.process_mut(id).is_some_and(|process| core::mem::take(&mut process.timers.has_overdue_lease)) {
+            return;
+        }
+
+        for timer in [Timer::ReadLease, Timer::OtherReadLease] {
+            let armed = self.process_mut(id).and_then(|process| *process.timers.of(timer));
+            if armed.is_some_and(|armed| armed.due <= self.now) {
+                self.disarm(id, timer.into());
+                self.drive_server(id, Some(Input::TimerFired(timer)), trace);
+            }
         }
     }
 }

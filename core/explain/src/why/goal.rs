@@ -115,6 +115,6 @@ pub(super) fn is_known(world: &World, at: Position) -> bool {
 
 /// Returns true if a server knows that an entry is committed. Its snapshot contains the committed entries.
 fn knows(world: &World, server: &Server, at: Position) -> bool {
-    let term = || server.log().term(at.index).or_else(|| world.checker().committed_term(at.index));
+    let term = || world.term_of_entry(server, at.index).or_else(|| world.checker().committed_term(at.index));
     server.commit() >= at.index && term().is_none_or(|term| at.term.0 == 0 || term == at.term)
 }

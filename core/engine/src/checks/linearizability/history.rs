@@ -19,10 +19,7 @@ impl World {
     /// Returns the requests of the clients and their answers, one entry for each request. Requests that certainly had
     /// no effect are left out, and so are the writes of the load that no client has seen.
     pub fn history(&self) -> Vec<Asked> {
-        let mut history = Vec::new();
-
-        // The commands of `start` lines get no answer, so they may take effect at any time.
-        history.extend(self.setup.given_operations.iter().cloned().map(without_client));
+        let mut history = self.setup.given.operations.clone();
 
         for Removal { key, written, proposed, applied } in self.removals.iter() {
             history.push(Asked {

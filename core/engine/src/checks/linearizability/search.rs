@@ -235,8 +235,9 @@ impl PrefixState {
 }
 
 /// Returns true if the first operation, answered at this time, must precede the second. If an answer and a request have
-/// the same time, either order is possible, except for two requests of one client.
+/// the same time, either order is possible, except for two requests of one client, and for a key's initial value.
 pub(super) fn precedes(first: &Asked, answered_at: Time, second: &Asked) -> bool {
     let is_same_client = first.client.is_some() && first.client == second.client;
-    answered_at < second.invoked || (is_same_client && answered_at <= second.invoked)
+    let wins_tie = is_same_client || first.is_initial_value();
+    answered_at < second.invoked || (wins_tie && answered_at <= second.invoked)
 }

@@ -137,6 +137,9 @@ impl World {
             if let (Place::Client(client), Parcel::Request { serial, .. }) = (copy.from, &copy.parcel) {
                 self.may_arrive_later(client, *serial);
             }
+            if self.metrics.counts() {
+                self.metrics.sent(copy.kind(), copy.size());
+            }
             self.record(&mut trace.recorder, || What::Duplicated(copy.trip()));
 
             if copy.held.is_some() {

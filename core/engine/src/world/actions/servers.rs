@@ -156,6 +156,8 @@ impl World {
             _ => return Err(ActError::IsUp(id)),
         };
 
+        // The old process may have resumed just before its crash. Its tokens would confirm the writes of the new one.
+        self.queue.forget_tokens(id);
         self.record(&mut trace.recorder, || What::Restarted(id));
         self.boot(id, disk, commit, trace);
         Ok(())
@@ -192,17 +194,21 @@ impl World {
         };
         self.record(&mut trace.recorder, || What::Resumed(id));
 
-        self.requeue_inbox(inbox);
+        self.requeue_inbox(id, inbox);
         Ok(())
     }
 
     /// Makes the events that arrived during a pause due now, in their order of arrival.
-    fn requeue_inbox(&mut self, inbox: Vec<Event>) {
+    fn requeue_inbox(&mut self, id: ServerId, inbox: Vec<Event>) {
         // A lease that expired during the pause must end before the server answers a read.
-        let (leases, rest): (Vec<_>, Vec<_>) = inbox.into_iter().partition(|event| match event {
-            Event::Timer(_, alarm) => matches!(alarm.timer(), Ok(Timer::ReadLease | Timer::OtherReadLease)),
-            _ => false,
-        });
+        let (leases, rest): (Vec<_>, Vec<_>) =
+            inbox.into_iter().partition(|event| matches!(event, Event::Timer(_, alarm) if alarm.is_read_lease()));
+
+        let now = self.now;
+        if let Some(process) = self.process_mut(id) {
+            process.timers.has_overdue_lease |= !leases.is_empty();
+            process.messages_wait_until = process.messages_wait_until.max(now);
+        }
 
         for event in leases.into_iter().chain(rest) {
             match event {
