@@ -105,7 +105,7 @@ pub fn prove(check: &Check, verdict: &Verdict, until: Time) -> Proof {
         Verdict::Broken(conflict) => {
             proof.answer = Answer::No;
             proof.steps = conflict_steps(conflict);
-            proof.valid_answers = valid_answers(conflict);
+            proof.valid_answers = valid_answers(history, conflict);
         }
     }
 
@@ -166,14 +166,18 @@ fn last_answered(conflict: &[Asked]) -> Option<usize> {
 }
 
 /// Returns the answers that would resolve the conflict, if the blamed operation is a read.
-fn valid_answers(conflict: &[Asked]) -> Vec<Outcome> {
-    let Some(read) = last_answered(conflict).filter(|index| conflict[*index].operation.is_read()) else {
+fn valid_answers(history: &[Asked], conflict: &[Asked]) -> Vec<Outcome> {
+    let Some(blamed) = last_answered(conflict).map(|index| &conflict[index]) else { return Vec::new() };
+
+    // The conflict lacks the reads that the wrong answer does not contradict, but another answer can.
+    let known = known_at_answer(history, blamed);
+    let Some(read) = known.iter().position(|asked| asked == blamed && asked.operation.is_read()) else {
         return Vec::new();
     };
 
     // The candidates are "no value", and the values of the latest writes.
     let mut candidates = vec![None];
-    for asked in conflict.iter().rev() {
+    for asked in known.iter().rev() {
         // The value that this operation would leave in a key that has none.
         let (value, _) = asked.operation.on(None);
         if !asked.operation.is_read() && !candidates.contains(&value) && candidates.len() < MAX_CANDIDATES {
@@ -183,16 +187,27 @@ fn valid_answers(conflict: &[Asked]) -> Vec<Outcome> {
 
     let mut answers = Vec::new();
     for answer in candidates.into_iter().map(Outcome::Value) {
-        if is_linearizable_with(conflict, read, &answer) {
+        if is_linearizable_with(&known, read, &answer) {
             answers.push(answer);
         }
     }
     answers
 }
 
-/// Checks the conflict again, with another answer to the operation at `index`.
-fn is_linearizable_with(conflict: &[Asked], index: usize, answer: &Outcome) -> bool {
-    let mut history = conflict.to_vec();
+/// Returns the requests for the key of an operation up to its answer, without the later answers.
+fn known_at_answer(history: &[Asked], last: &Asked) -> Vec<Asked> {
+    let end = last.told.as_ref().map_or(last.invoked, |(at, _)| *at);
+    let mut known = Vec::new();
+    for asked in history.iter().filter(|asked| asked.operation.key() == last.operation.key() && asked.invoked <= end) {
+        known.push(Asked { told: asked.told.clone().filter(|(at, _)| *at <= end), ..asked.clone() });
+    }
+    compact::sort_by_key(&mut known, |asked| asked.invoked);
+    known
+}
+
+/// Checks a history again, with another answer to the operation at `index`.
+fn is_linearizable_with(history: &[Asked], index: usize, answer: &Outcome) -> bool {
+    let mut history = history.to_vec();
     if let Some((_, outcome)) = &mut history[index].told {
         *outcome = answer.clone();
     }

@@ -113,6 +113,20 @@ fn the_conflicting_operation_is_named_with_its_possible_answers() {
 }
 
 #[test]
+fn the_correct_response_is_the_value_that_an_earlier_read_has_seen() {
+    for start in ["", "start S1 log 1:x=1 commit 1\nstart S2 log 1:x=1 commit 1\n"] {
+        let text = format!(
+            "raft 1\nservers 3\nclients 2\nset reads local\n{start}at 0ms isolate S3\ntimeout S1\n\
+             at 100ms hold S1->C2 all\nwrite x=2 to S1 by C2\nat 200ms read x from S1\nat 300ms read x from S3\n"
+        );
+        let proof = proof(at(&text, 400).world());
+        let blamed = proof.steps.iter().find(|step| step.placement == Placement::Impossible).expect("a stale read");
+        assert_eq!(blamed.from, Time::millis(300));
+        assert_eq!(proof.valid_answers, [Outcome::Value(Some("2".into()))]);
+    }
+}
+
+#[test]
 fn bars_begin_and_end_with_signs_and_retries_stand_above_them() {
     let text = "raft 1\nservers 3\nclients 1\nset latency 10ms\nset client-timeout 100ms\nat 0ms timeout S1\n\
         at 100ms write x=1 to S2\nat 300ms isolate S1\nat 350ms write x=2 to S1\n";
