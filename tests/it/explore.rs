@@ -235,3 +235,26 @@ fn the_benchmark_of_the_search_covers_each_safety_bug() {
     let safety_bugs = Bug::all().filter(|bug| bug.row().breaks.is_some()).count();
     assert!(page.contains(&format!("each of the {safety_bugs} safety bugs")));
 }
+
+#[test]
+fn a_shortened_run_with_leases_still_needs_its_bug() {
+    let text = "raft 1\nservers 3\nclients 3\nset latency 1ms\nset reads lease\nset check-quorum on\n\
+                bug read-without-quorum\nat 0ms timeout S1\nat 150ms mark ready\n";
+    let start = Start::end_of(parse(text).expect("a scenario").scenario, 1_000).expect("it ends");
+    for seed in 0..effort::runs(100) {
+        let mut explorer = Explorer::new(start.clone(), Budget::default(), seed);
+        assert!(explorer.run(MOST_EVENTS).found);
+        let mut minimiser = explorer.minimiser().expect("it is found");
+        minimiser.run(MOST_EVENTS);
+
+        let right = Scenario { bugs: Vec::new(), ..minimiser.scenario() };
+        assert_eq!(promises_broken(&right), [], "seed {seed}:\n{}", format(&right));
+    }
+}
+
+#[test]
+fn a_bug_is_not_blamed_for_a_lost_disk() {
+    let budget = Budget::parse("2 losses, 2 crashes").expect("a budget");
+    let title = |name| short(&Start::Anywhere(vec![bug(name)]), budget).scenario().title;
+    assert!(title("no-noop").ends_with(" is violated"), "{}", title("no-noop"));
+}

@@ -3,6 +3,7 @@
 //! A *schedule* is a sequence of steps, such as deliveries, timeouts and faults. Each seed is one search, which tries
 //! many schedules. The schedule of the lowest successful seed is shortened and printed as a scenario.
 
+mod obstacles;
 mod parallel;
 mod report;
 mod table;
@@ -15,6 +16,7 @@ use cpu_time::ThreadTime;
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_explore::{Budget, Goal, Minimiser, PHASE, Start};
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::budget::Fault;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{Protocol, Scenario};
 
@@ -22,7 +24,7 @@ use crate::arguments::{bugs, count, duration, seeds};
 use crate::check::MAX_EVENTS;
 use crate::input::load;
 use crate::outcome::Outcome;
-use crate::output::Output;
+use crate::output::{Output, note};
 use report::Finding;
 pub use report::Report;
 
@@ -48,7 +50,7 @@ pub struct Explore {
     #[arg(long, value_name = "PREDICATE")]
     goal: Option<String>,
     /// Limit the faults of one schedule; faults that are not listed are forbidden
-    #[arg(long, value_name = "FAULTS", value_parser = Budget::parse, default_value_t = Budget::default())]
+    #[arg(long, value_name = "FAULTS", value_parser = budget, default_value_t = Budget::default())]
     budget: Budget,
     /// Try the seeds from A to B (exclusive) [default: from 0 on]
     #[arg(long, value_name = "A..B", value_parser = seeds)]
@@ -106,6 +108,9 @@ impl Explore {
     fn search(&self) -> Result<Report, String> {
         let start = self.start()?;
         let goal = self.goal(&start)?;
+        if goal == Goal::Broken && !self.table {
+            obstacles::of(&start, &self.budget).into_iter().for_each(note);
+        }
 
         let started = Instant::now();
         let cpu_started = ThreadTime::now();
@@ -187,8 +192,21 @@ impl Explore {
             Start::Anywhere(_) => Scenario { servers: Scenario::first_servers(3), clients: 4, ..Scenario::default() },
             Start::Moment(scenario, _) => (**scenario).clone(),
         };
-        let (predicate, _) = scenario::read_condition(text, &scenario).map_err(|error| format!("--goal: {error}"))?;
-        Ok(Goal::Holds(predicate))
+        match scenario::read_condition(text, &scenario).map_err(|error| format!("--goal: {error}"))? {
+            (predicate, None) => Ok(Goal::Holds(predicate)),
+            (predicate, Some(time)) => Err(format!(
+                "--goal: a search cannot keep the limit \"within {time}\": write \"{}\"",
+                scenario::format_predicate(&predicate)
+            )),
+        }
+    }
+}
+
+fn budget(text: &str) -> Result<Budget, String> {
+    let budget = Budget::parse(text)?;
+    match budget.left(Fault::Step) {
+        0 => Err("a schedule needs steps: write a limit such as \"50 steps\", or leave it out".into()),
+        _ => Ok(budget),
     }
 }
 

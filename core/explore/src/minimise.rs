@@ -3,6 +3,9 @@
 //! It replays one smaller candidate at a time, and keeps the candidate if it still reaches the goal. A *round* goes
 //! through all stages: servers, operations, simpler actions, waits, and the header. Rounds repeat until one changes
 //! nothing. The position in a round is a value, [`Stage`], so that the caller can pause after any candidate.
+//!
+//! A violation can have another cause than the scenario's bugs and edited rules, such as a lost disk. The *control* is
+//! the same schedule with correct servers: if it is safe for the found schedule, it must be so for each shorter one.
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -12,10 +15,13 @@ use raft_core::{ServerId, Time};
 use raft_sim_engine::checks::safety::SafetyProperty;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::Scenario;
+use raft_sim_scenario::budget::Fault;
 
 use super::fewer_servers::fewer_servers;
 use super::play::{Goal, Op, Play};
+use super::report::{self, MAX_EVENTS};
 use super::search::Found;
 use super::simpler::{HeaderPart, simpler_actions};
 
@@ -35,6 +41,10 @@ pub struct Minimiser {
     goal: Goal,
     /// The property that each candidate must violate; `None` if the goal is a condition.
     promise: Option<SafetyProperty>,
+    /// The world in which the control starts, if it is not the start of the scenario.
+    control_from: Option<Box<World>>,
+    /// True if the control of each candidate must be safe.
+    needs_bugs: bool,
     current: Schedule,
     /// The original schedule. If servers were removed first, a second attempt starts from it, because it can lead to a
     /// shorter result.
@@ -103,8 +113,16 @@ impl Minimiser {
     /// Creates a minimiser for a schedule that was found.
     pub fn new(found: Found) -> Minimiser {
         let current = Schedule { scenario: found.scenario, ops: found.ops, tail: Time::ZERO };
+        let has_control = found.promise.is_some() && has_bugs(&current.scenario);
+        let from = found.from.map(Box::new);
+        let control_from = match &from {
+            Some(world) if has_control => Some(control_at(&current.scenario, world.now())),
+            _ => None,
+        };
         let mut minimiser = Minimiser {
-            from: found.from.map(Box::new),
+            from,
+            control_from,
+            needs_bugs: false,
             goal: found.goal,
             promise: found.promise,
             current: current.clone(),
@@ -119,7 +137,9 @@ impl Minimiser {
 
         // Impossible operations are removed at once.
         minimiser.try_schedule(current);
-        minimiser.original = Some(minimiser.current.clone());
+        let found = minimiser.current.clone();
+        minimiser.needs_bugs = has_control && minimiser.has_safe_control(&found);
+        minimiser.original = Some(found);
         minimiser
     }
 
@@ -163,7 +183,25 @@ impl Minimiser {
     /// Returns the current schedule as a scenario.
     pub fn scenario(&self) -> Scenario {
         let Schedule { scenario, ops, tail } = self.best();
-        super::report::scenario(scenario, &self.start(scenario), ops, *tail, &self.goal)
+        let mut found = report::scenario(scenario, &self.start(scenario), ops, *tail, &self.goal);
+        if scenario.steps.is_empty() {
+            (found.title, found.about) = report::title_and_about(&self.blamed(), self.promise);
+        }
+        found
+    }
+
+    /// Returns the header of the current schedule with only the bugs and rules that are a cause of its result.
+    fn blamed(&self) -> Scenario {
+        let Schedule { scenario, ops, .. } = self.best();
+        if self.promise.is_some() && !self.needs_bugs {
+            return without_bugs(scenario);
+        }
+
+        // A bug that only stops progress can change the course of a run in which a lost disk does the damage.
+        let loses_data = ops.iter().any(|op| Fault::of(&op.action) == Some(Fault::Loss));
+        let mut blamed = Scenario::clone(scenario);
+        blamed.bugs.retain(|bug| !loses_data || bug.row().breaks.is_some());
+        blamed
     }
 
     fn start(&self, scenario: &Scenario) -> World {
@@ -308,16 +346,39 @@ impl Minimiser {
     /// Plays a candidate. If it reaches the goal with the same violated property, it becomes the current schedule,
     /// without the operations that did not happen, and the result is true.
     fn try_schedule(&mut self, candidate: Schedule) -> bool {
-        let Schedule { scenario, ops, tail } = candidate;
-        let mut play = Play::new(self.start(&scenario));
+        let (play, played) = self.play(self.start(&candidate.scenario), &candidate);
+        self.tests += 1;
+
+        let has_same_result = play.has_reached_goal && play.violated == self.promise;
+        if !has_same_result || (self.needs_bugs && !self.has_safe_control(&played)) {
+            return false;
+        }
+
+        self.changed |= played != self.current;
+        self.current = played;
+        true
+    }
+
+    fn has_safe_control(&mut self, schedule: &Schedule) -> bool {
+        let start = match &self.control_from {
+            Some(world) => World::clone(world),
+            None => World::new(&without_bugs(&schedule.scenario), &mut Trace::silent()),
+        };
+        let (play, _) = self.play(start, schedule);
+        play.violated.is_none()
+    }
+
+    /// Plays a schedule up to the goal. Returns its end, and the part of the schedule that has happened.
+    fn play(&mut self, start: World, schedule: &Schedule) -> (Play, Schedule) {
+        let mut play = Play::new(start);
         let events_before = play.events(&self.trace);
 
-        let mut executed = Vec::new();
+        let mut ops = Vec::new();
         let mut last_action_at = play.world.now();
-        for op in ops {
-            if play.execute(&op, &self.goal, &mut self.trace) {
+        for op in &schedule.ops {
+            if play.execute(op, &self.goal, &mut self.trace) {
                 let now = play.world.now();
-                executed.push(Op { wait: now.since(last_action_at), action: op.action });
+                ops.push(Op { wait: now.since(last_action_at), action: op.action.clone() });
                 last_action_at = now;
             }
             if play.is_over() {
@@ -325,18 +386,27 @@ impl Minimiser {
             }
         }
         if !play.is_over() {
-            play.wait(tail + GRACE, &self.goal, &mut self.trace);
+            play.wait(schedule.tail + GRACE, &self.goal, &mut self.trace);
         }
 
-        self.tests += 1;
         self.events += 1 + play.events(&self.trace) - events_before;
-        if !play.has_reached_goal || play.violated != self.promise {
-            return false;
-        }
-
-        let accepted = Schedule { scenario, ops: executed, tail: play.world.now().since(last_action_at) };
-        self.changed |= accepted != self.current;
-        self.current = accepted;
-        true
+        let tail = play.world.now().since(last_action_at);
+        (play, Schedule { scenario: schedule.scenario.clone(), ops, tail })
     }
+}
+
+fn has_bugs(scenario: &Scenario) -> bool {
+    !scenario.bugs.is_empty() || !scenario.rules.is_empty()
+}
+
+fn without_bugs(scenario: &Scenario) -> Scenario {
+    Scenario { bugs: Vec::new(), rules: Vec::new(), ..scenario.clone() }
+}
+
+/// Returns the world to which a scenario leads with correct servers.
+fn control_at(scenario: &Scenario, time: Time) -> Box<World> {
+    let mut trace = Trace::silent();
+    let mut run = Run::new(Arc::new(without_bugs(scenario)), &mut trace);
+    run.advance(time, MAX_EVENTS, &mut trace);
+    Box::new(run.world().clone())
 }

@@ -3,11 +3,12 @@
 //! The result is the same as in a [`Run`](raft_sim_engine::world::run::Run) with the steps `after TIME ACTION`, so each
 //! found schedule is a scenario with the same violation.
 
-use raft_core::Time;
+use raft_core::{Time, Timer};
 use raft_sim_engine::checks::safety::SafetyProperty;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
-use raft_sim_scenario::{Action, Predicate};
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_scenario::{Action, Predicate, Reads};
 
 /// The maximum number of events during one wait of a schedule.
 const MAX_EVENTS_PER_WAIT: usize = 20_000;
@@ -54,14 +55,14 @@ impl Play {
         self.world.events() + trace.delivered
     }
 
-    /// Waits, then executes the action. Returns false if the action was impossible, or if the schedule ended during the
-    /// wait.
+    /// Waits, then executes the action. Returns false if the action was impossible or would break a lease, or if the
+    /// schedule ended during the wait.
     pub(crate) fn execute(&mut self, op: &Op, goal: &Goal, trace: &mut Trace) -> bool {
         if self.wait(op.wait, goal, trace) {
             return false;
         }
 
-        let happened = self.world.act(&op.action, trace).is_ok();
+        let happened = !breaks_lease(&self.world, &op.action) && self.world.act(&op.action, trace).is_ok();
         self.check_goal(goal);
         happened
     }
@@ -96,6 +97,23 @@ impl Play {
             Goal::Holds(predicate) => self.has_reached_goal = self.world.holds(predicate),
         }
     }
+}
+
+/// Returns true if a leader's lease may rely on a server's promise to start no election. Raft's safety does not depend
+/// on time, but leases do: they assume that no election timer expires early (thesis §6.4.1).
+pub(crate) fn has_promised(world: &World, server: &Server) -> bool {
+    world.settings().all().reads == Reads::Lease && server.other_timers().any(|(timer, _)| timer == Timer::Lease)
+}
+
+/// Returns true for a timeout that would end a server's promise early.
+fn breaks_lease(world: &World, action: &Action) -> bool {
+    let Action::Timeout(who) = action else { return false };
+    let Some(server) = world.resolve(*who).ok().and_then(|id| world.server(id)) else { return false };
+
+    // A timeout that waits for the disk can follow a heartbeat that waits too, and so a new promise.
+    let settings = world.settings().of_server(server.id);
+    let may_promise_first = settings.reads == Reads::Lease && settings.disk_blocks && server.is_writing();
+    may_promise_first || has_promised(world, server)
 }
 
 /// Returns the property of the first violation that counts. Without sessions, retries may be applied twice.

@@ -17,7 +17,7 @@ use raft_sim_scenario::{Action, Predicate, Scenario, Step, Trigger};
 use super::play::{Goal, Op, first_violation};
 
 /// The maximum number of events in a found schedule.
-const MAX_EVENTS: usize = 10_000_000;
+pub(crate) const MAX_EVENTS: usize = 10_000_000;
 
 /// The maximum number of notes about the causes, in addition to the note about the violation.
 const MAX_NOTES: usize = 8;
@@ -75,10 +75,7 @@ fn scenario_of(setup: &Scenario, start: &World, ops: &[Op], tail: Time, goal: &G
     };
     script.add(Action::Expect { predicate, within: None });
 
-    let mut scenario = Scenario { steps: [&setup.steps[..], &script.steps].concat(), ..setup.clone() };
-    if setup.steps.is_empty() {
-        (scenario.title, scenario.about) = title_and_about(setup, story.violated);
-    }
+    let scenario = Scenario { steps: [&setup.steps[..], &script.steps].concat(), ..setup.clone() };
     expecting_all(merge_steps(scenario, setup.steps.len()))
 }
 
@@ -116,7 +113,8 @@ fn expecting_all(mut scenario: Scenario) -> Scenario {
     scenario
 }
 
-fn title_and_about(setup: &Scenario, violated: Option<SafetyProperty>) -> (String, Vec<String>) {
+/// Returns the title and the introduction of a result that the bugs and rules of `setup` have caused.
+pub(crate) fn title_and_about(setup: &Scenario, violated: Option<SafetyProperty>) -> (String, Vec<String>) {
     let rules = setup.rules.iter().map(|edited| format!("the rule {}", edited.rule.name()));
     let names: Vec<String> = setup.bugs.iter().map(|bug| bug.name().into()).chain(rules).collect();
     let title = match violated {

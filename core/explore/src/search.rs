@@ -185,8 +185,12 @@ impl Explorer {
         Explorer { blind, ..self }
     }
 
-    /// Continues for about this number of events.
+    /// Continues for about this number of events. With a budget of no steps, nothing happens.
     pub fn run(&mut self, events: u64) -> Progress {
+        if self.budget.left(Fault::Step) == 0 {
+            return self.progress;
+        }
+
         let until = self.progress.events + events;
         while self.found.is_none() && self.progress.events < until {
             if self.phase.as_ref().is_none_or(|phase| self.progress.events >= phase.until) {

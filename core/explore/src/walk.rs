@@ -11,7 +11,7 @@
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-use raft_core::{ServerId, Time, Timer};
+use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::{Condition, Server};
@@ -21,7 +21,7 @@ use raft_sim_scenario::{Action, Network, Protocol, Reads, Select, Which, Who};
 
 use super::aims::{Aim, wait_before};
 use super::draw;
-use super::play::Op;
+use super::play::{Op, has_promised};
 
 /// The drift between the paces `x0.5` and `x2`. Clocks only get other paces if the settings tolerate it.
 const DRAWN_DRIFT_PERCENT: u32 = 75;
@@ -251,12 +251,9 @@ impl<'a> Walk<'a> {
     }
 }
 
-/// Returns true if a server's election timer may expire now. Raft's safety does not depend on time, but leases do: with
-/// leases, no server starts an election before its shortest election timeout is over (thesis §6.4.1).
+/// Returns true if a server's election timer may expire now.
 pub(crate) fn may_campaign(world: &World, server: &Server) -> bool {
-    let leases = world.settings().all().reads == Reads::Lease;
-    let promised = leases && server.other_timers().any(|(timer, _)| timer == Timer::Lease);
-    !promised && server.runs() && !server.leads()
+    !has_promised(world, server) && server.runs() && !server.leads()
 }
 
 fn is_manual(world: &World) -> bool {
