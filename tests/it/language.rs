@@ -13,6 +13,7 @@ use raft_sim::scenario;
 use raft_sim::scenario::{MAX_BYTES, Speed, format, parse, reference};
 use raft_sim::timeline::compare::{Contrast, Knob};
 use raft_sim::world::rng::{Purpose, Random};
+use raft_sim::world::run::Run;
 
 use crate::hang;
 
@@ -625,5 +626,36 @@ fn the_grammar_for_other_editors_is_that_of_the_tables() {
     } else {
         let there = std::fs::read_to_string(&path).expect("the grammar is there");
         assert!(there == right, "docs/grammar/raft.tmLanguage.json is behind; UPDATE=1 writes it anew");
+    }
+}
+
+/// Returns the texts of the failures of three servers with these lines.
+fn failures_of(lines: &str) -> Vec<String> {
+    let scenario = parse(&format!("raft 1\nservers 3\n{lines}\n")).expect(lines).scenario;
+    let (run, _) = Run::played(scenario, 100_000);
+    run.failures().iter().map(|failure| failure.what.clone()).collect()
+}
+
+#[test]
+fn an_expectation_with_a_limit_is_first_checked_at_its_own_line() {
+    assert_eq!(failures_of("at 0ms expect not S2 is down within 1s\ncrash S2"), [""; 0]);
+    assert_eq!(failures_of("at 0ms crash S2\nexpect not S2 is down within 1s").len(), 1);
+}
+
+#[test]
+fn each_of_two_leaders_of_the_highest_term_is_the_leader() {
+    let two_leaders = "bug double-vote\nset network manual\nat 0ms timeout S1\ntimeout S2\ndeliver S1->S3\ndeliver S2->S3\n\
+                       deliver S3->S1\ndeliver S3->S2\nexpect violated election-safety";
+    assert_eq!(
+        failures_of(&format!("{two_leaders}\nexpect leader is S1 and leader is S2 and not leader is S3")),
+        [""; 0]
+    );
+}
+
+#[test]
+fn a_text_that_starts_with_a_comparison_stays_a_text_in_a_link() {
+    for action in ["note = elected", "stop >3 votes", "mark != S2", "note <- here"] {
+        let scenario = parse(&format!("raft 1\nwhen leader\n{action}\n")).expect(action).scenario;
+        assert_eq!(parse(&format(&scenario)).expect(action).scenario, scenario);
     }
 }

@@ -40,6 +40,9 @@ pub(super) fn of_second_server(action: &Statement<ParseAction>, mut line: Line<'
 
 /// Corrects an error at the duration of a fault, as in `pause S1 for 500ms`: it names the step that ends the fault.
 pub(super) fn of_duration(line: &Line<'_>, action: Word<'_>, error: &ParseError) -> Option<ParseError> {
+    if action.text == "expect" {
+        return of_lasting_expectation(line, error);
+    }
     if error.found != "for" {
         return None;
     }
@@ -64,4 +67,21 @@ pub(super) fn of_duration(line: &Line<'_>, action: Word<'_>, error: &ParseError)
 
     let problem = Problem::NextLine(format!("after {duration} {end}"));
     Some(ParseError { found: shown(&format!("for {duration}")), problem, nearest: None, ..*error })
+}
+
+/// Corrects an error in an `expect` about a span of time: `expect always safe` or `expect safe for 10s`. `line` starts
+/// at the condition.
+fn of_lasting_expectation(line: &Line<'_>, error: &ParseError) -> Option<ParseError> {
+    if !matches!(&*error.found, "always" | "never" | "forever" | "for") {
+        return None;
+    }
+
+    // Only a violation is remembered, so that one check at the end covers the whole time.
+    let is_about_past = line.whole().split(' ').any(|word| matches!(word, "safe" | "linearizable" | "violated"));
+    let problem = Problem::Expected(if is_about_past {
+        "a check at the end of the time (\"after 10s expect safe\" covers all earlier moments)"
+    } else {
+        "a check of one moment (repeat it in a later step, such as \"after 1s expect leader\")"
+    });
+    Some(ParseError { found: error.found.clone(), problem, nearest: None, ..*error })
 }
