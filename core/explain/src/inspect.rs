@@ -11,6 +11,7 @@ mod reason;
 mod inspector;
 mod obstacle;
 mod past_faults;
+mod past_read;
 mod timing;
 mod succession;
 mod server;

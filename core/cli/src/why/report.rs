@@ -79,11 +79,12 @@ impl<'a> Report<'a> {
         Report { timeline, subject, question, premise_holds, explanation, facts, goal: None }
     }
 
-    /// Answers about an event instead, if it has happened and the present reason does not tell of it.
+    /// Answers about an event instead, if it has happened, unless the present state has lasted since then.
     pub fn or_past(self, event: Option<PastEvent>) -> Report<'a> {
         let Some(event) = event else { return self };
         let Some(reason) = inspect::explain_past(event, self.timeline) else { return self };
-        if self.explanation.reason.as_ref().is_some_and(|present| present.text().contains(reason.first.as_str())) {
+        let present = self.explanation.reason.as_ref();
+        if self.premise_holds && present.is_some_and(|present| present.text().contains(reason.first.as_str())) {
             return self;
         }
 

@@ -88,3 +88,43 @@ fn a_contraction_asks_the_same_question() {
         assert_eq!(why(lines, short), why(lines, long));
     }
 }
+
+#[test]
+fn a_reason_names_an_outdated_configuration() {
+    let lines = "servers 3\nspares S4\nset election-timeout 5s\nat 0ms timeout S1\nat 100ms crash S2\nadd S4\n\
+                 at 600ms remove S3\nat 900ms crash S1\ncrash S3\nrestart S2\ntimeout S2\nat 1s";
+    let said = why(&format!("{lines} mark end"), "why is S2 not the leader?");
+    assert!(said.contains("S2 lacks the latest configuration, and counts the votes of S1, S2 and S3."), "{said}");
+}
+
+#[test]
+fn a_reason_names_a_cancelled_transfer() {
+    let lines = |resume| {
+        format!("servers 3\nat 0ms timeout S1\nat 100ms pause S3\ntransfer to S3\nat {resume} resume S3\nat 1s")
+    };
+    assert!(why(&lines("500ms"), "why did S1 step down?").contains("after S1 had cancelled the transfer"));
+    assert!(why(&lines("130ms"), "why did S1 step down?").contains("S1 transferred its leadership to S3"));
+}
+
+#[test]
+fn a_finished_read_says_what_it_waited_for() {
+    let start = "servers 3\nclients 2\nset reads index\nset latency 10ms\nat 0ms timeout S1";
+    for (lines, reason) in [
+        ("at 15ms read x from S1", "S1 first had to commit an entry of its own term"),
+        (
+            "at 100ms hold S1->S3 append\nwrite x=1 by C2\nat 200ms read x from S3",
+            "S3 first had to apply the log up to the read index 2",
+        ),
+        ("at 100ms hold S1->S3 read-index-reply\nread x from S3", "S3 got no read index from S1 in time"),
+    ] {
+        let said = why(&format!("{start}\n{lines}\nat 1s"), "why did C1 wait?");
+        assert!(said.contains(reason), "{said}");
+    }
+}
+
+#[test]
+fn the_steps_to_a_new_leader_get_past_voters_that_trust_the_old_one() {
+    let start = "servers 3\nset pre-vote on\nset check-quorum on\nat 0ms timeout S1\nat 500ms";
+    assert!(why(start, "why is S3 not the leader?").contains("[transfer to S3]"));
+    assert!(why(&format!("{start} crash S1\nafter 30ms"), "why is S3 not the leader?").contains("achieve this"));
+}

@@ -59,6 +59,7 @@ impl Inspector<'_> {
             .or_else(|| self.most_telling_failure(failed))
             .or_else(|| self.stopped_request(last))
             .or_else(|| attempts.iter().find_map(|attempt| self.slow_attempt(attempt)))
+            .or_else(|| attempts.iter().rev().find_map(|attempt| self.wait_of_read(attempt)))
     }
 
     /// Says why some attempts have failed, as a clause; `None` if they were only redirected.

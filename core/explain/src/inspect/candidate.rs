@@ -50,6 +50,12 @@ impl Inspector<'_> {
             Reason::new(Claim::Waiting, state, cause).see("§5.2")
         };
 
+        // These voters are not those that the reader sees, so no other remark matters as much.
+        if let Some(voters) = self.outdated_voters(view) {
+            let background = if deciding.is_fault() { Text::default() } else { self.behind_candidacy(view) };
+            return reason.and(voters).and(background).see("§6");
+        }
+
         let reason = match deciding {
             _ if deciding.is_fault() => reason.and(self.quorum_loss(server).unwrap_or_default()),
             Obstacle::NewerLog => {

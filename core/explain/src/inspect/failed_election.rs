@@ -5,7 +5,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Membership, Note, RoleName, ServerId, Term};
+use raft_core::{Index, Membership, Note, RoleName, ServerId, Term};
 use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Server;
@@ -122,7 +122,38 @@ impl Inspector<'_> {
         let was_too_late =
             matches!(deciding, Obstacle::NewerTerm | Obstacle::VotedForOther | Obstacle::RequestInFlight);
         let delay = if was_too_late { self.slow_requests(candidate, term, start) } else { None };
-        Shortfall { deciding, cause: both(delay.unwrap_or_default(), cause) }
+        let earlier = self.missed_change(candidate, term).or(delay);
+        Shortfall { deciding, cause: both(earlier.unwrap_or_default(), cause) }
+    }
+
+    /// Returns a clause if a candidate lacked a change of the voters that was committed before its election.
+    fn missed_change(&self, server: ServerId, term: Term) -> Option<Text> {
+        let campaign = self.candidacy(server, term)?;
+        let mut own = (Index(0), self.world.members_at_start());
+        let mut committed = own;
+
+        for record in &self.records[..campaign] {
+            let What::Decided(id, note) = &record.what else { continue };
+            let used = match note {
+                Note::HasMembers { index, membership } | Note::HasSnapshotMembers { last: index, membership } => {
+                    (*index, &**membership)
+                }
+                Note::ChangesMembers { at, membership } => (at.index, &**membership),
+                _ => continue,
+            };
+            if *id == server {
+                own = used;
+            }
+            if let Note::ChangesMembers { at, .. } = note
+                && self.committed_at(at.index) == Some(*at)
+                && self.commit_of(*at).is_some_and(|commit| commit < campaign)
+            {
+                committed = used;
+            }
+        }
+
+        let has_missed_it = committed.0 > own.0 && committed.1.all_voters() != own.1.all_voters();
+        has_missed_it.then(|| text!("{server} asked the voters of an outdated configuration", server))
     }
 
     /// Returns the index of the record in which a server becomes a candidate of a term.

@@ -132,7 +132,7 @@ impl Inspector<'_> {
         let server = view.id;
         if let Some(cause) = self.isolation(view) {
             let state = text!("{server} knows no leader, and cannot win an election", server);
-            return Some(Reason::new(Claim::Blocked, state, cause).and(self.majority_size(view.members)).see("§5.2"));
+            return Some(Reason::new(Claim::Blocked, state, cause).and(self.majority_of(view)).see("§5.2"));
         }
 
         match self.world.leader() {

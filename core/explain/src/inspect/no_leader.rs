@@ -9,7 +9,7 @@ use raft_core::{Election, Note, RoleName, ServerId, View};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
-use super::obstacle::{Obstacle, Shortfall, both};
+use super::obstacle::{Obstacle, Shortfall, both, lacks_configuration};
 use super::succession::began_election;
 use super::timing::advice;
 use super::{Claim, Inspector, Reason};
@@ -112,11 +112,7 @@ impl Inspector<'_> {
         };
         let majority = match has_latest_members {
             true => self.majority_size(latest),
-            false => text!(
-                "{server} lacks the latest configuration, and counts the votes of {voters}.",
-                server = view.id,
-                voters = names(&view.members.all_voters())
-            ),
+            false => lacks_configuration(&view),
         };
         Some(Reason::new(Claim::Blocked, state, cause).and(majority).see("§5.2"))
     }

@@ -288,6 +288,19 @@ impl Inspector<'_> {
         }
     }
 
+    /// Returns the sentence that says whose agreement a server needs, and if that follows from an outdated
+    /// configuration.
+    pub(super) fn majority_of(&self, view: &View<'_>) -> Text {
+        self.outdated_voters(view).unwrap_or_else(|| self.majority_size(view.members))
+    }
+
+    /// Returns a sentence if a server has missed a committed change of the voters.
+    pub(super) fn outdated_voters(&self, view: &View<'_>) -> Option<Text> {
+        let (index, members) = self.committed_members();
+        let has_missed_change = index > view.members_index && members.all_voters() != view.members.all_voters();
+        has_missed_change.then(|| lacks_configuration(view))
+    }
+
     /// Returns the sentence that says how many voters must agree.
     pub(super) fn majority_size(&self, members: &Membership) -> Text {
         if members.is_joint() {
@@ -299,6 +312,12 @@ impl Inspector<'_> {
         let tally = self.tally(members, &|_| true);
         text!("A majority needs {need} of the {all} voters.", need = tally.need, all = tally.of)
     }
+}
+
+/// Returns the sentence about a server that counts in an outdated configuration.
+pub(super) fn lacks_configuration(view: &View<'_>) -> Text {
+    let voters = names(&view.members.all_voters());
+    text!("{server} lacks the latest configuration, and counts the votes of {voters}.", server = view.id, voters)
 }
 
 /// Joins one clause for each kind of obstacle, the most fleeting first, in the form `a, b, and c`.

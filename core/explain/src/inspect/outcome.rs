@@ -162,7 +162,7 @@ impl Inspector<'_> {
 
         let failure =
             attempts.iter().rev().find_map(|attempt| self.mishap(attempt).or_else(|| self.missing_leader(attempt)));
-        failure.unwrap_or_else(|| match self.reaction(last) {
+        failure.or_else(|| self.wait_of_read(last)).unwrap_or_else(|| match self.reaction(last) {
             Some((_, Note::Redirects { .. } | Note::FailsRead { .. })) => text!("{server} was not the leader", server),
             Some((_, Note::RefusesCommand { .. })) => text!("{server} refused it during a leadership transfer", server),
             _ => text!("no result came from {server} in time", server),

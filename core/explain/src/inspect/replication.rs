@@ -67,7 +67,7 @@ impl Inspector<'_> {
     /// Explains an entry that a majority of copies would commit.
     fn too_few_copies(&self, view: &View<'_>, entry: Position, state: Text, shortfall: Shortfall) -> Reason {
         let count = if view.members.is_joint() {
-            self.majority_size(view.members)
+            self.majority_of(view)
         } else {
             let tally = self.tally(view.members, &|voter| stored(view, voter) >= entry.index);
             let leader = view.id;

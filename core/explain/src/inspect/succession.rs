@@ -127,9 +127,25 @@ impl Inspector<'_> {
         let leader = leadership.leader;
         let What::Decided(server, Note::Campaigns { cause, .. }) = self.records[campaign].what else { return None };
         if cause == Cause::TimeoutNow {
-            return Some(text!("{leader} transferred its leadership to {server}", leader, server));
+            return Some(match self.was_transfer_cancelled(leader, campaign) {
+                true => {
+                    text!("{server} obeyed a late TimeoutNow after {leader} had cancelled the transfer", server, leader)
+                }
+                false => text!("{leader} transferred its leadership to {server}", leader, server),
+            });
         }
         Some(self.timeout_cause(leadership, server, campaign))
+    }
+
+    /// Returns true if a leader had given up its last transfer to the server whose candidacy is the record `campaign`.
+    fn was_transfer_cancelled(&self, leader: ServerId, campaign: usize) -> bool {
+        let target = self.records[campaign].what.subject().and_then(Place::server);
+        let last_change = self.records[..campaign].iter().rev().find_map(|record| match record.what {
+            What::Decided(id, Note::HandsOver { to }) if id == leader && Some(to) == target => Some(false),
+            What::Decided(id, Note::GivesUpTransfer { to }) if id == leader && Some(to) == target => Some(true),
+            _ => None,
+        });
+        last_change == Some(true)
     }
 
     /// Returns the record of the candidacy that has replaced a leader in office, or has made it step down.

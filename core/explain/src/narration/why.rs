@@ -291,6 +291,9 @@ pub fn step(world: &World, step: &Step) -> Text {
         Step::Do(Action::Request { operation, by: Some(client), .. }) => {
             text!("{client} makes one more request: {operation}.", client, operation)
         }
+        Step::Do(Action::Transfer { to, .. }) => {
+            text!("The leader starts a leadership transfer to {server}.", server = server(*to))
+        }
         Step::Do(Action::ResumeClient(client)) => text!("{client} resumes.", client),
         Step::Do(Action::Heal(_)) => "All links are healed.".into(),
         Step::Do(Action::Deliver(select)) => match (select.link, select.kind) {

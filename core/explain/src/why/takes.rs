@@ -9,12 +9,11 @@ use alloc::vec::Vec;
 use core::cmp::Reverse;
 use core::hash::{Hash, Hasher};
 
-use raft_core::Time;
-use raft_core::compact;
+use raft_core::{ServerId, Time, Timer, compact};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::network::{Flight, Parcel};
-use raft_sim_engine::world::node_host::Condition;
+use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::{Action, Heal, Who};
 
@@ -259,7 +258,24 @@ fn choices(world: &World, goal: &Goal) -> Vec<Step> {
     let mut steps: Vec<Step> = choices.into_iter().map(Step::Do).collect();
     let disk_writes = world.servers().iter().filter_map(|server| server.process()?.disk.unsynced.front());
     steps.extend(disk_writes.map(|write| write.due).min().map(Step::Wait));
+    if let Goal::Leads(id) = goal {
+        steps.extend(ways_past_trust(world, *id));
+    }
     steps
+}
+
+/// Returns the steps that help a server against voters that trust a leader, and so ignore it (thesis §4.2.3): a
+/// transfer, or the end of their trust in a leader that a fault has silenced.
+fn ways_past_trust(world: &World, id: ServerId) -> Vec<Step> {
+    let timers = world.servers().iter().filter(|server| server.runs()).flat_map(Server::other_timers);
+    let Some(end_of_trust) = timers.filter(|(timer, _)| *timer == Timer::Lease).map(|(_, due)| due).max() else {
+        return Vec::new();
+    };
+
+    let has_leader = world.leading().is_some_and(Server::runs);
+    let transfer = has_leader.then_some(Step::Do(Action::Transfer { to: Who::Server(id), via: None }));
+    let wait = (!has_leader || !world.network().cuts.is_empty()).then_some(Step::Wait(end_of_trust));
+    transfer.into_iter().chain(wait).collect()
 }
 
 /// Returns true if a message would arrive if it were delivered now.
