@@ -45,6 +45,23 @@ const end = async (page) => {
   await page.keyboard.press("Control+End");
 };
 
+test("a line that checks nothing or is rejected gets a warning, until it is corrected", async (t) => {
+  const start = "raft 1\nservers 3\nat 0ms timeout S1\nwhen S1 is leader\n  remove S3\n";
+  const page = await open(t, start);
+  const warnings = panel(page).getByRole("button", { name: /^Warning in line/ });
+  await panel(page).getByText(/S1 rejects this line.*when leader commit >= 1/).waitFor();
+
+  await end(page);
+  await page.keyboard.insertText("after 1s expect safe within 10s\n");
+  await panel(page).getByText(/write "after 10s expect safe"/).waitFor();
+  await panel(page).getByRole("button", { name: "Warning in line 6" }).click();
+  assert.equal(await field(page).evaluate((area) => area.selectionStart), start.length);
+  await axe(page);
+
+  await field(page).fill(`${start}  note Too early.\nafter 10s expect safe\n`);
+  await poll("no warning", () => warnings.count(), (count) => count === 0);
+});
+
 test("what is done in the page is written, and what is written is run", async (t) => {
   const page = await open(t);
   assert.ok(await field(page).evaluate((area) => document.activeElement === area), "the text has the focus");

@@ -23,6 +23,7 @@ use raft_sim_engine::world::run::{Late, Run};
 use raft_sim_explain::narration::{stalls, title};
 use raft_sim_explain::storyboard;
 use raft_sim_explain::verdict::Unexpected;
+use raft_sim_explain::warnings::{self as line_warnings, LineWarning};
 use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::{Action, Lines, Parsed};
 use serde::Serialize;
@@ -98,6 +99,12 @@ pub struct Warning {
     pub line: Option<u32>,
     /// The warning.
     pub text: String,
+}
+
+impl From<LineWarning> for Warning {
+    fn from(warning: LineWarning) -> Warning {
+        Warning { line: Some(warning.line), text: warning.text.into() }
+    }
 }
 
 impl Check {
@@ -178,6 +185,7 @@ pub fn warnings_of_text(open: &OpenDocument, loaded: &Loaded) -> Vec<Warning> {
     let mut warnings = header::warnings(&open.document, &loaded.labelled);
     let parsed = loaded.parsed();
     warnings.extend(texts_that_name_servers(&parsed));
+    warnings.extend(line_warnings::of_text(&parsed, &open.source).into_iter().map(Warning::from));
     warnings.extend(unmatchable::warnings(&parsed));
     warnings.extend(comments::warnings(&open.source));
     warnings
@@ -185,6 +193,7 @@ pub fn warnings_of_text(open: &OpenDocument, loaded: &Loaded) -> Vec<Warning> {
 
 fn check_scenario(open: &OpenDocument, loaded: &Loaded) -> (FileVerdict, Vec<Warning>) {
     let mut warnings = warnings_of_text(open, loaded);
+    warnings.extend(line_warnings::of_run(&loaded.parsed(), MAX_EVENTS as u64).into_iter().map(Warning::from));
     let (run, is_over) = Run::played(loaded.scenario(), MAX_EVENTS);
     warnings.extend(warnings_of_run(&run, &loaded.lines));
 

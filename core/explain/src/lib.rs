@@ -10,6 +10,7 @@
 //! - `message`: the fields of a message; `figure_2`: its receiver's checks; `exchange`: its way to its effect and its
 //!   reply.
 //! - `storyboard`: the stops of a run, and the moves between them.
+//! - `warnings`: the lines of a scenario that are valid, but do not do what they seem to.
 //! - [`state`]: a moment as plain data; [`export`]: pictures, diagrams, transcripts and reports.
 //!
 //! Programs should depend on `raft-sim`, whose paths stay the same in each version.
@@ -38,6 +39,8 @@ pub mod state;
 #[doc(hidden)]
 pub mod storyboard;
 pub mod export;
+#[doc(hidden)]
+pub mod warnings;
 
 #[doc(hidden)]
 pub use facts::votes::is_split;

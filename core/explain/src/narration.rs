@@ -26,6 +26,7 @@ use raft_sim_scenario::text::Text;
 
 #[doc(hidden)]
 pub use self::brief::brief;
+pub(crate) use self::decisions::change_refusal;
 pub use self::decisions::vote_refusal;
 #[doc(hidden)]
 pub use self::events::is_retry;

@@ -4,9 +4,11 @@ use leptos::prelude::*;
 use leptos::web_sys::File;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::World;
+use raft_sim_explain::warnings::LineWarning;
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::{MAX_BYTES, ParseError};
 
+use super::offsets::line_offset;
 use super::text as texts;
 use super::view::Editor;
 use super::{correction, field, formatted, fragment_with_comments, has_comments};
@@ -84,9 +86,7 @@ fn format_text(editor: Editor) {
 
     let cursor_line = editor.field.cursor_line();
     editor.replace_all(&new_text);
-
-    let lines_above = new_text.split_inclusive('\n').take(cursor_line.saturating_sub(1) as usize);
-    editor.field.set_cursor(lines_above.map(str::len).sum());
+    editor.field.set_cursor(line_offset(&new_text, cursor_line));
 }
 
 fn open_file(editor: Editor, file: File) {
@@ -131,6 +131,9 @@ pub fn EditorStatus(editor: Editor) -> impl IntoView {
                 <p class=move || if has_failed() { "failed" } else { "fine" }>{move || t(state())}</p>
             </When>
             <Anew view=move || editor.has_errors().then(|| view! { <ErrorList editor errors=editor.errors.get() /> }) />
+            <div aria-live="polite">
+                <Anew view=move || view! { <WarningList editor warnings=editor.warnings.get() /> } />
+            </div>
             <p role="status">{move || t(message())}</p>
             // If the text has an error, the message about it uses this space.
             <small class=move || editor.has_errors().then_some("unseen")>{t(texts::COMPLETION_KEYS)}</small>
@@ -169,6 +172,31 @@ fn ErrorList(editor: Editor, errors: Vec<ParseError>) -> impl IntoView {
             {(omitted > 0).then(|| view! { <p>{t(texts::more_errors(omitted))}</p> })}
         </div>
     }
+}
+
+/// The first warnings, each with a button that puts the cursor into its line.
+#[component]
+fn WarningList(editor: Editor, warnings: Vec<LineWarning>) -> impl IntoView {
+    let omitted = warnings.len().saturating_sub(MAX_ERRORS);
+    let item = move |LineWarning { line, text, .. }| {
+        view! {
+            <li>
+                <button class="quiet" on:click=move |_| editor.field.go_to_line(line)>
+                    {t(texts::warning_in(line))}
+                </button>
+                <span>{t(texts::warning(text))}</span>
+            </li>
+        }
+    };
+
+    (!warnings.is_empty()).then(|| {
+        view! {
+            <ul>
+                {warnings.into_iter().take(MAX_ERRORS).map(item).collect_view()}
+                {(omitted > 0).then(|| view! { <li>{t(texts::more_warnings(omitted))}</li> })}
+            </ul>
+        }
+    })
 }
 
 /// An error with its position and its correction.

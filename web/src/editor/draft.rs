@@ -5,12 +5,16 @@
 
 use std::sync::Arc;
 
+use raft_sim_explain::warnings::{self, LineWarning};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::{ParseError, Parsed, Scenario, format_step};
 
 use crate::state::scenarios;
+
+/// The number of events that are played to find warnings. The page waits for them after each edit.
+const MAX_EVENTS_FOR_WARNINGS: u64 = 50_000;
 
 /// The text in the editor, which can differ from the run.
 #[derive(Clone, Debug)]
@@ -54,6 +58,14 @@ impl Draft {
     /// Returns the errors in the text.
     pub fn errors(&self) -> &[ParseError] {
         if let Content::Errors(errors) = &self.content { errors } else { &[] }
+    }
+
+    /// Returns the lines of a scenario that probably do not do what their author meant. This plays the scenario.
+    pub fn warnings(&self) -> Vec<LineWarning> {
+        let Some(parsed) = self.parsed() else { return Vec::new() };
+        let mut found = warnings::of_text(parsed, &self.text);
+        found.extend(warnings::of_run(parsed, MAX_EVENTS_FOR_WARNINGS));
+        found
     }
 
     /// Returns the scenario in the text; `None` for a lesson, a level, or a text with errors.

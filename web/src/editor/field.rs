@@ -139,6 +139,14 @@ impl Field {
         self.reveal(error.line);
     }
 
+    /// Puts the cursor at the start of a line, and scrolls to it.
+    pub fn go_to_line(&self, line: u32) {
+        let text = self.text();
+        let start = super::offsets::line_offset(&text, line);
+        self.focus_and_select(&text, start..start);
+        self.reveal(line);
+    }
+
     /// Replaces a range of bytes as if by typing, so that the browser can undo it. Returns false if the browser
     /// refuses.
     pub fn type_over(&self, range: Range<usize>, text: &str) -> bool {

@@ -31,12 +31,16 @@ pub fn line_and_column(text: &str, bytes: usize) -> (u32, usize) {
 
 /// Returns the offset of an error in the whole text.
 pub fn error_offset(text: &str, error: &ParseError) -> usize {
-    let mut lines = text.split_inclusive('\n');
-    let line_start: usize = lines.by_ref().take(error.line.saturating_sub(1) as usize).map(str::len).sum();
-    let line = lines.next().unwrap_or_default().trim_end_matches('\n');
+    let line_start = line_offset(text, error.line);
+    let line = text[line_start..].split('\n').next().unwrap_or_default();
 
     let word_start = column_offset(line, error.column);
     line_start + find_in_word(line, word_start, &error.found).unwrap_or(word_start)
+}
+
+/// Returns the start of a line in bytes. Lines count from 1.
+pub(super) fn line_offset(text: &str, line: u32) -> usize {
+    text.split_inclusive('\n').take(line.saturating_sub(1) as usize).map(str::len).sum()
 }
 
 /// Returns the range of an error's wrong word, and the nearest valid word.

@@ -84,3 +84,18 @@ pub fn more_errors(errors: usize) -> Text {
         more => text!("{more} more lines have errors.", more),
     }
 }
+
+/// Returns the position of a warning.
+pub fn warning_in(line: u32) -> Text {
+    text!("Warning in line {line}", line)
+}
+
+/// Returns a warning as a sentence.
+pub fn warning(clause: Text) -> Text {
+    text!("{fact}.", fact = clause.capital())
+}
+
+/// Returns the number of warnings that are not shown.
+pub fn more_warnings(count: usize) -> Text {
+    text!("Further warnings: {count}.", count)
+}

@@ -11,6 +11,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use raft_sim_explain::warnings::LineWarning;
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
@@ -134,6 +135,8 @@ pub struct Editor {
     pub(super) field: Field,
     /// The errors that are shown. New ones appear only after a pause in typing.
     pub(super) errors: RwSignal<Vec<ParseError>>,
+    /// The warnings about the text as it was last run.
+    pub(super) warnings: RwSignal<Vec<LineWarning>>,
     /// True if the text describes another run than the visible one. Each keystroke sets it, and [`Editor::follow_run`]
     /// then replaces it by the draft's real state.
     pub(super) has_pending_edits: RwSignal<bool>,
@@ -237,6 +240,7 @@ impl Editor {
             page,
             field: Field::default(),
             errors: RwSignal::new(draft.errors().to_vec()),
+            warnings: RwSignal::new(draft.warnings()),
             has_pending_edits: RwSignal::new(draft.pending_scenario().is_some()),
             failure: RwSignal::new(None),
             outdated: RwSignal::new(draft.outdated),
@@ -293,6 +297,7 @@ impl Editor {
             self.field.show(&text);
             self.field.draw(&text, &[]);
             self.errors.set(Vec::new());
+            self.update_warnings();
         }
 
         self.outdated.set_if_new(status.is_outdated);
@@ -300,6 +305,10 @@ impl Editor {
         self.standalone_kind.set_if_new(status.standalone_kind);
         self.failure.set_if_new(self.first_failure());
         self.field.mark_current_line(status.current_line);
+    }
+
+    fn update_warnings(self) {
+        self.warnings.set_if_new(editor_texts(self.page).with_draft(|draft| draft.warnings()).unwrap_or_default());
     }
 
     fn first_failure(self) -> Option<Text> {
@@ -349,6 +358,7 @@ impl Editor {
             self.page.announcement.set(Text::sentences(sentences));
         }
         self.errors.set_if_new(errors);
+        self.update_warnings();
 
         run_draft(self.page);
         self.follow_run();

@@ -1,69 +1,23 @@
-//! The warnings about steps that are valid, but name a key or a kind of message that the run never has.
+//! The warnings about steps that are valid, but name a kind of message that the run never has.
 
-use raft_sim_scenario::{
-    Action, Change, MessageKind, Parsed, Predicate, Reads, Replication, Scenario, Select, Trigger,
-};
+use raft_sim_scenario::{Action, Change, MessageKind, Parsed, Reads, Replication, Scenario, Select};
 
 use super::Warning;
-
-/// The variables of Figure 2 and similar names, in lower case without separators, each with the word that a predicate
-/// uses for it. A predicate reads a word that it does not know, such as `commitIndex`, as a key of the store.
-const VARIABLES: [(&str, &str); 8] = [
-    ("currentterm", "term"),
-    ("votedfor", "vote"),
-    ("commitindex", "commit"),
-    ("lastapplied", "applied"),
-    ("lastlogindex", "last"),
-    ("lastlogterm", "last"),
-    ("role", "is"),
-    ("state", "is"),
-];
 
 /// Returns the warnings about all steps of a scenario.
 pub fn warnings(Parsed { scenario, lines }: &Parsed) -> Vec<Warning> {
     let mut warnings = Vec::new();
-    let mut warn = |line, text: Option<String>| warnings.extend(text.map(|text| Warning { line: Some(line), text }));
     for (step_index, step) in scenario.steps.iter().enumerate() {
-        if let Trigger::When { predicate, .. } = &step.trigger {
-            warn(lines.trigger(step_index), unwritten_key(scenario, predicate));
-        }
         for (action_index, action) in step.actions.iter().enumerate() {
-            let text = match action {
-                Action::Expect { predicate, .. } => unwritten_key(scenario, predicate),
-                Action::Hold(select) | Action::Deliver(select) | Action::Drop(select) | Action::Duplicate(select) => {
-                    unsent_kind(scenario, select)
-                }
-                _ => None,
-            };
-            warn(lines.action(step_index, action_index), text);
+            if let Action::Hold(select) | Action::Deliver(select) | Action::Drop(select) | Action::Duplicate(select) =
+                action
+                && let Some(text) = unsent_kind(scenario, select)
+            {
+                warnings.push(Warning { line: Some(lines.action(step_index, action_index)), text });
+            }
         }
     }
     warnings
-}
-
-/// Returns a warning about the first key in a predicate that nothing writes.
-fn unwritten_key(scenario: &Scenario, predicate: &Predicate) -> Option<String> {
-    let key = match predicate {
-        Predicate::And(parts) | Predicate::Or(parts) => {
-            return parts.iter().find_map(|part| unwritten_key(scenario, part));
-        }
-        Predicate::Not(inner) => return unwritten_key(scenario, inner),
-        Predicate::Value { key, .. } | Predicate::Holds(_, key) => key,
-        _ => return None,
-    };
-
-    let is_written_by_load = &**key == "load" && sets(scenario, |change| matches!(change, Change::Load(1..)));
-    let is_written_by_step = scenario.operations().any(|operation| operation.key() == key && !operation.is_read());
-    if is_written_by_load || is_written_by_step {
-        return None;
-    }
-
-    let normalised = key.to_lowercase().replace(['-', '_'], "");
-    let advice = match VARIABLES.iter().find(|(variable, word)| normalised == *variable || normalised == *word) {
-        Some((_, word)) => format!("for the state of the server, write \"{word}\""),
-        None => "check its spelling".into(),
-    };
-    Some(format!("\"{key}\" is a key of the store here, and no step writes it: {advice}"))
 }
 
 /// Returns a warning if a step selects a kind of message that needs a setting or an action which the scenario lacks.

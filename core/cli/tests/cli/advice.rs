@@ -41,3 +41,47 @@ fn a_log_in_memory_finds_its_story() {
         assert!(said.contains("#demo=fsync-off"), "{question}: {said}");
     }
 }
+
+#[test]
+fn an_expectation_about_a_span_of_time_gets_advice() {
+    for (line, advice) in [
+        ("expect always safe", "\"after 10s expect safe\" covers all earlier moments"),
+        ("expect safe for 10s", "\"after 10s expect safe\" covers all earlier moments"),
+        ("expect S1 is leader for 2s", "repeat it in a later step"),
+        ("expect never no leader", "repeat it in a later step"),
+    ] {
+        let said = check(&format!("at 1s {line}"));
+        assert!(said.starts_with("ERROR") && said.contains(advice), "{said}");
+    }
+}
+
+#[test]
+fn a_warning_has_its_line_and_keeps_the_exit_code() {
+    let text = "raft 1\nat 0ms timeout S1\nwhen leader remove S4\nexpect safe within 1s\n";
+    let answer = raftlab(&["check", "-"], text);
+    assert_eq!(answer.code, 0);
+    assert!(answer.out.contains("warning -:3: S1 rejects") && answer.out.contains("warning -:4: "), "{}", answer.out);
+}
+
+#[test]
+fn explore_says_why_it_cannot_show_a_bug() {
+    let explore = |options: &[&str], lines: &str| {
+        let limits = ["explore", "--seeds", "0..1", "--each", "100", "--from", "-"];
+        raftlab(&[&limits, options].concat(), &format!("raft 1\nservers 3\n{lines}\n"))
+    };
+    for (options, lines, reason) in [
+        (&["--bug", "read-without-quorum"][..], "", "\"set reads index\""),
+        (&["--bug", "vote-ignores-lease"], "set reads lease", "\"set check-quorum on\""),
+        (&["--bug", "no-dedup"], "set sessions off", "\"set sessions on\""),
+        (&["--bug", "no-noop"], "", "only stops progress"),
+        (&["--bug", "vote-not-persisted", "--budget", "1 drop"], "", "0 crashes"),
+        (&["--bug", "direct-config-jump", "--budget", "0 changes"], "", "0 changes"),
+        (&["--rule", "stream-begins = true"], "", "\"set replication streaming\""),
+        (&["--budget", "0 steps"], "", "a schedule needs steps"),
+        (&["--goal", "leader within 1s"], "", "write \"leader\""),
+    ] {
+        let said = explore(options, lines).err;
+        assert!(said.contains(reason), "{options:?}: {said}");
+    }
+    assert_eq!(explore(&["--bug", "read-without-quorum"], "set reads index").err, "");
+}

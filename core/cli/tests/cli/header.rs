@@ -76,8 +76,8 @@ fn run_warns_of_the_same_headers_as_check() {
 #[test]
 fn a_step_that_can_match_nothing_gets_a_warning() {
     for (step, expected, missing) in [
-        ("expect not S2 voted_for = S1", "write \"vote\"", "write voted_for=1"),
-        ("expect safe and S1 currentTerm != 3", "write \"term\"", "write currentTerm=1"),
+        ("expect not S2 voted_for = S1", "write \"vote\"", "write voted_for=S1"),
+        ("expect safe and S1 currentTerm != 3", "write \"term\"", "write currentTerm=3"),
         ("expect S1 load != 9", "check its spelling", "set load 1/s"),
         ("hold all heartbeat-reply", "is an \"append-reply\"", "set replication streaming"),
         ("hold S1->S2 pre-vote", "set pre-vote on", "set pre-vote on on S1"),

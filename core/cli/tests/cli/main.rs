@@ -85,6 +85,7 @@ fn check_passes_on_every_shipped_scenario_with_a_line_each() {
     let answer = raftlab(&arguments, "");
     assert_eq!(answer.code, 0, "{}", answer.out);
     assert_eq!(answer.out.lines().filter(|line| line.starts_with("ok ")).count(), files.len());
+    assert!(!answer.out.contains("\nwarning "), "{}", answer.out);
     assert!(answer.out.ends_with(&format!("{} passed, 0 failed\n", files.len())));
 }
 

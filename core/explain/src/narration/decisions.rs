@@ -708,7 +708,7 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
 }
 
 /// Returns the reason why the configuration does not change, and its section.
-fn change_refusal(why: &NoChange) -> (Text, &'static str) {
+pub(crate) fn change_refusal(why: &NoChange) -> (Text, &'static str) {
     match why {
         // Index 0 and term 0 mark a refusal that only an edited rule causes.
         NoChange::Pending { index: Index(0) } => (edited_rule("may-change-again"), "thesis §4.1"),

@@ -1,0 +1,84 @@
+//! The lines of a scenario that are valid, but do not do what they seem to. `raftlab check` and the editor show them.
+//!
+//! None of them can become an error, because stored scenarios keep their meaning. Each warning is a clause with the
+//! mistake, then a colon and the right form.
+
+mod conditions;
+mod down_servers;
+mod rejections;
+mod settings;
+
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::compact;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::Run;
+use raft_sim_engine::world::run::by_move::{Line, Moved, RunByMove};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Parsed};
+
+use self::down_servers::OpenExpectations;
+use self::rejections::OpenRequests;
+
+/// A line that probably does not do what its author meant.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct LineWarning {
+    /// The line, from 1.
+    pub line: u32,
+    /// The mistake and the right form.
+    pub text: Text,
+}
+
+/// Returns the warnings that need no simulation, in the order of their lines. `source` is the text as it was written.
+pub fn of_text(parsed: &Parsed, source: &str) -> Vec<LineWarning> {
+    let mut warnings = settings::warnings(source);
+    warnings.extend(conditions::warnings(parsed));
+    compact::sort_by_key(&mut warnings, |warning| warning.line);
+    warnings
+}
+
+/// Returns the warnings that only a run shows. It plays as far as they are possible, and at most `max_events`.
+pub fn of_run(Parsed { scenario, lines }: &Parsed, max_events: u64) -> Vec<LineWarning> {
+    let is_watched = |action: &Action| rejections::is_request(action) || down_servers::is_about_memory(action);
+    let Some(last_step) = scenario.steps.iter().rposition(|step| step.actions.iter().any(is_watched)) else {
+        return Vec::new();
+    };
+
+    let (mut silent, mut recording) = (Trace::silent(), Trace::new());
+    let mut run = RunByMove::new(Run::new(Arc::new(scenario.clone()), &mut silent));
+    let mut requests = OpenRequests::default();
+    let mut expectations = OpenExpectations::default();
+    let mut found: Vec<(Line, Text)> = Vec::new();
+
+    while run.run().world().events() < max_events {
+        let has_steps_left = run.run().steps_done() <= last_step && !run.run().is_halted();
+        if !has_steps_left && requests.is_empty() && expectations.is_empty() {
+            break;
+        }
+
+        // Records are slow, and most events need none.
+        let needs_records = run.is_inside_step() || run.run().is_script_next() || !requests.is_empty();
+        let trace = if needs_records { &mut recording } else { &mut silent };
+        let Some(moved) = run.advance(trace) else { break };
+        let records: Vec<_> = trace.drain().collect();
+
+        let world = run.run().world();
+        if let Moved::Action(line) = moved
+            && !run.run().is_halted()
+        {
+            let action = &scenario.steps[line.step].actions[line.action];
+            requests.add(line, action, &records, world);
+            expectations.add(line, action, world);
+        }
+        found.extend(requests.take_rejected(&records, scenario, world));
+        found.extend(expectations.take_empty(world));
+    }
+
+    let on_its_line = |(at, text): (Line, Text)| LineWarning { line: lines.action(at.step, at.action), text };
+    found.into_iter().map(on_its_line).collect()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,137 @@
+//! The `set` lines that do not set what they seem to.
+//!
+//! A scenario no longer shows how a value was written, so this file reads the text. A *long form* such as
+//! `set fsync 1ms..5ms rarely 1s` stands for several settings, and a later `set fsync 1ms` replaces only the first.
+//! The others are its *leftovers*.
+
+use alloc::format;
+use alloc::string::ToString;
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Change, read};
+
+use super::LineWarning;
+
+/// The first words of a step.
+const TRIGGERS: [&str; 3] = ["at", "after", "when"];
+
+/// The statements whose text can contain the word `set`.
+const TEXTS: [&str; 5] = ["note", "stop", "mark", "ask", "because"];
+
+/// A `set` statement.
+struct SetLine<'a> {
+    number: u32,
+    /// The number of triggers up to this line.
+    step: usize,
+    /// The words between `set` and `on`.
+    words: Vec<&'a str>,
+    /// The word after `on`; `None` for the whole cluster.
+    scope: Option<&'a str>,
+    changes: Vec<Change>,
+}
+
+pub(super) fn warnings(source: &str) -> Vec<LineWarning> {
+    let lines = set_lines(source);
+    let mut warnings = Vec::new();
+    for (position, line) in lines.iter().enumerate() {
+        let text = line.bits_as_bytes().or_else(|| leftover(&lines, position));
+        warnings.extend(text.map(|text| LineWarning { line: line.number, text }));
+    }
+    warnings
+}
+
+/// Returns the statements about disks, latencies and bandwidths.
+fn set_lines(source: &str) -> Vec<SetLine<'_>> {
+    let mut lines = Vec::new();
+    let mut step = 0;
+    for (number, line) in (1..).zip(source.lines()) {
+        let words: Vec<&str> = line.split_whitespace().take_while(|word| !word.starts_with('#')).collect();
+        let starts_step = words.first().is_some_and(|word| TRIGGERS.contains(word));
+        step += usize::from(starts_step);
+
+        let Some(start) = words.iter().position(|word| word.eq_ignore_ascii_case("set")) else { continue };
+        let is_statement = start == 0 || starts_step && !words[..start].iter().any(|word| TEXTS.contains(word));
+        let mut parts = words[start + 1..].split(|word| *word == "on");
+        let words = parts.next().unwrap_or_default().to_vec();
+        let scope = parts.next().and_then(|scope| scope.first().copied());
+
+        let is_relevant = |name: &&str| ["fsync", "latency", "bandwidth"].iter().any(|start| name.starts_with(start));
+        if is_statement
+            && words.first().is_some_and(is_relevant)
+            && let Ok(parsed) = read(&format!("raft 1\nset {}\n", words.join(" ")))
+        {
+            let changes = parsed.scenario.settings.into_iter().map(|set| set.change).collect();
+            lines.push(SetLine { number, step, words, scope, changes });
+        }
+    }
+    lines
+}
+
+impl SetLine<'_> {
+    fn change_of(&self, setting: &str) -> Option<&Change> {
+        self.changes.iter().find(|change| change.name() == setting)
+    }
+
+    /// Returns a warning for a rate such as `100Mb/s`, which is read as `100MB/s`.
+    fn bits_as_bytes(&self) -> Option<Text> {
+        let [change @ Change::Bandwidth(bytes @ 8..)] = &self.changes[..] else { return None };
+        let written = self.words[1..].join(" ");
+        let unit = written.trim_start_matches(|c: char| !c.is_alphabetic()).split(['/', ' ']).next()?;
+        if !unit.ends_with('b') {
+            return None;
+        }
+
+        // `100MB/s` has the amount 100, and an eighth of that is 12.5.
+        let counted = change.to_string();
+        let unit = counted.trim_start_matches(|c: char| c.is_ascii_digit());
+        let thousandths = counted[..counted.len() - unit.len()].parse::<u64>().ok()? * 125;
+        let eighth = format!("{}.{:03}", thousandths / 1_000, thousandths % 1_000);
+        let eighth = format!("{} {unit}", eighth.trim_end_matches('0').trim_end_matches('.'));
+
+        Some(text!(
+            "\"{written}\" counts as {counted}, in bytes: if you mean bits, that is {eighth}, so write \"{right}\"",
+            written = Text::verbatim(written),
+            counted = Text::verbatim(&counted),
+            eighth = Text::verbatim(eighth),
+            right = Text::verbatim(Change::Bandwidth(bytes / 8))
+        ))
+    }
+}
+
+/// Returns a warning if the line at a position seems to replace a long form, and leaves a part of it.
+fn leftover(lines: &[SetLine<'_>], position: usize) -> Option<Text> {
+    let line = &lines[position];
+    let (base, extras): (Time, &[&str]) = match line.changes.first()? {
+        Change::Fsync(time) => (*time, &["fsync-jitter", "fsync-slow"]),
+        Change::Latency(range) => (range.start, &["latency-slow"]),
+        _ => return None,
+    };
+
+    extras.iter().find_map(|setting| {
+        // A line for the same server or link overrides one for all, in any order.
+        let until_next_step = &lines[..lines.partition_point(|other| other.step <= line.step)];
+        let last_for = |scope| {
+            let mut setters = until_next_step.iter().filter(|other| other.change_of(setting).is_some());
+            setters.rfind(|other| other.scope == scope)
+        };
+        let origin = last_for(line.scope).or_else(|| last_for(None))?;
+        if origin.number >= line.number || origin.changes.len() == 1 {
+            return None;
+        }
+
+        let longest = match *origin.change_of(setting)? {
+            Change::FsyncJitter(jitter @ Time(1..)) => base + jitter,
+            Change::FsyncSlow(slow @ Time(1..)) | Change::LatencySlow(slow @ Time(1..)) => slow,
+            _ => return None,
+        };
+        let scope = line.scope.map(|scope| format!(" on {scope}")).unwrap_or_default();
+        Some(text!(
+            "a part of line {line} still applies, so the time can be up to {time}: add \"{right}\"",
+            line = origin.number,
+            time = Text::verbatim(longest),
+            right = Text::verbatim(format!("set {setting} 0ms{scope}"))
+        ))
+    })
+}
