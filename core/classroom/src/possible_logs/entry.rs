@@ -1,4 +1,4 @@
-//! One entry in a table of logs: `2`, `t2`, `2:x=1`, `(2,x=1)`, `(5,t2)` or `5@2`.
+//! One entry in a table of logs: `2`, `t2`, `2:x=1`, `2:100`, `(2,x=1)`, `(5,t2)` or `5@2`.
 //!
 //! An entry has *parts*, mostly between commas. A part is a number, a *prefixed* number such as `t2` or `i5`, or a
 //! piece of the command.
@@ -8,6 +8,7 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::units;
 
+use super::MOST_TERMS;
 use super::vocabulary::Keyword;
 
 /// The parts of a word that may be an entry.
@@ -24,6 +25,10 @@ pub(super) struct PrintedEntry {
 impl PrintedEntry {
     pub fn of(word: &str) -> PrintedEntry {
         let inside = word.strip_prefix('(').and_then(|word| word.strip_suffix(')'));
+        if let Some(entry) = PrintedEntry::with_number_as_command(inside.unwrap_or(word)) {
+            return entry;
+        }
+
         let parts: Vec<&str> = inside.unwrap_or(word).split(',').flat_map(split_part).collect();
         let has_prefixed_term = parts.iter().any(|part| prefixed_term(part).is_some());
 
@@ -55,6 +60,16 @@ impl PrintedEntry {
         entry.numbers.extend(term);
         entry
     }
+
+    /// Reads `1:100` or `t1:100`, as a program prints an entry whose command is a number.
+    pub fn with_number_as_command(word: &str) -> Option<PrintedEntry> {
+        let (term, command) = word.split_once(':')?;
+        units::number(command)?;
+
+        let prefixed = prefixed_term(term);
+        let numbers = [prefixed.or(units::number(term))?].into();
+        Some(PrintedEntry { numbers, has_prefix: prefixed.is_some(), command: command.into() })
+    }
 }
 
 /// Splits `2:x=1` into its term and its command, and `5:t2` or `5@t2` into its index and its term.
@@ -76,12 +91,13 @@ fn split_part(part: &str) -> Vec<&str> {
     parts
 }
 
-/// Returns true for the two sides of the colon in `2:x=1`. In `2:none`, `2:1` and `2:t1`, a server has the name 2.
+/// Returns true for the two sides of the colon in `2:x=1` or `2:100`. In `2:none`, `2:1` and `2:t1`, a server has the name 2.
 pub(super) fn is_term_and_command(before: &str, after: &str) -> bool {
     let is_term = units::number(before).is_some() || prefixed_term(before).is_some();
     let starts_log = Keyword::of(after).is_some() || starts_with_prefixed_term(after);
     // After `2:x=`, the value would become an entry.
-    is_term && after.starts_with(char::is_alphabetic) && !after.ends_with('=') && !starts_log
+    let is_word = after.starts_with(char::is_alphabetic) && !after.ends_with('=') && !starts_log;
+    is_term && (is_word || units::number(after).is_some_and(|number| number > MOST_TERMS))
 }
 
 fn starts_with_prefixed_term(text: &str) -> bool {

@@ -7,6 +7,7 @@
 //! S1    1 1 2           a log with the label "S1"
 //! ```
 
+use alloc::format;
 use alloc::vec::Vec;
 
 use raft_core::Index;
@@ -86,7 +87,7 @@ pub(super) fn read_alone(line: &str) -> Option<PrintedRow> {
 
 /// Returns true for the index line and for a line that is meant as a log, even if it has a mistake.
 pub(super) fn starts_as_row(line: &str) -> bool {
-    if is_index_line(line) || is_unmistakable_log(line) {
+    if is_index_line(line) || is_unmistakable_log(line) || is_filled_row(line) || has_log_after_name(line) {
         return true;
     }
 
@@ -111,6 +112,23 @@ fn is_unmistakable_log(line: &str) -> bool {
     row.log.len() > 1 || row.has_log && has_table_syntax
 }
 
+/// Returns true for a line between bars with a number and several cells, which no sentence has.
+fn is_filled_row(line: &str) -> bool {
+    let filled_cells = line.split('|').filter(|cell| !cell.trim().is_empty()).count();
+    line.trim_start().starts_with('|') && filled_cells > 1 && line.contains(|c: char| c.is_ascii_digit())
+}
+
+/// Returns true for a row whose only mistake can be its name, such as `raft-node-eu-central-1a: term 2 1 1 2`.
+fn has_log_after_name(line: &str) -> bool {
+    let (label, cells) = label_and_cells(line);
+    let is_name = !label.is_empty() && (line.contains('|') || !label.contains(' '));
+    let Some(row) = read_alone(&format!("S1: {}", cells.join(" "))) else { return false };
+
+    // `Note: leader` may be a part of a sentence.
+    let is_unlike_word = line.contains('|') || !label.chars().all(char::is_alphabetic);
+    is_name && row.has_log && (row.log.len() > 1 || row.term.is_some() || row.log.is_empty() && is_unlike_word)
+}
+
 /// Returns true for a caption, a sentence, or a part of a sentence.
 pub(super) fn is_prose(line: &str) -> bool {
     if is_caption(line) {
@@ -133,12 +151,16 @@ pub(super) fn is_prose(line: &str) -> bool {
 /// Returns true for a line such as `Question 3`, `## Logs`, `Current term: 3` or `(3 rows)`.
 pub(super) fn is_caption(line: &str) -> bool {
     let line = line.trim();
-    let has_caption_word = tokens(line).next().is_some_and(|first| CAPTIONS.contains(&&*first.to_ascii_lowercase()));
+    let (label, cells) = label_and_cells(line);
+
+    // `task-1: 1 1 2` is the log of a server.
+    let is_joined_name = label.contains(['-', '_']) && !label.contains(' ') && !cells.is_empty();
+    let first_word = tokens(line).next().unwrap_or_default().to_ascii_lowercase();
+    let has_caption_word = CAPTIONS.contains(&&*first_word) && !(is_joined_name && read_alone(line).is_some());
     let is_title = line.starts_with('#') && line.trim_start_matches('#').starts_with(' ') && !is_index_line(line);
     let is_row_count = line.starts_with('(') && line.ends_with(" rows)");
 
     // The whole label must match, because `S1 term: 1` is a log.
-    let (label, cells) = label_and_cells(line);
     let has_one_value = cells.iter().flat_map(|cell| words(cell)).count() == 1;
     let is_cluster_value =
         has_one_value && CLUSTER_VALUES.contains(&&*label.to_ascii_lowercase().replace([' ', '_'], ""));

@@ -18,7 +18,7 @@ use super::line_kinds::{label_and_indexes, names_indexes};
 use super::read_error::{NO_LOG, ReadError, error};
 use super::row::PrintedRow;
 use super::vocabulary::Keyword;
-use super::words::{bare, is_role, label_and_cells, words};
+use super::words::{bare, is_role, label_and_cells, small_number, words};
 use super::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, ServerLog, edges, pairs};
 
 impl Logs {
@@ -81,6 +81,7 @@ impl LogTable {
             edges::check(&lines, &rows, given_first.is_some())?;
         }
         check_prefixes(&rows)?;
+        check_numbers_as_commands(&rows)?;
 
         // Until here, an entry with an index, such as `(5,2)`, has term 0. The steps below need the real terms.
         let first = pairs::resolve(&mut rows, given_first)?;
@@ -178,6 +179,27 @@ fn check_quotes(lines: &[&str]) -> Result<(), ReadError> {
         }
     }
     Ok(())
+}
+
+/// Refuses a table of entries such as `1:2 2:2`, in which each can as well be an index and its term.
+fn check_numbers_as_commands(rows: &[PrintedRow]) -> Result<(), ReadError> {
+    let Some(position) = rows.iter().position(|row| !row.log.is_empty()) else { return Ok(()) };
+    let (first, command) = (rows[position].log[0], &rows[position].commands[0]);
+
+    let has_indexes = |row: &PrintedRow| {
+        let counts_up = row.log.iter().zip(first.0..).all(|(number, index)| number.0 == index);
+        counts_up && row.prefixed.is_empty() && row.commands.iter().all(|command| small_number(command).is_some())
+    };
+    if !rows.iter().all(has_indexes) {
+        return Ok(());
+    }
+
+    let word = format!("{first}:{command}");
+    let text = format!(
+        "\"{word}\" can be an index and its term, or a term and its command: write \"{first}@{command}\" or \
+         \"t{word}\""
+    );
+    Err(error(position, &word, text))
 }
 
 /// Refuses a `t` with two readings. Among plain terms, `t3` can be a current term, a name or a command.

@@ -88,8 +88,13 @@ fn starts_like_name(cell: &str) -> bool {
 /// Splits a text at its first `:` or `=`, unless this sign is inside an entry such as `2:x=1`.
 fn split_before_entries(text: &str) -> Option<(&str, &str)> {
     let (before, after) = text.split_once([':', '='])?;
-    let is_in_entry = is_term_and_command(before.rsplit(ends_word).next()?, after.split(ends_word).next()?);
-    (!is_in_entry).then_some((before, after))
+    let (term, command) = (before.rsplit(ends_word).next()?, after.split(ends_word).next()?);
+
+    // `5:1 2` is the log of server 5, but `1:5 1:7` has two entries.
+    let has_number_as_command = |word: &str| PrintedEntry::with_number_as_command(word).is_some();
+    let is_like_later =
+        has_number_as_command(&[term, command].join(":")) && after.split(ends_word).any(has_number_as_command);
+    (!is_term_and_command(term, command) && !is_like_later).then_some((before, after))
 }
 
 /// Returns true for `t1 t2` and `t1:x`. In `t1 1 2`, `t1 none` and `T1 t1`, the first word names a server.

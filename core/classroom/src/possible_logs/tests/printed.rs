@@ -44,6 +44,9 @@ fn each_printed_form_is_read() {
         (&["(i3,t2) (i4,t2)"], "1.1.2.2"),
         (&["t1 t2", "t1", "[t1] [t3]", "t1 term 4", "t1:p t2:q"], "1.2_1_1.3_1.term.4_1.2"),
         (&["1:x=1 2 2:y=1", "S2 1:x=1", "S3:1:x=1", "4:none", "5:1 2"], "1.2.2_1_1_0_1.2"),
+        (&["1:100 1:101 2:102", "S2 1:100", "S3: 1:100 1:101", "| S4 | 1:100 |"], "1.1.2_1_1.1_1"),
+        (&["1:5 1:7", "S2 1:5 1:7", "S3: 1:5"], "1.1_1.1_1"),
+        (&["S1: t1:2 t2:2"], "1.2"),
         (&["a,t1,t2,t3\nb,t1,,"], "a:1.2.3_b:1"),
         (&["Node 1 [t1,t2]\nNode 2 [t1]"], "Node.1:1.2_Node.2:1"),
         (&["T1 t1 t2", "T2: t1"], "T1:1.2_T2:1"),
@@ -102,8 +105,9 @@ fn nothing_is_dropped_in_silence() {
         (&["T1 1 1\nT2 1\nT3"], "log 3: only some terms are written like \"T3\""),
         (&["(1,t=2) (2,t=2)"], "log 1: \"t=2\" can be a term or a write"),
         (&["(1,t1) (1,t2)"], "log 1: \"(1,t2)\" is not the next index"),
-        (&["S1: 1:2 2:2"], "log 1: \"1:2\" is not a term"),
+        (&["S1: 1:2 2:2"], "log 1: \"1:2\" can be an index and its term, or a term and its command"),
         (&["S1: 1:x= 2"], "log 1: \"1:x=\" is not a term"),
+        (&["1:100", "1:101"], "log 2: S1 has another command in entry 1 of term 1"),
         (&["t1:p", "t1:q"], "log 2: S1 has another command in entry 1 of term 1"),
         (&["1 x"], "log 1: \"x\" is not a term"),
         (&["(1,x=1)", "(1,x=2)"], "log 2: S1 has another command in entry 1 of term 1"),
@@ -205,6 +209,22 @@ fn a_broken_row_of_a_question_is_an_error_in_each_place() {
     ] {
         assert!(pasted(text).starts_with(expected), "{text}: {}", pasted(text));
     }
+}
+
+#[test]
+fn a_row_of_a_table_is_never_taken_for_prose() {
+    let name = "a-server-with-a-very-long-name";
+    for table in [
+        format!("Server,Term,Log\n{name},2,1 2\nb,2,1 2"),
+        format!("| Server | Role | Log |\n| {name} | leader | 1 2 |\n| b | follower | 1 2 |"),
+        format!("Server  Term  Log\n{name}  2  1 2\nb  2  1 2"),
+        format!("{name}: term 2 1 2\nb: 1 2"),
+        format!("{name}: none\nb: 1 2"),
+    ] {
+        assert!(pasted(&table).contains("is too long"), "{table}: {}", pasted(&table));
+    }
+    assert!(pasted("| S1 | 1 2 |\n| S2 | has a slow disk |").starts_with("log 2: "));
+    assert_eq!(pasted("task-1: 1 2\nb: 1"), "task-1:1.2_b:1 +0");
 }
 
 #[test]
