@@ -15,7 +15,8 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
 use raft_core::{Index, Log, Payload, Position, ServerId, Term, Time};
-use raft_sim_engine::checks::safety::{Checker, Conflict};
+use raft_sim_engine::checks::safety::{Checker, Conflict, Violation};
+use raft_sim_scenario::hasher::Digest;
 
 use super::finding::Clash;
 use super::{Basis, Event, Fact, Replay, Server};
@@ -25,6 +26,9 @@ use events::ServerAtLine;
 
 /// The maximum number of findings for each rule. The first one matters most.
 pub(crate) const MAX_FINDINGS: usize = 50;
+/// The maximum number of findings for each rule that wait for their review. It can make most of them unclear, so this
+/// is far more than a report has.
+const MAX_PENDING: usize = 2_000;
 /// The maximum number of indexes, in all, by which servers can be ahead of the stored entries.
 const MAX_SKIPPED_ENTRIES: u64 = 1_000_000;
 
@@ -33,9 +37,11 @@ const MAX_SKIPPED_ENTRIES: u64 = 1_000_000;
 pub(crate) struct ClusterCheck {
     pub(crate) servers: BTreeMap<ServerId, Server>,
     checker: Checker,
-    /// The number of the checker's violations that `copy_violations` has seen.
-    copied_violations: usize,
+    /// The digest of each conflict that `copy_violations` has reported, and whether it had no doubt.
+    copied_conflicts: BTreeSet<(u64, bool)>,
     pending: Vec<PendingFinding>,
+    /// The number of pending findings without a doubt, by the name of their rule.
+    undoubted: BTreeMap<&'static str, usize>,
     /// The writer of the current line. `track_line` sets it, and `report` copies it into each finding.
     writer: usize,
 
@@ -144,7 +150,7 @@ impl ClusterCheck {
         match fact.event {
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_)
                 if self.ignores_entries => {}
-            Event::Campaigns(_) | Event::NoLeader => {}
+            Event::Campaigns(_) | Event::NoLeader | Event::Led { .. } => {}
             Event::Mentions(term) => {
                 let highest = self.mentions.entry(id).or_default();
                 *highest = (*highest).max((term, line));
@@ -192,7 +198,6 @@ impl ClusterCheck {
 
         self.ignores_entries = true;
         self.checker = Checker::default();
-        self.copied_violations = 0;
         for (term, leader) in &self.leaders {
             self.checker.elected(Time(leader.line), *term, leader.id, &Log::default());
         }
@@ -202,11 +207,8 @@ impl ClusterCheck {
     /// Each `Conflict` becomes a `Clash`, with the earlier line that it contradicts (0 if unknown). Call this after
     /// `track_line` and `check_event`, which set `writer` and `last_leader_doubt`.
     fn copy_violations(&mut self, line: u64) {
-        let new: Vec<Conflict> =
-            self.checker.violations().iter().skip(self.copied_violations).map(|found| found.clash.clone()).collect();
-        self.copied_violations += new.len();
-
-        for conflict in new {
+        // The checker stores only a few violations, and the unclear ones must not use up that room.
+        for Violation { clash: conflict, .. } in self.checker.take_violations() {
             let (earlier, clash) = match conflict {
                 Conflict::TwoLeaders { term, first, second } => {
                     (self.leaders.get(&term).map(|leader| leader.line), Clash::Leaders { term, first, second })
@@ -227,7 +229,11 @@ impl ClusterCheck {
                 // An entry with two values is found when it is stored.
                 _ => continue,
             };
-            self.report(line, earlier, clash, self.doubt_about_violation(clash));
+
+            let doubt = self.doubt_about_violation(clash);
+            if self.copied_conflicts.insert((Digest::of(&conflict), doubt.is_none())) {
+                self.report(line, earlier, clash, doubt);
+            }
         }
     }
 
@@ -250,15 +256,19 @@ impl ClusterCheck {
 
     /// Adds a finding. Lines count from 1, so an `earlier` line of 0 is unknown.
     fn report(&mut self, line: u64, earlier: Option<u64>, clash: Clash, doubt: Option<Doubt>) {
-        // One finding beyond the limit lets the report say that there are more.
-        let is_alike = |other: &&PendingFinding| other.clash.rule() == clash.rule() && other.doubt.is_none();
-        if self.pending.iter().filter(is_alike).count() > MAX_FINDINGS {
+        let count = self.undoubted.entry(clash.rule().name()).or_default();
+        if *count >= MAX_PENDING {
             return;
         }
+        *count += usize::from(doubt.is_none());
 
-        // A doubtful finding is reported once for each rule and server.
-        let is_repeated = doubt.is_some()
-            && self.pending.iter().any(|other| other.clash.topic() == clash.topic() && other.doubt.is_some());
+        // A doubtful finding is reported once for each rule and server. The review can dismiss `Unnamed`, so no other
+        // doubt stands for it.
+        let is_unnamed = |doubt: Option<Doubt>| doubt.map(|doubt| matches!(doubt, Doubt::Unnamed(_)));
+        let is_alike = |other: &PendingFinding| {
+            other.clash.topic() == clash.topic() && is_unnamed(other.doubt) == is_unnamed(doubt)
+        };
+        let is_repeated = doubt.is_some() && self.pending.iter().any(is_alike);
         if !is_repeated {
             let earlier = earlier.filter(|earlier| *earlier > 0);
             self.pending.push(PendingFinding { line, earlier, clash, doubt, is_proven: false, writer: self.writer });

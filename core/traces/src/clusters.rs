@@ -50,7 +50,10 @@ pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usi
     let mut search = BorderSearch::default();
     let mut known = borders.iter().peekable();
     for (index, fact) in facts.iter().enumerate() {
-        if matches!(fact.event, Event::Mentions(_) | Event::Campaigns(_) | Event::NoLeader | Event::Follows) {
+        if matches!(
+            fact.event,
+            Event::Mentions(_) | Event::Campaigns(_) | Event::NoLeader | Event::Follows | Event::Led { .. }
+        ) {
             continue;
         }
         while known.next_if(|border| **border <= index).is_some() {

@@ -38,6 +38,8 @@ pub(crate) enum Event {
     Follows,
     /// The server knows no leader.
     NoLeader,
+    /// The server was the leader of the line's writer, which is in the term `until` now.
+    Led { term: Option<Term>, until: Term },
 }
 
 /// The reliability of a line.
@@ -125,7 +127,7 @@ impl Fact {
             Event::Term(_) | Event::Vote(..) | Event::Leads(_) => true,
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_) => true,
             Event::Crash | Event::Restart | Event::EntriesHidden => false,
-            Event::Mentions(_) | Event::Campaigns(_) | Event::Follows | Event::NoLeader => false,
+            Event::Mentions(_) | Event::Campaigns(_) | Event::Follows | Event::NoLeader | Event::Led { .. } => false,
         }
     }
 }

@@ -37,7 +37,7 @@ pub struct LeaderInterval {
     pub term: Option<u64>,
     /// The leader, with its name in the log.
     pub leader: String,
-    /// The start.
+    /// The start. It prints as `?` if the log begins later.
     pub from: Moment,
     /// The line of the start: see [`Report::place`](super::Report::place).
     pub line: u64,
@@ -97,6 +97,8 @@ pub(crate) struct Leaders {
     /// The group with the most lines comes first.
     pub groups: Vec<Leadership>,
     pub causes: Vec<Cause>,
+    /// The number of leaderships that began before the log.
+    pub earlier: usize,
     /// The end of each leadership, by its line and its term.
     pub endings: BTreeMap<(u64, Option<u64>), Ending>,
 }
@@ -135,7 +137,8 @@ impl Leaders {
         if starts.is_empty() {
             starts = starts_without_terms(facts);
         }
-        let Some(first) = starts.first() else { return };
+        let earlier = EarlierLeader::before(starts.first().copied(), facts);
+        let Some(first) = earlier.as_ref().map(|earlier| &earlier.start).or(starts.first().copied()) else { return };
 
         let undated = reader.server_log.signals.partition_point(|signal| signal.at == Moment::UNKNOWN);
         let signals = &reader.server_log.signals[undated..];
@@ -145,11 +148,18 @@ impl Leaders {
             writers.entry(fact.server).or_insert(fact.writer);
         }
 
+        let reign = |start, server, next: usize| {
+            let leader_writer = writers.get(&server).copied();
+            Reign { reader, facts, signals, start, next: starts.get(next).copied(), leader_writer }
+        };
+
         let mut leaders = Vec::new();
+        if let Some(EarlierLeader { start, term, line }) = &earlier {
+            leaders.push(self.add_reign(&reign(start, start.server, 0), *term, *line));
+            self.earlier += 1;
+        }
         for (index, start) in starts.iter().enumerate() {
-            let next = starts.get(index + 1).copied();
-            let leader_writer = writers.get(&start.server).copied();
-            leaders.push(self.add_reign(&Reign { reader, facts, signals, start, next, leader_writer }));
+            leaders.push(self.add_reign(&reign(start, start.server, index + 1), Some(start.term()), start.line));
         }
 
         self.groups.push(Leadership {
@@ -161,10 +171,10 @@ impl Leaders {
         });
     }
 
-    /// Records how a leadership ended, and returns its interval.
-    fn add_reign(&mut self, reign: &Reign) -> LeaderInterval {
-        let Fact { server, at: from, line, .. } = *reign.start;
-        let term = Some(reign.start.term().0).filter(|term| *term > 0);
+    /// Records how a leadership ended, and returns its interval. `line` names the leader.
+    fn add_reign(&mut self, reign: &Reign, term: Option<Term>, line: u64) -> LeaderInterval {
+        let Fact { server, at: from, .. } = *reign.start;
+        let term = term.map(|term| term.0).filter(|term| *term > 0);
         let leader = reign.reader.names.name(server).to_string();
         let Some(end) = reign.end() else {
             return LeaderInterval { term, leader, from, line, lost: None, without: None };
@@ -177,6 +187,33 @@ impl Leaders {
 
         let without = reign.next.map(|next| (next.at.0 - end.at.0).max(0).unsigned_abs());
         LeaderInterval { term, leader, from, line, lost: Some((end.at, end.ending.reason.loss())), without }
+    }
+}
+
+/// A leadership that began before the log, which shows only its end.
+struct EarlierLeader {
+    /// A made-up fact before the first line. Its term is the last one before the end, because the log cannot show the
+    /// earlier ones.
+    start: Fact,
+    term: Option<Term>,
+    /// The line that names the leader.
+    line: u64,
+}
+
+impl EarlierLeader {
+    /// Returns the leader that a server loses before `next`, which is the first leadership whose start the log shows.
+    fn before(next: Option<&Fact>, facts: &[Fact]) -> Option<EarlierLeader> {
+        let mut earlier = facts.iter().take_while(|fact| !matches!(fact.event, Event::Leads(_)));
+        earlier.find_map(|fact| {
+            let Event::Led { term, until } = fact.event else { return None };
+
+            // A follower can lose a leader that goes on leading.
+            let is_replaced =
+                next.is_some_and(|next| next.term() > until || next.term() == until && next.server != fact.server);
+            let last_term = Term(until.0.saturating_sub(1).max(1));
+            let start = Fact { event: Event::Leads(Some(last_term)), line: 0, at: Moment::UNKNOWN, ..fact.clone() };
+            (is_replaced || fact.basis.is_in_order()).then_some(EarlierLeader { start, term, line: fact.line })
+        })
     }
 }
 

@@ -54,6 +54,14 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         return reader.try_record_unsynced(id, Event::Restart);
     }
 
+    // `a1 [term: 40] received a MsgAppResp message with higher term from b2 [term: 42]`
+    if line.contains(" message with higher term from ")
+        && let Some((before, after)) = line.split_once(" [term: ")
+    {
+        let server = before.rsplit([' ', '"']).next().map(String::from);
+        reader.server_log.left_term = server.zip(leading_digits(after).parse().ok().map(Term));
+    }
+
     let Some(message) = LibraryMessage::of(line) else { return false };
     message.read(reader)
 }
@@ -100,7 +108,15 @@ impl<'a> LibraryMessage<'a> {
                 (Some(server), "became") => self.read_role(server, words.next(), reader),
                 (_, "cast") => matches!(words.next(), Some("MsgVote" | "vote")) && self.read_vote(words, reader),
                 (_, "voted") => self.read_vote(words, reader),
-                (Some(server), "elected" | "changed") => self.read_leader(server, reader),
+                (Some(server), "elected") => self.read_leader(server, reader),
+                (Some(server), "lost") => {
+                    words.next() == Some("leader") && self.read_former_leader(server, words.next(), reader)
+                }
+                // `raft.node: 8e9e… changed leader from 91bc… to fd42… at term 3`
+                (Some(server), "changed") => {
+                    self.read_former_leader(server, words.nth(2), reader);
+                    self.read_leader(server, reader)
+                }
                 // `8e9e… is starting a new election at term 1` names the term before the election.
                 (Some(server), "is") if words.next() == Some("starting") => {
                     self.term.is_some_and(|term| reader.try_record_unsynced(server, Event::Campaigns(term.next())))
@@ -153,6 +169,14 @@ impl<'a> LibraryMessage<'a> {
         let (Some(leader), Some(term)) = (leader, self.term) else { return false };
         reader.join_peers(server, leader);
         reader.try_record(leader, Event::Leads(Some(term)), Basis::Sent)
+    }
+
+    /// Reads `raft.node: 8e9e… lost leader 91bc… at term 3`. This may be all that an excerpt says of that leader.
+    fn read_former_leader(&self, server: &str, leader: Option<&str>, reader: &mut LogReader) -> bool {
+        let (Some(leader), Some(until)) = (leader.filter(|leader| is_id(leader)), self.term) else { return false };
+        let term = reader.server_log.left_term.take().filter(|(name, _)| name == server).map(|(_, term)| term);
+        let basis = if leader == server { Basis::Unsynced } else { Basis::Sent };
+        reader.try_record(leader, Event::Led { term, until }, basis)
     }
 
     /// Reads `91bc… received MsgVoteResp from 8e9e… at term 2`.

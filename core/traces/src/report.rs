@@ -238,7 +238,7 @@ impl LogCheck {
             servers: reader.names.ids().count(),
             clusters: self.clusters.len(),
             term: self.term,
-            leaders: self.leaders,
+            leaders: self.leaders + leaders.earlier,
             commit: self.commit,
             findings,
             unclear,

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::{Scenario, parse};
 
-use super::{Format, LeaderInterval, Leadership, Loss, Reason, Report};
+use super::{Format, LeaderInterval, Leadership, Loss, Moment, Reason, Report};
 
 /// The maximum number of leader changes in the scenario.
 const MAX_CHANGES: usize = 8;
@@ -102,7 +102,8 @@ fn steps(leadership: &Leadership, servers: usize, reason: &dyn Fn(&LeaderInterva
         // `scenario` finds these lines by their start, `when S`.
         lines.push(format!("when {leader} is leader within 60s"));
         let term = reign.term.map(|term| format!(" term {term}")).unwrap_or_default();
-        lines.push(format!("note {} {} leads{term}.", reign.from, reign.leader));
+        let from = if reign.from == Moment::UNKNOWN { String::new() } else { format!("{} ", reign.from) };
+        lines.push(format!("note {from}{} leads{term}.", reign.leader));
         lines.extend(pending_repair.take());
 
         let Some((lost, _)) = reign.lost else { break };

@@ -25,6 +25,8 @@ pub(crate) struct ServerLogState {
     pub timers: LoggedTimers,
     /// True if the previous line announces a stop without a time stamp. Its signal gets the time of the current line.
     pub has_undated_stop: bool,
+    /// The server that has last logged a message with a higher term, and its own term before that message.
+    pub left_term: Option<(String, Term)>,
     /// The term of the last candidacy of each server, by its Raft group and its name.
     pub candidates: BTreeMap<(u32, String), Term>,
 }

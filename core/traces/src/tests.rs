@@ -1079,3 +1079,13 @@ fn colours_and_typographic_spaces_hide_neither_an_event_nor_its_date() {
     let [first, second] = &*report.leadership[0].leaders else { panic!("{report:?}") };
     assert_eq!(second.from.0 - first.from.0, 1_000_000);
 }
+
+#[test]
+fn unclear_findings_do_not_hide_a_later_certain_one() {
+    let leads = |name: &str, term: u64| format!("{name} became leader in term {term}\n");
+    let unclear: String = (1..=100).map(|term| leads("orders-0", term) + &leads("users-1", term)).collect();
+    let report = check(&(unclear + &leads("orders-0", 200) + &leads("orders-1", 200)), None).expect("a log");
+
+    assert_eq!(Vec::from_iter(report.findings.iter().map(|finding| finding.line)), [202]);
+    assert!(!report.unclear.is_empty());
+}

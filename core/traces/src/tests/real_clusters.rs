@@ -434,3 +434,18 @@ fn logs_that_follow_one_another_in_one_file_have_the_leaders_of_separate_files()
     assert_eq!(ending(&report).1, "an unknown time");
     assert!(report.notes[0].starts_with("The time goes back on line 4"), "{:?}", report.notes);
 }
+
+#[test]
+fn a_leadership_that_began_before_the_log_has_its_end() {
+    let leaders_of = |lines: &str| leaders(&check(&etcd(lines), None).expect("a log"));
+    let wins = "04.000 b2 became candidate at term 9; 04.010 b2 became leader at term 9";
+    let deposed = "01.000 a1 [term: 7] received a MsgAppResp message with higher term from c3 [term: 8]; \
+                   01.000 a1 became follower at term 8; 01.000 raft.node: a1 lost leader a1 at term 8";
+    assert_eq!(leaders_of(&format!("{deposed}; {wins}")), ["7 a1 3010 ms", "9 b2"]);
+    assert_eq!(leaders_of(deposed), ["7 a1"]);
+    assert_eq!(leaders_of(&format!("04.000 raft.node: b2 lost leader a1 at term 9; {wins}")), ["? a1 10 ms", "9 b2"]);
+
+    // This follower has only missed a leader that went on.
+    let missed = "01.000 raft.node: b2 lost leader a1 at term 7; 02.000 raft.node: b2 elected leader a1 at term 7";
+    assert_eq!(leaders_of(missed), ["7 a1"]);
+}
