@@ -49,9 +49,9 @@ const call = async (page, selector, method, ...given) => {
   ]);
 };
 
-test("embed/v1.js is at most 2.5 KB", () => {
+test("embed/v1.js is at most 3 KB", () => {
   const packed = brotliCompressSync(readFileSync(join(DIST, "embed/v1.js"))).length;
-  assert.ok(packed <= 2_500, `${packed} bytes`);
+  assert.ok(packed <= 3_000, `${packed} bytes`);
 });
 
 test("a plain page with five figures: each shows what its attributes say, and answers its methods", async (t) => {

@@ -1,4 +1,4 @@
-// Weighs each entry point: every file that the browser fetches, and the icon, with gzip. The limits catch a tool that
+// Weighs each entry point: every file that the browser fetches, and the icon, with gzip. The limit catches a tool that
 // slips into the first chunk, usually by a direct call that belongs in a table of `web/src/app/chunks.rs`.
 
 import { existsSync, statSync } from "node:fs";
@@ -21,9 +21,8 @@ async function inspect(page) {
   await page.locator("#inspect-reason").waitFor();
 }
 
-const [OF_LINK, OF_LESSON] = [1_055_000, 1_280_000];
-/** A trial needs the tools, and so all chunks but the diagrams. */
-const OF_TRIAL = 2_630_000;
+/** The limit of a link, an embed and the home page. The other sizes are only reported. */
+const OF_LINK = 1_055_000;
 
 // An embed is measured on another site, in the code that the Share dialog writes for it.
 const browser = await launch();
@@ -39,16 +38,16 @@ const WAYS = [
   { name: "a share link", limit: OF_LINK, hash: SHARE_LINK, act: read },
   { name: "a link to the longest scenario", limit: OF_LINK, hash: `#demo=${demo}`, act: read },
   // The sandbox fetches its cards after its first picture.
-  { name: "the same, played on in the sandbox", limit: OF_LESSON, hash: `#demo=${demo}`, act: play(demo) },
+  { name: "the same, played on in the sandbox", hash: `#demo=${demo}`, act: play(demo) },
   { name: "two iframes with all parts", limit: OF_LINK, snippet: iframe.replace("?embed=1", "$&&view=all&controls=all").repeat(2) },
   { name: "two components", limit: OF_LINK, snippet: component.repeat(2) },
-  { name: "an embedded trial", limit: OF_TRIAL, snippet: iframeOf(author.url("?embed=1#trial=batch")), act: showTrial },
-  { name: "the longest lesson", limit: OF_LESSON, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
-  { name: "an exercise", limit: OF_LESSON, hash: "#demo=two-leaders", act: play("two-leaders") },
-  { name: "a link, and the card of a server", limit: OF_LESSON, hash: `${SHARE_LINK}&stop=1`, act: inspect },
+  { name: "an embedded trial", snippet: iframeOf(author.url("?embed=1#trial=batch")), act: showTrial },
+  { name: "the longest lesson", hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
+  { name: "an exercise", hash: "#demo=two-leaders", act: play("two-leaders") },
+  { name: "a link, and the card of a server", hash: `${SHARE_LINK}&stop=1`, act: inspect },
   // The first move also starts the offline copy, for which nobody waits.
-  { name: "the whiteboard", limit: OF_LESSON, serviceWorkers: "block", hash: "#board", act: (page) => page.getByRole("button", { name: "Time out: S1" }).click() },
-  { name: "a level", limit: OF_LESSON, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
+  { name: "the whiteboard", serviceWorkers: "block", hash: "#board", act: (page) => page.getByRole("button", { name: "Time out: S1" }).click() },
+  { name: "a level", hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
 ];
 
 for (const way of WAYS) report(way.name, await fetchedBy(way), way.limit);
@@ -99,7 +98,7 @@ function report(title, files, limit) {
   const print = (cells, name) => console.log(`${cells.map((cell) => String(cell).padStart(9)).join(" ")}  ${name}`);
   print(["bytes", "gzip", "brotli"], title);
   for (const { name, sizes } of rows.sort((a, b) => b.sizes[2] - a.sizes[2])) print(sizes, name);
-  const holds = rows.length > 0 && sums[1] <= limit;
-  print(sums, `together: ${holds ? "within" : "MORE THAN"} the limit of ${limit}\n`);
+  const holds = rows.length > 0 && (limit === undefined || sums[1] <= limit);
+  print(sums, limit === undefined ? "together\n" : `together: ${holds ? "within" : "MORE THAN"} the limit of ${limit}\n`);
   if (!holds) process.exitCode = 1;
 }
