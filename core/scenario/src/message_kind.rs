@@ -1,5 +1,7 @@
 //! The kinds of messages, as a scenario names them.
 
+use alloc::string::String;
+
 use raft_core::Kind;
 
 /// The kind of a message, with its word in scenarios.
@@ -52,7 +54,7 @@ impl MessageKind {
 
         // These words only happen to contain "repl", "ack" or "elect".
         let misleading = ["replic", "replac", "replay", "packet", "package", "back", "track", "select"];
-        let name = misleading.iter().fold(name.to_ascii_lowercase(), |name, word| name.replace(word, " "));
+        let name = misleading.iter().fold(lowercase_words(name), |name, word| name.replace(word, " "));
         let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
         let (request, reply) = if has(&["prevote", "pre_vote", "pre-vote"]) {
             (MessageKind::PreVote, MessageKind::PreVoteReply)
@@ -69,6 +71,22 @@ impl MessageKind {
         let is_reply = has(&["repl", "resp", "ack", "result"]);
         if is_reply { reply } else { request }
     }
+}
+
+/// Returns a name such as `HbAck` or `HBAck` as `hb_ack`, so that no word is found across two others.
+fn lowercase_words(name: &str) -> String {
+    let mut words = String::new();
+    let mut follows_lowercase = false;
+    for (index, letter) in name.char_indices() {
+        let precedes_lowercase = name[index..].chars().nth(1).is_some_and(|next| next.is_ascii_lowercase());
+        let begins_word = letter.is_ascii_uppercase() && (follows_lowercase || precedes_lowercase);
+        if begins_word && words.ends_with(|last: char| last.is_ascii_alphanumeric()) {
+            words.push('_');
+        }
+        words.push(letter.to_ascii_lowercase());
+        follows_lowercase = letter.is_ascii_lowercase();
+    }
+    words
 }
 
 impl From<Kind> for MessageKind {
@@ -106,6 +124,12 @@ mod tests {
             ("log_replication_ack", MessageKind::AppendReply),
             ("VotePacket", MessageKind::Vote),
             ("RequestVoteRepl", MessageKind::VoteReply),
+            ("HbAck", MessageKind::AppendReply),
+            ("HBAck", MessageKind::AppendReply),
+            ("Rollback", MessageKind::Append),
+            ("RollBack", MessageKind::Append),
+            ("PreVote", MessageKind::PreVote),
+            ("PRE_VOTE_ACK", MessageKind::PreVoteReply),
         ] {
             assert_eq!(MessageKind::like(name), kind, "{name}");
         }
