@@ -91,6 +91,21 @@ at 75ms note Elected.`;
   assert.equal((await page.locator("#votes").boundingBox()).height, 320);
 });
 
+test("a low embed of the sequence diagram shows it beside a title or the events", async (t) => {
+  for (const view of ["time,title", "time,events"]) {
+    const viewport = { width: 700, height: 500 };
+    const page = await openPage(t, { query: `?embed=1&view=${view}`, hash: "#demo=first-election&at=400ms", viewport });
+    await page.locator(".lane-name").first().waitFor();
+  }
+});
+
+test("an inline diagram with a title reserves its height before it loads", async (t) => {
+  const farBelow = '<div style="height:5000px"></div>';
+  const page = await openNotes(t, farBelow + component(openPage.server, 'id="far" view="roles,title" inline="1"', ""));
+  await page.locator("#far[style*=height]").waitFor();
+  assert.equal((await page.locator("#far").boundingBox()).height, 320);
+});
+
 test("in an exam, the roles name no cause", async (t) => {
   const page = await openPage(t, { query: "?embed=1&view=roles&exam=1", hash: "#demo=three-roles&stop=6" });
   await says(page, "from Candidate to Leader: S1.");

@@ -65,7 +65,8 @@
       }
       // A story will ask for this height: see `web/src/state/embed_options/height.rs`.
       const width = this.clientWidth;
-      const bareHeight = /^(roles|time)$/.test(this.getAttribute("view")) ? 320 : width < 560 ? 400 : 380;
+      const isDiagram = /^(time|(title)?roles(title)?)$/.test(this.getAttribute("view")?.replace(/legend|\W/g, ""));
+      const bareHeight = isDiagram ? 320 : width < 560 ? 400 : 380;
       const inlineHeight = bareHeight + (this.#isOn("caption") ? (width < 560 ? 120 : 80) : 0);
       const height = this.getAttribute("height") ?? (isSlide ? 0 : this.#isOn("inline") ? inlineHeight : width < 560 ? 600 : Math.max(Math.floor((width * 62) / 100) + 78, 474));
       if (height > 0) style.height = `${height}px`;

@@ -19,7 +19,7 @@ mod table;
 pub use height::{
     DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS, STAGED_HEIGHT, TALL_STORY, rows_fit, story_height,
 };
-pub use query::view_error;
+pub use query::{unknown_part, view_error};
 
 /// A visible part of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

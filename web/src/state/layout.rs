@@ -48,8 +48,8 @@ pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
     };
     let diagram = match kind {
         None => Diagram::Closed,
-        // An embed of both diagrams can be low, because it needs no picture.
-        Some(_) if options.shows(Part::Roles) => Diagram::Asked,
+        // An embed of both diagrams can be low, and so can one without a picture.
+        Some(_) if is_embed && (options.shows(Part::Roles) || !options.shows(Part::Ring)) => Diagram::Asked,
         Some(_) => Diagram::IfRoom,
     };
 

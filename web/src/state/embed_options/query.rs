@@ -74,7 +74,7 @@ impl EmbedOptions {
 
         // In this order: the conflicts depend on the ring, which `rows` implies, and an exam removes the title.
         options.choose_diagram();
-        options.combine_picture_parts(view.as_deref() == Some("all"));
+        options.combine_picture_parts(view.as_deref().is_some_and(|list| names_in(list).any(|name| name == "all")));
         options.resolve_conflicts();
         options.has_story_title |= options.shows(Part::Title);
         options
@@ -144,11 +144,16 @@ impl EmbedOptions {
 
 /// Returns the error for a `view` that names no known part, unless it asks for none.
 pub fn view_error(list: &str) -> Option<Text> {
-    if part_bits(list) != 0 || is_off(list) || list == "none" {
+    if part_bits(list) == 0 { unknown_part(list) } else { None }
+}
+
+/// Returns the sentences about the first name in a `view` that is no part.
+pub fn unknown_part(list: &str) -> Option<Text> {
+    if is_off(list) || list == "none" {
         return None;
     }
 
-    let name = names_in(list).next()?;
+    let name = names_in(list).find(|name| part_bits(name) == 0)?;
     let found = Text::verbatim(common::cut(name, MAX_QUOTED));
     let hint = suggestion(&found, &PARTS.map(|(name, _)| name));
     Some(Text::sentences([text!("“{found}” is not a part of an embed.", found), hint]))
@@ -185,13 +190,11 @@ fn control_bits(list: &str) -> u8 {
 
 /// Returns the bit set for a list such as `ring,logs`. `names` has the bit of each known name.
 fn bits(list: &str, names: &[(&str, u8)]) -> u8 {
-    if list == "all" {
-        return ALL;
-    }
-
     let mut bits = 0;
     for word in names_in(list) {
-        if let Some((_, bit)) = names.iter().find(|(name, _)| *name == word) {
+        if word == "all" {
+            bits |= ALL;
+        } else if let Some((_, bit)) = names.iter().find(|(name, _)| *name == word) {
             bits |= bit;
         }
     }

@@ -89,6 +89,16 @@ fn a_view_without_a_known_part_is_an_error() {
 }
 
 #[test]
+fn all_can_stand_in_a_list_and_a_typo_beside_a_known_part_is_named() {
+    let (all, with_roles) = (embed("view=all"), embed("view=all,roles"));
+    assert!(PARTS.into_iter().all(|(_, part)| with_roles.shows(part) == (all.shows(part) || part == Part::Roles)));
+
+    let warning = |list| unknown_part(list).map(|warning| warning.to_string());
+    assert_eq!(warning("ring,rolse").as_deref(), Some("“rolse” is not a part of an embed. Did you mean “roles”?"));
+    assert_eq!((warning("all,roles"), warning("ring,story")), (None, None));
+}
+
+#[test]
 fn a_figure_like_raftscope_has_its_parts_and_no_poster() {
     check("like=raftscope", "ring rows logs events", "step play clock scrub speed");
     check("like=raftscope&view=ring&controls=play", "ring", "play");
