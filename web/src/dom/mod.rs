@@ -8,6 +8,7 @@ pub(crate) mod js;
 pub(crate) mod events;
 pub(crate) mod scheduler;
 pub(crate) mod focus;
+pub(crate) mod press;
 pub(crate) mod signal;
 mod rows;
 pub(crate) mod flow;
