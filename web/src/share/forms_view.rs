@@ -152,14 +152,17 @@ fn EmbedFields(
     {
         first_form = known.restore(first_form);
         // Only a whole story can be inline.
-        first_form.is_inline = is_story.get_untracked();
+        first_form.is_inline &= is_story.get_untracked();
         has_logs.set(first_form.has_logs);
     }
 
     let form = RwSignal::new(first_form);
+    let mut was_inline = false;
     react(move || {
         let form = form.get();
-        if is_component && form.is_inline && !form.id.is_empty() {
+        // The change that gives it a box counts too, or it would open inline again.
+        was_inline |= form.is_inline;
+        if is_component && was_inline && !form.id.is_empty() {
             embeds.remember(&form);
         }
     });
@@ -222,7 +225,7 @@ fn EmbedFields(
         <When holds=move || is_component && form.with(|form| form.is_inline)>
             <IdField id embeds is_block=Signal::derive(move || form.with(|form| form.is_block)) />
         </When>
-        <Anew view=move || preview_and_code(page, &form.get(), &moments, shows_links) />
+        <Anew view=move || preview_and_code(page, &form.get(), &moments, embeds, shows_links) />
     }
 }
 
@@ -266,7 +269,13 @@ fn proposed_stop(page: Page) -> usize {
     stop.max(1)
 }
 
-fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment], shows_links: RwSignal<bool>) -> Option<AnyView> {
+fn preview_and_code(
+    page: Page,
+    form: &EmbedForm,
+    moments: &[Moment],
+    embeds: StoryEmbeds,
+    shows_links: RwSignal<bool>,
+) -> Option<AnyView> {
     let moment = moments.get(form.moment)?;
     let stop = if form.opening() == Opening::Moment { moment.stop } else { None };
     let link = match form.opening() {
@@ -292,7 +301,7 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment], shows_link
 
     // Only the component's script can make a link move an embed.
     let has_links = form.is_component && form.is_inline;
-    let stop_links = has_links.then(|| view! { <StopLinks run=run.clone() open=shows_links /> });
+    let stop_links = has_links.then(|| view! { <StopLinks run=run.clone() open=shows_links embeds /> });
 
     let lacks_script = form.is_component && link_base::is_single_file(&run.page);
     let rows = if form.is_block { 5 } else { 2 };

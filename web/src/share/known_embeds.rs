@@ -1,16 +1,12 @@
 //! The inline embeds that an author has made of a story. Links in the author's text name their ids, so *Share* must
-//! offer the same embeds again after each correction.
-//!
-//! The browser stores a line for each *key*, followed by the embeds: `run-3f2a raft-split,1,logs raft-split-2,4,dark`.
-//! A story has up to two keys. That of its saved version survives any edit in the page. That of its run without the
-//! texts also finds a story that comes back as a link or a file, with other captions or another title.
+//! offer the same embeds again after each correction. `state/story_keys.rs` finds the stored line of a story.
 
-use raft_sim_scenario::hasher::Digest;
+use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Scenario, format, text};
 
 use super::embed_form::EmbedForm;
 use super::embed_snippets::Theme;
+use crate::state::story_keys::StoryKeys;
 use crate::state::workspace::DiagramKind;
 use crate::text::common;
 
@@ -20,13 +16,10 @@ const PREFIX: &str = "raft-";
 const MAX_WORDS_IN_ID: usize = 3;
 const MAX_ID_LENGTH: usize = 60;
 
-/// The number of stored lines, which is enough for 500 stories.
-const MAX_LINES: usize = 1_000;
-
 const THEMES: [(&str, Theme); 3] = [("light", Theme::Light), ("dark", Theme::Dark), ("system", Theme::System)];
 const DIAGRAMS: [DiagramKind; 2] = [DiagramKind::Roles, DiagramKind::SpaceTime];
 
-/// An inline component with the choices that shape it.
+/// An inline component with the choices that shape it. It keeps its id if the author later gives it a box.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct KnownEmbed {
     /// Its id.
@@ -38,11 +31,16 @@ pub struct KnownEmbed {
 impl KnownEmbed {
     /// Returns the embed that a form describes.
     pub fn of(form: &EmbedForm) -> KnownEmbed {
-        let ticked = [("logs", form.has_logs), ("captions", form.has_captions), ("block", form.is_block)];
+        let ticked = [
+            ("logs", form.has_logs),
+            ("captions", form.has_captions),
+            ("block", form.is_block),
+            ("boxed", !form.is_inline),
+        ];
         let themes = THEMES.map(|(word, theme)| (word, form.theme == theme));
         let diagrams = DIAGRAMS.map(|kind| (kind.option(), form.diagram == Some(kind)));
 
-        let mut choices = form.stop().unwrap_or(1).to_string();
+        let mut choices = form.stop().unwrap_or(0).to_string();
         for (word, _) in ticked.into_iter().chain(themes).chain(diagrams).filter(|(_, is_chosen)| *is_chosen) {
             choices.extend([",", word]);
         }
@@ -55,7 +53,7 @@ impl KnownEmbed {
         let stop = self.choices.split(',').next().and_then(|stop| stop.parse().ok()).unwrap_or(1);
         EmbedForm {
             id: self.id.clone(),
-            is_inline: true,
+            is_inline: !has("boxed"),
             chosen_stop: Some(form.stop_count.min(stop)),
             has_logs: has("logs"),
             has_captions: has("captions"),
@@ -81,55 +79,33 @@ impl KnownEmbed {
     }
 }
 
-/// The names under which the browser remembers the embeds of a story.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct StoryKeys {
-    saved_story: Option<String>,
-    run_digest: u64,
+/// Returns the embeds of a story from the stored text.
+pub fn embeds_of(story: &StoryKeys, stored: &str) -> Vec<KnownEmbed> {
+    story.line(stored).unwrap_or_default().split(' ').filter_map(KnownEmbed::read).collect()
 }
 
-impl StoryKeys {
-    /// Returns the keys of a story. `saved_story` is the id of its saved version.
-    pub fn of(scenario: &Scenario, saved_story: Option<String>) -> StoryKeys {
-        let mut run = Scenario { title: String::new(), about: Vec::new(), ..scenario.clone() };
-        for step in &mut run.steps {
-            step.actions.retain(|action| !action.is_remark());
-        }
-        StoryKeys { saved_story, run_digest: Digest::of(&format(&run)) }
+/// Returns the stored text in which an embed replaces the story's one with `old_id`, or is added. The story's other
+/// embeds stay, also those that another tab has stored.
+pub fn with_embed(story: &StoryKeys, stored: &str, old_id: &str, embed: &KnownEmbed) -> String {
+    let mut embeds = embeds_of(story, stored);
+    embeds.retain(|other| other.id == old_id || other.id != embed.id);
+    match embeds.iter_mut().find(|other| other.id == old_id) {
+        Some(old) => old.clone_from(embed),
+        None => embeds.push(embed.clone()),
     }
 
-    /// Returns the keys, the more certain one first.
-    fn names(&self) -> Vec<String> {
-        let saved = self.saved_story.iter().map(|id| format!("saved-{id}"));
-        saved.chain([format!("run-{:x}", self.run_digest)]).collect()
-    }
+    let words = Vec::from_iter(embeds.iter().map(|embed| format!("{},{}", embed.id, embed.choices)));
+    story.with_line(stored, &words.join(" "))
+}
 
-    /// Returns the story's embeds from the stored text.
-    pub fn embeds(&self, stored: &str) -> Vec<KnownEmbed> {
-        let line_of = |name: &String| stored.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
-        let line = self.names().iter().find_map(line_of).unwrap_or_default();
-        line.split(' ').filter_map(KnownEmbed::read).collect()
-    }
-
-    /// Returns a first id, such as `raft-split-vote-3f2`. Its digits tell stories apart whose titles begin alike, or have
-    /// no Latin letters.
-    pub fn propose_id(&self, title: &str) -> String {
-        let title = title.to_ascii_lowercase();
-        let words = title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-        let mut name: String = words.take(MAX_WORDS_IN_ID).flat_map(|word| [word, "-"]).collect();
-        name.truncate(MAX_ID_LENGTH / 2);
-        format!("{PREFIX}{name}{:03x}", self.run_digest % 0x1000)
-    }
-
-    /// Returns the stored text with these embeds for the story. The least recently shared stories give way.
-    pub fn remember(&self, stored: &str, embeds: &[KnownEmbed]) -> String {
-        let words = Vec::from_iter(embeds.iter().map(|embed| format!("{},{}", embed.id, embed.choices))).join(" ");
-        let names = self.names();
-        let own = names.iter().map(|name| format!("{name} {words}"));
-        let is_own = |line: &str| line.split(' ').next().is_some_and(|key| names.iter().any(|name| name == key));
-        let others = stored.lines().filter(|line| !is_own(line)).map(String::from);
-        Vec::from_iter(own.chain(others).take(MAX_LINES)).join("\n")
-    }
+/// Returns a first id, such as `raft-split-vote-3f2`. Its digits tell stories apart whose titles begin alike, or have no
+/// Latin letters.
+pub fn propose_id(story: &StoryKeys, title: &str) -> String {
+    let title = title.to_ascii_lowercase();
+    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    let mut name: String = words.take(MAX_WORDS_IN_ID).flat_map(|word| [word, "-"]).collect();
+    name.truncate(MAX_ID_LENGTH / 2);
+    format!("{PREFIX}{name}{:03x}", story.run_digest % 0x1000)
 }
 
 /// Returns true for an id that needs no escapes in HTML, a URL or a selector.
@@ -166,19 +142,59 @@ mod tests {
     use raft_sim_scenario::parse;
 
     use super::*;
+    use crate::state::story_keys::MAX_LINES;
 
     fn keys(title: &str, steps: &str, saved_story: Option<&str>) -> StoryKeys {
         let scenario = parse(&format!("raft 1\ntitle {title}\n{steps}")).expect("a scenario").scenario;
-        StoryKeys::of(&scenario, saved_story.map(String::from))
+        StoryKeys::of(&scenario, saved_story)
     }
 
     fn embed(id: &str) -> KnownEmbed {
-        KnownEmbed::of(&EmbedForm { id: id.into(), ..EmbedForm::default() })
+        KnownEmbed::of(&EmbedForm { id: id.into(), is_inline: true, ..EmbedForm::default() })
+    }
+
+    fn added(story: &StoryKeys, stored: &str, embed: &KnownEmbed) -> String {
+        with_embed(story, stored, &embed.id, embed)
+    }
+
+    fn ids(story: &StoryKeys, stored: &str) -> Vec<String> {
+        embeds_of(story, stored).into_iter().map(|embed| embed.id).collect()
+    }
+
+    #[test]
+    fn the_lines_of_version_0_1_11_find_their_stories() {
+        let stored = "saved-1f raft-crash-2,2,dark\nrun-c5bec4e07ff7ad2b raft-crash,1,logs";
+        let story = |saved_story| keys("A crash", "at 1s crash S1\nstop It crashes.\nat 2s stop Later.", saved_story);
+        assert_eq!(ids(&story(None), stored), ["raft-crash"]);
+        assert_eq!(ids(&story(Some("1f")), stored), ["raft-crash-2"]);
+
+        let form = embeds_of(&story(None), stored)[0].restore(EmbedForm { stop_count: 2, ..EmbedForm::default() });
+        assert!(form.is_inline && form.has_logs && form.stop() == Some(1));
+    }
+
+    #[test]
+    fn a_story_with_another_stop_keeps_its_embed_by_its_title_or_as_a_saved_copy() {
+        let (first, edited) = ("at 1s stop One.", "at 1s stop One.\nat 2s stop Two.");
+        for (title, is_found) in [("A crash", true), (crate::state::scenarios::first().title.as_str(), false)] {
+            let original = keys(title, first, None);
+            let stored = added(&original, "", &embed("crash"));
+            assert_eq!(ids(&keys(title, edited, None), &stored) == ["crash"], is_found, "{title}");
+
+            let stored = original.passed_on(&stored, "copy").expect("it has an embed");
+            assert_eq!(ids(&keys("Another title", edited, Some("copy")), &stored), ["crash"]);
+        }
+    }
+
+    #[test]
+    fn a_changed_embed_leaves_the_one_of_another_tab_alone() {
+        let story = keys("A", "at 1s stop One.", None);
+        let stored = added(&story, &added(&story, "", &embed("own")), &embed("other"));
+        assert_eq!(ids(&story, &with_embed(&story, &stored, "own", &embed("renamed"))), ["renamed", "other"]);
     }
 
     #[test]
     fn an_embed_survives_new_texts_and_in_a_saved_story_also_new_actions() {
-        let stored = keys("A crsh", "at 1s crash S1\nstop It crshes.", Some("a")).remember("", &[embed("crash")]);
+        let stored = added(&keys("A crsh", "at 1s crash S1\nstop It crshes.", Some("a")), "", &embed("crash"));
 
         let corrected = "at 1s crash S1\nstop It crashes.";
         for (steps, saved_story, is_same) in [
@@ -188,7 +204,7 @@ mod tests {
             ("at 1s crash S2\nstop It crashes.", Some("a"), true),
             ("at 1s crash S2\nstop It crashes.", Some("b"), false),
         ] {
-            let found = keys("A crash", steps, saved_story).embeds(&stored);
+            let found = embeds_of(&keys("A crash", steps, saved_story), &stored);
             assert_eq!(found == [embed("crash")], is_same, "{steps} {saved_story:?}");
         }
     }
@@ -200,12 +216,13 @@ mod tests {
         let story = keys("A", "at 1s stop One.", None);
         for form in [
             plain.clone(),
+            EmbedForm { is_inline: false, chosen_stop: Some(0), ..plain.clone() },
             EmbedForm { diagram: Some(DiagramKind::SpaceTime), ..plain.clone() },
             EmbedForm { has_logs: true, theme: Theme::Dark, ..plain.clone() },
             EmbedForm { has_captions: true, is_block: true, theme: Theme::System, ..plain.clone() },
         ] {
-            let stored = story.remember("", &[KnownEmbed::of(&form)]);
-            assert_eq!(story.embeds(&stored)[0].restore(blank.clone()), form);
+            let stored = added(&story, "", &KnownEmbed::of(&form));
+            assert_eq!(embeds_of(&story, &stored)[0].restore(blank.clone()), form);
         }
         assert_eq!(KnownEmbed::of(&plain).restore(EmbedForm { stop_count: 2, ..blank }).stop(), Some(2));
     }
@@ -215,9 +232,10 @@ mod tests {
         let story = keys("A", "at 1s stop One.", Some("a"));
         let full = Vec::from_iter((0..MAX_LINES).map(|n| format!("run-{n} id{n},1"))).join("\n");
         let embeds = [embed("new"), embed("new-2")];
-        let stored = story.remember(&story.remember(&full, &[embed("old")]), &embeds);
+        let stored =
+            added(&story, &with_embed(&story, &added(&story, &full, &embed("old")), "old", &embeds[0]), &embeds[1]);
 
-        assert_eq!(story.embeds(&stored), embeds);
+        assert_eq!(embeds_of(&story, &stored), embeds);
         assert_eq!(stored.lines().count(), MAX_LINES);
         assert!(stored.contains("\nrun-0 id0,1\n") && !stored.contains("old"));
     }
@@ -226,7 +244,7 @@ mod tests {
     fn each_proposed_id_suits_a_code_block() {
         let story = keys("A", "at 1s stop One.", None);
         for title in ["Figure 8: \"why\" it fails", "选举", &"long".repeat(40)] {
-            let mut embeds = vec![embed(&story.propose_id(title))];
+            let mut embeds = vec![embed(&propose_id(&story, title))];
             for _ in 0..12 {
                 let copy = embeds[0].copy_among(&embeds);
                 assert_eq!(error_in(&copy.id, &embeds), None);

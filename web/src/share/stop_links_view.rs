@@ -7,7 +7,7 @@ use raft_sim_scenario::text::Text;
 use super::embed_form::EmbedForm;
 use super::embed_snippets::Run;
 use super::inline_embed::LinkedStop;
-use super::known_embeds::{KnownEmbed, StoryKeys, error_in, error_in_block};
+use super::known_embeds::{KnownEmbed, embeds_of, error_in, error_in_block, propose_id, with_embed};
 use super::preview_view::ExampleNotesLink;
 use super::text as texts;
 use crate::dom::copy_and_save::CopyField;
@@ -18,10 +18,8 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::storage;
 use crate::dom::widgets::Expander;
 use crate::state::app_state::{Page, use_page};
+use crate::state::story_keys::{EMBEDS, StoryKeys};
 use crate::text::language::t;
-
-/// The name under which the browser stores the embeds.
-const EMBEDS: &str = "embeds";
 
 /// The known embeds of the open story, and the one that the form edits.
 #[derive(Clone, Copy)]
@@ -29,14 +27,34 @@ pub struct StoryEmbeds {
     keys: StoredValue<StoryKeys>,
     all: RwSignal<Vec<KnownEmbed>>,
     chosen: RwSignal<usize>,
+    /// False if the browser has refused to store them.
+    is_stored: RwSignal<bool>,
 }
 
 impl StoryEmbeds {
     /// Reads them from the browser's storage.
     pub fn load(page: Page) -> StoryEmbeds {
-        let keys = untrack(|| StoryKeys::of(&page.scenario(), page.saved_story()));
-        let all = keys.embeds(&storage::read(EMBEDS).text);
-        StoryEmbeds { keys: StoredValue::new(keys), all: RwSignal::new(all), chosen: RwSignal::new(0) }
+        let keys = untrack(|| StoryKeys::of(&page.scenario(), page.saved_story().as_deref()));
+        let embeds = StoryEmbeds {
+            keys: StoredValue::new(keys),
+            all: RwSignal::default(),
+            chosen: RwSignal::new(0),
+            is_stored: RwSignal::new(true),
+        };
+        embeds.take_in(&storage::read(EMBEDS));
+        embeds
+    }
+
+    /// Adds the stored embeds that this dialog lacks, such as those of another tab.
+    fn take_in(self, stored: &storage::Value) {
+        let mut all = self.all.get_untracked();
+        for embed in embeds_of(&self.keys.get_value(), &stored.text) {
+            if all.iter().all(|known| known.id != embed.id) {
+                all.push(embed);
+            }
+        }
+        self.all.set(all);
+        self.is_stored.set(stored.refusal.is_none());
     }
 
     /// Returns the chosen embed, and subscribes to the choice of another one.
@@ -46,15 +64,19 @@ impl StoryEmbeds {
 
     /// Stores a form as the chosen embed. The author can copy its code at any moment, so call this for each change.
     pub fn remember(self, form: &EmbedForm) {
+        let embed = KnownEmbed::of(form);
         let mut all = self.all.get_untracked();
-        match all.get_mut(self.chosen.get_untracked()) {
-            Some(chosen) => *chosen = KnownEmbed::of(form),
-            None => all.push(KnownEmbed::of(form)),
-        }
-        self.all.set(all.clone());
+        let old_id = match all.get_mut(self.chosen.get_untracked()) {
+            Some(chosen) => std::mem::replace(chosen, embed.clone()).id,
+            None => {
+                all.push(embed.clone());
+                embed.id.clone()
+            }
+        };
+        self.all.set(all);
 
         let keys = self.keys.get_value();
-        storage::change(EMBEDS, move |stored| keys.remember(stored, &all));
+        self.take_in(&storage::change(EMBEDS, move |stored| with_embed(&keys, stored, &old_id, &embed)));
     }
 
     fn others(self) -> Vec<KnownEmbed> {
@@ -65,6 +87,7 @@ impl StoryEmbeds {
 
     fn add_copy(self) {
         let Some(original) = untrack(|| self.chosen()) else { return };
+        self.take_in(&storage::read(EMBEDS));
         self.all.update(|all| all.push(original.copy_among(all)));
         self.chosen.set(self.all.with_untracked(Vec::len) - 1);
     }
@@ -118,8 +141,9 @@ pub fn StopField(first: usize, last: usize, shown: usize, chosen: RwSignal<Optio
 pub fn IdField(id: RwSignal<String>, is_block: Signal<bool>, embeds: StoryEmbeds) -> impl IntoView {
     let page = use_page();
     let typing_error = RwSignal::new(None::<Text>);
-    if id.with_untracked(String::is_empty) {
-        id.set(embeds.keys.get_value().propose_id(&untrack(|| page.shared_title(""))));
+    let is_proposed = RwSignal::new(id.with_untracked(String::is_empty));
+    if is_proposed.get_untracked() {
+        id.set(propose_id(&embeds.keys.get_value(), &untrack(|| page.shared_title(""))));
     }
 
     let rename = move |event| {
@@ -127,6 +151,7 @@ pub fn IdField(id: RwSignal<String>, is_block: Signal<bool>, embeds: StoryEmbeds
         let error = error_in(&typed, &embeds.others());
         if error.is_none() {
             id.set(typed);
+            is_proposed.set(false);
         }
         typing_error.set(error);
     };
@@ -150,12 +175,20 @@ pub fn IdField(id: RwSignal<String>, is_block: Signal<bool>, embeds: StoryEmbeds
                 {move || t(error().unwrap_or_default())}
             </p>
         </When>
+        <When holds=move || is_proposed.get()>
+            <small>{t(texts::NEW_ID)}</small>
+        </When>
+        <When holds=move || !embeds.is_stored.get()>
+            <p class="warm" role="status">
+                {t(texts::ID_NOT_STORED)}
+            </p>
+        </When>
     }
 }
 
 /// The links to all stops of an inline component. They are folded, because captions give answers away.
 #[component]
-pub fn StopLinks(run: Run, open: RwSignal<bool>) -> impl IntoView {
+pub fn StopLinks(run: Run, open: RwSignal<bool>, embeds: StoryEmbeds) -> impl IntoView {
     let field = |stop: &LinkedStop| {
         let link = run.stop_link(stop);
         let caption = directed(stop.caption.clone());
@@ -167,6 +200,10 @@ pub fn StopLinks(run: Run, open: RwSignal<bool>) -> impl IntoView {
         }
     };
     let fields = run.inline.iter().flat_map(|inline| &inline.stops).map(field).collect_view();
+    let hint = move || {
+        let promise = embeds.is_stored.get().then_some(texts::ID_IS_STORED);
+        Text::sentences([texts::STOP_LINKS_HINT].into_iter().chain(promise).map(Text::from))
+    };
 
     view! {
         <div class="with">
@@ -174,7 +211,7 @@ pub fn StopLinks(run: Run, open: RwSignal<bool>) -> impl IntoView {
             <ExampleNotesLink />
         </div>
         <div class="field stop-links" hidden=move || !open.get()>
-            <small>{t(texts::STOP_LINKS_HINT)}</small>
+            <small>{move || t(hint())}</small>
             {fields}
         </div>
     }

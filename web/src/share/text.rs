@@ -63,7 +63,14 @@ pub const WITH_CAPTIONS: &str = "With the captions";
 /// The button that unfolds the links to the stops.
 pub const STOP_LINKS: &str = "Links for your text";
 /// The note on these links.
-pub const STOP_LINKS_HINT: &str = "Each link moves the embed to a stop, and you can change its words. This browser remembers the embed with its id, so the links still work after you correct the story and paste the new code.";
+pub const STOP_LINKS_HINT: &str = "Each link moves the embed to a stop, and you can change its words.";
+/// The promise that follows it, if the browser has stored the embed.
+pub const ID_IS_STORED: &str = "This browser remembers the embed with its id, so the links still work after you correct the story and paste the new code.";
+/// The warning if it has not.
+pub const ID_NOT_STORED: &str =
+    "This browser cannot store the id. Write it down, and type it again after you correct the story.";
+/// The note on a proposed id.
+pub const NEW_ID: &str = "This id is new. If your text already links to this story, type the id from there.";
 /// The theme of a component that follows the page around it.
 pub const PAGES_THEME: &str = "same as my page";
 /// The theme of an embed that follows the system.

@@ -25,6 +25,7 @@ pub mod quiz;
 pub mod quiz_text;
 pub mod reveal;
 pub mod server_fields;
+pub mod story_keys;
 pub mod tuning;
 pub mod workspace;
 

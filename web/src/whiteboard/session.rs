@@ -29,7 +29,9 @@ use crate::dom::storage;
 use crate::state::activity::{Layout, Sandbox};
 use crate::state::app_state::{Dialog, Page};
 use crate::state::mode::{ByHand, Move};
+use crate::state::playback::Playback;
 use crate::state::scenarios;
+use crate::state::story_keys::{EMBEDS, StoryKeys};
 use crate::text::common;
 use crate::text::language::{in_language, t};
 
@@ -357,10 +359,23 @@ fn apply(page: Page, kind: EditKind, change: &mut dyn FnMut(&mut Editor)) {
         if *session.editor.drawing() != before && is_worth_saving {
             // Withdraw the offer to continue the copy that the sandbox has played (see `notes_view`).
             page.state::<ByHand>().reached.set_if_new(None);
+            let original = if session.id.is_none() { page.with(|model| model.unedited.clone()) } else { None };
             page.mark_edited();
             session.save(page);
+
+            if let Some((original, id)) = original.zip(session.id.as_deref()) {
+                inherit_embeds(&original.scenario, id);
+            }
         }
     });
+}
+
+/// Gives the first saved copy of a story the embeds of its original, which the author's text may link to.
+fn inherit_embeds(original: &Scenario, id: &str) {
+    if let Some(text) = StoryKeys::of(original, None).passed_on(&storage::read(EMBEDS).text, id) {
+        // With a full storage, the story itself is not saved, and has a warning.
+        _ = storage::set(EMBEDS, Some(&text));
+    }
 }
 
 /// Brings the editor up to date with the run: its moment, and changes from elsewhere, such as a switched-off rule.
