@@ -141,7 +141,7 @@ fn write_exports(story: &Labelled, end: Time, out: &mut Output) {
         out.text("export", format(&excerpt));
     }
     out.text("animation", export::moving_rows(&excerpt, 1));
-    out.text("report", export::story_report(story, None, MAX_EVENTS));
+    out.text("report", export::story_report(story, Until::End, MAX_EVENTS));
 
     let mut deck = slides::Deck::new(String::from);
     deck.add_story(story, end, "");

@@ -3,7 +3,7 @@
 use raft_core::{Index, ServerId, Time};
 use raft_library::scenarios::{BROKEN, EXERCISES, FIXES, RULES, SHIPPED, find};
 use raft_sim::explain::storyboard::{Ending, Move, Reached, Storyboard, Walk, stops_in};
-use raft_sim::formats::export::story_report;
+use raft_sim::formats::export::{Until, story_report};
 use raft_sim::scenario::document::Document;
 use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::prediction::predict;
@@ -56,7 +56,7 @@ fn a_timeline_shows_each_stop_of_the_library_as_if_the_scenario_ended_there() {
             assert_eq!(timeline.records().last(), shortened.records().last(), "{stop}");
 
             let mut cut = timeline.clone();
-            cut.cut_open_step();
+            cut.cut_script();
             assert_eq!(cut.run().world().digest(), shortened.world().digest(), "{stop}");
 
             assert!(timeline.step());
@@ -229,13 +229,13 @@ fn the_report_of_a_drawn_story_has_each_stop_with_the_names_the_broken_rule_and_
          at 0ms timeout S1\nat 0ms timeout S3\n\
          at 0ms stop Two ask.\nat 0ms settle S1 S2\nat 0ms settle S2 S3\nat 0ms stop Both win.",
     );
-    let html = story_report(&drawn, None, 1_000);
+    let html = story_report(&drawn, Until::End, 1_000);
     let [head, first, second] = html.split("<h2>").collect::<Vec<_>>()[..] else { panic!("two stops: {html}") };
     assert!(head.contains("Bug: A server votes for every candidate that asks.</strong> Correct rule: A server votes"));
     assert!(first.contains("&lt;Ann&gt;") && !html.contains("<Ann>"));
     assert_eq!([first, second].map(|stop| stop.matches(">leader<").count()), [0, 2]);
     assert!(second.contains("<p>Both win.</p>\n<p><strong>Election Safety is violated: "));
-    assert!(story_report(&drawn, None, 2).contains("too long"));
+    assert!(story_report(&drawn, Until::End, 2).contains("too long"));
 }
 
 #[test]

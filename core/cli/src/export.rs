@@ -130,21 +130,15 @@ impl Export {
         }
 
         let loaded = Loaded::of_any(&open)?;
-        let to = loaded.time(self.to);
         let story = &loaded.labelled;
-        let linked_stop = loaded.linked_stop(self.to);
-        let until = match (linked_stop, loaded.view.event) {
-            (Some(stop), _) => stop,
-            // All events of a story from the whiteboard can have the same time, so only the event marks the moment.
-            (None, Some(event)) if self.to.is_none() && story.is_drawn() => Until::Event(event),
-            _ => to.map_or(Until::End, Until::Time),
-        };
+        let chosen_end = loaded.until(self.to);
+        let until = chosen_end.unwrap_or(Until::End);
 
         // Formats for readers show the story with its names. Formats for programs get all events, and no names.
         let story_excerpt = || self.checked(Excerpt::of_story(story, self.from, until, MAX_EVENTS));
         let from = self.from.unwrap_or_default();
-        let raw_excerpt =
-            || self.checked(Excerpt::of_run(story.scenario.clone(), from, loaded.until(self.to), MAX_EVENTS));
+        let raw_end = chosen_end.unwrap_or(Until::LastStep);
+        let raw_excerpt = || self.checked(Excerpt::of_run(story.scenario.clone(), from, raw_end, MAX_EVENTS));
 
         // `has_effect` in command_line.rs lists the options that each format uses.
         let text = match format {
@@ -153,8 +147,10 @@ impl Export {
             Format::Transcript => export::transcript(&story_excerpt()?, self.all),
             Format::Shiviz => export::shiviz(&raw_excerpt()?),
             Format::Json => export::json(&raw_excerpt()?),
-            Format::Trace => foreign_traces::write(story.scenario.clone(), to, MAX_EVENTS),
-            Format::Report => export::story_report(story, to, MAX_EVENTS),
+            Format::Trace => {
+                foreign_traces::write(story.scenario.clone(), loaded.time(self.to), until.states_within(MAX_EVENTS))
+            }
+            Format::Report => export::story_report(story, until, MAX_EVENTS),
             Format::Figure => export::linked(&self.figure(story)?, &self.link(Place::of_run(story).into())?),
             Format::Svg => {
                 let excerpt = story_excerpt()?;

@@ -114,17 +114,19 @@ impl Loaded {
         Some(timeline.now())
     }
 
-    /// Returns the stop of the link as the end of an excerpt, unless the command line has a time.
-    pub fn linked_stop(&self, requested: Option<Time>) -> Option<Until> {
-        if requested.is_some() {
-            return None;
+    /// Returns the end of an excerpt: the time from the command line, or else the moment of the link.
+    pub fn until(&self, requested: Option<Time>) -> Option<Until> {
+        if let Some(time) = requested {
+            return Some(Until::Time(time));
         }
-        Some(Until::Stop(self.position.as_ref()?.present_stop()?.line))
-    }
+        if let Some(stop) = self.position.as_ref().and_then(Walk::present_stop) {
+            return Some(Until::Stop(stop.line));
+        }
 
-    /// Returns the end of an excerpt with all events: the link's stop, or else as in [`Loaded::time`].
-    pub fn until(&self, requested: Option<Time>) -> Until {
-        self.linked_stop(requested).or_else(|| self.time(requested).map(Until::Time)).unwrap_or(Until::LastStep)
+        match (self.view.at, self.view.event) {
+            (Some(at), Some(event)) => Some(Until::Moment { at, event }),
+            (at, event) => event.map(Until::Event).or(at.map(Until::Time)),
+        }
     }
 
     /// Runs to the time from the command line, or else to the moment of the link, or else to the last step.
@@ -133,7 +135,7 @@ impl Loaded {
 
         let mut timeline = Timeline::new(self.scenario());
         if let Some(time) = view.at {
-            timeline.approach(time, MAX_EVENTS);
+            timeline.approach_moment(time, view.event.unwrap_or(u64::MAX), MAX_EVENTS);
         } else if view.event.is_none() {
             run_to_last_step(&mut timeline);
         }

@@ -164,7 +164,7 @@ impl Run {
     }
 
     fn print_json(&self, loaded: Loaded, from: Time, until: Option<Time>, out: &mut Output) -> Outcome {
-        let until = loaded.until(until);
+        let until = loaded.until(until).unwrap_or(export::Until::LastStep);
         let excerpt = export::Excerpt::of_run(loaded.labelled.scenario, from, until, MAX_EVENTS)
             .ok_or_else(|| format!("{}: the run is longer than {MAX_EVENTS} events", self.input.file))?;
         note_late_start(from, excerpt.to);

@@ -51,7 +51,7 @@ fn show(message: &str) {
     browser::set(&browser::root(), "data-boot", "stopped");
 
     let message = message.to_owned();
-    let link = last_good().map(|(run, now)| link_to(&run, now, None));
+    let link = last_good().map(|(run, now)| link_to(&run, now));
 
     // An open dialog would cover this screen.
     if let Some(dialog) = browser::find("dialog[open]") {
@@ -109,7 +109,7 @@ fn OtherBranches() -> impl IntoView {
         } else {
             branch.name.clone()
         };
-        let href = link_to(&run.with_scenario(branch.scenario.clone()), branch.end, None);
+        let href = link_to(&run.with_scenario(branch.scenario.clone()), branch.end);
         view! {
             <li>
                 <OuterLink href>{name}</OuterLink>

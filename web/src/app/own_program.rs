@@ -124,7 +124,7 @@ fn halt_at_failure(page: Page) {
         return state(page).was_at_failure.set(false);
     };
 
-    let is_jumping = page.with(|model| model.seek_target.is_some());
+    let is_jumping = page.read(Playback::is_seeking);
     if is_jumping || page.read(Playback::is_playing) {
         // This check runs before a frame. If the run stops at the failure in this frame, it takes another to notice.
         scheduler::wake();
@@ -292,11 +292,8 @@ fn play_edited(page: Page, text: String, edit: u32) {
 
 /// Takes the new answers. The steps after a mistake of the program stay: the corrected program needs them.
 fn replace_answers(page: Page, scenario: Scenario) {
-    let (now, name) = page.read(|playback| (playback.now(), playback.name().to_owned()));
-    let has_arrived = page.change(|playback| playback.replace(scenario));
-    if !has_arrived {
-        page.seek(now);
-    }
+    let name = page.read(|playback| playback.name().to_owned());
+    page.change(|playback| playback.replace(scenario));
     page.rename(None, &name);
 }
 
@@ -324,8 +321,7 @@ pub fn replay(page: Page) {
         replace_answers(page, played.scenario);
         // The run keeps its length, also if the user has gone back in time.
         if now < end {
-            page.change(|playback| playback.seek(end));
-            page.seek(now);
+            page.during_seek(|| page.change(|playback| playback.keep_end(end)));
         }
 
         // Show the diagnosis again if the changed program still fails here.

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Overlay, Place, Route};
+use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
@@ -123,7 +123,8 @@ fn route_of_run(model: &Model, run: &Labelled, overlay: Option<&Overlay>, occasi
     if let Some(bookmark) = playback.reader().map(Reader::bookmark) {
         route.stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
     } else if !keeps_plain_link {
-        (route.view.at, route.view.event) = moment(model);
+        let View { at, event, .. } = playback.url_view();
+        route.view = View { at, event, ..route.view };
     }
     route
 }
@@ -156,21 +157,6 @@ fn chosen_speed(playback: &Playback, scenario: &Scenario) -> Option<Speed> {
         return None;
     }
     Speed::parse(&format!("{simulated}/{real}"))
-}
-
-/// Returns the time and the event number for the URL. Several events can have the same time, so the number is added if
-/// the time alone could open at another event, or would skip the text or question at which the run waits.
-fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
-    if let Some(target) = model.seek_goal() {
-        return (Some(target), None);
-    }
-
-    let playback = &model.playback;
-    let now = playback.now();
-    let events = playback.world().events();
-    let needs_event = playback.is_within_instant() || playback.halt().is_some() || playback.is_by_hand();
-    let event = (needs_event && events <= MAX_LINKED_EVENT).then_some(events);
-    (Some(now), event)
 }
 
 /// Returns a name for a text that stays out of the URL. The browser reports Back only between different URLs.

@@ -120,18 +120,24 @@ const MAX_MARKS: usize = 8_000;
 const SCRUB_SLOTS: u64 = 1_000;
 
 impl History {
-    /// Reads the new records of a run. `first` is the number of the first given record. Records are only added, as long
-    /// as there is no action in the past.
+    /// Returns the number of records from the start of the run that it has read.
+    pub fn records_read(&self) -> usize {
+        self.records_read
+    }
+
+    /// Reads the new records of a run. `first` is the number of the first given record. Records after a gap are left for
+    /// later, because the leaders and the lanes follow from all earlier ones.
     pub fn read(&mut self, first: usize, records: &[Record]) {
-        let already_read = self.records_read.saturating_sub(first);
-        for (number, record) in (first..).zip(records).skip(already_read) {
+        let Some(already_read) = self.records_read.checked_sub(first) else { return };
+        let new_records = records.get(already_read..).unwrap_or_default();
+        for (number, record) in (self.records_read..).zip(new_records) {
             if is_routine(&record.what) {
                 continue;
             }
             self.track(record);
             self.listed.push(ListedRecord { place: number, weight: line(record).weight, record: record.clone() });
         }
-        self.records_read = self.records_read.max(first + records.len());
+        self.records_read += new_records.len();
 
         self.limit_lines();
         self.limit_scrub_bar();
@@ -222,9 +228,13 @@ impl History {
         }
     }
 
-    /// Removes everything from this time on, because an action has changed the future. `record_count` is the number of
-    /// earlier records.
+    /// Removes everything from this time on, because an action has changed the future. At most the first
+    /// `record_count` records count as read.
     pub fn cut(&mut self, record_count: usize, at: Time) {
+        // The marks have only their time, so all records of this time are read again.
+        let first_of_time = self.listed.get(self.listed.partition_point(|item| item.record.at < at));
+        let record_count = first_of_time.map_or(record_count, |item| item.place.min(record_count));
+
         self.records_read = self.records_read.min(record_count);
         self.listed.truncate(self.current(record_count));
         self.marks.truncate(self.marks.partition_point(|mark| mark.at < at));
@@ -236,15 +246,6 @@ impl History {
 
         self.lanes.cut(at, self.listed.iter().map(|item| &item.record));
         self.version += 1;
-    }
-
-    /// Removes everything from the first failure of the scenario on. An action replaces a failed step, so it changes
-    /// the past, too.
-    pub fn cut_at_failure(&mut self) {
-        let Some(failure) = self.listed.iter().find(|item| matches!(item.record.what, What::Fails(_))) else { return };
-        let at = failure.record.at;
-        let first = self.listed.partition_point(|item| item.record.at < at);
-        self.cut(self.listed[first].place, at);
     }
 
     /// Returns the interval of the leader at a time.

@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 use leptos::web_sys::File;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::world::World;
 use raft_sim_explain::warnings::LineWarning;
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::{MAX_BYTES, ParseError};
@@ -232,11 +231,7 @@ fn ErrorItem(editor: Editor, error: ParseError) -> impl IntoView {
 #[component]
 pub fn TextLinkCard(text: String) -> impl IntoView {
     let page = use_page();
-    let event = page.read(Playback::linked_event);
-    // A link by time opens after a whole step, where the digest of a moment inside it would not match.
-    let is_inside_step = page.read(Playback::stop_inside_step).is_some();
-    let digest = (!is_inside_step).then(|| page.world(World::digest));
-    let view = View { at: Some(page.now()), event, digest, ..View::default() };
+    let view = page.read(Playback::link_view);
     let commented_fragment = fragment_with_comments(&text, &view);
     let note = match &commented_fragment {
         Some(_) => texts::LINK_WITH,

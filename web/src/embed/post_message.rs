@@ -180,7 +180,7 @@ fn load(page: Page, task: Task, reply: Reply) {
             return reply(Err(refusal.unwrap_or_default()));
         }
 
-        page.pause();
+        page.during_seek(|| page.pause());
         reply(if is_loaded { Ok(state(page)) } else { Err(common::NOT_LOADED.to_owned()) });
     });
 }

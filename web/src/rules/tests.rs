@@ -83,7 +83,7 @@ fn an_edited_rule_starts_the_run_again_and_stops_it_at_the_violation() {
     playback.seek(Time::seconds(1));
     let rule = Rule::find("may-vote-for").expect("a rule");
     let edited = expressions::with_edit(&[], expressions::parse(rule, "true").expect("a rule"));
-    assert!(playback.edit_rules(edited.clone()));
+    playback.edit_rules(edited.clone());
     assert_eq!(playback.world().edited_rules(), edited);
     let violations = playback.world().checker().violations();
     assert_eq!(violations.first().map(|violation| violation.at), Some(playback.now()));
@@ -162,14 +162,14 @@ fn a_run_with_other_rules_stops_at_the_same_time_or_at_the_first_violation() {
     let right = playback.world().digest();
     let end = playback.now();
 
-    assert!(playback.switch_rules(off.clone()));
+    playback.switch_rules(off.clone());
     assert_eq!(playback.world().bugs(), off);
     let violations = playback.world().checker().violations();
     assert_eq!(violations.first().map(|violation| violation.at), Some(playback.now()));
     assert!(playback.now() < end && !playback.is_playing() && playback.halt().is_some());
 
     playback.seek(end);
-    assert!(playback.switch_rules(Vec::new()));
+    playback.switch_rules(Vec::new());
     assert_eq!((playback.now(), playback.world().digest()), (end, right));
     assert!(playback.halt().is_none());
 }

@@ -5,7 +5,6 @@
 use raft_core::Time;
 use raft_sim_classroom::slides::Deck;
 use raft_sim_classroom::whiteboard::{Cursor, Editor};
-use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_explain::storyboard::{stops_in, unmet_choices};
@@ -210,8 +209,7 @@ impl Author {
     }
 
     fn link(&self) -> String {
-        let view = View { at: Some(self.playback.now()), event: self.playback.linked_event(), ..View::default() };
-        Route { view, ..Place::of_run(&self.playback.labelled()).into() }.to_string()
+        self.playback.route_to_moment().to_string()
     }
 
     /// Checks each stop of the downloaded file in the viewer. Returns the number of stops with a card.
@@ -244,11 +242,7 @@ impl Author {
     fn check_link(&self, link: &str, form: &str) {
         let Ok(Route { place: Place::Scenario(run), view, .. }) = Route::parse(link) else { panic!("{form}: {link}") };
         let mut opened = Playback::new(run);
-        seek(&mut opened, view.at.expect("a moment"));
-        if let Some(event) = view.event {
-            opened.seek_event(event);
-            opened.pass_time(view.at.expect("a moment"));
-        }
+        opened.open_view(view);
         self.check_opened(&opened, form);
     }
 
@@ -274,7 +268,7 @@ impl Author {
 
         let editor = Editor::reopen(&list.runs[1].story().expect("a story"), String::from).expect("a readable story");
         let mut opened = Playback::new(editor.story().clone());
-        opened.show_version((*editor.story().scenario).clone(), editor.cursor().now, editor.cursor().event);
+        opened.show_version((*editor.story().scenario).clone(), editor.cursor());
         self.check_opened(&opened, "a saved story");
     }
 }

@@ -166,6 +166,8 @@ impl EmbedForm {
             Opening::Story => Until::Event(0),
             Opening::Present => exact,
             Opening::Trial(_) => Until::Time(OPENING_TIME),
+            // Only the link to the present moment names more than its time.
+            Opening::Moment if matches!(exact, Until::Moment { .. } | Until::Stop(_)) => exact,
             Opening::Moment => Until::Time(at),
         }
     }

@@ -6,7 +6,7 @@ use raft_core::Time;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, Until};
-use raft_sim_explain::storyboard::stops_in;
+use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{labels, parse_time};
 use raft_sim_traces as foreign_traces;
@@ -18,10 +18,11 @@ use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
 use crate::state::app_state::{Page, use_page};
 use crate::state::link_base;
+use crate::state::playback::Playback;
 use crate::text::language::t;
 
-/// The maximum number of events for an export on the page. `raftlab` has no such limit.
-pub const MAX_EVENTS: usize = 300_000;
+/// The maximum number of events for an export on the page, which is that of the viewer. `raftlab` has no such limit.
+pub const MAX_EVENTS: usize = MAX_STORY_EVENTS as usize;
 
 /// The factor by which an animation is slower than the run.
 pub const SLOWDOWN: u64 = 20;
@@ -35,7 +36,7 @@ enum Kind {
     /// A text for people.
     Text(fn(&Excerpt) -> String),
     /// An export of the run from its start.
-    Whole(fn(&labels::Labelled, Option<Time>, usize) -> String),
+    Whole(fn(&labels::Labelled, Until, usize) -> String),
     /// An animation as GIF.
     Gif,
 }
@@ -77,7 +78,9 @@ const FORMATS: [Format; 16] = [
     Format::new(
         texts::TRACE,
         ".jsonl",
-        Kind::Whole(|story, to, budget| foreign_traces::write(story.scenario.clone(), to, budget)),
+        Kind::Whole(|story, until, budget| {
+            foreign_traces::write(story.scenario.clone(), until.time(), until.states_within(budget))
+        }),
     ),
     Format::new(texts::REPORT, "-report.html", Kind::Whole(export::story_report)),
 ];
@@ -198,7 +201,9 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
     let file = untrack(|| page.file_name(format.file_suffix));
     let story = page.labelled();
 
-    let story_excerpt = || Excerpt::of_story(&story, from, to.map_or(Until::End, Until::Time), MAX_EVENTS);
+    // Later events can have the present time too, and the export must not go further than the picture.
+    let to = to.map(|to| if to == page.now() { page.read(Playback::until_present) } else { Until::Time(to) });
+    let story_excerpt = || Excerpt::of_story(&story, from, to.unwrap_or(Until::End), MAX_EVENTS);
     let saved_text = |text| view! { <SavedText text words=format.label file=file.clone() /> }.into_any();
 
     // There is no excerpt if the run has too many events.
@@ -209,10 +214,11 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
         }),
         Kind::Text(render) => story_excerpt().as_ref().map(render).map(saved_text),
         Kind::Data(render) => {
-            let excerpt = Excerpt::of(story.scenario.clone(), from.unwrap_or_default(), to, MAX_EVENTS);
+            let until = to.unwrap_or(Until::LastStep);
+            let excerpt = Excerpt::of_run(story.scenario.clone(), from.unwrap_or_default(), until, MAX_EVENTS);
             excerpt.as_ref().map(render).map(saved_text)
         }
-        Kind::Whole(render) => Some(saved_text(render(&story, to, MAX_EVENTS))),
+        Kind::Whole(render) => Some(saved_text(render(&story, to.unwrap_or(Until::End), MAX_EVENTS))),
     };
     result.unwrap_or_else(|| view! { <TooLong /> }.into_any())
 }

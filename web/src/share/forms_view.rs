@@ -282,7 +282,7 @@ fn preview_and_code(
         opening @ (Opening::Story | Opening::Present) => subject_view::link(page, opening == Opening::Story),
         Opening::Trial(trial) => Route::from(Place::Trial(trial.name.into())).to_string(),
         Opening::Moment if stop.is_some() => subject_view::link(page, true),
-        Opening::Moment => page.link_at(moment.at, moment.digest),
+        Opening::Moment => page.link_at(moment.view),
     };
 
     // The preview draws this story at this position.

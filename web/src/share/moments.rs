@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_scenario::text::Text;
@@ -25,32 +26,26 @@ pub struct Moment {
     pub at: Time,
     /// Its position among the events of this time.
     pub until: Until,
-    /// The digest of the world, for the present moment.
-    pub digest: Option<u64>,
+    /// Its place in a link.
+    pub view: View,
     /// The number of its stop, if only that addresses it.
     pub stop: Option<usize>,
 }
 
 impl Moment {
     fn present(playback: &Playback) -> Moment {
-        let world = playback.world();
-        let now = playback.now();
-        let is_after_all_events_of_now = playback.run().has_reached(Some(now));
-        let stop = playback.stop_inside_step();
-        let until = match stop {
-            Some((_, line)) => Until::Stop(line),
-            None if is_after_all_events_of_now => Until::Time(now),
-            None => Until::Event(world.events()),
-        };
+        let at = playback.now();
+        let stop = playback.stop_inside_step().map(|(number, _)| number);
+        Moment { name: texts::present(at), at, until: playback.until_present(), view: playback.link_view(), stop }
+    }
 
-        let stop = stop.map(|(number, _)| number);
-        Moment { name: texts::present(now), at: now, until, digest: Some(world.digest()), stop }
+    fn of_time(name: Text, at: Time, until: Until) -> Moment {
+        Moment { name, at, until, view: View { at: Some(at), ..View::default() }, stop: None }
     }
 
     fn of_mark(record: &Record) -> Option<Moment> {
         let What::Marks(name) = &record.what else { return None };
-        let name = texts::mark(name, record.at);
-        Some(Moment { name, at: record.at, until: Until::Event(record.event), digest: None, stop: None })
+        Some(Moment::of_time(texts::mark(name, record.at), record.at, Until::Event(record.event)))
     }
 }
 
@@ -63,13 +58,7 @@ pub fn moments(page: Page) -> Vec<Moment> {
         if playback.now() > Time::ZERO || playback.is_by_hand() {
             moments.push(Moment::present(playback));
         }
-        moments.push(Moment {
-            name: texts::START.into(),
-            at: Time::ZERO,
-            until: Until::Event(0),
-            digest: None,
-            stop: None,
-        });
+        moments.push(Moment::of_time(texts::START.into(), Time::ZERO, Until::Event(0)));
 
         // A run that is too long for the look ahead offers the marks that the page has recorded.
         let records = whole_run.as_ref().map_or(playback.all_records(), |run| &run.records[..]);
@@ -78,7 +67,7 @@ pub fn moments(page: Page) -> Vec<Moment> {
         if let Some(run) = &whole_run
             && !run.records.is_empty()
         {
-            moments.push(Moment { name: texts::END.into(), at: run.to, until: Until::End, digest: None, stop: None });
+            moments.push(Moment::of_time(texts::END.into(), run.to, Until::End));
         }
         moments
     })

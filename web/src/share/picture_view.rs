@@ -5,6 +5,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export;
+use raft_sim_explain::export::Until;
 use raft_sim_explain::storyboard::{Stop, Storyboard, stops_in};
 use raft_sim_scenario::text::Text;
 
@@ -35,9 +36,9 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
         choices.insert(0, texts::STOPS.into());
     }
 
-    // The list begins with the present moment, the only one with a digest, unless the run is at its start. A picture of
+    // The list begins with the present moment, unless the run is at its start. A picture of
     // the start shows nothing, so the default is then the last moment.
-    let is_at_start = moments[0].digest.is_none();
+    let is_at_start = moments[0].until == Until::Event(0);
     let chosen = RwSignal::new(if is_at_start && !has_stops { moments.len() - 1 } else { 0 });
     let moment_index = move || chosen.get().checked_sub(usize::from(has_stops));
 

@@ -10,6 +10,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::direction::directed;
+use crate::dom::flow::When;
 use crate::dom::widgets::OuterLink;
 use crate::drawing::still::StillPicture;
 use crate::drawing::translated;
@@ -124,6 +125,9 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
                 {story}
                 {moment}
             </div>
+            <When holds=move || is_story.get() && page.read(Playback::has_stop_beyond_viewer)>
+                <p class="warm">{t(Text::sentences([common::LATE_STOP.into(), common::late_stop_advice()]))}</p>
+            </When>
         }
     })
 }

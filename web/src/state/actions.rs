@@ -193,12 +193,11 @@ impl Page {
         }
 
         self.restart_run(|playback| {
-            let has_arrived = playback.edit_rules(rules);
+            playback.edit_rules(rules);
             // The run with the earlier rules stays as a branch, so that the user can compare the two.
             let branch =
                 Branch { scenario: before.clone(), from: Time::ZERO, end: now, name: common::EARLIER_RULES.said() };
             playback.put_branch(0, branch);
-            has_arrived
         });
         self.dispatch(Task::ShowRuleChange(before));
     }
@@ -214,29 +213,24 @@ impl Page {
 
         self.restart_run(|playback| {
             let old_pace = Pace::of_scenario(playback.scenario());
-            let has_arrived = playback.replace(scenario);
+            playback.replace(scenario);
 
             // The user's choice of speed stays, unless the edit changes the scenario's own speed.
             let new_pace = Pace::of_scenario(playback.scenario());
             if new_pace != old_pace {
                 playback.pace = new_pace;
             }
-            has_arrived
         });
         self.pace.set(self.read(|playback| playback.pace));
     }
 
-    /// Simulates the run again from its start. `restart` returns false if it has not reached the present moment yet.
-    fn restart_run(&self, restart: impl FnOnce(&mut Playback) -> bool) {
+    /// Simulates the run again from its start.
+    fn restart_run(&self, restart: impl FnOnce(&mut Playback)) {
         let before = self.read(Checkpoint::of);
-        let now = before.time();
-        let has_arrived = self.change(restart);
+        self.change(restart);
         undo::remember(*self, before);
 
-        self.update(|model| {
-            model.seek_target = if has_arrived { None } else { Some(now) };
-            model.painter.forget();
-        });
+        self.update(|model| model.painter.forget());
         self.refresh();
     }
 

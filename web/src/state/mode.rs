@@ -123,7 +123,7 @@ impl Page {
     fn story_of_back_link(&self) -> Option<OriginalStory> {
         let sandbox = self.activity.get_untracked().sandbox()?.clone();
         let back = sandbox.back.as_deref()?;
-        if back.frame != Some(Frame::Board) {
+        if back.frame != Some(Frame::Board) || back.view.event.is_none() {
             return None;
         }
 
@@ -135,9 +135,9 @@ impl Page {
 
         // Repeat the switch to Auto, and compare its result with the open run.
         let mut replay = Playback::new(story.clone());
-        let time = back.view.at?;
-        let event = back.view.event?.min(MAX_LINKED_EVENT);
-        replay.show_moment(Scenario::clone(&story.scenario), time, event);
+        replay.open_view(back.view);
+        // A URL can come from anyone, so the replay gets about the effort that the open run has taken.
+        replay.hurry_seek(self.world(|world| world.events()).max(MAX_LINKED_EVENT));
         let cursor = Cursor::of(replay.run());
         replay.let_flow();
         if replay.labelled().format() != self.text() {
@@ -246,11 +246,7 @@ impl Page {
 
     /// Returns the route to the present moment on the whiteboard.
     pub fn route_to_whiteboard(&self) -> Route {
-        let scenario = self.scenario();
-        let event = self.world(|world| world.events());
-        let view = View { at: Some(self.now()), event: Some(event), ..View::default() };
-        let needs_program = scenario.programs.are_needed();
-        Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.labelled()).into() }
+        self.read(Playback::route_to_whiteboard)
     }
 
     /// Adds a back link to the whole story, if the next move removes its later steps. An existing back link stays.

@@ -16,6 +16,8 @@ mod auto_pace;
 mod load;
 mod reading;
 mod seeking;
+mod long_seek;
+mod links;
 mod changes;
 mod glide;
 mod following;
@@ -65,6 +67,7 @@ use drive::Drive;
 use following::Following;
 use halts::Halts;
 use load::Speedometer;
+pub use long_seek::Seek;
 use pace::FixedClock;
 pub use pace::Pace;
 pub use printout::Printout;
@@ -97,6 +100,8 @@ pub struct Playback {
     pub(super) labels: Arc<Labels>,
     /// The versions before and after the present one.
     pub undo: UndoHistory,
+    /// The number of steps that the run had when it was opened or its text was edited. In an exercise, they are given.
+    given_steps: usize,
 
     drive: Drive,
     transport: Transport,
@@ -109,6 +114,8 @@ pub struct Playback {
     shortfall: Time,
     /// The caption for which the automatic pace leaves reading time.
     reading: Option<Reading>,
+    /// A seek to a far moment, which continues in the next frame.
+    seek: Option<Seek>,
     /// A search for a moment of the run, which continues in the next frame.
     search: Option<Search>,
     following: Option<Following>,
@@ -143,6 +150,7 @@ impl Playback {
         let timeline = Timeline::new(Arc::unwrap_or_clone(scenario));
         let mut playback = Playback {
             version: Version::new(timeline.scenario()),
+            given_steps: timeline.scenario().steps.len(),
             timeline,
             history: History::default(),
             labels,
@@ -156,6 +164,7 @@ impl Playback {
             shortfall: Time::ZERO,
             at_script_end: AtScriptEnd::PlaysOn,
             reading: None,
+            seek: None,
             search: None,
             following: None,
             halts: Halts::default(),
@@ -257,13 +266,10 @@ impl Playback {
             self.cancel_glide();
         }
 
+        if let Some(divergence) = self.timeline.take_divergence() {
+            self.history.cut(divergence.records, divergence.time);
+        }
         self.history.read(self.timeline.first_record(), self.timeline.all_records());
-    }
-
-    /// Removes the history from this time on, because a changed scenario has other records there.
-    fn cut_history(&mut self, from: Time) {
-        let kept = self.records().partition_point(|record| record.at < from);
-        self.history.cut(self.first_record() + kept, from);
     }
 }
 

@@ -1,11 +1,10 @@
 //! The work of each animation frame, which connects the [`Playback`] to the page.
 //!
 //! A frame does one of three things: it continues a long seek or search, animates the story in the viewer, or lets
-//! simulated time pass. Playing has a budget of CPU time, so a busy run slows down instead of dropping frames.
+//! simulated time pass. Playing has a budget of CPU time, so a busy run slows down instead of dropping frames. Beside the
+//! last two, a frame completes the history of a long run that has changed.
 //!
 //! In a *rush*, a frame has too many events to both simulate and draw them, so only every second frame draws.
-
-use std::sync::Arc;
 
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
@@ -13,7 +12,7 @@ use raft_sim_engine::timeline::go_to::Progress;
 use raft_sim_engine::world::World;
 
 use super::app_state::{Model, Page};
-use super::playback::{Pace, Playback};
+use super::playback::{MAX_EVENTS_PER_SEEK, Pace, Playback, Seek};
 use super::tasks::Task;
 use crate::dom::scheduler;
 
@@ -31,6 +30,10 @@ const RUSH_FRAME_BUDGET: u64 = 4_000;
 
 /// The budget in the viewer, which draws only one picture, and simulates ahead of it.
 const VIEWER_FRAME_BUDGET: u64 = 8_000;
+
+/// The budget for the history, and the number of events between two checks of it.
+const HISTORY_FRAME_BUDGET: u64 = 6_000;
+const HISTORY_EVENTS_PER_CHECK: usize = 200;
 
 /// The number of events in a frame above which fast play is a rush: messages arrive before an eye can follow them.
 const RUSH_EVENTS: u64 = 160;
@@ -58,7 +61,7 @@ pub(crate) enum Rush {
 #[derive(Default)]
 struct FrameOutcome {
     needs_drawing: bool,
-    /// True if a seek, a search or the viewer's animation has just ended.
+    /// True if a seek, a search, the viewer's animation or the work on the history has just ended.
     has_arrived: bool,
     /// The view of the link whose moment a seek has just reached.
     reached_link: Option<View>,
@@ -69,18 +72,13 @@ struct FrameOutcome {
 impl Model {
     /// Returns true if a seek or a search continues in the next frame.
     pub(crate) fn is_seeking(&self) -> bool {
-        self.seek_target.is_some() || self.playback.is_searching()
-    }
-
-    /// Returns the time at which an unfinished seek will end.
-    pub(crate) fn seek_goal(&self) -> Option<Time> {
-        self.landing.as_ref().map(|landing| landing.time).or(self.seek_target)
+        self.playback.is_seeking() || self.playback.is_searching()
     }
 
     /// Returns the present time and the latest known one, as they will be after an unfinished seek.
     pub(crate) fn moment_and_end(&self) -> (Time, Time) {
-        let moment = self.seek_goal().unwrap_or(self.playback.now());
-        (moment, self.playback.end().max(self.seek_target.unwrap_or_default()))
+        let moment = self.playback.seek_goal().unwrap_or(self.playback.now());
+        (moment, self.playback.end().max(moment))
     }
 
     /// Returns true if the next frame shows another picture although the run may be the same.
@@ -88,23 +86,34 @@ impl Model {
         self.is_stale || self.cluster_screen.is_sliding() || self.playback.is_preparing()
     }
 
-    /// Returns the view of the link that opened the run, if the run is unchanged and has the link's time.
-    fn link_to_now(&self) -> Option<View> {
-        let origin = self.origin.as_ref()?;
-        if !Arc::ptr_eq(&origin.scenario, self.playback.scenario()) {
-            return None;
-        }
-
-        let route = &origin.route;
-        let is_now = route.view.at == Some(self.playback.now()) && route.view.event.is_none();
-        // A link without its program has a notice of its own.
-        (is_now && !route.needs_program).then_some(route.view)
-    }
-
     fn advance_frame(&mut self, real_micros: u64) -> FrameOutcome {
         if self.is_seeking() {
             return self.continue_seek();
         }
+
+        let has_completed_history = self.extend_history();
+        let outcome = self.play_frame(real_micros);
+        FrameOutcome { has_arrived: outcome.has_arrived || has_completed_history, ..outcome }
+    }
+
+    /// Returns true if the history was incomplete, and is complete now.
+    fn extend_history(&mut self) -> bool {
+        if !self.playback.lacks_history() {
+            return false;
+        }
+
+        let mut has_time = scheduler::time(HISTORY_FRAME_BUDGET);
+        // The number of parts is limited, in case the browser's clock does not advance.
+        for _ in 0..MAX_EVENTS_PER_SEEK / HISTORY_EVENTS_PER_CHECK {
+            self.playback.extend_history(HISTORY_EVENTS_PER_CHECK);
+            if !self.playback.lacks_history() || !has_time() {
+                break;
+            }
+        }
+        !self.playback.lacks_history()
+    }
+
+    fn play_frame(&mut self, real_micros: u64) -> FrameOutcome {
         // Time waits while the pointer is down on a message, so that it is still there for the click.
         if self.pressed_message.is_some() {
             return FrameOutcome::default();
@@ -119,21 +128,12 @@ impl Model {
 
     /// Continues a seek or a search.
     fn continue_seek(&mut self) -> FrameOutcome {
-        let mut search_result = None;
-        if let Some(target) = self.seek_target {
-            let is_at_target = self.playback.seek(target);
-            if is_at_target {
-                self.seek_target = None;
-                if let Some(landing) = self.landing.take() {
-                    self.playback.land(landing);
-                }
-            }
-        } else {
-            search_result = self.playback.continue_search();
-        }
+        let link = if let Some(Seek::Link(view)) = self.playback.unfinished_seek() { Some(*view) } else { None };
+        self.playback.continue_seek();
+        let search_result = self.playback.continue_search();
 
         let has_arrived = !self.is_seeking();
-        let reached_link = if has_arrived && search_result.is_none() { self.link_to_now() } else { None };
+        let reached_link = if has_arrived { link } else { None };
         FrameOutcome { needs_drawing: true, has_arrived, reached_link, search_result }
     }
 
@@ -208,8 +208,7 @@ impl Model {
 
     /// Cancels a seek and a search.
     pub(crate) fn cancel_seek(&mut self) {
-        self.seek_target = None;
-        self.landing = None;
+        self.playback.swap_seek(None);
         self.playback.cancel_search();
     }
 }
@@ -241,7 +240,9 @@ impl Page {
             // A program that is busy or has failed is asked again.
             return true;
         }
-        self.with(|model| model.playback.is_playing() || model.is_seeking() || model.is_unsettled())
+        self.with(|model| {
+            model.playback.is_playing() || model.is_seeking() || model.playback.lacks_history() || model.is_unsettled()
+        })
     }
 
     /// Shows a notice if the run, which has reached the moment of its link, lacks the state of the link's digest.

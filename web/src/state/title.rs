@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{MAX_TITLE, Scenario, whole_clean_text};
+use raft_sim_scenario::{MAX_TITLE, whole_clean_text};
 
 use super::app_state::Page;
 use super::course::Course;
@@ -27,24 +27,10 @@ impl Page {
     /// Gives the run another title, and stays at its moment.
     pub fn set_title(&self, typed: &str) -> Result<(), Text> {
         let title = whole_clean_text(typed, MAX_TITLE)?;
-        let scenario = Scenario { title, ..Scenario::clone(&self.scenario()) };
 
         let before = self.read(Checkpoint::of);
-        let now = self.now();
-        self.change(|playback| {
-            let event = playback.world().events();
-            if playback.is_by_hand() {
-                playback.show_moment(scenario, now, event);
-            } else {
-                playback.show_version(scenario, now, event);
-            }
-        });
+        self.during_seek(|| self.change(|playback| playback.set_title(title)));
         undo::remember(*self, before);
-
-        // A very long run returns only part of the way at once.
-        if self.now() < now {
-            self.seek(now);
-        }
         Ok(())
     }
 }

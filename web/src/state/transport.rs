@@ -12,7 +12,6 @@ use super::app_state::Page;
 use super::keymap::Command;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
-use crate::dom::scheduler;
 
 impl Page {
     /// Starts to play.
@@ -35,10 +34,7 @@ impl Page {
 
     /// Pauses for a dialog that a URL can open. Unlike [`Page::pause`], it lets the run reach the URL's moment.
     pub fn pause_behind_dialog(&self) {
-        let seeks = self.with(|model| (model.seek_target, model.landing.clone()));
-        self.pause();
-        self.update(|model| (model.seek_target, model.landing) = seeks);
-        scheduler::wake();
+        self.during_seek(|| self.pause());
     }
 
     /// Starts to play, or pauses.
@@ -55,12 +51,7 @@ impl Page {
         self.unfold_story();
         self.experiment();
 
-        let has_arrived = self.change(|playback| playback.seek(to));
-        if !has_arrived {
-            // The next frames continue the seek.
-            self.update(|model| model.seek_target = Some(to));
-            scheduler::wake();
-        }
+        self.change(|playback| playback.seek(to));
     }
 
     /// Adds the other branches of a saved run, and names the current one.

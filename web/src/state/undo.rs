@@ -67,11 +67,7 @@ pub fn travel(page: Page, travel: Travel, story: Option<Drawing>) {
 
     // The selected server or message can be missing in the other version.
     page.reset_selections();
-    let unfinished = page.change(|playback| undo::travel(playback, travel, story));
-    // A long run needs more frames. `change` cancels any seek, so the targets are set after it.
-    page.update(|model| {
-        (model.seek_target, model.landing) = unfinished.unzip();
-    });
+    page.change(|playback| undo::travel(playback, travel, story));
 
     page.repaint();
     page.state::<UndoState>().notice.set((travel == Travel::Undo).then_some(Surprise::Undone(time)));

@@ -8,6 +8,7 @@ use raft_sim_engine::world::network::Flight;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::message::outcome;
 use raft_sim_explain::narration;
+use raft_sim_explain::storyboard::MAX_STORY_EVENTS;
 use raft_sim_explain::why::{Question, Step};
 pub use raft_sim_picture::arrow_labels::message_name as kind;
 use raft_sim_picture::moment::ServerState;
@@ -49,10 +50,20 @@ pub const SEARCHING: &str = "Searching for steps …";
 pub const CONTINUE: &str = "Continue";
 /// The name of the branch with the rules before a change.
 pub const EARLIER_RULES: &str = "with the earlier rules";
+/// The warning about a story that the viewer cannot play to its last stop.
+pub const LATE_STOP: &str = "Readers will not reach the last stop.";
 /// The button that undoes the last action.
 pub const UNDO: &str = "Undo";
 /// The unit of a bandwidth.
 pub const RATE: &str = " KB/s (0 = unlimited)";
+
+/// Returns the reason for [`LATE_STOP`], and what its author can do.
+pub fn late_stop_advice() -> Text {
+    text!(
+        "A story ends after {count} events. Move the stop to an earlier moment, or share a link to this moment instead.",
+        count = MAX_STORY_EVENTS
+    )
+}
 
 /// Returns the number of other branches of a run.
 pub fn other_branches(n: usize) -> Text {

@@ -18,7 +18,7 @@ use crate::drawing::geometry::tenths;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::branch_name::first_difference;
 use crate::state::playback::Playback;
-use crate::state::playback::undo::{Checkpoint, Landing};
+use crate::state::playback::undo::Checkpoint;
 use crate::state::popover::Popover;
 use crate::state::tasks::Task;
 use crate::state::undo;
@@ -194,14 +194,9 @@ fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDel
 /// Switches to another branch, and goes to the time at which it separates.
 fn take_branch(page: Page, index: usize) {
     let before = page.read(Checkpoint::of);
-    let Some((end, fork)) = page.change(|playback| playback.take_branch(index)) else { return };
-    undo::remember(page, before);
-
-    // Going to the end first rebuilds the history of the whole branch, which the views show as its future.
-    page.update(|model| {
-        model.seek_target = Some(end);
-        model.landing = Some(Landing::at(fork));
-    });
+    if page.change(|playback| playback.take_branch(index)) {
+        undo::remember(page, before);
+    }
 }
 
 /// The buttons that compare with another branch, and delete it.

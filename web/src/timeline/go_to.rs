@@ -302,7 +302,7 @@ fn SearchStatus() -> impl IntoView {
     let is_seeking = move || page.with(Model::is_seeking);
     let message = move || {
         let (_, now) = page.moment.get();
-        if let Some(to) = page.with(|model| model.seek_target) {
+        if let Some(to) = page.read(Playback::seek_goal) {
             return texts::looks(Text::verbatim(common::moment(to)), common::moment(now));
         }
         match &*page.state::<GoToState>().find.borrow() {

@@ -92,7 +92,10 @@ fn TraceSource(desk: TraceDesk) -> impl IntoView {
             desk.open_files((0..files.length()).filter_map(|index| files.get(index)).collect());
         }
     };
-    let open_this_run = move |_| desk.open_text(foreign_traces::write(page.scenario(), Some(page.now()), MAX_EVENTS));
+    let open_this_run = move |_| {
+        let states = page.read(|playback| playback.until_present()).states_within(MAX_EVENTS);
+        desk.open_text(foreign_traces::write(page.scenario(), Some(page.now()), states));
+    };
 
     let example = "{\"server\":\"S2\",\"event\":\"vote\",\"term\":5,\"for\":\"S1\"}";
     view! {

@@ -17,6 +17,7 @@ use crate::state::app_state::Page;
 use crate::state::playback::Playback;
 use crate::state::playback::undo::Checkpoint;
 use crate::state::undo;
+use crate::text::common;
 
 /// A caption that the author can type.
 #[derive(Clone, PartialEq, Eq)]
@@ -88,7 +89,6 @@ impl Caption {
     /// Both are needed, because after an edit the session resets the run to the editor's story. By hand, the run must
     /// be at this caption's stop, whereas the sandbox can edit a caption from any moment.
     pub fn keep(&self, page: Page, typed: &str, selected: Option<&Pointer>) {
-        let now = page.now();
         let is_by_hand = page.read(Playback::is_by_hand);
 
         edit(page, |editor| {
@@ -126,9 +126,8 @@ impl Caption {
             session::ask_to_persist(page);
         });
 
-        // After an edit, a very long run replays only part of the way back to the present at once.
-        if page.now() < now {
-            page.seek(now);
+        if page.read(Playback::has_stop_beyond_viewer) {
+            page.inform(common::LATE_STOP, common::late_stop_advice());
         }
     }
 

@@ -222,7 +222,7 @@ fn ask_untracked(page: Page, question: fn(&Editor) -> bool) -> bool {
 
 /// Returns the present moment of the run.
 pub(super) fn cursor(page: Page) -> Cursor {
-    page.read(|playback| Cursor::of(playback.run()))
+    page.read(Playback::cursor)
 }
 
 /// Returns true if the run belongs to the open session. An effect can still run after the user has gone elsewhere.
@@ -321,7 +321,7 @@ fn show(page: Page, mut session: Session) {
         if is_on_whiteboard(page) {
             page.change(|playback| playback.show_cursor(&story.scenario, target));
         } else if !has_scenario_of(page, &story) || cursor(page) != target {
-            page.change(|playback| playback.show_version(Scenario::clone(&story.scenario), target.now, target.event));
+            page.change(|playback| playback.show_version(Scenario::clone(&story.scenario), target));
         }
         page.edit_labels(story.labels);
         session.editor.look_at(cursor(page));
@@ -510,7 +510,9 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
 
 /// Makes the move in the run, which drops the later steps. The editor still has them, and puts them after the move.
 fn insert_move(page: Page, change: Move<'_>) -> Result<(), Text> {
+    let story = page.scenario();
     page.change(change)?;
+    page.change(|playback| playback.drop_branch_of(&story));
 
     let mut result = Ok(());
     apply(page, EditKind::Other, &mut |editor| result = editor.insert_move(&page.scenario(), cursor(page)));

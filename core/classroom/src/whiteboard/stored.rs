@@ -19,7 +19,7 @@ use core::ops::RangeInclusive;
 
 use raft_core::{Index, ServerId, Term};
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
+use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::labels::{Labelled, Labels};
@@ -82,7 +82,7 @@ impl StoredStory {
     fn parse(&self) -> Option<(Drawing, Cursor)> {
         let Route { place: Place::Text(text), view, .. } = Route::parse(&self.link).ok()? else { return None };
         let mut drawing = Drawing::of(Document::parse(&text).ok()?.first_run().labelled());
-        let mut cursor = Cursor { steps: 0, now: view.at?, event: view.event?.min(MAX_LINKED_EVENT) };
+        let mut cursor = Cursor { steps: 0, now: view.at?, event: view.event? };
 
         for line in &self.draft {
             match line.splitn(3, ' ').collect::<Vec<_>>()[..] {

@@ -21,8 +21,8 @@ use raft_sim_scenario::{characters, parse_time};
 use super::exam::{EXAM_LINK, SHEET_LINK, from_hex, to_hex};
 use super::{LinkError, LinkForm, MAX_LINK, SOLVED_LINK, Source, View, short};
 
-/// The highest event number that a link can open, and so the last one at which a stop or a slide can stand. The number
-/// in a link is untrusted.
+/// The highest event number that a link can open without the event's time. The number in a link is untrusted, and
+/// otherwise its time bounds the work.
 pub const MAX_LINKED_EVENT: u64 = 100_000;
 
 /// The content of a URL of the page. It prints as the fragment, with its `#`.

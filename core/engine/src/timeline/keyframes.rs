@@ -91,23 +91,29 @@ impl Keyframes {
         self.regular.last().map_or(0, Keyframe::events)
     }
 
-    /// Adds a keyframe after an event if the distance is large enough.
+    /// Adds a keyframe after the current event if the distance is large enough.
     pub(super) fn add_if_due(&mut self, run: &Run, records: impl Fn() -> usize) {
-        let effort = run.world().effort();
-        let min_spacing = FIRST_SPACING.max(u64::from(run.world().settings().all().load) / LOAD_PER_SPACING);
-
-        let is_due = self.regular.last().is_none_or(|last| effort >= last.effort + self.spacing.max(min_spacing));
-        if is_due {
-            let keyframe = Keyframe::new(run, records());
-            self.bytes += keyframe.bytes;
-            self.regular.push(keyframe);
-            while self.regular.len() > MAX_KEYFRAMES || (self.is_too_large() && self.regular.len() > MAX_NEAR) {
-                self.thin_out();
-            }
-        } else if self.spacing > min_spacing {
+        let min_spacing = min_spacing(run);
+        if !self.add_regular_if_due(run, &records) && self.spacing > min_spacing {
             let near_spacing = (self.spacing / MAX_NEAR as u64).max(min_spacing);
             self.add_near_if_due(run, near_spacing, records);
         }
+    }
+
+    /// Adds a regular keyframe if the run is far enough beyond the last one, and then returns true.
+    pub(super) fn add_regular_if_due(&mut self, run: &Run, records: &dyn Fn() -> usize) -> bool {
+        let spacing = self.spacing.max(min_spacing(run));
+        if self.regular.last().is_some_and(|last| run.world().effort() < last.effort + spacing) {
+            return false;
+        }
+
+        let keyframe = Keyframe::new(run, records());
+        self.bytes += keyframe.bytes;
+        self.regular.push(keyframe);
+        while self.regular.len() > MAX_KEYFRAMES || (self.is_too_large() && self.regular.len() > MAX_NEAR) {
+            self.thin_out();
+        }
+        true
     }
 
     fn is_too_large(&self) -> bool {
@@ -173,6 +179,11 @@ impl Keyframes {
         }
     }
 
+    /// Returns the last regular keyframe with at most this number of records before it, or else the start.
+    pub(super) fn last_within_records(&self, records: usize) -> &Keyframe {
+        &self.regular[self.regular.partition_point(|keyframe| keyframe.records <= records).saturating_sub(1)]
+    }
+
     /// Returns the last regular keyframe for which the condition holds, or a later one if the replay from there to
     /// `nearest` would be too long. The result is never after `nearest`.
     pub(super) fn earlier<'k>(
@@ -188,8 +199,8 @@ impl Keyframes {
         if found.events() < nearest.events() { found } else { nearest }
     }
 
-    /// Removes the keyframes after this number of events, because the run changes there.
-    pub(super) fn cut(&mut self, events: u64, rewrite: impl Fn(&mut Run)) {
+    /// Removes the keyframes after this number of events, because the run changes there, and adapts the others.
+    pub(super) fn cut(&mut self, events: u64, rewrite: &dyn Fn(&mut Run)) {
         self.near.clear();
         self.regular.retain(|keyframe| keyframe.events() <= events);
         for keyframe in &mut self.regular {
@@ -197,6 +208,10 @@ impl Keyframes {
         }
         self.bytes = self.regular.iter().map(|keyframe| keyframe.bytes).sum();
     }
+}
+
+fn min_spacing(run: &Run) -> u64 {
+    FIRST_SPACING.max(u64::from(run.world().settings().all().load) / LOAD_PER_SPACING)
 }
 
 #[cfg(test)]

@@ -6,13 +6,20 @@
 //!
 //! *Records* describe the events for the user. Only those near the current moment are stored, and a replay produces the
 //! others again.
+//!
+//! This file moves through a run. `acting.rs` adds steps to it, `versions.rs` replaces its scenario, `branches.rs` keeps
+//! the runs that went otherwise, and `scout.rs` replays other parts of it in the background.
 
 pub mod compare;
 pub mod election_sampling;
 
+mod acting;
+mod branches;
 mod keyframes;
 mod open_step;
 mod recent;
+mod scout;
+mod versions;
 pub mod go_to;
 
 // The name in version 0.1.
@@ -24,19 +31,19 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Time;
-use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, MAX_CLIENTS, MAX_STEPS, Scenario, Step, Trigger};
+use raft_sim_scenario::Scenario;
 
+pub use acting::Refused;
+pub use branches::{Branch, MOST_BRANCHES};
 use keyframes::{Keyframe, Keyframes};
 use open_step::OpenStep;
 use recent::Recent;
+use scout::Scout;
+#[doc(hidden)]
+pub use versions::Divergence;
 
-use crate::world::actions::ActError;
 use crate::world::event_log::{Record, Trace, What};
 use crate::world::run::Run;
-
-/// The maximum number of stored branches.
-pub const MOST_BRANCHES: usize = 16;
 
 /// The length of the recent past whose records are always available, unless the replay is too long. The pictures show
 /// this time.
@@ -51,6 +58,9 @@ const RECENT_EVENTS: u64 = 512;
 /// The longest run that a timeline plays.
 pub const LONGEST: Time = Time::seconds(24 * 60 * 60);
 
+/// A condition that holds for the states of a run up to some point, and for none after it.
+type Bound<'b> = &'b dyn Fn(&Run) -> bool;
+
 /// A run with access to each of its moments.
 #[derive(Clone, Debug)]
 pub struct Timeline {
@@ -64,6 +74,11 @@ pub struct Timeline {
     opening: Arc<[Record]>,
     /// The latest time that this branch has reached.
     end: Time,
+    /// True if the present scenario has not been simulated up to `end` yet.
+    is_end_ahead: bool,
+    scout: Option<Scout>,
+    /// The earliest change of the run since [`Timeline::take_divergence`].
+    divergence: Option<Divergence>,
     branches: Vec<Branch>,
     /// The name that the user gave to this branch; empty without one.
     name: String,
@@ -71,44 +86,6 @@ pub struct Timeline {
     recording: Trace,
     /// The trace for replaying the other events.
     silent: Trace,
-}
-
-/// A stored branch: a run that continued differently.
-#[derive(Clone, Debug)]
-pub struct Branch {
-    /// Its scenario.
-    pub scenario: Arc<Scenario>,
-    /// The time at which the branches separate.
-    pub from: Time,
-    /// The latest time that was shown.
-    pub end: Time,
-    /// The name that the user gave to it; empty without one.
-    pub name: String,
-}
-
-/// The reason why an action was refused.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Refused {
-    /// It cannot be done now.
-    Impossible(ActError),
-    /// The scenario is full.
-    TooManySteps,
-}
-
-impl Refused {
-    /// Returns the reason as a clause.
-    pub fn text(&self) -> Text {
-        match self {
-            Refused::Impossible(error) => error.text(),
-            Refused::TooManySteps => text!("a scenario has at most {count} steps", count = MAX_STEPS),
-        }
-    }
-}
-
-impl core::fmt::Display for Refused {
-    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        f.write_str(&self.text())
-    }
 }
 
 impl Timeline {
@@ -125,6 +102,9 @@ impl Timeline {
             recent: Recent::after(0, opening.len(), &opening),
             opening,
             end: Time::ZERO,
+            is_end_ahead: false,
+            scout: None,
+            divergence: Some(Divergence::AT_START),
             branches: Vec::new(),
             name: String::new(),
             recording,
@@ -197,26 +177,70 @@ impl Timeline {
 
     /// Moves towards a time by at most `budget` events. Returns true if it has reached the time.
     pub fn approach(&mut self, time: Time, budget: usize) -> bool {
-        self.open_step = None;
+        self.approach_moment(time, u64::MAX, budget)
+    }
 
+    /// Moves towards a moment among those of one time: the one after `event`. The time bounds the work, so the number
+    /// may come from anyone. Returns true at that event, or after all events of the time if there are fewer.
+    #[doc(hidden)]
+    pub fn approach_moment(&mut self, time: Time, event: u64, budget: usize) -> bool {
         let time = time.min(LONGEST);
-        if time < self.now() {
-            let recent_past = time.since(RECENT_PAST);
-            self.restore(|run| run.world().now() <= time, |run| run.world().now() <= recent_past);
-        } else if self.keyframes.latest() > self.events() {
-            self.jump_ahead(time);
-        }
+        let is_before = |run: &Run, time: Time| run.world().now() <= time && run.world().events() <= event;
+        self.go_near(&|run| is_before(run, time), &|run| is_before(run, time.since(RECENT_PAST)));
 
         for _ in 0..budget {
-            if self.run.next_due().is_none_or(|due| due > time) {
+            let Some(due) = self.run.next_due().filter(|due| *due <= time) else {
                 // No event is left before the time, so this only moves the clock.
                 self.run.advance(time, 1, &mut self.silent);
                 self.end = self.end.max(time);
+                return true;
+            };
+
+            if self.events() >= event {
+                // If the next event is earlier, the time does not fit the number, and the number decides.
+                if due == time {
+                    self.pass_time(time);
+                }
                 return true;
             }
             self.execute_event();
         }
         false
+    }
+
+    /// Moves towards an event and its time. Returns true there, or at the last event if there are fewer.
+    #[doc(hidden)]
+    pub fn approach_event(&mut self, event: u64, budget: usize) -> bool {
+        // Only executing the event sets the clock to its time, so the replay starts before it.
+        let is_before = |run: &Run, event: u64| run.world().events() < event;
+        self.go_near(&|run| is_before(run, event), &|run| is_before(run, event.saturating_sub(RECENT_EVENTS)));
+
+        for _ in 0..budget {
+            if self.events() >= event || !self.step() {
+                return true;
+            }
+        }
+        self.events() >= event
+    }
+
+    /// Moves towards the moment right after a number of steps. Returns true there, or before the first impossible step.
+    #[doc(hidden)]
+    pub fn approach_steps(&mut self, steps: usize, budget: usize) -> bool {
+        let steps = steps.min(self.scenario().steps.len());
+        let is_before = |run: &Run| run.steps_done() < steps && !run.is_halted();
+        self.go_near(&is_before, &|_| false);
+
+        for _ in 0..budget {
+            if !is_before(&self.run) || !self.step() {
+                break;
+            }
+        }
+
+        if self.run.is_halted() {
+            self.back();
+            return true;
+        }
+        !is_before(&self.run) || self.run.next_due().is_none_or(|due| due > LONGEST)
     }
 
     /// Returns the run at a time, and stays at the current one. Returns `None` if this needs more than `budget`
@@ -267,86 +291,9 @@ impl Timeline {
         // happened.
         if event < self.events() || event == 0 {
             let recent_past = event.saturating_sub(RECENT_EVENTS);
-            self.restore(|run| run.world().events() <= event, |run| run.world().events() <= recent_past);
+            self.restore(&|run| run.world().events() <= event, &|run| run.world().events() <= recent_past);
         }
         while self.events() < event && self.step() {}
-    }
-
-    /// Executes an action now. In the past this starts a new branch and keeps the old one. The remaining steps of the
-    /// script are removed. A request can name the client after the last one, which the scenario then gets.
-    pub fn act(&mut self, action: Action) -> Result<(), Refused> {
-        // An action comes after all events of the same time, here and in the replay.
-        self.finish_instant_with_steps();
-        self.act_here(alloc::vec![action])
-    }
-
-    /// Executes actions as one step, right after the present step. Unlike [`Timeline::act`], it also removes the later
-    /// steps of the same time: all stops of a drawn story have one time.
-    #[doc(hidden)]
-    pub fn act_here(&mut self, actions: Vec<Action>) -> Result<(), Refused> {
-        self.finish_instant();
-        let mut scenario = self.run.scenario_until_now();
-        if scenario.steps.len() >= MAX_STEPS {
-            return Err(Refused::TooManySteps);
-        }
-
-        self.try_actions(&actions, &mut scenario)?;
-        scenario.steps.push(Step { trigger: Trigger::At(self.now()), actions });
-
-        if self.run.is_halted() {
-            // The failed step is not part of the new scenario, so its effects must not remain.
-            let now = self.now();
-            self.begin_anew(scenario);
-            self.seek(now);
-            return Ok(());
-        }
-
-        self.fork(scenario);
-        let steps_before = self.run.steps_done();
-        // The new step need not be the next event: the deadline of an expectation at the same time comes first.
-        while self.run.steps_done() == steps_before && !self.run.is_halted() && self.execute_event() {}
-        Ok(())
-    }
-
-    /// Tries actions on a copy of the world, so that an impossible one changes nothing. If a request names the client
-    /// after the last one, adds this client to the scenario.
-    fn try_actions(&self, actions: &[Action], scenario: &mut Scenario) -> Result<(), Refused> {
-        let mut world = self.run.world().clone();
-        for action in actions {
-            if let Action::Request { by: Some(client), .. } = action
-                && client.0 == scenario.clients + 1
-            {
-                scenario.clients = client.0.min(MAX_CLIENTS);
-            }
-            world.add_clients(scenario.clients);
-            world.act(action, &mut Trace::silent()).map_err(Refused::Impossible)?;
-        }
-        Ok(())
-    }
-
-    /// Adds a text right after the present step, and keeps the later steps. See [`Timeline::annotate`].
-    #[doc(hidden)]
-    pub fn annotate_here(&mut self, text: Action) -> Result<Time, Refused> {
-        self.finish_instant();
-        let end = self.end;
-        if self.run.is_halted() {
-            // The script has ended with a failed step. A new step replaces it.
-            return self.act(text).map(|()| end);
-        }
-        if self.scenario().steps.len() >= MAX_STEPS {
-            return Err(Refused::TooManySteps);
-        }
-
-        let scenario = self.run.with_action_now(text);
-        self.rewrite(scenario);
-        self.execute_event();
-        Ok(end)
-    }
-
-    /// Removes the steps after the present moment, as an action would.
-    #[doc(hidden)]
-    pub fn cut_script(&mut self) {
-        self.fork(self.run.scenario_until_now());
     }
 
     /// Moves the clock to a time before the next event, or to that event's time without executing it.
@@ -363,130 +310,6 @@ impl Timeline {
         let mut run = Run::clone(&self.keyframes.last(|run| run.world().events() <= event).run);
         while run.world().events() < event && run.step(&mut Trace::silent()) {}
         run
-    }
-
-    /// Executes everything that is due now, including the steps of the script.
-    fn finish_instant_with_steps(&mut self) {
-        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
-    }
-
-    /// Executes the events of the world that are due now. In a replay, they come before a step of this time.
-    fn finish_instant(&mut self) {
-        while self.run.world().next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
-    }
-
-    /// Adds a text for people at the current time: a mark or a note. The run has the same events as before, so this
-    /// starts no branch, and the later steps stay. Returns the latest time that was shown. The later part must be
-    /// simulated again.
-    pub fn annotate(&mut self, text: Action) -> Result<Time, Refused> {
-        self.finish_instant_with_steps();
-        self.annotate_here(text)
-    }
-
-    /// Replaces the scenario by one that differs only in its texts, and moves to the moment after `event`, which has
-    /// the first difference. Returns the latest time that was shown. The later part must be simulated again.
-    pub fn revise(&mut self, scenario: Scenario, event: u64) -> Time {
-        let end = self.end;
-        self.seek_event(event.saturating_sub(1));
-        self.rewrite(scenario);
-        self.execute_event();
-        end
-    }
-
-    /// Replaces the scenario and starts at its beginning. The branches are kept.
-    pub fn begin_anew(&mut self, scenario: Scenario) {
-        let branches = core::mem::take(&mut self.branches);
-        *self = Timeline::new(scenario);
-        self.branches = branches;
-    }
-
-    /// Continues with another scenario. If the run has already gone beyond this moment, the old one is kept as a
-    /// branch.
-    fn fork(&mut self, scenario: Scenario) {
-        let now = self.now();
-        if self.end > now {
-            if self.branches.len() == MOST_BRANCHES {
-                // A branch with a name is removed last: the user named it on purpose.
-                let oldest = self.branches.iter().position(|branch| branch.name.is_empty()).unwrap_or_default();
-                self.branches.remove(oldest);
-            }
-            let name = core::mem::take(&mut self.name);
-            self.branches.push(Branch { scenario: self.run.scenario().clone(), from: now, end: self.end, name });
-        }
-        self.rewrite(scenario);
-    }
-
-    /// Replaces the scenario by one with the same steps until now, and forgets the later part of the run.
-    #[doc(hidden)]
-    pub fn rewrite(&mut self, scenario: Scenario) {
-        self.open_step = None;
-
-        let now = self.now();
-        let events = self.events();
-        let scenario = Arc::new(scenario);
-
-        self.keyframes.cut(events, |run| run.rewrite(scenario.clone()));
-        self.run.rewrite(scenario.clone());
-        self.recent.cut(events);
-        self.end = now;
-    }
-
-    /// Returns the stored branches, oldest first.
-    pub fn branches(&self) -> &[Branch] {
-        &self.branches
-    }
-
-    /// Names a stored branch, or the current one for `None`.
-    pub fn rename(&mut self, index: Option<usize>, name: &str) {
-        let named = match index {
-            Some(index) => self.branches.get_mut(index).map(|branch| &mut branch.name),
-            None => Some(&mut self.name),
-        };
-        if let Some(named) = named {
-            *named = name.into();
-        }
-    }
-
-    /// Returns the name of the current branch.
-    pub fn name(&self) -> &str {
-        &self.name
-    }
-
-    /// Switches to a stored branch at the moment where it separates. The current branch is stored.
-    pub fn take_branch(&mut self, index: usize) -> bool {
-        let Some((end, from)) = self.switch(index) else { return false };
-        // Playing the branch to its end rebuilds its keyframes and its length.
-        self.seek(end);
-        self.seek(from);
-        true
-    }
-
-    /// Switches to a stored branch at its start. The current branch is stored. Returns the latest time that was shown
-    /// of the branch, and the time at which it separates; the caller moves there.
-    pub fn switch(&mut self, index: usize) -> Option<(Time, Time)> {
-        if index >= self.branches.len() {
-            return None;
-        }
-
-        let taken = self.branches.remove(index);
-        let name = core::mem::take(&mut self.name);
-        self.branches.push(Branch { scenario: self.run.scenario().clone(), from: taken.from, end: self.end, name });
-
-        self.begin_anew(Scenario::clone(&taken.scenario));
-        self.name = taken.name;
-        Some((taken.end, taken.from))
-    }
-
-    /// Removes a stored branch and returns it, so that the caller can undo this.
-    pub fn drop_branch(&mut self, index: usize) -> Option<Branch> {
-        (index < self.branches.len()).then(|| self.branches.remove(index))
-    }
-
-    /// Adds a removed branch again if there is room.
-    pub fn put_branch(&mut self, index: usize, branch: Branch) {
-        if self.branches.len() < MOST_BRANCHES {
-            self.branches.insert(index.min(self.branches.len()), branch);
-        }
     }
 
     /// Executes one event and records it if it has no records yet.
@@ -508,9 +331,20 @@ impl Timeline {
         true
     }
 
+    /// Moves to the stored state from which a target is reached soonest. Each condition holds up to some point of the run.
+    fn go_near(&mut self, is_before_target: Bound<'_>, is_before_recent_past: Bound<'_>) {
+        self.open_step = None;
+
+        if !is_before_target(&self.run) {
+            self.restore(is_before_target, is_before_recent_past);
+        } else if self.keyframes.latest() > self.events() {
+            self.jump_ahead(is_before_target, is_before_recent_past);
+        }
+    }
+
     /// Returns to the last keyframe before a target. If the records of the recent past are not stored there, returns to
     /// an earlier one instead, so that the replay produces them.
-    fn restore(&mut self, is_before_target: impl Fn(&Run) -> bool, is_before_recent_past: impl Fn(&Run) -> bool) {
+    fn restore(&mut self, is_before_target: Bound<'_>, is_before_recent_past: Bound<'_>) {
         let nearest = self.keyframes.last(is_before_target);
         let early = self.keyframes.earlier(nearest, is_before_recent_past);
         let keyframe = if self.recent.covers(early.events()) { nearest } else { early };
@@ -521,9 +355,9 @@ impl Timeline {
         self.run = Run::clone(&keyframe.run);
     }
 
-    /// Moves to the last keyframe before a future time if it is nearer than the current moment.
-    fn jump_ahead(&mut self, time: Time) {
-        let nearest = self.keyframes.last(|run| run.world().now() <= time);
+    /// Moves to the last keyframe before a future target if it is nearer than the current moment.
+    fn jump_ahead(&mut self, is_before_target: Bound<'_>, is_before_recent_past: Bound<'_>) {
+        let nearest = self.keyframes.last(is_before_target);
         if nearest.events() <= self.events() {
             return;
         }
@@ -533,8 +367,7 @@ impl Timeline {
         }
 
         // The records there are not stored, so the replay starts early enough to produce those of the recent past.
-        let recent_past = time.since(RECENT_PAST);
-        let keyframe = self.keyframes.earlier(nearest, |run| run.world().now() <= recent_past);
+        let keyframe = self.keyframes.earlier(nearest, is_before_recent_past);
         if keyframe.events() > self.events() {
             self.run = Run::clone(&keyframe.run);
             self.recent = Recent::after(keyframe.events(), keyframe.records, &self.opening);

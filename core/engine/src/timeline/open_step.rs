@@ -39,15 +39,6 @@ impl Timeline {
         self.open_step().map_or(&self.run, RunByMove::run).world()
     }
 
-    /// Removes the lines after an open step's position from the scenario, so that an action meets the shown world.
-    pub fn cut_open_step(&mut self) {
-        let Some(open) = self.open_step.take() else { return };
-
-        self.seek_event(self.events() - 1);
-        self.fork(open.position.scenario_until_here());
-        self.execute_event();
-    }
-
     /// Returns the number of stored records up to the present moment.
     pub(super) fn stored_until_now(&self) -> usize {
         match &self.open_step {

@@ -74,6 +74,14 @@ impl Recent {
         self.from = middle - 1;
     }
 
+    /// Adds a later event if it is the next one, and no record of the present has to make room for it.
+    pub(super) fn add_ahead(&mut self, event: u64, records: &[Record]) {
+        if self.to + 1 == event && self.records.len() + records.len() <= MAX_RECORDS {
+            self.records.extend_from_slice(records);
+            self.to = event;
+        }
+    }
+
     /// Removes the records after an event, because the run changes there.
     pub(super) fn cut(&mut self, event: u64) {
         self.records.truncate(self.until(event));

@@ -290,6 +290,11 @@ impl Run {
     #[doc(hidden)]
     pub fn rewrite(&mut self, scenario: Arc<Scenario>) {
         self.cursor.halted = false;
+        self.swap_scenario(scenario);
+    }
+
+    /// Replaces the scenario by one with the same steps so far. A halted script stays halted.
+    pub(crate) fn swap_scenario(&mut self, scenario: Arc<Scenario>) {
         self.world.add_clients(scenario.clients);
         self.scenario = scenario;
     }

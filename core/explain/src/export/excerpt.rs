@@ -81,9 +81,29 @@ pub enum Until {
     Event(u64),
     /// The stop that ends with this line, which can lie inside a step.
     Stop(Line),
+    /// An event, and a time between it and the next one. Later events can have this time too.
+    Moment {
+        /// The time.
+        at: Time,
+        /// The number of the event.
+        event: u64,
+    },
 }
 
 impl Until {
+    /// Returns its time, if it names one.
+    #[doc(hidden)]
+    pub fn time(self) -> Option<Time> {
+        if let Until::Time(at) | Until::Moment { at, .. } = self { Some(at) } else { None }
+    }
+
+    /// Lowers a budget of states to those up to its event, if it names one. The start of a run is a state too.
+    #[doc(hidden)]
+    pub fn states_within(self, budget: usize) -> usize {
+        let (Until::Event(event) | Until::Moment { event, .. }) = self else { return budget };
+        event.saturating_add(1).min(budget as u64) as usize
+    }
+
     fn is_reached(self, walk: &Walk) -> bool {
         match self {
             Until::End => walk.ending().is_some_and(|ending| ending != Ending::TooLong),
@@ -91,17 +111,17 @@ impl Until {
             Until::LastStep => walk.is_script_over() && walk.event().is_some(),
             Until::Time(time) => walk.next_due().is_none_or(|due| due > time),
             Until::Stop(line) => walk.next_line() > line,
-            Until::Event(last) => walk.event().is_some_and(|event| event >= last),
+            Until::Event(last) | Until::Moment { event: last, .. } => walk.event().is_some_and(|event| event >= last),
         }
     }
 
     /// Limits the events of a walk. On its way to a step, a time or an event, it may go past the end of the story.
-    fn prepare(self, walk: Walk, budget: usize) -> Walk {
+    pub(super) fn prepare(self, walk: Walk, budget: usize) -> Walk {
         let walk = walk.with_max_events(budget as u64);
         if matches!(self, Until::End | Until::FirstStop | Until::Stop(_)) { walk } else { walk.endless() }
     }
 
-    fn next_move(self, walk: &mut Walk) -> Option<Move> {
+    pub(super) fn next_move(self, walk: &mut Walk) -> Option<Move> {
         if self.is_reached(walk) { None } else { walk.next() }
     }
 }
@@ -234,7 +254,10 @@ impl Excerpt {
 
     /// Moves the clocks of both positions to the requested times, which can lie between two events.
     fn set_time_range(&mut self, from: Time, until: Until) {
-        if let Until::Time(time) = until {
+        // If a link's time does not fit its event, the event decides.
+        if let Some(time) = until.time()
+            && self.end.next_due().is_none_or(|due| due >= time)
+        {
             self.end.pass_time(time);
         }
         self.to = self.world().now();
@@ -290,8 +313,9 @@ impl Excerpt {
             return Route { stop: Some(self.end.stops_reached().to_string()), ..to_story };
         }
 
-        // A link needs the event's number only if further events have the same time.
-        let is_time_enough = Until::Time(self.to).is_reached(&self.end);
+        // A link with only a time opens after all events of that time, but at zero before them.
+        let is_at_start = self.world().events() == 0;
+        let is_time_enough = Until::Time(self.to).is_reached(&self.end) && (self.to > Time::ZERO || is_at_start);
         let event = if is_time_enough { None } else { self.end.event() };
         Route { view: View { at: Some(self.to), event, ..View::default() }, ..to_story }
     }

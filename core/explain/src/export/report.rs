@@ -12,6 +12,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Quiz, Scenario};
 
+use super::Until;
 use super::excerpt::title_of;
 use super::svg::{clock, escaped};
 use crate::narration::line;
@@ -25,18 +26,14 @@ const STYLE: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;mar
 
 /// Returns the report of a run up to a time; without a time, up to the end of its story. `budget` limits the events.
 pub fn report(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> String {
-    story_report(&Labelled::plain(scenario), until, budget)
+    story_report(&Labelled::plain(scenario), until.map_or(Until::End, Until::Time), budget)
 }
 
 /// Returns the [`report`] of a story, with its names and its look.
 #[doc(hidden)]
-pub fn story_report(story: &Labelled, until: Option<Time>, budget: usize) -> String {
-    let walk = Walk::new(story).with_max_events(budget as u64);
-    let mut report = HtmlReport::new(if until.is_some() { walk.endless() } else { walk });
-
-    while report.walk.next_due().zip(until).is_none_or(|(due, until)| due <= until)
-        && let Some(step) = report.walk.next()
-    {
+pub fn story_report(story: &Labelled, until: Until, budget: usize) -> String {
+    let mut report = HtmlReport::new(until.prepare(Walk::new(story), budget));
+    while let Some(step) = until.next_move(&mut report.walk) {
         report.read(&step);
     }
     report.finish()

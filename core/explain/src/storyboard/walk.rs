@@ -20,7 +20,6 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use raft_core::Time;
-use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Failure, Record, Trace, What};
@@ -39,6 +38,10 @@ use super::aftermath;
 use super::script::{StopText, hidden_steps, stops_in};
 use crate::exchange::{KeptMessage, PresentMessages};
 use crate::figure_2::{fields, next_delivery};
+
+/// The number of events after which a story ends, so that a link cannot keep a page busy. An idle cluster of five
+/// servers reaches it after about half an hour.
+pub const MAX_STORY_EVENTS: u64 = 300_000;
 
 /// The number of moves that a walk can make beyond its limit of events. One step can hold millions of deliveries.
 const MAX_EXTRA_MOVES: u64 = 200_000;
@@ -177,7 +180,7 @@ impl Walk {
             stops_reached: 0,
             moves_made: 0,
             records_of_event: 0,
-            max_events: MAX_LINKED_EVENT,
+            max_events: MAX_STORY_EVENTS,
             last_event: None,
             recent: Vec::new(),
             delivered_card: None,
@@ -197,7 +200,7 @@ impl Walk {
         walk
     }
 
-    /// Returns the walk with another limit than that of links.
+    /// Returns the walk with another limit than [`MAX_STORY_EVENTS`].
     #[must_use]
     pub fn with_max_events(self, max_events: u64) -> Walk {
         Walk { max_events, ..self }

@@ -62,7 +62,7 @@ pub(super) fn choose_servers(page: Page) {
 
 /// Makes the program the servers of the run, which returns to its present moment once the answers arrive.
 pub(super) fn switch_to_program(page: Page) {
-    let at = page.with(|model| model.seek_goal()).unwrap_or(page.now());
+    let at = page.read(|playback| playback.seek_goal()).unwrap_or(page.now());
     // `Answers::none()` means programs that have not answered yet, and `Answers::default()` the built-in Raft.
     let scenario = Scenario { programs: Answers::none(), ..for_program(&page.scenario(), setting(page)) };
 

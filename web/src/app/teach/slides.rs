@@ -146,7 +146,7 @@ fn add_open_run(page: Page, deck: &mut Deck, page_url: &str) {
     let link = if page.can_open_in_viewer() {
         format!("{page_url}{}", Route::from(Place::of_run(&run)))
     } else {
-        page.link_at(Time::ZERO, None)
+        page.link_at(View { at: Some(Time::ZERO), ..View::default() })
     };
     deck.add_story(&run, page.now(), &link);
 }

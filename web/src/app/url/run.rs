@@ -226,7 +226,7 @@ enum Opening {
     Trial,
     /// A template of the whiteboard, at its first stop.
     Template,
-    /// Any other run: at its start, unless [`go_to_event`] skips to its first stop.
+    /// Any other run: at its start, unless [`go_to_moment`] skips to its first stop.
     Start,
 }
 
@@ -262,19 +262,18 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     page.enter(Activity::of_run(&route, sandbox, kind, page.is_embed));
     page.replace_run(run, at, starts_playing);
 
-    go_to_event(page, &view, is_drawn);
+    go_to_moment(page, &view, is_drawn);
     if opening == Opening::Trial {
         // Seek at once. A pause, as by a dialog, would cancel a seek over several frames, and the trial would lack its
         // measurements from before the user's change.
         page.change(|playback| while !playback.seek(trials::OPENING_TIME) {});
     }
 
-    // The changes below cancel a seek that takes several frames, so its target is put back afterwards.
-    let seek_target = page.with(|model| model.seek_target);
-    restore_branches(page, left);
-    apply_speed_and_selection(page, &view);
+    page.during_seek(|| {
+        restore_branches(page, left);
+        apply_speed_and_selection(page, &view);
+    });
     page.update(|model| {
-        model.seek_target = seek_target;
         model.is_untouched = matches!(opening, Opening::FirstRun | Opening::Trial | Opening::Template);
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
     });
@@ -291,8 +290,8 @@ fn apply_speed_and_selection(page: Page, view: &View) {
     }
 }
 
-/// Goes to the event that a link opens, where its time alone does not lead there.
-fn go_to_event(page: Page, view: &View, is_drawn: bool) {
+/// Goes to the moment that a link names, or to the first stop of a drawn story.
+fn go_to_moment(page: Page, view: &View, is_drawn: bool) {
     let is_on_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
 
     // The steps before the first stop only set a drawn story up.
@@ -306,16 +305,14 @@ fn go_to_event(page: Page, view: &View, is_drawn: bool) {
         }
     }
 
-    let Some(event) = view.event else { return };
-    // The link's time can lie between its event and the next one. `replace_run` has gone to that time, but `seek_event`
-    // sets the clock back to the event, so `pass_time` moves it forward again.
-    let is_at_event = event > 0 && page.world(|world| world.events()) == event;
-    page.seek_event(event.min(MAX_LINKED_EVENT));
-    if is_on_whiteboard || is_at_event {
-        page.change(|playback| playback.pass_time(view.at.unwrap_or_default()));
-    }
-    if view.at == Some(page.now()) {
-        page.change(Playback::halt_at_event);
+    if has_moment(view) {
+        page.change(|playback| {
+            playback.open_view(*view);
+            // An embedding page can ask for the state at once, and counts on that of the linked event.
+            if page.is_embed && view.event.is_some() {
+                playback.hurry_seek(MAX_LINKED_EVENT);
+            }
+        });
     }
 }
 

@@ -1,13 +1,9 @@
-//! The share links to the open run.
-//!
-//! A link can contain a digest, which is a hash of the state at the linked moment. With it, the page that opens the
-//! link can detect that its replay differs.
+//! The share links to the open run. `playback/links.rs` finds their moments.
 
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Frame, Place, Route};
-use raft_sim_engine::world::World;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::labels::Labelled;
 
 use super::Page;
@@ -32,20 +28,17 @@ impl Page {
         if self.layout.get_untracked() == Layout::Whiteboard {
             return link_base::get() + &self.story_route().to_string();
         }
-        self.link_at(self.now(), Some(self.world(World::digest)))
+        self.link_in_trial(self.read(Playback::route_to_moment))
     }
 
-    /// Returns the link to a time of the run. Only the present moment has a digest.
-    pub fn link_at(&self, at: Time, digest: Option<u64>) -> String {
-        // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
-        let frame = self.read(Playback::is_drawn_story_live).then_some(Frame::Tools);
-        let trial = untrack(|| self.trial()).map(|trial| trial.name.into());
+    /// Returns the link to the run in Auto, at a moment.
+    pub fn link_at(&self, view: View) -> String {
+        self.link_in_trial(self.read(|playback| playback.route_to(view)))
+    }
 
-        let mut route = Route { frame, trial, ..route_to(&self.labelled(), at, digest) };
-        if route.view.digest.is_some() {
-            route.view.event = self.read(Playback::linked_event);
-        }
-        link_base::get() + &route.to_string()
+    fn link_in_trial(&self, route: Route) -> String {
+        let trial = untrack(|| self.trial()).map(|trial| trial.name.into());
+        link_base::get() + &Route { trial, ..route }.to_string()
     }
 
     /// Returns the link to the open exercise of the library, without the steps of the user.
@@ -57,14 +50,8 @@ impl Page {
 }
 
 /// Returns the link to a moment of a run for the user themselves. It reads no signal, so it works after a panic.
-pub fn link_to(run: &Labelled, now: Time, digest: Option<u64>) -> String {
-    browser::published() + &route_to(run, now, digest).to_string()
-}
-
-fn route_to(run: &Labelled, now: Time, digest: Option<u64>) -> Route {
-    let needs_program = run.scenario.programs.are_needed();
-    // No link contains the user's program, so its replay could not match the digest.
-    let digest = if needs_program { None } else { digest };
-    let view = View { at: Some(now), digest, ..View::default() };
-    Route { view, needs_program, ..Place::of_run(run).into() }
+pub fn link_to(run: &Labelled, now: Time) -> String {
+    let view = View { at: Some(now), ..View::default() };
+    let route = Route { view, needs_program: run.scenario.programs.are_needed(), ..Place::of_run(run).into() };
+    browser::published() + &route.to_string()
 }

@@ -9,7 +9,6 @@ use crate::drawing::painter::Painter;
 use crate::drawing::screen::Screen;
 use crate::state::navigation::Origin;
 use crate::state::playback::Playback;
-use crate::state::playback::undo::Landing;
 use crate::state::time::Rush;
 use crate::state::turns::RenderTurns;
 
@@ -63,12 +62,6 @@ pub struct Model {
     pub(crate) diagram_due_micros: u64,
     /// The same for the logs.
     pub(crate) logs_due_micros: u64,
-
-    /// The target of a seek that takes more than one frame. `Page::change` cancels a seek, so set this after it.
-    pub(crate) seek_target: Option<Time>,
-    /// The moment to which the run returns when that seek has arrived. Undo and a switch of branches first simulate to
-    /// the run's end, and then go back to the restored moment or to the time at which the branch separates.
-    pub(crate) landing: Option<Landing>,
 
     /// The time up to which the author of this run's link has compared it with another; zero if the link names none.
     pub(crate) linked_end: Time,

@@ -96,15 +96,23 @@ impl Page {
     pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
         let result = self.update(|model| {
             // An unfinished seek would move the run away from the result of this change.
-            if model.is_seeking() {
-                model.cancel_seek();
-            }
+            model.cancel_seek();
             model.is_untouched = false;
             model.changes += 1;
             change(&mut model.playback)
         });
         self.refresh();
         result
+    }
+
+    /// Makes changes that leave the moment alone, so an unfinished seek goes on after them.
+    pub(crate) fn during_seek(&self, changes: impl FnOnce()) {
+        let seek = self.update(|model| model.playback.swap_seek(None));
+        changes();
+        if seek.is_some() {
+            self.update(|model| model.playback.swap_seek(seek));
+            self.refresh();
+        }
     }
 
     /// Shows a run at a time, in the same activity.
@@ -114,7 +122,6 @@ impl Page {
 
         self.update(|model| {
             model.is_untouched = false;
-            model.cancel_seek();
             model.origin = None;
             model.linked_end = Time::ZERO;
             model.playback = Playback::new(run);

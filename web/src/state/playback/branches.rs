@@ -1,11 +1,10 @@
 //! The branches of a run. An action in the past starts a new branch, and the timeline keeps the old one. An `index`
 //! refers to [`Playback::branches`], which does not contain the current branch.
 
-use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
+use raft_sim_scenario::Scenario;
 
 use super::Playback;
-use crate::drawing::history::History;
 
 impl Playback {
     /// Returns the other branches, oldest first.
@@ -13,15 +12,22 @@ impl Playback {
         self.timeline.branches()
     }
 
-    /// Switches to another branch at its start. The current branch is kept. Returns the latest time that was shown of
-    /// the branch, and the time at which it separates. The caller goes to both, one after the other.
-    pub fn take_branch(&mut self, index: usize) -> Option<(Time, Time)> {
-        let times = self.timeline.switch(index)?;
-        self.history = History::default();
+    /// Switches to another branch, and goes to the time at which it separates. The current branch is kept. Returns false
+    /// if there is no such branch.
+    pub fn take_branch(&mut self, index: usize) -> bool {
+        let Some((end, fork)) = self.timeline.switch(index) else { return false };
         self.stand_still();
-        self.halts.clear();
-        self.sync_history();
-        Some(times)
+        self.seek(fork);
+        self.keep_end(end);
+        true
+    }
+
+    /// Removes the branch without a name that has this scenario, because its steps are not lost after all.
+    pub fn drop_branch_of(&mut self, scenario: &Scenario) {
+        let is_copy = |branch: &Branch| branch.name.is_empty() && *branch.scenario == *scenario;
+        if let Some(index) = self.branches().iter().rposition(is_copy) {
+            self.drop_branch(index);
+        }
     }
 
     /// Returns the name of this branch.

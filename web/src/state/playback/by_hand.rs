@@ -6,13 +6,13 @@
 
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::{Cursor, caption_of};
-use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::timeline::Refused;
 use raft_sim_picture::moment::Pointed;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Change, Network, Scenario, Scope, Set};
+use raft_sim_scenario::{Action, Change, MAX_STEPS, Network, Scenario, Scope, Set};
 
-use super::{Drive, MAX_EVENTS_PER_SEEK, Playback};
+use super::long_seek::OnReturn;
+use super::{Drive, MAX_EVENTS_PER_SEEK, Playback, Seek};
 
 impl Playback {
     /// Returns true on the whiteboard.
@@ -34,7 +34,7 @@ impl Playback {
     pub(super) fn add_step(&mut self, wanted: Vec<Action>) -> Result<(), Refused> {
         // The solution of an exercise must not switch the network.
         if self.is_solution() {
-            return self.add_after_due_steps(wanted);
+            return self.timeline.act_after_given(self.given_steps, wanted);
         }
 
         let is_manual = self.world().settings().network() == Network::Manual;
@@ -47,23 +47,8 @@ impl Playback {
         } else if is_manual && !wanted.iter().all(keeps_network_manual) {
             // Nobody would deliver the messages that the action causes, so the network becomes automatic first.
             actions = self.world().way_to_auto(self.scenario());
-        } else if self.caption_here().is_none() {
-            // The usual case in the sandbox. At a stop, the action must follow that stop directly instead.
-            return self.add_after_due_steps(wanted);
         }
         actions.extend(wanted);
-
-        // Unlike `add_after_due_steps`, this drops the later steps of the same time, such as the next stops of a story.
-        self.timeline.act_here(actions)
-    }
-
-    /// Adds a step after all steps of the present time.
-    fn add_after_due_steps(&mut self, actions: Vec<Action>) -> Result<(), Refused> {
-        while self.run().next_due().is_some_and(|due| due <= self.timeline.now()) {
-            if !self.timeline.step() {
-                break;
-            }
-        }
         self.timeline.act_here(actions)
     }
 
@@ -79,6 +64,11 @@ impl Playback {
     /// Lets time pass without the later steps. An empty step records this.
     pub fn wait_until(&mut self, until: Time) -> Result<(), Text> {
         self.change_run(|playback| {
+            // The time must not pass if there is no room for the step.
+            if playback.run().steps_done() + usize::from(playback.run().is_halted()) >= MAX_STEPS {
+                return Err(Refused::TooManySteps);
+            }
+
             playback.timeline.cut_script();
             playback.timeline.approach(until, MAX_EVENTS_PER_SEEK);
             playback.timeline.act_here(Vec::new())
@@ -87,34 +77,15 @@ impl Playback {
 
     /// Replaces the scenario, and goes to the moment after a number of its steps, or before the first impossible one.
     pub fn show_steps(&mut self, scenario: Scenario, steps: usize) {
-        self.restart_with(scenario);
-
-        let timeline = &mut self.timeline;
-        while timeline.run().steps_done() < steps && timeline.events() < MAX_LINKED_EVENT && timeline.step() {
-            // `is_halted` means that a step was impossible, not that the run waits for the user.
-            if timeline.run().is_halted() {
-                timeline.back();
-                break;
-            }
-        }
-
-        self.sync_history();
-    }
-
-    /// Replaces the scenario, and goes to a moment at which it has been.
-    pub fn show_moment(&mut self, scenario: Scenario, now: Time, event: u64) {
-        self.restart_with(scenario);
-        self.timeline.seek_event(event);
-        self.pass_time(now);
+        self.timeline.adopt(scenario);
+        self.start_seek(Seek::Steps(steps));
     }
 
     /// Replaces the scenario, and goes to a moment of an earlier version, or as near to it as the steps allow.
     pub fn show_cursor(&mut self, scenario: &Scenario, cursor: Cursor) {
-        self.show_moment(scenario.clone(), cursor.now, cursor.event);
-        // After an edit, the same event number can belong to another step.
-        if self.run().is_halted() || self.run().steps_done() != cursor.steps {
-            self.show_steps(scenario.clone(), cursor.steps.min(scenario.steps.len()));
-        }
+        self.drop_branch_of(scenario);
+        self.timeline.adopt(scenario.clone());
+        self.start_seek(Seek::Return(cursor, OnReturn::CheckStep));
     }
 
     /// Returns the thing that the stop at the present moment points at.
@@ -122,12 +93,6 @@ impl Playback {
         let (step, _) = self.caption_here()?;
         let pointer = self.labels.pointers.get(self.scenario(), step)?;
         Pointed::of(self.world(), pointer)
-    }
-
-    /// Moves the clock to a time before the next event.
-    pub fn pass_time(&mut self, now: Time) {
-        self.timeline.pass_time(now);
-        self.sync_history();
     }
 
     /// Goes to the first stop, or to the moment after the first step if there is no stop.

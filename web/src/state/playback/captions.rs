@@ -6,12 +6,13 @@
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
+use raft_sim_classroom::whiteboard::Cursor;
 use raft_sim_explain::storyboard::{Line, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TEXT, Scenario, Step, whole_clean_text};
 
-use super::Playback;
+use super::long_seek::OnReturn;
+use super::{Playback, Seek};
 
 impl Playback {
     /// Returns the text of each `note` and `stop`, in the order of the script.
@@ -27,21 +28,15 @@ impl Playback {
         captions
     }
 
-    /// Replaces one of [`Playback::captions`], or removes it for an empty text. A very long run returns only part of
-    /// the way to the present moment, and the caller seeks the rest.
+    /// Replaces one of [`Playback::captions`], or removes it for an empty text.
     pub fn edit_caption(&mut self, line: Line, typed: &str) -> Result<(), Text> {
         let text = Some(whole_clean_text(typed, MAX_TEXT)?).filter(|text| !text.is_empty());
         let edited = self.scenario().with_caption(line.step, line.action, text);
 
-        // Removing a caption can remove its step. Each step is an event, so removing a past step lowers the
-        // number of the current event.
-        let loses_step = edited.steps.len() < self.scenario().steps.len();
-        let loses_past_step = loses_step && line.step < self.run().steps_done();
         let loses_last_step = line.step == edited.steps.len();
-        let event = self.timeline.events() - u64::from(loses_past_step);
 
         self.labels = self.labelled().reworded(edited.clone()).labels;
-        self.show_version(edited, self.now(), event);
+        self.show_edit_of_step(edited, line.step);
 
         if stops_in(&self.labelled()).is_empty() {
             let labels = Arc::make_mut(&mut self.labels);
@@ -54,27 +49,41 @@ impl Playback {
         Ok(())
     }
 
-    /// Shows another version of the run at a moment. The branch keeps its name, and the scrub bar its length.
-    pub fn show_version(&mut self, scenario: Scenario, now: Time, event: u64) {
-        let end = self.end().max(now);
-        let name = self.name().to_owned();
-        let was_waiting = self.halt().is_some();
+    /// Gives the run another title. Nothing else changes.
+    pub fn set_title(&mut self, title: String) {
+        self.timeline.adopt(Scenario { title, ..Scenario::clone(self.scenario()) });
+        self.sync_history();
+    }
 
-        self.stand_still();
-        self.show_moment(scenario, now, event.min(MAX_LINKED_EVENT));
-        self.rename(None, &name);
-        self.simulate_again(end);
-
-        // Show the halt again with its new text, unless it is in the past: halting there would rewind the clock.
-        if was_waiting && self.records().last().is_some_and(|record| record.at == self.now()) {
-            self.halt_at_event();
+    /// Shows a version in which one step has other texts, or is gone with its last text, at the present moment.
+    pub(super) fn show_edit_of_step(&mut self, edited: Scenario, step: usize) {
+        let mut cursor = self.cursor();
+        // Each step is an event, so removing a past step lowers the number of the current event.
+        if edited.steps.len() < self.scenario().steps.len() && step < cursor.steps {
+            cursor.steps -= 1;
+            cursor.event -= 1;
         }
+        self.show_version(edited, cursor);
+    }
+
+    /// Shows another version of the run at a moment. The branch keeps its name, and the scrub bar its length.
+    pub fn show_version(&mut self, scenario: Scenario, cursor: Cursor) {
+        let on_return = if self.halt().is_some() { OnReturn::HaltAnew } else { OnReturn::Show(None) };
+        self.return_to(scenario, Seek::Return(cursor, on_return), self.end().max(cursor.now));
+    }
+
+    /// Replaces the scenario, pauses, and goes to a moment of a run that has been shown up to `end`.
+    pub(super) fn return_to(&mut self, scenario: Scenario, seek: Seek, end: Time) {
+        self.stand_still();
+        self.timeline.adopt(scenario);
+        self.start_seek(seek);
+        self.keep_end(end);
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use raft_sim_classroom::whiteboard::{Cursor, Editor};
+    use raft_sim_classroom::whiteboard::Editor;
     use raft_sim_explain::storyboard::Storyboard;
     use raft_sim_scenario::{format, parse};
 

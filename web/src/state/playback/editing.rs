@@ -9,8 +9,7 @@ use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
-use super::{MAX_EVENTS_PER_SEEK, Playback};
-use crate::drawing::history::History;
+use super::Playback;
 use crate::state::quiz::Halt;
 
 impl Playback {
@@ -20,84 +19,70 @@ impl Playback {
     }
 
     /// Adds to the scenario at the present moment. If the run had a future, the timeline appends it to its branches,
-    /// and the history forgets it.
+    /// and the history forgets it. `add` must change nothing if it refuses.
     pub(super) fn change_run(&mut self, add: impl FnOnce(&mut Playback) -> Result<(), Refused>) -> Result<(), Text> {
-        let now = self.now();
-        let next_branch_index = self.branches().len();
-        let had_failed_step = self.run().is_halted();
-
-        // At a stop inside a step, the action replaces the rest of that step too, unless it is refused.
-        let uncut = self.timeline.open_step().is_some().then(|| self.timeline.clone());
-        self.timeline.cut_open_step();
-
-        if let Err(error) = add(self) {
-            if let Some(uncut) = uncut {
-                self.timeline = uncut;
-            }
-            // Even a refused action can have stored a branch, and processed the remaining events of this time.
-            self.timeline.drop_branch(next_branch_index);
-            self.sync_history();
-            return Err(error.text());
-        }
+        add(self).map_err(|refused| refused.text())?;
 
         // The upcoming halts belong to the old run. The shown one stays while the user acts on it.
         self.halts.clear_upcoming();
-        if had_failed_step {
-            // The new scenario no longer has the step that failed.
-            self.history.cut_at_failure();
-        }
-        self.cut_history(now);
         self.sync_history();
         Ok(())
     }
 
-    /// Replaces the run and goes to the same time. Returns false if this needs more frames.
-    pub fn replace(&mut self, scenario: Scenario) -> bool {
+    /// Replaces the run and goes to the same time. If only texts differ, the moment and the end stay.
+    pub fn replace(&mut self, scenario: Scenario) {
+        if is_reworded(self.scenario(), &scenario) {
+            return self.show_version(scenario, self.cursor());
+        }
+
         let now = self.now();
-        self.restart_with(scenario);
-        let has_arrived = self.timeline.approach(now, MAX_EVENTS_PER_SEEK);
-        self.sync_history();
-        has_arrived
+        self.given_steps = scenario.steps.len();
+        self.timeline.begin_anew(scenario);
+        self.seek(now);
     }
 
     /// Replays the scenario with exactly these bugs, each of which switches a rule of the protocol off. It goes to the
-    /// present time, or to the first violation before it. Returns false if this needs more frames.
-    pub fn switch_rules(&mut self, bugs: Vec<Bug>) -> bool {
+    /// present time, or to the first violation before it.
+    pub fn switch_rules(&mut self, bugs: Vec<Bug>) {
         let mut scenario = Scenario { bugs, ..Scenario::clone(self.scenario()) };
         // Multi-Paxos has some actions only with a bug.
         for step in &mut scenario.steps {
             step.actions.retain(|action| scenario.protocol.refuses(action, &scenario.bugs).is_none());
         }
-        self.replace_to_violation(scenario)
+        self.replace_to_violation(scenario);
     }
 
     /// Like [`Playback::switch_rules`], for rules whose conditions the user has edited.
-    pub fn edit_rules(&mut self, rules: Vec<EditedRule>) -> bool {
-        self.replace_to_violation(Scenario { rules, ..Scenario::clone(self.scenario()) })
+    pub fn edit_rules(&mut self, rules: Vec<EditedRule>) {
+        self.replace_to_violation(Scenario { rules, ..Scenario::clone(self.scenario()) });
     }
 
-    fn replace_to_violation(&mut self, scenario: Scenario) -> bool {
+    fn replace_to_violation(&mut self, scenario: Scenario) {
         let scenario = without_stale_choices(scenario);
         // On the whiteboard, many steps have the same time, so their number identifies the moment.
         if self.is_by_hand() {
-            self.show_steps(scenario, self.run().steps_done());
-            return true;
+            return self.show_steps(scenario, self.run().steps_done());
         }
 
-        let has_arrived = self.replace(scenario);
-        let Some(violation) = self.records().iter().find(|record| matches!(record.what, What::Violates(_))) else {
-            return has_arrived;
-        };
-
-        self.timeline.seek_event(violation.event);
-        self.halt_with(Halt::Violated);
-        true
+        self.replace(scenario);
+        if let Some(violation) = self.records().iter().find(|record| matches!(record.what, What::Violates(_))) {
+            self.timeline.seek_event(violation.event);
+            self.seek = None;
+            self.halt_with(Halt::Violated);
+        }
     }
+}
 
-    /// Replaces the scenario, and goes to its start. The other branches stay.
-    pub(super) fn restart_with(&mut self, scenario: Scenario) {
-        self.timeline.begin_anew(scenario);
-        self.history = History::default();
-        self.halts.clear();
-    }
+/// Returns true if two scenarios differ, but only in their titles, descriptions and the words of their captions.
+fn is_reworded(old: &Scenario, new: &Scenario) -> bool {
+    let without_words = |scenario: &Scenario| {
+        let mut bare = Scenario { title: String::new(), about: Vec::new(), ..scenario.clone() };
+        for action in bare.steps.iter_mut().flat_map(|step| &mut step.actions) {
+            if action.caption().is_some() {
+                *action = Action::Note(String::new());
+            }
+        }
+        bare
+    };
+    old != new && without_words(old) == without_words(new)
 }

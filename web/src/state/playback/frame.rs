@@ -73,6 +73,8 @@ impl Playback {
 
             let Some(budget) = self.event_budget(target, batch_size) else { return };
             let has_arrived = self.timeline.approach(target.time, budget);
+            // A frame under load can have more records than the timeline stores.
+            self.sync_history();
             if has_arrived || self.is_at_stop() || !has_time() {
                 return;
             }

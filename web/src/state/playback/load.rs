@@ -144,7 +144,7 @@ mod tests {
         for _ in 0..50 {
             playback.play();
             playback.tick(20_000, || false);
-            cut_frames += usize::from(playback.is_within_instant());
+            cut_frames += usize::from(playback.link_view().event.is_some());
             playback.pause();
             assert!(linked.seek(playback.now()));
             assert_eq!(linked.world().digest(), playback.world().digest());

@@ -1,7 +1,7 @@
 //! Moves through the run without playing it: to a time, by a number of events, or in search of a condition.
 //!
-//! A long seek or search would freeze the page, so each call does a part, and `state/time.rs` calls again in the next
-//! frame.
+//! A long search would freeze the page, so each call does a part, and `state/time.rs` calls again in the next frame.
+//! `long_seek.rs` does the same for a seek.
 //!
 //! A *halt* pauses the run to show the user something, such as a question. A move has up to four phases:
 //!
@@ -13,13 +13,12 @@
 //! 4. After a step forward, call `halt_if_due`. It shows the first halt on the way, and rewinds to it if necessary.
 
 use raft_core::Time;
-use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_explain::narration::{Weight, line};
 
-use super::{MAX_EVENTS_PER_FRAME, MAX_EVENTS_PER_SEEK, Playback};
+use super::{MAX_EVENTS_PER_FRAME, Playback, Seek};
 
 /// The simulated time after which the step to the next listed event gives up. An idle cluster has no such event.
 const MAX_SKIPPED_SECONDS: u64 = 10;
@@ -27,37 +26,15 @@ const MAX_SKIPPED_SECONDS: u64 = 10;
 impl Playback {
     /// Goes to a time without waiting for the user on the way. Returns false if this needs more frames.
     pub fn seek(&mut self, to: Time) -> bool {
-        self.cancel_glide();
-        self.halts.clear();
-        let has_arrived = self.timeline.approach(to, MAX_EVENTS_PER_SEEK);
-        self.sync_history();
-        has_arrived
-    }
-
-    /// Returns true if a link with only the present time would open at another event. Several events can have the same
-    /// time, and such a link opens after all of them, or at zero before them.
-    pub fn is_within_instant(&self) -> bool {
-        let now = self.now();
-        if now == Time::ZERO { self.world().events() > 0 } else { self.run().next_due().is_some_and(|due| due <= now) }
-    }
-
-    /// Returns the event that a share link must name beside the present time.
-    pub fn linked_event(&self) -> Option<u64> {
-        let events = self.world().events();
-        (self.is_within_instant() && events <= MAX_LINKED_EVENT).then_some(events)
+        self.start_seek(Seek::Time(to));
+        !self.is_seeking()
     }
 
     /// Goes to the moment after an event, and to its time.
     pub fn seek_event(&mut self, event: u64) {
         self.stand_still();
         self.halts.clear();
-
-        // The timeline keeps its clock if it is at this event already.
-        if event == self.timeline.events() {
-            self.timeline.back();
-        }
-        self.timeline.seek_event(event);
-        self.sync_history();
+        self.jump_to_event(event);
     }
 
     /// Goes this many events forward, or back if negative, and pauses. Returns the number of events.

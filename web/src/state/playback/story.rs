@@ -149,6 +149,7 @@ impl Playback {
     pub fn show_position(&mut self, position: &Walk) {
         self.stand_still();
         self.halts.clear();
+        self.seek = None;
         position.show_in(&mut self.timeline);
         self.sync_history();
 
@@ -233,19 +234,16 @@ impl Playback {
         let Some(walk) = self.reader().map(|reader| reader.walk().clone()) else { return };
         self.drive = Drive::FREE;
 
-        let now = walk.world().now();
-        let events = walk.world().events();
-        let is_inside_step = walk.event().is_none();
-        if open_step == OpenStep::Cut && is_inside_step {
-            let copy = walk.scenario_until_here();
-            // If not even the first action of the step has finished, the copy lacks the step, and thus its event.
-            let has_step = copy.steps.len() > walk.steps_done();
-            self.stand_still();
-            self.show_moment(copy, now, events - u64::from(!has_step));
-        } else {
-            self.seek_event(events);
-            self.pass_time(now);
+        self.stand_still();
+        self.halts.clear();
+        walk.show_in(&mut self.timeline);
+        if self.timeline.open_step().is_some() {
+            match open_step {
+                OpenStep::Cut => self.timeline.cut_script(),
+                OpenStep::Finish => _ = self.timeline.step(),
+            }
         }
+        self.sync_history();
     }
 
     /// Plays or pauses a story. After the end, it begins again.

@@ -49,7 +49,7 @@ fn each_run_has_its_own_version_at_all_its_moments() {
     versions.push(playback.version());
     playback.seek(Time::ZERO);
     assert_eq!(playback.version(), versions[2]);
-    playback.take_branch(0).expect("the action was in the past");
+    assert!(playback.take_branch(0), "the action was in the past");
     versions.push(playback.version());
     assert!(versions.is_sorted_by(|a, b| a < b), "{versions:?}");
 }

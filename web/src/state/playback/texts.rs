@@ -8,17 +8,16 @@
 
 use std::sync::Arc;
 
-use raft_core::Time;
 use raft_sim_classroom::whiteboard::with_caption;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::exchange::PresentMessages;
-use raft_sim_explain::storyboard::{has_aftermath, point_at_flights, stops_in};
+use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, has_aftermath, point_at_flights, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Quiz, Scenario, Step, clean_text, whole_clean_text};
 
-use super::{MAX_EVENTS_PER_SEEK, Playback};
+use super::Playback;
 use crate::state::quiz::{Asked, Halt};
 
 impl Playback {
@@ -62,7 +61,6 @@ impl Playback {
         // Read these first: the new step is an event, and changes them.
         let followed = self.followed_flight().cloned();
         let is_new_story = stops_in(&self.labelled()).is_empty();
-        let had_failed_step = self.run().is_halted();
         let is_exercise = !self.scenario().goals.is_empty();
 
         // Unlike `annotate_here`, `Timeline::annotate` first executes the other steps of this time: the steps of an
@@ -70,9 +68,6 @@ impl Playback {
         // run must be simulated again.
         let annotate = if is_exercise { Timeline::annotate } else { Timeline::annotate_here };
         let end = annotate(&mut self.timeline, Action::Stop(caption)).map_err(|error| error.text())?;
-        if had_failed_step {
-            self.history.cut_at_failure();
-        }
 
         // Nobody reads a solution as a story.
         if !is_exercise {
@@ -86,7 +81,7 @@ impl Playback {
             }
         }
 
-        self.simulate_again(end);
+        self.keep_end(end);
         // If the new stop follows a message, its card stays open.
         self.open_kept_card();
         Ok(())
@@ -125,39 +120,21 @@ impl Playback {
     /// Removes the caption of the present moment.
     pub fn remove_stop(&mut self) {
         let Some((step, _)) = self.caption_here() else { return };
-        let scenario = with_caption(self.scenario(), step, None);
-
-        // Each step is an event, so removing one lowers the number of the current event.
-        let removed_steps = self.scenario().steps.len() - scenario.steps.len();
-        self.show_moment(scenario, self.now(), self.timeline.events() - removed_steps as u64);
+        self.show_edit_of_step(with_caption(self.scenario(), step, None), step);
     }
 
     /// Replaces the texts of the step that happens at an event.
     fn revise(&mut self, scenario: Scenario, event: u64) {
         let present = self.timeline.events();
         let end = self.timeline.revise(scenario, event);
-        self.simulate_again(end);
-        if present > event {
-            self.timeline.seek_event(present);
-            self.sync_history();
-        }
+        self.timeline.seek_event(present);
+        self.keep_end(end);
     }
 
-    /// Simulates the part of the run after a changed step again, up to the latest time that was shown. A long part is
-    /// left out until the user goes there.
-    pub(super) fn simulate_again(&mut self, end: Time) {
-        let event = self.timeline.events();
-        let now = self.now();
-
-        self.cut_history(now);
-        self.timeline.approach(end, MAX_EVENTS_PER_SEEK);
-        self.sync_history();
-
-        // Return to the present. `seek_event` alone would not rewind the clock if no other event has followed, so
-        // `approach` first rewinds to a keyframe. With a budget of 0 events, it does no more than that.
-        self.timeline.approach(now, 0);
-        self.timeline.seek_event(event);
-        self.pass_time(now);
+    /// Returns true if the run has a stop so late that the viewer ends the story before it.
+    pub fn has_stop_beyond_viewer(&self) -> bool {
+        let mut late_records = self.history.listed.iter().rev().take_while(|item| item.record.event > MAX_STORY_EVENTS);
+        late_records.any(|item| item.record.what.is_text() && !matches!(item.record.what, What::Marks(_)))
     }
 }
 

@@ -8,7 +8,8 @@ use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 
-use super::{MAX_EVENTS_PER_SEEK, Playback};
+use super::long_seek::OnReturn;
+use super::{Playback, Seek};
 use crate::state::quiz::Halt;
 
 /// The number of changes that can be undone.
@@ -31,48 +32,10 @@ pub struct Checkpoint {
     end: Time,
     /// The text, question or violation at which the run was waiting for the user.
     halt: Option<Halt>,
-    /// True if the script had ended at an impossible step. Such a checkpoint is always replayed from the start.
-    has_failed_step: bool,
     branch_name: String,
     branches: Vec<Branch>,
     /// The story with its half-typed captions, if the change was that of a caption.
     pub story: Option<Drawing>,
-}
-
-/// A moment to which the run returns after it has been simulated to its end, so that the views know its future.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Landing {
-    /// Its time.
-    pub time: Time,
-    /// Its event; `None` for the moment after all events of its time.
-    event: Option<u64>,
-    /// The text, question or violation at which the run waits there.
-    halt: Option<Halt>,
-}
-
-impl Landing {
-    /// Returns the moment after all events of a time.
-    pub fn at(time: Time) -> Landing {
-        Landing { time, event: None, halt: None }
-    }
-}
-
-impl Playback {
-    /// Goes back to a moment. The run has passed it, so a keyframe is near.
-    pub fn land(&mut self, Landing { time, event, halt }: Landing) {
-        match event {
-            Some(event) => self.go_to_event_at(time, event),
-            None => while !self.seek(time) {},
-        }
-        self.halts.shown = halt;
-    }
-
-    fn go_to_event_at(&mut self, time: Time, event: u64) {
-        // A budget of 0 events only picks a keyframe. Several events can have one time, so their number decides.
-        self.timeline.approach(time, 0);
-        self.timeline.seek_event(event);
-        self.pass_time(time);
-    }
 }
 
 /// The checkpoints on both sides of the present version, each with the nearest one last.
@@ -98,17 +61,15 @@ impl UndoHistory {
     }
 }
 
-/// Takes one step in the history, and pauses. `story` is the present one, for the way back. If the run is too long for
-/// one frame, it returns the time to which the next frames must seek, and the moment at which they then land. `None`
-/// means that no seek remains. That includes an empty history, which callers detect with [`UndoHistory::next`].
-pub fn travel(playback: &mut Playback, travel: Travel, story: Option<Drawing>) -> Option<(Time, Landing)> {
+/// Takes one step in the history, and pauses. `story` is the present one, for the way back.
+pub fn travel(playback: &mut Playback, travel: Travel, story: Option<Drawing>) {
     let present = Checkpoint { story, ..Checkpoint::of(playback) };
     let UndoHistory { earlier, undone } = &mut playback.undo;
     let (from, to) = if travel == Travel::Undo { (earlier, undone) } else { (undone, earlier) };
 
-    let checkpoint = from.pop()?;
+    let Some(checkpoint) = from.pop() else { return };
     to.push(present);
-    checkpoint.restore(playback)
+    checkpoint.restore(playback);
 }
 
 impl Checkpoint {
@@ -116,10 +77,9 @@ impl Checkpoint {
     pub fn of(playback: &Playback) -> Checkpoint {
         Checkpoint {
             run: playback.labelled(),
-            cursor: Cursor::of(playback.run()),
+            cursor: playback.cursor(),
             end: playback.end(),
             halt: playback.halt().cloned(),
-            has_failed_step: playback.run().is_halted(),
             branch_name: playback.name().into(),
             branches: playback.branches().into(),
             story: None,
@@ -142,46 +102,12 @@ impl Checkpoint {
         playback.run().steps_done() > self.cursor.steps && playback.branches().last().is_some_and(is_this)
     }
 
-    /// Returns to this checkpoint. The result is that of [`travel`].
-    fn restore(self, playback: &mut Playback) -> Option<(Time, Landing)> {
-        playback.stand_still();
-        playback.halts.clear();
-
-        self.restore_scenario(playback);
+    fn restore(self, playback: &mut Playback) {
         self.restore_branches(playback);
 
-        // The views also show the part of the run after the moment. Going to the end first rebuilds their data.
-        let has_arrived = playback.timeline.approach(self.end, MAX_EVENTS_PER_SEEK);
-        playback.sync_history();
-
-        let landing = Landing { time: self.time(), event: Some(self.cursor.event), halt: self.halt };
-        if !has_arrived {
-            return Some((self.end, landing));
-        }
-        playback.land(landing);
-        None
-    }
-
-    /// Restores the scenario and its labels. This leaves the run either at the checkpoint's moment or at its start.
-    fn restore_scenario(&self, playback: &mut Playback) {
-        let scenario = Scenario::clone(&self.run.scenario);
-
-        // A replay from the start takes many seconds under load, so the past stays if both versions share it.
-        let mut shares_past = false;
-        if self.may_share_past(playback) {
-            // Only going there shows if the open run passes through this moment. If not, the restart discards the move.
-            playback.go_to_event_at(self.time(), self.cursor.event);
-            let has_failed_step = playback.run().is_halted();
-            shares_past = Cursor::of(playback.run()) == self.cursor && !has_failed_step;
-        }
-
-        if shares_past {
-            playback.timeline.rewrite(scenario);
-            playback.cut_history(self.time());
-        } else {
-            playback.restart_with(scenario);
-        }
-        playback.labels = self.run.labels.clone();
+        let seek = Seek::Return(self.cursor, OnReturn::Show(self.halt));
+        playback.return_to(Scenario::clone(&self.run.scenario), seek, self.end);
+        playback.labels = self.run.labels;
     }
 
     fn restore_branches(&self, playback: &mut Playback) {
@@ -193,26 +119,13 @@ impl Checkpoint {
             playback.put_branch(index, branch.clone());
         }
     }
-
-    /// Returns true if the open run has reached this time, and its scenario differs at most in later steps.
-    fn may_share_past(&self, playback: &Playback) -> bool {
-        if self.has_failed_step || self.time() > playback.end() {
-            return false;
-        }
-
-        let past_of = |scenario: &Scenario| {
-            let mut past = scenario.clone();
-            past.steps.truncate(self.cursor.steps);
-            past
-        };
-        past_of(&self.run.scenario) == past_of(playback.scenario())
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use raft_sim_scenario::parse;
 
+    use super::super::MAX_EVENTS_PER_SEEK;
     use super::*;
 
     fn playback(text: &str) -> Playback {
@@ -241,7 +154,7 @@ mod tests {
             |playback| act(playback, "write x=1 by C2"),
             |playback| act(playback, "crash S2"),
             |playback| playback.add_stop("Look.").expect("a short text"),
-            |playback| _ = playback.replace(Scenario { seed: 7, ..Scenario::clone(playback.scenario()) }),
+            |playback| playback.replace(Scenario { seed: 7, ..Scenario::clone(playback.scenario()) }),
             |playback| act(playback, "set replication pipelined"),
             |playback| _ = playback.take_branch(0),
         ];
@@ -259,7 +172,7 @@ mod tests {
         playback.play();
         let (back, forward) = (versions.iter().rev().skip(1), versions.iter().skip(1));
         for (way, version) in back.map(|it| (Travel::Undo, it)).chain(forward.map(|it| (Travel::Redo, it))) {
-            assert_eq!(travel(&mut playback, way, None), None);
+            travel(&mut playback, way, None);
             assert_eq!(seen(&playback), *version, "{way:?}");
             assert!(!playback.is_playing());
         }
@@ -275,9 +188,11 @@ mod tests {
         act(&mut playback, "write x=1");
         playback.undo.remember(before);
 
-        let (end, landing) = travel(&mut playback, Travel::Undo, None).expect("too long for one frame");
-        seek(&mut playback, end);
-        playback.land(landing);
+        travel(&mut playback, Travel::Undo, None);
+        assert!(!playback.is_seeking() && playback.lacks_history(), "the moment comes first");
+        while playback.lacks_history() {
+            playback.extend_history(MAX_EVENTS_PER_SEEK);
+        }
         assert_eq!(seen(&playback), version);
     }
 
@@ -292,7 +207,7 @@ mod tests {
         assert!(!before.has_become_branch(&playback));
         playback.undo.remember(before);
         seek(&mut playback, Time::seconds(4));
-        assert_eq!(travel(&mut playback, Travel::Undo, None), None);
+        travel(&mut playback, Travel::Undo, None);
         assert_eq!(state(&playback), version);
     }
 }

@@ -77,9 +77,9 @@ impl RunByMove {
             return Line::new(step, open.actions_done);
         }
 
-        // A halted script stays at the action that failed.
-        let failure = self.run.failures().iter().rfind(|failure| failure.step == step);
-        Line::new(step, failure.and_then(|failure| failure.action).unwrap_or(0))
+        // A halted script stays at the action that failed. An expectation in an earlier line can fail after it.
+        let failures = self.run.failures().iter().filter(|failure| failure.step == step);
+        Line::new(step, failures.filter_map(|failure| failure.action).max().unwrap_or(0))
     }
 
     /// Returns the time of the next move.

@@ -60,7 +60,7 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
         playback.drive = Drive::ByHand;
         for _ in 0..12 {
             let world = playback.world();
-            let before = (Scenario::clone(playback.scenario()), world.now(), world.events(), world.digest());
+            let before = (Scenario::clone(playback.scenario()), playback.cursor(), world.digest());
             let flight = world.flights().get(chance.below(4) as usize).and_then(|flight| world.select(flight.id));
             let done = match (chance.below(8), flight) {
                 (0, _) => playback.keep_stop("Look."),
@@ -68,18 +68,17 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
                 (2..6, Some(select)) => playback.act(Action::Deliver(select)),
                 _ => playback.act(step_of(&any_fault(chance))),
             };
-            assert_eq!(playback.now(), before.1, "a move takes no time");
+            assert_eq!(playback.now(), before.1.now, "a move takes no time");
             earlier.extend(done.is_ok().then_some(before));
         }
         let mut replayed =
             Playback::plain(parse(&format(playback.scenario())).expect("a story is a scenario").scenario);
-        replayed.seek_event(playback.world().events());
-        replayed.pass_time(playback.now());
+        replayed.open_view(playback.url_view());
         assert_eq!(replayed.world().digest(), playback.world().digest(), "{}", format(playback.scenario()));
         moves += earlier.len();
-        for (scenario, now, event, digest) in earlier.into_iter().rev() {
-            playback.show_moment(scenario, now, event);
-            assert_eq!((playback.now(), playback.world().digest()), (now, digest), "seed {seed}");
+        for (scenario, cursor, digest) in earlier.into_iter().rev() {
+            playback.show_cursor(&scenario, cursor);
+            assert_eq!((playback.cursor(), playback.world().digest()), (cursor, digest), "seed {seed}");
         }
     }
     assert!(moves > 300, "{moves}");
@@ -136,8 +135,8 @@ fn at_each_stop_of_each_shipped_run_a_move_and_a_return_to_auto_lets_everything_
                 whole.records().iter().filter(|it| it.what.is_text()).map(|it| (it.at, it.event)).collect();
             moments.dedup();
             for (now, event) in moments {
-                let mut playback = Playback::default();
-                playback.show_moment(scenario.clone(), now, event);
+                let mut playback = Playback::plain(scenario.clone());
+                playback.seek_event(event);
                 check_goes_on(playback, &format!("{} at {now}", scenario.title));
                 stops += 1;
             }

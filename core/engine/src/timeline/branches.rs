@@ -1,0 +1,105 @@
+//! The branches of a run: the scenarios that an action has replaced. No step is lost without one.
+
+use alloc::string::String;
+use alloc::sync::Arc;
+
+use raft_core::Time;
+use raft_sim_scenario::Scenario;
+
+use super::Timeline;
+
+/// The maximum number of stored branches.
+pub const MOST_BRANCHES: usize = 16;
+
+/// A stored branch: a run that continued differently.
+#[derive(Clone, Debug)]
+pub struct Branch {
+    /// Its scenario.
+    pub scenario: Arc<Scenario>,
+    /// The time at which the branches separate.
+    pub from: Time,
+    /// The latest time that was shown.
+    pub end: Time,
+    /// The name that the user gave to it; empty without one.
+    pub name: String,
+}
+
+impl Timeline {
+    /// Returns the stored branches, oldest first.
+    pub fn branches(&self) -> &[Branch] {
+        &self.branches
+    }
+
+    /// Names a stored branch, or the current one for `None`.
+    pub fn rename(&mut self, index: Option<usize>, name: &str) {
+        let named = match index {
+            Some(index) => self.branches.get_mut(index).map(|branch| &mut branch.name),
+            None => Some(&mut self.name),
+        };
+        if let Some(named) = named {
+            *named = name.into();
+        }
+    }
+
+    /// Returns the name of the current branch.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// Switches to a stored branch at the moment where it separates. The current branch is stored.
+    pub fn take_branch(&mut self, index: usize) -> bool {
+        let Some((end, from)) = self.switch(index) else { return false };
+        // Playing the branch to its end rebuilds its keyframes and its length.
+        self.seek(end);
+        self.seek(from);
+        true
+    }
+
+    /// Switches to a stored branch at its start. The current branch is stored. Returns the latest time that was shown
+    /// of the branch, and the time at which it separates; the caller moves there.
+    pub fn switch(&mut self, index: usize) -> Option<(Time, Time)> {
+        if index >= self.branches.len() {
+            return None;
+        }
+
+        let taken = self.branches.remove(index);
+        let name = core::mem::take(&mut self.name);
+        // The taken branch can have left a third one, later than this one ends.
+        let from = taken.from.min(self.end);
+        self.branches.push(Branch { scenario: self.run.scenario().clone(), from, end: self.end, name });
+
+        self.begin_anew(Scenario::clone(&taken.scenario));
+        self.name = taken.name;
+        Some((taken.end, taken.from))
+    }
+
+    /// Removes a stored branch and returns it, so that the caller can undo this.
+    pub fn drop_branch(&mut self, index: usize) -> Option<Branch> {
+        (index < self.branches.len()).then(|| self.branches.remove(index))
+    }
+
+    /// Adds a removed branch again if there is room.
+    pub fn put_branch(&mut self, index: usize, branch: Branch) {
+        if self.branches.len() < MOST_BRANCHES {
+            self.branches.insert(index.min(self.branches.len()), branch);
+        }
+    }
+
+    /// Stores the present run as a branch before it continues as `next`, if that takes away a step or a time that was
+    /// shown.
+    pub(super) fn keep_branch(&mut self, next: &Scenario) {
+        let now = self.now();
+        let loses_steps = !next.steps.starts_with(&self.scenario().steps);
+        if self.end <= now && !loses_steps {
+            return;
+        }
+
+        if self.branches.len() == MOST_BRANCHES {
+            // A branch with a name is removed last: the user named it on purpose.
+            let oldest = self.branches.iter().position(|branch| branch.name.is_empty()).unwrap_or_default();
+            self.branches.remove(oldest);
+        }
+        let name = core::mem::take(&mut self.name);
+        self.branches.push(Branch { scenario: self.scenario().clone(), from: now, end: self.end, name });
+    }
+}

@@ -1,0 +1,125 @@
+//! Replaces the scenario of a run by another version of it. The past that both versions share stays, because a replay
+//! from the start takes many seconds under load.
+
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_scenario::{Scenario, Trigger};
+
+use super::Timeline;
+use crate::world::run::Run;
+
+/// The time from which a changed run has other records than before.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Divergence {
+    /// The time. Its own records can differ too.
+    pub time: Time,
+    /// The number of records that are the same in both runs. It includes all records before the time.
+    pub records: usize,
+}
+
+impl Divergence {
+    pub(super) const AT_START: Divergence = Divergence { time: Time::ZERO, records: 0 };
+}
+
+impl Timeline {
+    /// Replaces the scenario by one that differs only in its texts, and moves to the moment after `event`, which has
+    /// the first difference. Returns the latest time that was shown. The later part must be simulated again.
+    pub fn revise(&mut self, scenario: Scenario, event: u64) -> Time {
+        let end = self.end;
+        self.seek_event(event.saturating_sub(1));
+        self.rewrite(scenario);
+        self.execute_event();
+        end
+    }
+
+    /// Replaces the scenario and starts at its beginning. The branches are kept.
+    pub fn begin_anew(&mut self, scenario: Scenario) {
+        let branches = core::mem::take(&mut self.branches);
+        *self = Timeline::new(scenario);
+        self.branches = branches;
+    }
+
+    /// Replaces the scenario, without a new branch. If both have the same events, the moment and the end stay.
+    /// Otherwise the run ends at a moment that both share, at most the present one, and the caller moves on from there.
+    #[doc(hidden)]
+    pub fn adopt(&mut self, scenario: Scenario) {
+        let old = self.scenario().clone();
+        if !has_same_start(&old, &scenario) {
+            let name = core::mem::take(&mut self.name);
+            self.begin_anew(scenario);
+            self.name = name;
+            return;
+        }
+
+        if old.steps == scenario.steps {
+            let scenario = Arc::new(scenario);
+            self.keyframes.cut(u64::MAX, &|run| run.swap_scenario(scenario.clone()));
+            self.run.swap_scenario(scenario);
+            self.scout = None;
+            return;
+        }
+
+        let shared_steps = old.steps.iter().zip(&scenario.steps).take_while(|(old, new)| old == new).count();
+        let is_shared = |run: &Run| is_on_the_way(run, &scenario, shared_steps);
+        if !is_shared(&self.run) {
+            self.restore(&is_shared, &|_| false);
+        }
+        self.rewrite(scenario);
+    }
+
+    /// Replaces the scenario by one with the same steps until now, and forgets the later part of the run.
+    pub(super) fn rewrite(&mut self, scenario: Scenario) {
+        self.open_step = None;
+
+        let now = self.now();
+        let events = self.events();
+        let scenario = Arc::new(scenario);
+
+        self.keyframes.cut(events, &|run| run.rewrite(scenario.clone()));
+        self.run.rewrite(scenario);
+        self.recent.cut(events);
+        self.end = now;
+        self.is_end_ahead = false;
+        self.scout = None;
+
+        let earlier = self.divergence.unwrap_or(Divergence { time: now, records: usize::MAX });
+        self.divergence = Some(Divergence { time: now.min(earlier.time), records: self.place().min(earlier.records) });
+    }
+
+    /// Returns the earliest change of the run since the last call, for a caller that keeps a summary of the records.
+    #[doc(hidden)]
+    pub fn take_divergence(&mut self) -> Option<Divergence> {
+        self.divergence.take()
+    }
+}
+
+/// Returns true if both runs begin with the same world, apart from further clients that are idle so far.
+fn has_same_start(old: &Scenario, new: &Scenario) -> bool {
+    let start_of = |scenario: &Scenario| Scenario {
+        title: String::new(),
+        about: Vec::new(),
+        clients: 0,
+        steps: Vec::new(),
+        ..scenario.clone()
+    };
+    old.clients <= new.clients && start_of(old) == start_of(new)
+}
+
+/// Returns true if the run of `scenario` passes through the state of `run`, whose scenario has the same first steps.
+fn is_on_the_way(run: &Run, scenario: &Scenario, shared_steps: usize) -> bool {
+    if run.is_halted() || run.steps_done() > shared_steps {
+        return false;
+    }
+
+    match scenario.steps.get(shared_steps).map(|step| &step.trigger) {
+        _ if run.steps_done() < shared_steps => true,
+        None => true,
+        Some(Trigger::At(time)) => run.world().now() <= *time,
+        // Only a replay shows whether the step would have happened by now.
+        Some(Trigger::After(_) | Trigger::When { .. }) => false,
+    }
+}
