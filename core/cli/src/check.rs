@@ -5,6 +5,7 @@
 
 mod comments;
 mod header;
+mod late_stop;
 mod unmatchable;
 
 use std::collections::BTreeSet;
@@ -196,6 +197,7 @@ fn check_scenario(open: &OpenDocument, loaded: &Loaded) -> (FileVerdict, Vec<War
     warnings.extend(line_warnings::of_run(&loaded.parsed(), MAX_EVENTS as u64).into_iter().map(Warning::from));
     let (run, is_over) = Run::played(loaded.scenario(), MAX_EVENTS);
     warnings.extend(warnings_of_run(&run, &loaded.lines));
+    warnings.extend(late_stop::warning(loaded, &run));
 
     let violations = unexpected_violations(&run, &mut warnings);
     let mut failures = failures_of_run(&run, violations, &loaded.lines);
