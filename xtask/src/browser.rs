@@ -59,6 +59,7 @@ const MAIN_FILES: &[&str] = &[
     "saved",
     "saved-released",
     "share-link",
+    "share-moment",
     "share-one-file",
     "trace",
     "url-released",

@@ -1,7 +1,9 @@
 //! Tests of frames, versions and halts.
 
 mod sandbox;
+mod sharing;
 mod surfaces;
+mod user;
 
 use super::*;
 use raft_sim_scenario::text::Text;
