@@ -211,3 +211,16 @@ fn each_message_of_a_stop_is_real() {
     });
     findings.conclude(&["an ended message", "a message in flight"]);
 }
+
+#[test]
+fn a_stop_prefers_the_message_that_has_ended_its_wait_or_that_its_step_delivered() {
+    let runaway = "at 100ms isolate S2\nwhen S2 term = 4\nheal\nnote Healed.\nwhen S1 is follower\nnote S1 steps down.";
+    let mut shown = String::new();
+    visit_story("own", &[ELECTION, runaway].concat(), &mut |stop| shown = listed(&stop.moment));
+    assert!(shown.contains("S2->S1 append-reply") || shown.contains("S2->S1 heartbeat-reply"), "{shown}");
+
+    let by_hand = "raft 1\nservers 3\nset network manual\nat 0ms timeout S1\ndeliver S1->S2 vote\n\
+                   deliver S2->S1 vote-reply\nafter 10ms deliver S1->S2 append\nnote S2 appends.";
+    visit_story("own", by_hand, &mut |stop| shown = listed(&stop.moment));
+    assert_eq!(shown, "S1->S2 append, S1->S3 append held");
+}

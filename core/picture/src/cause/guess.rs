@@ -118,11 +118,14 @@ impl Candidates<'_> {
         was_refusal && self.all.iter().any(|candidate| is_repair(&candidate.message))
     }
 
-    /// Returns the most important exchange. It prefers those with a kind of message that the caption names, and among
-    /// them those with a named server.
+    /// Returns the most important exchange. It prefers those with a kind of message that the caption names, among them
+    /// those with the message that has triggered the stop, and then those with a named server.
     fn best_exchange<'c>(&self, news: &[&'c Candidate<'c>], named: &[Mention]) -> Option<Vec<&'c Candidate<'c>>> {
         let mut exchanges = self.exchanges(news);
         prefer(&mut exchanges, &|exchange| exchange.iter().any(|candidate| has_named_kind(candidate, named)));
+        prefer(&mut exchanges, &|exchange| {
+            exchange.iter().any(|candidate| self.past.is_trigger(&candidate.message, self.world.now()))
+        });
         prefer(&mut exchanges, &|exchange| {
             exchange
                 .iter()

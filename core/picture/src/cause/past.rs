@@ -3,9 +3,9 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Note, ServerId};
+use raft_core::{Note, ServerId, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::MessageKind;
 
@@ -43,6 +43,8 @@ pub struct PastMessages {
     pub(super) winner: Option<ServerId>,
     /// The leader that has committed an entry in the latest period.
     pub(super) committer: Option<ServerId>,
+    /// The latest message that has arrived, with the time of its arrival.
+    last_arrival: Option<(Trip, Time)>,
 }
 
 impl PastMessages {
@@ -51,7 +53,11 @@ impl PastMessages {
     pub fn add(&mut self, world: &World, records: &[Record], flights: &[Arc<Flight>], first_sent: u64) {
         let has_progress = records.iter().any(|record| matches!(record.what, What::Decided(_, Note::Matches { .. })));
 
-        for Record { what, .. } in records {
+        for Record { what, at, .. } in records {
+            if let What::Arrived(trip) = what {
+                self.last_arrival = Some((*trip, *at));
+            }
+
             match what {
                 What::Arrived(trip) | What::Waits(trip) | What::Lost(trip, _) => {
                     let Some(flight) = flights.iter().find(|flight| flight.id == trip.id) else { continue };
@@ -117,6 +123,15 @@ impl PastMessages {
             is_first
         });
         self.ended.push((new, Period::Latest));
+    }
+
+    /// Returns true for the message whose arrival has led to a stop at this time, and for the reply to it. That arrival
+    /// has ended the stop's `when`, or was delivered by its step.
+    pub(super) fn is_trigger(&self, message: &MessageState<'_>, now: Time) -> bool {
+        let Some((trip, _)) = self.last_arrival.filter(|(_, at)| *at == now) else { return false };
+        let is_on_way_back = (message.from, message.to) == (trip.to, trip.from) && !message.has_ended;
+        let is_its_reply = is_on_way_back && message.is_reply() && request_of(message.kind) == trip.kind;
+        message.id == trip.id || is_its_reply
     }
 
     /// Returns true if a message on its way only repeats entries that have just arrived.
