@@ -10,7 +10,7 @@ use crate::moment::{ClientState, ServerState, Wait};
 use crate::text;
 
 /// The number of latest entries among which a value is looked for.
-const SEARCHED_ENTRIES: u64 = 32;
+pub(super) const SEARCHED_ENTRIES: u64 = 32;
 
 /// The mention of a lesson's stop that names no single entry. The page builds the same value in its `paint.rs`.
 pub(super) const WHOLE_LOGS: Mention = Mention::Entries(1, u64::MAX, None);

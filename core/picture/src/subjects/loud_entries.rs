@@ -1,18 +1,18 @@
 //! The *loud* entries, which have their full colour while all others are pale.
 //!
-//! A picture chooses one [`Rule`]: usually the entries that the caption is about, or else the newest. The facts of a
-//! violation are loud under each rule.
+//! A picture chooses one [`Rule`]: usually the entries that the caption is about, or else the newest write. A no-op
+//! is loud only if the caption names it. The facts of a violation are loud under each rule.
 //!
 //! The *board* of the game and the *whiteboard* are played by hand, and choose their rule alike. A *sandbox* is a run
 //! that no author has prepared; it does not affect the choice. A *fork* is the first index at which logs conflict.
 
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Position};
+use raft_core::{Index, Payload, Position};
 use raft_sim_engine::world::node_host::Condition;
 
 use super::Subjects;
-use super::entries::{WHOLE_LOGS, is_about_entries};
+use super::entries::{Held, SEARCHED_ENTRIES, WHOLE_LOGS, is_about_entries};
 use crate::mentions::Mention;
 use crate::moment::{Moment, ServerState};
 
@@ -29,7 +29,7 @@ enum Rule {
     Named,
     /// The end of each log, which the reader of a board changes.
     Ends,
-    /// These entries, and those that a server has just received.
+    /// The writes among these entries, and among those that a server has just received.
     News(Vec<Span>),
     /// None but the facts of a violation, which are always loud.
     Violation,
@@ -66,11 +66,46 @@ impl<'s> Subjects<'s> {
             return Rule::Violation;
         }
         if !self.has_sentence() || self.stressed.contains(&WHOLE_LOGS) {
-            return Rule::News(newest(self.moment));
+            return Rule::News(self.newest());
         }
 
         // For a caption without entries, `named_entries` returns the writes of the clients that it names, if any.
         Rule::News(self.named_entries().iter().map(|held| Span { first: held.at.index, last: held.at }).collect())
+    }
+
+    /// Returns the uncommitted entries of each leader, or its last write. Without a leader, it is the latest write of
+    /// any log, unless that is committed.
+    fn newest(self) -> Vec<Span> {
+        let moment = self.moment;
+        let mut spans = Vec::new();
+        for leader in moment.servers.iter().filter(|server| server.leads()) {
+            if let Some(Held { at: last, .. }) = self.last_write(leader) {
+                spans.push(Span { first: leader.commit.next().min(last.index), last });
+            }
+        }
+
+        // Without a leader, a committed entry is no news: the leader was lost after that commit.
+        if moment.leader().is_none()
+            && let Some(furthest) = moment.servers.iter().max_by_key(|server| server.last())
+            && let Some(Held { at: last, entry, .. }) = self.last_write(furthest)
+            && !moment.is_committed(last.index, entry)
+        {
+            spans.push(Span { first: last.index, last });
+        }
+        spans
+    }
+
+    /// Returns the last entry of a server that is no no-op, unless the author has given only its term.
+    fn last_write(self, server: &'s ServerState<'s>) -> Option<Held<'s>> {
+        let mut latest_first = (1..=server.last().index.0).rev().take(SEARCHED_ENTRIES as usize);
+        let index = latest_first.find(|index| !self.is_quiet_no_op(server, *index))?;
+        Held::of(server, index).filter(|held| !self.moment.is_drawn(held.entry))
+    }
+
+    /// Returns true for a no-op that a leader has appended. An exam keeps the picture of its release, where it is loud.
+    fn is_quiet_no_op(self, server: &ServerState<'_>, index: u64) -> bool {
+        let Some(entry) = server.entry(index) else { return false };
+        matches!(entry.payload, Payload::Noop) && !self.moment.is_drawn(entry) && !self.view.is_exam
     }
 }
 
@@ -98,7 +133,8 @@ impl LoudEntries<'_> {
                 is_running && at.index >= first_loud
             }
             Rule::News(spans) => {
-                is_running && (has_just_arrived(moment, server, at.index) || spans.iter().any(|span| span.contains(at)))
+                let is_news = has_just_arrived(moment, server, at.index) || spans.iter().any(|span| span.contains(at));
+                is_running && is_news && !self.subjects.is_quiet_no_op(server, at.index.0)
             }
             Rule::Violation => false,
         }
@@ -116,31 +152,4 @@ impl LoudEntries<'_> {
 /// Returns true if a server has just passed a consistency check before this index.
 fn has_just_arrived(moment: &Moment<'_>, server: &ServerState<'_>, index: Index) -> bool {
     moment.checks.iter().any(|check| check.passes && check.server == server.id && check.index < index)
-}
-
-/// Returns the uncommitted entries of each leader, or its last one. Without a leader, it is the latest entry of any
-/// log, unless that is committed.
-fn newest(moment: &Moment<'_>) -> Vec<Span> {
-    let mut spans = Vec::new();
-    for leader in moment.servers.iter().filter(|server| server.leads()) {
-        if last_new_entry(moment, leader).is_some() {
-            let last = leader.last();
-            spans.push(Span { first: leader.commit.next().min(last.index), last });
-        }
-    }
-
-    // Without a leader, a committed entry is no news: the leader was lost after that commit.
-    if moment.leader().is_none()
-        && let Some(furthest) = moment.servers.iter().max_by_key(|server| server.last())
-        && let Some(entry) = last_new_entry(moment, furthest)
-        && !moment.is_committed(furthest.last().index, entry)
-    {
-        spans.push(Span { first: furthest.last().index, last: furthest.last() });
-    }
-    spans
-}
-
-/// Returns the last entry of a server, unless it is one of those for which the author has given only a term.
-fn last_new_entry<'s>(moment: &Moment<'_>, server: &'s ServerState<'_>) -> Option<&'s Entry> {
-    server.entry(server.last().index.0).filter(|entry| !moment.is_drawn(entry))
 }
