@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use raft_core::{Index, Note, ServerId, Time};
 use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::client::Client;
+use raft_sim_engine::world::client::{Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Request, Sessions};
 use raft_sim_engine::world::node_host::Server;
@@ -65,12 +65,15 @@ fn call_progress(world: &World, set: MechanismSet, retry: Option<&Retry>, client
     let waited = (set.has(Mechanism::Waiting) && elapsed > shown_after).then_some(elapsed);
     let is_stuck = call.result.is_none() && elapsed.0 > STUCK_FACTOR * usual.0;
 
-    let tries = client.waits_for().map_or(call.tries, |attempt| attempt.tries.max(call.tries));
-    let attempt = (set.has(Mechanism::Sessions) && tries > 1).then_some(tries);
-
     let is_subject = set.is_about(Mechanism::Sessions) && !call.operation.is_read();
     let is_retried = retry.is_some_and(|retry| retry.client == client.id && retry.serial == call.serial);
     let serial = (world.settings().all().sessions && (is_subject || is_retried)).then_some(call.serial);
+
+    // Once a call has succeeded, its attempts matter only if it may have been carried out twice.
+    let tries = client.waits_for().map_or(call.tries, |attempt| attempt.tries.max(call.tries));
+    let has_succeeded = matches!(call.result, Some((_, Verdict::Ok(_))));
+    let counts_attempts = set.has(Mechanism::Sessions) && (!has_succeeded || is_subject || is_retried);
+    let attempt = (counts_attempts && tries > 1).then_some(tries);
 
     let is_unusual = serial.is_some() || attempt.is_some() || waited.is_some();
     is_unusual.then_some(CallProgress { client: client.id, serial, attempt, waited, is_stuck })
@@ -84,11 +87,10 @@ fn usual_call_time(world: &World) -> Time {
     Time(USUAL_HOPS * hop.0 + 2 * disk_write.0)
 }
 
-/// Adds a remark for each server that has sent a client away, until shortly after the end of the call.
+/// Adds a remark for each server that has sent a client away, until the call has its answer.
 pub fn add_redirects(world: &World, records: &[Record], remarks: &mut Vec<Remark>) {
-    let is_recent = |ended: Time| world.now().since(ended) < world.settings().all().heartbeat;
     let calls = world.clients().iter().filter_map(Client::last_call);
-    let open = calls.filter(|call| call.result.as_ref().is_none_or(|(ended, _)| is_recent(*ended)));
+    let open = calls.filter(|call| call.result.is_none());
     let Some(since) = open.map(|call| call.invoked).max() else { return };
 
     let mut seen = Vec::new();
