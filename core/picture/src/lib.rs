@@ -45,8 +45,8 @@
 //! - **An entry that a stop names can be read.** The ring, the clients' column and the words beside the servers give
 //!   way to it, once for the whole story.
 //! - **Text does not shrink** below 13 px, or 12 px on a phone. Only a moving token is smaller for a moment, near a
-//!   server or another token. A text without room is cut or left out, and rows
-//!   without room make the picture higher than the view.
+//!   server or another token, and below 9 px it is a dot. A text without room is cut or left out, and rows without room
+//!   make the picture higher than the view.
 //!
 //! # Adding a mark
 //!

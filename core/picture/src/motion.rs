@@ -52,7 +52,7 @@ impl Spot {
     pub const START: Spot = Spot {
         id: 0,
         first_of_token: 0,
-        track: Track { trunk: 0, at_asker: 0.0, aside: 0.0 },
+        track: Track { trunk: 0, at_asker: 0.0, aside: 0.0, is_split: false },
         flown: 0.0,
         share: 0.0,
         shift: Point { x: 0.0, y: 0.0 },
@@ -72,6 +72,8 @@ pub(crate) struct Track {
     pub at_asker: f64,
     /// The same at the other server. In a ring, the distance to the right of the direct line.
     pub aside: f64,
+    /// True if its trunk is split into one vertical line for each server that is asked.
+    pub is_split: bool,
 }
 
 /// The amount that a token says, the most first.

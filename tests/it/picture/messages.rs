@@ -6,7 +6,7 @@ use raft_core::Time;
 use raft_sim::scenario::{MessageKind, parse};
 use raft_sim::world::network::Place;
 use raft_sim_picture::geometry::{Point, Rect, point};
-use raft_sim_picture::marks::{Shape, Subject};
+use raft_sim_picture::marks::{Mark, Shape, Subject};
 use raft_sim_picture::moment::MessageState;
 use raft_sim_picture::{Arrangement, Layer, Moment, Picture, Seating, View, picture};
 
@@ -67,7 +67,7 @@ fn tokens(drawn: &Picture) -> Vec<Rect> {
 fn shapes<'p>(drawn: &'p Picture, layer: Layer, name: &str) -> impl Iterator<Item = &'p Shape> + use<'p> {
     let mut found = Vec::new();
     drawn.visit(&mut |mark, _, around| {
-        if let raft_sim_picture::marks::Mark::Shape(shape) = mark
+        if let Mark::Shape(shape) = mark
             && shape.name == name
             && around[0] == Subject::Part(Layer::ALL[layer as usize].1)
         {
@@ -280,8 +280,9 @@ fn a_token_grows_out_of_its_sender_and_moves_without_a_jump() {
 }
 
 #[test]
-fn a_token_has_its_words_at_every_size() {
-    for size in [DESKTOP, PHONE] {
+fn a_token_has_its_words_down_to_9_px_and_is_then_a_dot() {
+    for (size, least_tenths) in [(DESKTOP, 7), (PHONE, 8)] {
+        let mut has_dot = false;
         let mut scales = BTreeSet::new();
         film(
             "set latency 10ms\nat 0ms timeout S2",
@@ -291,15 +292,16 @@ fn a_token_has_its_words_at_every_size() {
                 let tokens =
                     reading::groups(drawn).into_iter().filter(|(it, _)| matches!(it.subject, Subject::Message(_)));
                 let worded: Vec<_> = tokens.collect();
-                let counts = worded.iter().map(|(group, _)| match reading::text(group, "merged") {
-                    Some(count) => reading::number(&count[1..]) as usize,
-                    None => usize::from(reading::text(group, "kind").is_some()),
-                });
-                assert_eq!(counts.sum::<usize>(), moment.messages.len());
+                assert!(
+                    worded.iter().all(|(it, _)| reading::text(it, "kind").or(reading::text(it, "merged")).is_some())
+                );
+                assert_eq!(drawn.messages.len(), moment.messages.len());
+                drawn.visit(&mut |mark, _, _| has_dot |= matches!(mark, Mark::Shape(shape) if shape.name == "token"));
                 scales.extend(worded.iter().map(|(group, _)| (group.scale * 10.0).round() as u32));
             },
         );
-        assert_eq!((scales.first(), scales.last()), (Some(&4), Some(&10)), "{size:?}");
+        assert_eq!((scales.first(), scales.last()), (Some(&least_tenths), Some(&10)), "{size:?}");
+        assert!(has_dot, "{size:?}");
     }
 }
 

@@ -33,7 +33,7 @@ use crate::motion::Form;
 use arrows::Arrows;
 pub use flight::{Flight, Pose};
 use placing::Placed;
-use token::DOT;
+use token::{DOT, Token};
 pub use token::{Dots, held_sign};
 pub use way::share_of_cut;
 pub use words::name_of_message;
@@ -88,7 +88,7 @@ fn note_signs(sheet: &Sheet<'_>, signs: &mut MessageSigns, placed: &Placed<'_>) 
         signs.heartbeat |= !message.is_reply() && message.is_routine;
         signs.request |= !message.is_reply() && !message.is_routine;
     }
-    signs.answer |= placed.token.form == Form::Sign;
+    signs.answer |= placed.token.form == Form::Sign && !placed.repeats_label;
 
     if placed.token.form == Form::Brief {
         signs.short_index = signs.short_index.or(words::acknowledged(sheet, &placed.queue));
@@ -117,7 +117,14 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
     let mut new_tokens = Vec::new();
     for placed in all {
         let is_new = placed.is_new(sheet);
-        let Placed { queue, way, token, scale, area, .. } = placed;
+        let is_dot = placed.is_dot();
+        let Placed { queue, way, mut token, mut scale, mut area, .. } = placed;
+        if is_dot && token.form != Form::Dot {
+            token = Token::of(sheet, &queue, Form::Dot);
+            scale = 1.0;
+            area = token.area(area.centre(), scale);
+        }
+
         let message = queue.first();
         if message.is_held {
             held.push(held_sign(area, queue.colour()));
@@ -127,7 +134,7 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
         }
 
         // Dots of one style share a path. A fading dot needs a group of its own for its opacity, like a larger token.
-        if token.form != Form::Dot || way.opacity < 1.0 {
+        if !is_dot || way.opacity < 1.0 {
             let group = Group::new(Subject::Message(message.id), point(area.left, area.centre().y), token.into_marks());
             let group = Group { scale, opacity: way.opacity, ..group }.into();
             // Tokens keep their order, so that the page can keep their elements.

@@ -28,6 +28,9 @@ const BESIDE_STREAM: f64 = 18.0;
 /// The distance between the cut direction of a link and its open one.
 const BESIDE_OPEN_DIRECTION: f64 = 14.0;
 
+/// The most servers whose lines stay apart in the lane of a phone.
+const MAX_SPLIT_SERVERS: usize = 5;
+
 /// Returns the servers that need a trunk, in the order of the trunks.
 pub fn askers(moment: &Moment<'_>, is_moving: bool) -> Vec<ServerId> {
     let mut askers = Vec::new();
@@ -51,7 +54,15 @@ impl Sheet<'_> {
             return Track { trunk: self.askers.len(), ..Track::default() };
         };
         let offset = self.branch_offset(trunk, self.askers.len());
-        Track { trunk, at_asker: offset, aside: offset }
+        Track { trunk, at_asker: offset, aside: offset, is_split: self.splits_trunk() }
+    }
+
+    /// Returns true if the messages of different servers get different lines, so that the eye can follow them in a live
+    /// run on a phone. Its lane has room for that only without a second asker, a cut link or a stream.
+    fn splits_trunk(&self) -> bool {
+        let Sheet { moment, view, .. } = self;
+        let has_room = self.askers.len() == 1 && moment.cuts.is_empty() && !moment.is_streaming;
+        view.is_sandbox && view.is_phone && has_room && !moment.has_load && moment.servers.len() <= MAX_SPLIT_SERVERS
     }
 
     /// Returns the distance from the middle of a row for one of several branches.
@@ -71,12 +82,18 @@ impl Sheet<'_> {
             trunk: stream.trunk + 2,
             at_asker: stream.at_asker - BESIDE_STREAM,
             aside: stream.aside - BESIDE_STREAM,
+            ..stream
         }
     }
 
     /// Returns the track of a link that is cut in one direction, beside the messages of the other direction.
     pub(super) fn track_of_cut(&self) -> Track {
-        Track { trunk: self.askers.len(), at_asker: BESIDE_OPEN_DIRECTION, aside: BESIDE_OPEN_DIRECTION }
+        Track {
+            trunk: self.askers.len(),
+            at_asker: BESIDE_OPEN_DIRECTION,
+            aside: BESIDE_OPEN_DIRECTION,
+            is_split: false,
+        }
     }
 
     /// Returns the line on which one server asks another.

@@ -1,11 +1,12 @@
 //! The lines between servers. In a ring, each pair of servers has a straight line. In straight rows, the server that
-//! asks has a *trunk*: a vertical line in the lane, with a branch to each row.
+//! asks has a *trunk*: a vertical line in the lane, with a branch to each row. A *split* trunk has a vertical line for
+//! each row.
 
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
 
 use super::{Seat, Seating};
-use crate::geometry::{Curve, Point, Rect, point};
+use crate::geometry::{Curve, Point, Rect, mix, point};
 use crate::moment::returns_to_asker;
 use crate::motion::Track;
 
@@ -20,6 +21,9 @@ const FIRST_TRUNK: f64 = 12.0;
 
 /// The distance between two trunks.
 const TRUNK_GAP: f64 = 8.0;
+
+/// The x of the outermost and of the innermost line of a split trunk.
+const SPLIT_TRUNK: (f64, f64) = (7.0, 31.0);
 
 /// Half the height of a server's role and term.
 const HALF_WORDS: f64 = 16.0;
@@ -72,13 +76,26 @@ impl Seating {
     }
 
     fn over_trunk(&self, asker: &Seat, asked: &Seat, track: Track) -> Curve {
-        // Beside a column of clients, the trunks start further right, to leave room for the clients' vertical lines.
-        let first = FIRST_TRUNK + if self.client_column() > 0.0 { TRUNK_GAP } else { 0.0 };
-        let x = self.client_column() + (first + TRUNK_GAP * track.trunk as f64).min(self.lane - 20.0);
+        let in_lane = if track.is_split {
+            self.separate_line(asker, asked)
+        } else {
+            // Beside a column of clients, the trunks start further right, to leave room for the clients' lines.
+            let first = FIRST_TRUNK + if self.client_column() > 0.0 { TRUNK_GAP } else { 0.0 };
+            first + TRUNK_GAP * track.trunk as f64
+        };
+        let x = self.client_column() + in_lane.min(self.lane - 20.0);
 
         let start = self.left_of(asker, track.at_asker);
         let end = self.left_of(asked, track.aside);
         Curve::through(&[start, point(x, start.y), point(x, end.y), end])
+    }
+
+    /// Returns the x of the vertical line between two rows. A longer line is further left, so that none crosses another.
+    fn separate_line(&self, asker: &Seat, asked: &Seat) -> f64 {
+        let longest = asker.row.max(self.servers.len() - 1 - asker.row);
+        let shorter_by = longest - asker.row.abs_diff(asked.row);
+        let (outermost, innermost) = SPLIT_TRUNK;
+        mix(outermost, innermost, shorter_by as f64 / (longest.max(2) - 1) as f64)
     }
 
     pub(super) fn left_of(&self, seat: &Seat, down: f64) -> Point {

@@ -54,11 +54,13 @@ impl Flight {
 
         let is_dot = placed.token.form == Form::Dot;
         let size = placed.token.size;
+        // An animation cannot swap a token for a dot, so the token stops shrinking. Files have scales in tenths.
+        let least_scale = libm::ceil(placed.token.least_readable_scale() * 10.0) / 10.0;
         let mut poses = Vec::new();
         for flown in key_shares(&placed, message.share) {
             placed.fly(&sheet, flown);
             let spot = Spot { flown, ..placed.spots(&sheet).next()? };
-            poses.push(Pose { spot, centre: placed.area.centre(), scale: placed.scale });
+            poses.push(Pose { spot, centre: placed.area.centre(), scale: placed.scale.max(least_scale) });
         }
 
         let colour = placed.queue.colour();

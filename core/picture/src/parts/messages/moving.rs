@@ -1,5 +1,6 @@
 //! The places of moving tokens. Each goes on from its previous place, grows out of its sender and shrinks into its
-//! receiver with its words, and is smaller while it passes another one.
+//! receiver with its words, and is smaller while it passes another one. While it is too small for its words, it is
+//! drawn as a dot.
 //!
 //! A token moves from `earlier`, its [`Spot`] in the previous picture, towards its *goal*, the spot at the coming stop
 //! if that is known. `flown` is the part of the flight that has passed, and decides three values:
@@ -12,7 +13,7 @@ use alloc::vec::Vec;
 
 use super::placing::Placed;
 use crate::geometry::{Point, Rect, bounded, mix, point};
-use crate::motion::{Form, Spot};
+use crate::motion::{Form, Spot, Track};
 use crate::parts::Sheet;
 
 /// The least scale of a token.
@@ -35,7 +36,8 @@ impl Placed<'_> {
         let message = self.queue.first();
         let track = self.queue.track;
         let Some(earlier) = &mut self.earlier else { return };
-        let has_moved = (earlier.track.trunk, earlier.track.at_asker) != (track.trunk, track.at_asker);
+        let place = |track: Track| (track.trunk, track.at_asker, track.is_split);
+        let has_moved = place(earlier.track) != place(track);
         if !has_moved || message.is_held || sheet.seating.is_on_ring {
             return;
         }

@@ -47,12 +47,15 @@ pub struct Placed<'m> {
     pub area: Rect,
     /// True while the token of a neighbour stands for it. Its own area is then a point.
     pub is_merged: bool,
+    /// True if an equal reply has the words, so that this one rests with only its tick.
+    pub repeats_label: bool,
 }
 
 /// Returns the tokens of queues in their places.
 pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
     let mut all: Vec<Placed<'m>> = queues.into_iter().filter_map(|queue| Placed::new(sheet, queue)).collect();
     all.retain(|placed| placed.way.opacity > 0.0);
+    label_equal_replies_once(sheet, &mut all);
 
     // Each token gets its position from exactly one of these two steps: from the second if it `seeks_free_place`. That
     // step avoids the resting tokens that the first has placed.
@@ -63,6 +66,37 @@ pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
         reduce_overlaps(sheet, &mut all);
     }
     all
+}
+
+/// Leaves only the tick on all but one of the equal acknowledgements at a stop. In a ring, they would crowd the leader,
+/// and in straight rows they would hide the line to a client.
+fn label_equal_replies_once(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
+    let to_client = all.iter().find(|placed| placed.queue.first().to.server().is_none());
+    let client = to_client.map(|placed| placed.way.curve.end());
+    let is_crowded = sheet.seating.is_on_ring || client.is_some();
+    if sheet.view.is_moving || sheet.view.is_exam || !is_crowded {
+        return;
+    }
+
+    let acknowledgement = |placed: &Placed<'_>| {
+        let message = placed.queue.first();
+        let is_plain =
+            message.is_cause && !message.is_held && !message.never_arrives() && placed.queue.messages.len() == 1;
+        if is_plain { Some((message.to, message.term, message.acknowledged?)) } else { None }
+    };
+    // The label goes to a reply that has arrived, because the stop is usually about its effect, and far from a client.
+    let claim_to_label = |placed: &Placed<'_>| {
+        let from_client = client.map_or(0.0, |client| client.distance(placed.way.curve.at(0.0)));
+        (placed.queue.first().has_ended, from_client as u32)
+    };
+
+    for index in 0..all.len() {
+        let Some(own) = acknowledgement(&all[index]) else { continue };
+
+        let equals = (0..all.len()).filter(|other| acknowledgement(&all[*other]) == Some(own));
+        let labelled = equals.max_by_key(|other| claim_to_label(&all[*other]));
+        all[index].repeats_label = labelled != Some(index);
+    }
 }
 
 /// Places the moving tokens, and the resting ones that already have a place. `fly` serves both, because it starts from
@@ -113,6 +147,7 @@ impl<'m> Placed<'m> {
             scale: 1.0,
             area: Rect::default(),
             is_merged: false,
+            repeats_label: false,
         })
     }
 
@@ -146,6 +181,11 @@ impl<'m> Placed<'m> {
         } else {
             self.has_reached_cross()
         }
+    }
+
+    /// Returns true if it is drawn as a dot: it has no words, or has shrunk too far for them.
+    pub fn is_dot(&self) -> bool {
+        self.token.form == Form::Dot || self.scale < self.token.least_readable_scale()
     }
 
     /// Returns true if a still shows the token for the first time, so that the page fades it in.

@@ -112,6 +112,7 @@ fn place_broadcast(sheet: &Sheet<'_>, all: &mut [Placed<'_>], broadcast: &[usize
 
 /// Gives the token `index` a form and a place. Returns false if that form has no room, which a dot always has.
 fn place_token(sheet: &Sheet<'_>, all: &mut [Placed<'_>], index: usize, form: Form, taken: &mut Vec<Rect>) -> bool {
+    let form = if all[index].repeats_label { form.max(Form::Sign) } else { form };
     if all[index].token.form != form {
         all[index].token = Token::of(sheet, &all[index].queue, form);
     }
@@ -241,7 +242,9 @@ fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], index: usize, area: Rec
         if area.overlaps(Rect::around(other.way.curve.end(), ARROWHEAD, ARROWHEAD)) {
             cost += 2.0 * DETOUR;
         }
-        if sheet.seating.is_on_ring && !other.queue.shares_line_with(&own.queue) && seems_to_be_on(area, other) {
+        // In straight rows, only the line to a client crosses the branches of others.
+        let can_cross = sheet.seating.is_on_ring || (own.repeats_label && other.queue.first().to.server().is_none());
+        if can_cross && !other.queue.shares_line_with(&own.queue) && seems_to_be_on(area, other) {
             cost += DETOUR;
         }
     }

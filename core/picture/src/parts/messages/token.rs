@@ -19,6 +19,9 @@ pub const DOT: f64 = 10.0;
 /// The diameter of a reply that has only its tick or cross.
 const SIGN: f64 = 18.0;
 
+/// The font size below which words cannot be read, so that a token which has shrunk further is drawn as a dot.
+const SMALLEST_WORDS: f64 = 9.0;
+
 /// A message, or a queue of them.
 pub struct Token {
     pub form: Form,
@@ -89,6 +92,17 @@ impl Token {
 
     fn ink(&self) -> Colour {
         if self.is_hollow { self.colour } else { Colour::On }
+    }
+
+    /// Returns the least scale at which its words can be read; 0 if it has none.
+    pub fn least_readable_scale(&self) -> f64 {
+        let mut least = 0.0;
+        for mark in &self.content {
+            if let Mark::Label(label) = mark {
+                least = f64::max(least, SMALLEST_WORDS / label.font.size);
+            }
+        }
+        least
     }
 
     /// Returns the area that it covers at a scale.
