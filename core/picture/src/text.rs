@@ -336,6 +336,7 @@ pub(crate) mod legend {
         "follower, with the value that it has applied: its rim is its election timer, and its colour its term";
     pub const CANDIDATE: &str = "candidate: it asks for votes";
     pub const LEADER: &str = "leader of its term";
+    pub const OUTDATED_LEADER: &str = "leader of its term, while another server leads a higher term";
     pub const LEARNER: &str = "learner, or a server outside the cluster: it has no vote";
     pub const CRASHED: &str = "crashed server: its disk keeps its log";
     pub const TALLY: &str = "votes or copies, one for each voter: the stroke follows the majority";

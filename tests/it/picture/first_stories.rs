@@ -53,8 +53,7 @@ fn a_value_stays_in_its_servers_and_logs_when_a_client_turns_to_another_key() {
     for size in SIZES {
         let stops = pictures(LEADER_CRASH, size);
         assert_eq!(words(&stops[3], "value"), ["x=1"; 4], "{size:?}");
-        assert_eq!(words(&stops[3], "values"), ["x=1 y=2"; 2], "{size:?}");
-        assert_eq!(words(&stops[5], "values"), ["x=1 y=2"; 5], "{size:?}");
+        assert_eq!(words(&stops[5], "value"), ["x=1"; 5], "{size:?}");
         for drawn in &stops {
             let entries = groups_of(drawn, |subject| matches!(subject, Subject::Entry(..)));
             let copies = entries.iter().filter(|entry| reading::text(entry, "cmd") == Some("x=1"));

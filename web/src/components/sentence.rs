@@ -176,7 +176,12 @@ fn split_at_mentions(page: Page, said: &str) -> Vec<Piece> {
         let moment = playback.moment();
         for (range, mention) in mentions {
             let Some(look) = mention.certain_look(&moment) else { continue };
-            let Some((class, fact)) = appearance(look, moment.parts) else { continue };
+            let Some((mut class, fact)) = appearance(look, moment.parts) else { continue };
+            if let Mention::Server(id) = mention
+                && moment.server(id).is_some_and(|server| moment.is_outdated_leader(server))
+            {
+                class.push_str(" is-outdated");
+            }
             let is_verbatim = matches!(mention, Mention::Server(_) | Mention::Client(_) | Mention::Value(_));
 
             pieces.push(plain(&said[plain_start..range.start]));

@@ -380,6 +380,12 @@ impl<'a> Moment<'a> {
         self.servers.iter().filter(|server| server.leads()).max_by_key(|server| server.term)
     }
 
+    /// Returns true if a server leads, but another one leads a higher term.
+    #[doc(hidden)]
+    pub fn is_outdated_leader(&self, server: &ServerState<'_>) -> bool {
+        server.leads() && self.leader().is_some_and(|leader| leader.term > server.term)
+    }
+
     /// Returns the end of the longest log.
     pub(crate) fn last_index(&self) -> u64 {
         self.servers.iter().map(|server| server.last().index.0).max().unwrap_or(0)

@@ -26,7 +26,7 @@ pub const UPRIGHT_ELLIPSIS: Glyph = Glyph("m0-4v.01m0 4v.01m0 4v.01");
 pub const NEXT: Glyph = Glyph("m-4-6l10 6l-10 6z");
 pub const CLOCK: Glyph = Glyph("m0-3v3l2 1.5m-7.5-1.5a5.5 5.5 0 1 0 11 0a5.5 5.5 0 1 0-11 0");
 pub const DISK: Glyph = Glyph("m-5.5-4a5.5 2.2 0 1 0 11 0a5.5 2.2 0 1 0-11 0v8a5.5 2.2 0 0 0 11 0v-8");
-pub const CROWN: Glyph = Glyph("m-6 4.5v-8l3.3 3.2l2.7-4.7l2.7 4.7l3.3-3.2v8z");
+const CROWN: Glyph = Glyph("m-6 4.5v-8l3.3 3.2l2.7-4.7l2.7 4.7l3.3-3.2v8z");
 pub const PERSON: Glyph = Glyph("m-7 8.5a7 7 0 0 1 14 0zm3.2-12.7a3.8 3.8 0 1 0 7.6 0a3.8 3.8 0 1 0-7.6 0z");
 
 impl Glyph {
@@ -42,6 +42,15 @@ impl Glyph {
     /// Returns the sign as an area.
     pub fn filled(self, at: Point, colour: Colour) -> Mark {
         self.shape(at).filled(colour).into()
+    }
+}
+
+/// Returns the crown of a leader. It is hollow while another server leads a higher term.
+pub fn crown(at: Point, colour: Colour, is_hollow: bool) -> Mark {
+    if is_hollow {
+        CROWN.shape(at).named("hollow-crown").lined(Pen::new(colour, 1.2)).into()
+    } else {
+        CROWN.shape(at).named("crown").filled(colour).into()
     }
 }
 

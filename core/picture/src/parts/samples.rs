@@ -7,7 +7,7 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
 use super::entries;
-use super::glyphs::{self, CROWN, NO, YES};
+use super::glyphs::{self, NO, YES};
 use super::messages::{Dots, held_sign};
 use super::servers::{self, Look};
 use crate::geometry::{Point, Rect, point};
@@ -48,10 +48,11 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
     glyphs::add_fault(&mut fault, origin);
     let wall = Shape::path("M-24-4l12 8 12-8 12 8 12-8".into()).lined(Pen::new(Colour::Fault, 2.5));
 
-    let samples: [(Vec<Mark>, &'static str); 15] = [
+    let samples: [(Vec<Mark>, &'static str); 16] = [
         (server(&follower(), Look::LIT_VOTER, None), legend::FOLLOWER),
         (server(&candidate, Look::LIT_VOTER, None), legend::CANDIDATE),
-        (server(&leader, Look::LIT_VOTER, Some(CROWN.filled(origin, Colour::On))), legend::LEADER),
+        (server(&leader, Look::LIT_VOTER, Some(glyphs::crown(origin, Colour::On, FILLED))), legend::LEADER),
+        (server(&leader, Look::LIT_VOTER, Some(glyphs::crown(origin, Colour::On, HOLLOW))), legend::OUTDATED_LEADER),
         (server(&follower(), Look { is_voteless: true, is_lit: true }, None), legend::LEARNER),
         (server(&crashed, Look::LIT_VOTER, Some(NO.lined(origin, Colour::Fault, 2.4))), legend::CRASHED),
         (pips, legend::TALLY),

@@ -11,7 +11,7 @@ use raft_core::{RoleName, Tally};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
-use super::glyphs::{self, CLOCK, CROWN, Glyph, MAX_PIPS, PAUSE};
+use super::glyphs::{self, CLOCK, MAX_PIPS, PAUSE};
 use super::{Sheet, Solid, entries, rails};
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::Font;
@@ -47,7 +47,7 @@ pub enum Words {
         words: String,
         colour: Colour,
         is_bold: bool,
-        sign: Option<Glyph>,
+        sign: Option<Sign>,
     },
     Votes {
         votes: Tally,
@@ -56,6 +56,30 @@ pub enum Words {
         /// The term before the pips, if it has no line of its own.
         term: Option<String>,
     },
+}
+
+/// The sign before a line.
+#[derive(Clone, Copy)]
+pub enum Sign {
+    Crown { is_hollow: bool },
+    Pause,
+    Clock,
+}
+
+impl Sign {
+    /// Returns the crown of a server, if it leads. An exam keeps the picture of its release, with full crowns.
+    pub fn crown_of(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Option<Sign> {
+        let is_hollow = sheet.moment.is_outdated_leader(server) && !sheet.view.is_exam;
+        server.leads().then_some(Sign::Crown { is_hollow })
+    }
+
+    pub fn mark(self, at: Point, colour: Colour) -> Mark {
+        match self {
+            Sign::Crown { is_hollow } => glyphs::crown(at, colour, is_hollow),
+            Sign::Pause => PAUSE.lined(at, colour, 2.0),
+            Sign::Clock => CLOCK.lined(at, colour, 1.4),
+        }
+    }
 }
 
 impl Words {
@@ -69,7 +93,7 @@ impl Words {
         name: &'static str,
         choices: &[Text],
         colour: Colour,
-        sign: Option<Glyph>,
+        sign: Option<Sign>,
     ) -> Option<Words> {
         let term_width = if sheet.seating.has_one_line() { TERM_COLUMN } else { 0.0 };
         let sign_width = if sign.is_some() { SIGN_WIDTH } else { 0.0 };
@@ -178,7 +202,7 @@ fn role_line(sheet: &Sheet<'_>, server: &ServerState<'_>, is_lit: bool) -> Words
     } else {
         Colour::Soft
     };
-    let sign = if server.condition == Condition::Paused { Some(PAUSE) } else { server.leads().then_some(CROWN) };
+    let sign = if server.condition == Condition::Paused { Some(Sign::Pause) } else { Sign::crown_of(sheet, server) };
     Words::Text { name: "role", words: sheet.view.say(server.role_word()), colour, is_bold, sign }
 }
 
@@ -228,7 +252,7 @@ fn tally_line(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Option<Words> {
 fn clock_line(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Option<Words> {
     let speed = text::clock_speed(server.pace.as_deref()?);
     let choices: &[Text] = if sheet.seating.has_one_line() { &[speed.short] } else { &[speed.long, speed.short] };
-    Words::fitting(sheet, "pace", choices, Colour::Fault, Some(CLOCK))
+    Words::fitting(sheet, "pace", choices, Colour::Fault, Some(Sign::Clock))
 }
 
 fn next_index_or_vote_line(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Option<Words> {
@@ -371,12 +395,7 @@ fn add_line(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, line: Words, side: f64, st
             let mut indent = 0.0;
             if let Some(sign) = sign {
                 indent = SIGN_WIDTH;
-                let centre = at(start.x + 6.5);
-                // The pause sign and the clock mean faults, and are strokes. The crown is an area.
-                marks.push(match colour {
-                    Colour::Fault => sign.lined(centre, colour, if is_bold { 2.0 } else { 1.4 }),
-                    _ => sign.filled(centre, colour),
-                });
+                marks.push(sign.mark(at(start.x + 6.5), colour));
             }
 
             let font = Font { size: seating.word_size, is_bold }.shrunk(&words, room - indent, view.smallest());

@@ -3,19 +3,20 @@
 //! A body is a *disc* with the name above the value, or a *pill* with both side by side. `server_words` writes the
 //! lines beside it, which a *compact* disc lacks. All marks have their origin at the centre of the body.
 //!
-//! A value must not seem lost when a client turns to another key. So two values that do not fit into the body stand
-//! beside it, and a server that lacks the key of the latest request shows another one.
+//! A value must not seem lost when a client turns to another key. So beside a log, which has the later write, the body
+//! keeps the first of two values. A server that lacks the key of the latest request shows another one. Each value
+//! appears once: in the body, or beside it.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{Entry, Payload, RoleName};
-use raft_sim_engine::world::kv_store::Request;
+use raft_sim_engine::world::kv_store::{Operation, Request};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::operation::FILLER;
 
 use super::glyphs::{LARGE_NO, NO, PAUSE};
-use super::server_words::{self, Words, room_for_lines};
+use super::server_words::{self, Sign, Words, room_for_lines};
 use super::{Layer, Sheet, Solid, names};
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
@@ -151,7 +152,8 @@ fn ink_in_body(server: &ServerState<'_>, is_lit: bool) -> Colour {
     }
 }
 
-/// Fills a disc that has no words beside it: its name, and under it a fault or a term that is not the leader's.
+/// Fills a disc that has no words beside it: its name, and under it a fault or a term that is not the leader's. A
+/// leader has its crown on the rim.
 fn add_name_and_state(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_>, is_lit: bool) {
     let size = sheet.view.smallest();
     let ink = ink_in_body(server, is_lit);
@@ -173,6 +175,12 @@ fn add_name_and_state(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
     let at = point(0.0, if state.is_some() { under.y - size * 1.2 } else { 0.0 });
     marks.push(Label::new("name", at, name, Font::bold(size), ink).into());
     marks.extend(state);
+
+    if let Some(crown) = Sign::crown_of(sheet, server) {
+        let on_rim = point(sheet.seating.half.x, -0.6 * sheet.seating.half.y);
+        marks.push(Shape::plate(Rect::around(on_rim, 16.0, 15.0), 7.0).filled(Colour::Card).into());
+        marks.push(crown.mark(on_rim, Colour::Ink));
+    }
 }
 
 /// The content of a body that has words beside it.
@@ -300,13 +308,15 @@ fn divide_values<'s>(sheet: &Sheet<'s>, server: &ServerState<'s>, lines: &[Words
     let has_free_line = !seating.has_one_line() && lines.len() < room_for_lines(sheet);
     let is_beside = |words: &str| has_free_line && (room_inside..=seating.words.x).contains(&font.width(words));
 
-    // Of two values, the body keeps the first.
     let pair = |(key, value): (&str, &str)| [key, "=", value].concat();
     let mut all = stored();
     if let (Some(first), Some(second), None) = (all.next(), all.next(), all.next()) {
         let both = [pair(first), pair(second)].join(" ");
-        if is_beside(&both) && font.width(&pair(first)) <= room_inside {
-            return (Content::NameAndValue(first.0), Some(Words::plain("values", both, Colour::Ink)));
+        if !has_logs(sheet) && is_beside(&both) {
+            return (Content::Name, Some(Words::plain("value", both, Colour::Ink)));
+        }
+        if keeps_first_value(sheet) && font.width(&pair(first)) <= room_inside {
+            return (Content::NameAndValue(first.0), None);
         }
     }
 
@@ -314,6 +324,18 @@ fn divide_values<'s>(sheet: &Sheet<'s>, server: &ServerState<'s>, lines: &[Words
         Some(words) if is_beside(&words) => (Content::Name, Some(Words::plain("value", words, Colour::Ink))),
         _ => (Content::NameAndValue(key), None),
     }
+}
+
+fn has_logs(sheet: &Sheet<'_>) -> bool {
+    sheet.view.arrangement != Arrangement::Ring && sheet.moment.parts.has(RaftPart::Logs)
+}
+
+/// Returns true if the log shows the value of the latest request, so that a body can keep that of another key. The
+/// entry of a read has no value, and the user of a sandbox looks for the effect of their own write.
+fn keeps_first_value(sheet: &Sheet<'_>) -> bool {
+    let is_read_of_key = |operation: &Operation| operation.is_read() && &**operation.key() == sheet.moment.key;
+    let is_reading = sheet.moment.clients.iter().any(|client| client.operation.is_some_and(is_read_of_key));
+    has_logs(sheet) && !is_reading && !sheet.view.is_sandbox
 }
 
 /// Returns true if a running server shows its value. Beside a log with x=2, "no x" would read as a contradiction.
@@ -327,8 +349,7 @@ fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>, key: &str) -> bool {
         return false;
     }
 
-    let has_logs = sheet.view.arrangement != Arrangement::Ring && moment.parts.has(RaftPart::Logs);
-    if !has_logs || store.value(key).is_some() {
+    if !has_logs(sheet) || store.value(key).is_some() {
         return true;
     }
 

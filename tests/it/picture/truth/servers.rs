@@ -13,10 +13,6 @@ use super::{Case, Findings, hue, is_term};
 pub fn check(findings: &mut Findings, case: &Case<'_>) {
     for (server, group, _) in case.servers() {
         check_value(findings, case, server, reading::text(group, "value"));
-        if let Some((words, store)) = reading::text(group, "values").zip(server.store()) {
-            let pairs = store.iter().filter(|(key, _)| *key != FILLER).map(|(key, value)| format!("{key}={value}"));
-            findings.check("the values beside a server are all that it has", pairs.eq(words.split(' ')), &words);
-        }
         check_role(findings, server, group);
         if let Some(words) = reading::text(group, "term") {
             findings.check("a server shows its term", is_term(words, server.term()), &(server.id, words));
