@@ -33,7 +33,7 @@
 //!   and left in turn, and a ring without logs is round. Only sites and partitions change the order, and an election
 //!   moves no server.
 //! - **A client is level with its server**, or with less room in a free corner of the ring, or else above the servers.
-//!   In a story, it stays on its server's side of a wall.
+//!   In a story, it stays on its server's side of a wall. In a chapter, it keeps one place.
 //! - **An exchange has its name once**, in the heading. A token says only what differs. Requests are filled, and
 //!   replies hollow.
 //! - **Each thing is said once**, and one subject is loud. A term stands above the columns before the first conflict.

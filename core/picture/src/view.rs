@@ -200,6 +200,11 @@ impl View<'_> {
         knows_terms && self.arrangement != Arrangement::Ring && !self.is_board && !self.is_whiteboard
     }
 
+    /// Returns true for the picture of a chapter. A level also has idle clients, but its future is unknown.
+    pub(crate) fn is_chapter(&self) -> bool {
+        self.has_idle_clients && self.extent.is_known()
+    }
+
     /// Returns the whole name of a server.
     pub(crate) fn name_of(&self, server: &ServerState<'_>) -> String {
         server.name.map_or_else(|| self.labels.name(server.id), String::from)

@@ -200,8 +200,8 @@ impl Seating {
 
         self.heading = point(12.0, 18.0);
         match self.client_place {
-            ClientPlace::Column => self.seat_in_column(&self.wishes(moment, &clients)),
-            ClientPlace::Corners => self.seat_in_corners(&self.wishes(moment, &clients), view),
+            ClientPlace::Column => self.seat_in_column(&self.wishes(moment, view, &clients)),
+            ClientPlace::Corners => self.seat_in_corners(&self.wishes(moment, view, &clients), view),
             ClientPlace::Above => {
                 self.seat_above(moment, view);
                 self.move_behind_walls(moment, view, &clients);
@@ -210,7 +210,15 @@ impl Seating {
     }
 
     /// Returns a wish for each client. Those that have asked a server come first.
-    fn wishes(&self, moment: &Moment<'_>, clients: &[&ClientState<'_>]) -> Vec<Wish> {
+    fn wishes(&self, moment: &Moment<'_>, view: &View<'_>, clients: &[&ClientState<'_>]) -> Vec<Wish> {
+        // A beginner knows a client by its place, so in a chapter C1 keeps the first row, C2 the second, and so on.
+        if view.is_chapter() {
+            let row_y = |row| self.servers.iter().find(|seat| seat.row == row).map(|seat| self.card_y_for(seat));
+            return (0..clients.len())
+                .map(|card| Wish { card, y: row_y(card).unwrap_or(self.rows_bottom()) })
+                .collect();
+        }
+
         // The next request goes to the leader. Further idle clients have no reason to follow it around.
         let mut next_server = moment.leader().or(moment.servers.first()).map(|server| server.id);
 
@@ -336,7 +344,7 @@ impl Seating {
         let is_foot_tight = self.width < TIGHT || self.legend_y.is_none();
         let has_long_facts = self.reserved.rails > 0.0 || moment.shows_violation() || moment.has_lost_entry();
         // Outside a story, a client can change sides many times in a second.
-        if !view.extent.is_known() || view.is_board || (is_foot_tight && has_long_facts) {
+        if !view.extent.is_known() || view.is_chapter() || view.is_board || (is_foot_tight && has_long_facts) {
             return;
         }
 
