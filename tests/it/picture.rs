@@ -18,6 +18,7 @@ mod room;
 mod named;
 mod first_stories;
 mod stories;
+mod calm;
 mod stops;
 mod causes;
 mod statements;

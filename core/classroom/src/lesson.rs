@@ -328,7 +328,7 @@ impl Played {
             && let Some(step) = walk.next()
         {
             if step.line.is_some() {
-                pictures.extent.include(walk.world());
+                pictures.extent.include(walk.story(), walk.world());
             }
             if let Some(cause) = walk.cause() {
                 pictures.add(&walk, cause);

@@ -38,7 +38,8 @@ use raft_sim_scenario::labels::Labelled;
 
 pub use aftermath::has_aftermath;
 pub use cause::{point_at_flights, unmet_choices, without_stale_choices};
-pub use script::{StopText, followed_in, hidden_steps, prelude_of, stops_in};
+pub use raft_sim_picture::setup::prelude_of;
+pub use script::{StopText, followed_in, hidden_steps, stops_in};
 pub use walk::{Ending, MAX_STORY_EVENTS, Move, Reached, Walk};
 
 /// Returns true if the viewer can tell a run: it has stops, no task, and needs no program.

@@ -3,11 +3,13 @@
 use alloc::vec::Vec;
 
 use raft_sim_engine::world::World;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::operation::FILLER;
 
 use crate::mentions::Mention;
 use crate::moment::{Moment, sides};
 use crate::named::Demands;
+use crate::setup::is_request_of_setup;
 
 /// The most that any moment of a story shows. The default reserves nothing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -20,22 +22,35 @@ pub struct Extent {
     pub(crate) longest_request: usize,
     pub(crate) has_cuts: bool,
     pub(crate) demands: Demands,
+    /// True if the whole story sends no message, so that the logs can have their room.
+    pub(crate) is_silent: bool,
 }
 
 impl Extent {
-    /// Reserves the room for one more moment.
-    pub fn include(&mut self, world: &World) {
+    /// Reserves the room for one more moment of a story.
+    pub fn include(&mut self, story: &Labelled, world: &World) {
         let servers: Vec<_> = world.ids().collect();
         let cuts: Vec<_> = world.network().cuts.iter().copied().collect();
         self.servers = self.servers.max(servers.len());
         self.islands = self.islands.max(sides(&cuts, &servers).len());
         self.has_cuts |= !cuts.is_empty();
 
-        let calls = world.clients().iter().filter_map(|client| client.last_call());
-        let calls = calls.filter(|call| &**call.operation.key() != FILLER);
-        let lengths = calls.clone().map(|call| alloc::format!("{}", call.operation).len());
-        self.longest_request = lengths.fold(self.longest_request, usize::max);
-        self.clients = self.clients.max(calls.count());
+        let mut clients = 0;
+        for client in world.clients() {
+            let Some(call) = client.last_call() else { continue };
+            let is_of_setup = story.is_drawn() && is_request_of_setup(&story.scenario, client.id, call.serial);
+            if &**call.operation.key() != FILLER && !is_of_setup {
+                clients += 1;
+                self.longest_request = self.longest_request.max(alloc::format!("{}", call.operation).len());
+            }
+        }
+        self.clients = self.clients.max(clients);
+    }
+
+    /// Gives up the room for messages if the story has sent none up to this world, which must be its last.
+    pub fn finish(&mut self, end: &World) {
+        let has_sent = end.metrics().messages().any(|(_, counted)| counted.sent > 0);
+        self.is_silent = !has_sent && end.flights().is_empty() && self.clients == 0;
     }
 
     /// Reserves the room for the entries that a stop names.

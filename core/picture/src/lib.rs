@@ -16,7 +16,7 @@
 //! - [`moment`]: what there is to show; [`view`]: the size, the arrangement and the parts.
 //! - `mechanisms`: votes, quorums, disks and the rest of Raft, for the runs that use them.
 //! - `subjects`: the mechanisms, servers and entries that a picture is about.
-//! - `named`: the entries that a stop names, and the width that they need.
+//! - `named`: the entries that a stop names, and the width that they need. `setup`: the hidden start of a drawn story.
 //! - [`seating`]: where the servers are. `parts`: one file for each kind of thing.
 //! - `motion`: the memory with which messages move from one picture to the next without a jump.
 //! - [`marks`]: the result; [`svg`]: its elements and attributes, and its text in a file.
@@ -76,6 +76,8 @@ pub mod view;
 pub mod extent;
 #[doc(hidden)]
 pub mod named;
+#[doc(hidden)]
+pub mod setup;
 mod subjects;
 #[doc(hidden)]
 pub mod motion;

@@ -246,8 +246,8 @@ impl Seating {
         let can_fit = if view.insists_on_ring {
             seats <= MAX_REQUESTED_RING
         } else {
-            // A drawn story keeps the straight rows in which its author has drawn it.
-            seats <= MAX_RING_BESIDE_LOGS && view.width >= TIGHT && !view.is_whiteboard
+            // A drawn story keeps the straight rows in which its author has drawn it. Only messages need a ring.
+            seats <= MAX_RING_BESIDE_LOGS && view.width >= TIGHT && !view.is_whiteboard && !view.extent.is_silent
         };
         if view.arrangement != Arrangement::Rows || view.is_board || seats < 3 || !can_fit {
             return None;
@@ -344,8 +344,14 @@ impl Seating {
         self.is_on_ring && self.arrangement == Arrangement::Rows
     }
 
+    /// Returns true if the servers have their roles in words beside them, which they give up for lack of room.
+    #[doc(hidden)]
+    pub fn has_role_words(&self) -> bool {
+        !self.is_compact && !self.has_brief_words
+    }
+
     fn shows_messages_in_rows(&self, view: &View<'_>) -> bool {
-        self.arrangement == Arrangement::Rows && !view.is_board
+        self.arrangement == Arrangement::Rows && !view.is_board && !view.extent.is_silent
     }
 
     /// Returns the upper edge of the first row.

@@ -68,7 +68,7 @@ pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)
     let mut extent = Extent::default();
     let mut final_index = 0;
     let mut scout = board.beginning.clone();
-    extent.include(scout.world());
+    extent.include(story, scout.world());
     while let Some(step) = scout.next() {
         let is_station = step.stop.is_some() || scout.ending().is_some();
         if is_station || step.line.is_some() {
@@ -78,6 +78,7 @@ pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)
             final_index = scout.world().servers().iter().map(|it| it.log().last_index().0).fold(final_index, u64::max);
         }
     }
+    extent.finish(scout.world());
     let mut records = Vec::new();
     for (stop, number) in board.stops.iter().zip(1..) {
         records.extend(stop.moves.iter().flat_map(|step| step.records.clone()));

@@ -3,7 +3,8 @@
 use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_explain::export::stop_caption;
 use raft_sim_explain::storyboard::Walk;
-use raft_sim_picture::stop::Surface;
+use raft_sim_picture::extent::Extent;
+use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Seating};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text;
@@ -30,6 +31,10 @@ const USUAL_MAX_HEIGHT: i32 = 400;
 const USUAL_SERVERS: usize = 5;
 const HEIGHT_PER_FURTHER_SERVER: i32 = 36;
 const DIAGRAM_HEIGHT_PER_FURTHER_SERVER: i32 = 16;
+
+/// The most further height that an embed takes to keep the roles of its servers on a phone.
+const MAX_HEIGHT_FOR_ROLES: i32 = 120;
+const HEIGHT_STEP: usize = 20;
 
 /// The author's choices for an inline embed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -76,6 +81,7 @@ impl InlineEmbed {
         let mut walk = Walk::new(story).with_max_events(max_events as u64);
         let mut stops = Vec::new();
         let mut tight_height = 0;
+        let mut extent = Extent::default();
         while let Some(step) = walk.next() {
             let Some(index) = step.stop else { continue };
             let number = index + 1;
@@ -83,6 +89,7 @@ impl InlineEmbed {
             let caption = if caption.is_empty() { text!("Stop {number}", number) } else { caption };
             stops.push(LinkedStop { number, caption: translate(caption) });
             tight_height = tight_height.max(height_on_phone(&walk, arrangement, translate));
+            walk.reserve_room(&mut extent);
         }
 
         let further_servers = walk.world().servers().len().saturating_sub(USUAL_SERVERS) as i32;
@@ -91,7 +98,9 @@ impl InlineEmbed {
         let bare_height = if choice.is_diagram {
             DIAGRAM_ALONE_HEIGHT + further_servers * DIAGRAM_HEIGHT_PER_FURTHER_SERVER
         } else {
-            (tight_height + SPARE_HEIGHT + INLINE_CONTROLS).clamp(min_height, max_height)
+            let usual = (tight_height + SPARE_HEIGHT + INLINE_CONTROLS).clamp(min_height, max_height);
+            let picture = StopPicture { extent, ..walk.stop_picture(arrangement, translate) };
+            height_with_roles(&walk, &picture, usual).unwrap_or(usual)
         };
         InlineEmbed { choice, bare_height, stops }
     }
@@ -100,6 +109,17 @@ impl InlineEmbed {
     pub fn height(&self) -> i32 {
         if self.choice.has_captions { self.bare_height + INLINE_CAPTION_ON_PHONE } else { self.bare_height }
     }
+}
+
+/// Returns the least height from the `usual` one on at which the servers on a phone have their roles beside them. In
+/// low rows, an entry has its term beside its content, and so takes the width of these words.
+fn height_with_roles(walk: &Walk, picture: &StopPicture<'_>, usual: i32) -> Option<i32> {
+    let moment = walk.moment();
+    (usual..=usual + MAX_HEIGHT_FOR_ROLES).step_by(HEIGHT_STEP).find(|height| {
+        let mut view = picture.view(&moment, Surface::Embed, (PHONE_WIDTH, f64::from(height - INLINE_CONTROLS)));
+        view.is_phone = true;
+        Seating::of(&moment, &view).has_role_words()
+    })
 }
 
 fn height_on_phone(walk: &Walk, arrangement: Arrangement, translate: fn(Text) -> String) -> i32 {
@@ -126,12 +146,13 @@ mod tests {
     }
 
     #[test]
-    fn the_height_grows_with_the_cluster_and_is_at_most_400_for_five_servers() {
+    fn the_height_grows_with_the_cluster_and_exceeds_400_for_five_servers_only_to_keep_their_roles() {
         let height = |servers| embed(&format!("raft 1\nservers {servers}\nat 1s stop Look.\n")).height();
         assert!(height(3) < height(7) && height(7) < height(9));
 
         let partition = find("minority-leader-and-heal").expect("a story").text;
-        assert_eq!(embed(partition).height(), 400);
+        assert_eq!(embed(partition).height(), 440);
+        assert!(embed(find("leader-crash").expect("a story").text).height() <= 400);
     }
 
     #[test]

@@ -39,7 +39,7 @@ impl Walk {
     /// Adds the room that the picture of this position needs to that of its story.
     #[doc(hidden)]
     pub fn reserve_room(&self, extent: &mut Extent) {
-        extent.include(self.world());
+        extent.include(self.story(), self.world());
 
         let named = self.named_entries();
         if !named.is_empty() {

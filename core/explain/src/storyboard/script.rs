@@ -9,12 +9,11 @@ use alloc::vec::Vec;
 use raft_core::Time;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::run::by_move::Line;
+use raft_sim_picture::setup::prelude_of;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{
-    Action, Answers, MessageChoice, Predicate, Quiz, Remark, Scenario, Select, Step, Trigger, Which,
-};
+use raft_sim_scenario::{Action, Answers, MessageChoice, Predicate, Quiz, Remark, Step, Trigger};
 
 /// The words of a stop.
 #[derive(Clone, PartialEq, Debug)]
@@ -167,20 +166,4 @@ pub fn hidden_steps(story: &Labelled) -> usize {
     let is_filler =
         |action: &Action| matches!(action, Action::Request { operation, .. } if *operation == Operation::filler());
     usize::from(story.is_drawn() || prelude.actions.iter().any(is_filler))
-}
-
-/// Returns the first step if it has the form of a set-up. The whiteboard stores each of the author's own moves as a
-/// step with one action, so these never have this form.
-pub fn prelude_of(scenario: &Scenario) -> Option<&Step> {
-    let step = scenario.steps.first()?;
-    if step.trigger != Trigger::At(Time::ZERO) || step.actions.len() <= 1 {
-        return None;
-    }
-
-    // A set-up drops its leftover messages, and then only crashes servers and restores settings.
-    let last_move = step.actions.iter().rfind(|action| !matches!(action, Action::Crash(_) | Action::Set(_)))?;
-    let drops_all = matches!(last_move, Action::Drop(Select { link: None, kind: None, which: Which::All }));
-    let is_never_in_set_up =
-        |action: &Action| action.is_remark() || matches!(action, Action::Partition(_) | Action::Cut { .. });
-    (drops_all && !step.actions.iter().any(is_never_in_set_up)).then_some(step)
 }

@@ -23,6 +23,7 @@ pub(super) fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records:
         id: client.id,
         operation: call.map(|call| &call.operation),
         verdict: result.map(|(_, verdict)| verdict),
+        serial: call.map_or(0, |call| call.serial),
         ended: result.map(|(ended, _)| *ended),
         open_request: call.zip(client.waits_for()).and_then(|(call, attempt)| attempt.open.then_some(call.serial)),
         asked,

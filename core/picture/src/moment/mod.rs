@@ -34,6 +34,7 @@ use raft_sim_scenario::{Action, Protocol, Scenario, Scoped, Site};
 use crate::basic_text;
 use crate::mechanisms::keywords::captions_name;
 use crate::mechanisms::{Mechanism, Mechanisms};
+use crate::setup::is_request_of_setup;
 #[doc(hidden)]
 pub use conflicts::first_conflict;
 #[doc(hidden)]
@@ -256,6 +257,8 @@ pub struct ClientState<'a> {
     pub is_wronged: bool,
     /// True if a request took effect twice, so that a wrong value need not be an old one.
     pub(crate) follows_doubled_write: bool,
+    /// The serial number of its latest request; 0 before the first one.
+    pub(crate) serial: u64,
     /// The time of its result.
     pub(crate) ended: Option<Time>,
     /// The serial number of its request, unless the latest attempt has had its answer.
@@ -294,6 +297,7 @@ impl<'a> Moment<'a> {
             self.hide_values();
         }
         if labels.is_drawn(scenario) {
+            self.clients.retain(|client| !is_request_of_setup(scenario, client.id, client.serial));
             self.show_as_drawn();
         }
         self.clients.retain(|client| !client.operation.is_some_and(is_filler));

@@ -25,7 +25,12 @@ pub const OPTIONS: &[Row] = &[
         "colours. `page` follows the page around a component, and `projector` also has thick lines and large type, which Firefox scales only from version 126",
         "`page` for an inline component, otherwise the reader's system setting",
     ],
-    &["inline", "`1`", "only a story's picture and one row of controls, on your page's background", "off"],
+    &[
+        "inline",
+        "`1`",
+        "only a story's picture and one row of controls, on your page's background. It has no effect if `view` has `logs` or `events`",
+        "off",
+    ],
     &["slide", "`1`", "16:9 with large type, for a slide", "off"],
     &["lang", "`en`, `zh`", "language", "the reader's browser setting"],
     &["links", "`0`", "no link to the full page or the paper, no sharing and no other scenarios", "a link"],

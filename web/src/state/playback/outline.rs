@@ -76,7 +76,7 @@ impl Outline {
     pub fn new(story: &Labelled) -> Outline {
         let scout = Walk::new(story);
         let mut extent = Extent::default();
-        extent.include(scout.world());
+        extent.include(story, scout.world());
         Outline {
             stations: vec![Station { walk: scout.clone(), schedule: Schedule::default(), outcome: None }],
             stops: 0,
@@ -119,7 +119,7 @@ impl Outline {
 
         // A partition needs room in the picture even if it heals before the next stop.
         if last_move.records.iter().any(|record| matches!(record.what, What::Cut(_) | What::Partitioned(_))) {
-            self.extent.include(self.scout.world());
+            self.extent.include(self.scout.story(), self.scout.world());
         }
 
         self.last_records.extend(last_move.records.into_iter().filter(|record| !is_routine(&record.what)));
@@ -195,6 +195,7 @@ impl Outline {
             self.decide(condition.is_some_and(|condition| self.scout.world().holds(condition)));
         }
         self.add_station();
+        self.extent.finish(self.scout.world());
 
         // An end that shows nothing new would cost the user a click, so the last stop serves as the end.
         let last_stop = &self.stations[self.stops];
