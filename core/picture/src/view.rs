@@ -62,6 +62,10 @@ pub struct View<'a> {
     /// first conflict keeps a column.
     #[doc(hidden)]
     pub is_sandbox: bool,
+    /// True if routine replication has no marks in the logs: no window, no consistency check, and no `nextIndex` or
+    /// `matchIndex`. They keep their room, and return when replication becomes the subject.
+    #[doc(hidden)]
+    pub is_calm: bool,
     /// True for a question of the practice exam, which keeps the picture of its release.
     #[doc(hidden)]
     pub is_exam: bool,
@@ -141,6 +145,7 @@ impl View<'_> {
             has_progress: false,
             has_idle_clients: false,
             is_sandbox: false,
+            is_calm: false,
             is_exam: false,
             selected_client: None,
             is_board: false,

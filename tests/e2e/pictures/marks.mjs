@@ -56,7 +56,11 @@ const MARKS = {
   disk: [story("power-cut", 1), ".tray >> nth=0", "text:text-is('on disk') >> nth=0"],
   leases: [story("lease-clock-skew", 2), ".unsafe-lease", ".leases text"],
   violation: [story("no-prev-check", 3), ".conflicting-facts", "#log-1 .cell", "#log-2 .cell"],
-  progress: [run("at 0ms timeout S1\nat 100ms write x=1", "at=300ms"), "#log-2 .next", "#log-2 .cell"],
+  progress: [
+    run("at 0ms timeout S1\nat 100ms write x=1\nat 2s note Done.", "at=300ms&in=tools"),
+    "#log-2 .next",
+    "#log-2 .cell",
+  ],
   load: [run(SLOW_FOLLOWER, "at=450ms"), ".bar-known", ".commit-name", ".distance", ".lag"],
 };
 

@@ -13,6 +13,7 @@ use raft_sim_picture::description::{message_in_words, message_name};
 use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View};
+use raft_sim_scenario::Action;
 
 use super::{names, server_middles, text as texts};
 use crate::components::board::BoardState;
@@ -189,6 +190,7 @@ fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, ment
     let has_actions = page.embed_options.has(Control::Faults);
     let can_be_sandbox = matches!(layout, Layout::Start | Layout::Tools | Layout::Present) && has_actions;
     view.is_sandbox = can_be_sandbox && !playback.is_by_hand() && !playback.is_staged();
+    view.is_calm = view.is_sandbox && !wants_replication_marks(page, playback);
 
     // These layouts have a card or a banner for a violation.
     view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);
@@ -202,6 +204,18 @@ fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, ment
         view.named = run.named_entries(playback.world());
     }
     view
+}
+
+/// Returns true if a sandbox marks routine replication in its logs: the user inspects it, or a lecturer or a text may
+/// refer to it.
+fn wants_replication_marks(page: Page, playback: &Playback) -> bool {
+    let inspects = matches!(page.selection.get_untracked(), Some(Selection::Server(_) | Selection::Message(_)));
+    let has_highlight = page.highlight.with_untracked(Option::is_some);
+
+    let mut actions = playback.scenario().steps.iter().flat_map(|step| &step.actions);
+    let is_presented = page.is_embed || page.layout.get_untracked() == Layout::Present;
+    let has_texts = untrack(|| page.trial()).is_some() || actions.any(Action::makes_stop);
+    inspects || has_highlight || is_presented || has_texts
 }
 
 /// Decides whether the picture shows facts about the whole cluster, and the leader's progress for each follower.

@@ -110,6 +110,8 @@ impl<'a> Moment<'a> {
             }
 
             message.is_cause = true;
+            // A repetition for a crashed server is routine only until a stop is about it.
+            message.is_routine &= !message.is_repeat;
             if matches!(message.kind, MessageKind::VoteReply | MessageKind::PreVoteReply) {
                 message.position = cause.last_entry_of(message.to);
             }
@@ -136,6 +138,7 @@ impl<'a> Moment<'a> {
         for message in &mut self.messages {
             message.is_followed = message.id == id;
             message.is_cause = message.is_followed;
+            message.is_routine &= !(message.is_followed && message.is_repeat);
             message.is_named = false;
             message.is_aside = !message.is_followed;
             message.is_muted = !message.is_followed;
@@ -186,7 +189,7 @@ impl<'a> Moment<'a> {
         self.figure_arrows().first().map(|message| crate::parts::name_of_message(message, self.parts))
     }
 
-    fn insert_message(&mut self, message: MessageState<'a>) {
+    pub(crate) fn insert_message(&mut self, message: MessageState<'a>) {
         let index = self.messages.partition_point(|earlier| earlier.id < message.id);
         self.messages.insert(index, message);
     }

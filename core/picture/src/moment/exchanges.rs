@@ -23,6 +23,9 @@ const WAITING_SHARE: f64 = 0.8;
 /// The number of flight times after its arrival for which a request is the latest one.
 const REQUEST_STAYS: u64 = 2;
 
+/// The number of flight times for which a rejection is recent: its own, the next request's, and that of its reply.
+const REJECTION_STAYS: u64 = 3;
+
 impl Moment<'_> {
     /// Adds what the records say about the messages, which are those of `flights` in the same order.
     pub(super) fn add_exchanges(&mut self, world: &World, flights: &[&Flight], records: &[Record]) {
@@ -37,6 +40,10 @@ impl Moment<'_> {
         if !self.has_load && self.protocol == Protocol::Raft {
             self.checks = unanswered_checks(recent_records(world, records, flight_time));
         }
+
+        let is_rejection = |record: &Record| matches!(record.what, What::Decided(_, Note::RefusesAppend { .. }));
+        self.has_recent_rejection =
+            recent_records(world, records, Time(flight_time.0 * REJECTION_STAYS)).iter().any(is_rejection);
     }
 }
 
@@ -53,6 +60,10 @@ fn add_recorded_facts(message: &mut MessageState<'_>, world: &World, flight: &Fl
     }
 
     message.is_repeat = is_repeat(world, &flight.trip(), since_sent);
+    // A crashed server never acknowledges, so every heartbeat repeats the same entries for as long as it is down.
+    let receiver = flight.to.server().and_then(|id| world.server(id));
+    message.is_routine |= message.is_repeat && receiver.is_some_and(|server| !server.is_up());
+
     if let Some(index) = message.acknowledged
         && let Some(is_routine) = answers_heartbeat(world, flight, index, records)
     {
@@ -170,7 +181,7 @@ fn is_heartbeat(trip: &Trip) -> bool {
 
 /// Returns the records of the last `span` of time. Many steps of a scenario can have the same time, so the result also
 /// starts after the latest crash or start of an election.
-fn recent_records<'r>(world: &World, records: &'r [Record], span: Time) -> &'r [Record] {
+pub(super) fn recent_records<'r>(world: &World, records: &'r [Record], span: Time) -> &'r [Record] {
     let is_current = |record: &&Record| {
         let changes_subject = matches!(record.what, What::Crashed(..) | What::Decided(_, Note::Campaigns { .. }));
         world.now().since(record.at) <= span && !changes_subject
@@ -188,24 +199,29 @@ fn latest_request(world: &World, records: &[Record], span: Time) -> Option<Messa
         (is_of_raft && request_of(trip.kind) == trip.kind && !is_heartbeat(trip)).then_some(trip)
     })?;
 
+    Some(MessageState { is_repeat: is_repeat(world, trip, records), ..ended_message(world, trip) })
+}
+
+/// Rebuilds a message whose flight is over, as far as its record tells.
+pub(super) fn ended_message(world: &World, trip: &Trip) -> MessageState<'static> {
     let last = trip.gist.last();
-    let mut request = MessageState::new(trip.id, trip.kind, trip.from, trip.to);
-    request.term = trip.gist.term();
-    request.has_ended = true;
-    request.is_repeat = is_repeat(world, trip, records);
+    let mut message = MessageState::new(trip.id, trip.kind, trip.from, trip.to);
+    message.term = trip.gist.term();
+    message.has_ended = true;
 
     if let Some(first) = trip.gist.first() {
-        request.load = Load::Range(first, last.index);
-        let log = world.server(trip.from.server()?)?.log();
-        if log.holds(last) {
-            request.position = log.position(Index(first.0 - 1));
+        message.load = Load::Range(first, last.index);
+        if let Some(sender) = trip.from.server().and_then(|id| world.server(id))
+            && sender.log().holds(last)
+        {
+            message.position = sender.log().position(Index(first.0 - 1));
         }
     } else if trip.kind == MessageKind::Snapshot {
-        request.load = Load::Snapshot(last.index);
+        message.load = Load::Snapshot(last.index);
     } else if matches!(trip.kind, MessageKind::Vote | MessageKind::PreVote) {
-        request.position = Some(last);
+        message.position = Some(last);
     }
-    Some(request)
+    message
 }
 
 /// Returns the latest check of each server, unless its reply has reached the leader.

@@ -70,6 +70,7 @@ impl<'a> Moment<'a> {
             is_streaming: settings.all().replication == raft_sim_scenario::Replication::Streaming,
             is_pipelined: settings.all().replication != raft_sim_scenario::Replication::StopAndWait,
             has_sent_snapshot: has_sent_snapshot(world),
+            has_lagging_follower: leader.as_ref().is_some_and(|leader| has_lagging_follower(world, leader, &flights)),
             ..Moment::default()
         };
 
@@ -272,6 +273,26 @@ fn counted_votes(world: &World, server: &Server, role: RoleName) -> Option<Tally
 
 fn has_sent_snapshot(world: &World) -> bool {
     world.metrics().messages().any(|(kind, counted)| kind == MessageKind::Snapshot && counted.sent > 0)
+}
+
+/// Returns true if a follower that the leader reaches lacks several committed entries. One that is merely slower than
+/// the majority does not count: its entries were sent before their commit, and are still on their way.
+fn has_lagging_follower(world: &World, leader: &View<'_>, flights: &[&Flight]) -> bool {
+    let brings_new_entries = |flight: &Flight, to: ServerId| {
+        let Parcel::Raft(envelope) = &flight.parcel else { return false };
+        let (Message::AppendEntries { previous, entries, commit, .. }
+        | Message::StreamEntries { previous, entries, commit, .. }) = &envelope.message
+        else {
+            return false;
+        };
+        flight.to == Place::Server(to) && !entries.is_empty() && *commit <= previous.index
+    };
+
+    leader.followers.iter().filter_map(|progress| world.server(progress.server)).any(|follower| {
+        let lacks_several = follower.log().last_index().next() < leader.commit;
+        let is_reachable = follower.runs() && !world.is_cut(leader.id, follower.id);
+        lacks_several && is_reachable && !flights.iter().any(|flight| brings_new_entries(flight, follower.id))
+    })
 }
 
 fn has_slow_disk(world: &World, id: ServerId) -> bool {

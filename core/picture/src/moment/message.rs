@@ -36,7 +36,8 @@ pub struct MessageState<'a> {
     pub(crate) refuses_operation: bool,
     /// The result in the answer to a read.
     pub(crate) read: Option<ReadResult<'a>>,
-    /// True for a heartbeat, and for the reply that accepts it.
+    /// True for a heartbeat, and for the reply that accepts it. One that repeats entries counts only if its receiver is
+    /// down.
     pub is_routine: bool,
     /// True for a heartbeat that repeats unacknowledged entries.
     pub(crate) is_repeat: bool,

@@ -19,7 +19,7 @@ const LEADING: f64 = 2.0;
 /// Draws the checks. The texts in and around the logs must be there already.
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     // While the reader inspects a message, a ring already marks the entry that decided about it.
-    if sheet.moment.checks.is_empty() || sheet.view.deciding.is_some() {
+    if sheet.moment.checks.is_empty() || sheet.view.deciding.is_some() || !sheet.subjects.shows_replication() {
         return;
     }
 

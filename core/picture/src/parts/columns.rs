@@ -41,6 +41,9 @@ const READABLE: f64 = 41.0;
 /// The width from which an entry has room for "term 1".
 const ROOMY: f64 = 55.0;
 
+/// The width that a phone can afford for such an entry.
+const ROOMY_ON_PHONE: f64 = 44.0;
+
 /// The width from which the content of an entry does not widen the columns any more.
 const LONG_VALUE: f64 = 51.0;
 
@@ -328,8 +331,18 @@ impl<'s> Space<'s> {
             self.sheet.view.is_whiteboard && !entries.any(|entry| matches!(entry.payload, Payload::Membership(_)));
 
         let count = (self.end + 1 - self.start).max(2) as f64;
-        let fits = |step: f64| step * count <= self.room - self.min_fold;
+        let fits = |step: f64| step <= self.widest_step() && step * count <= self.room - self.min_fold;
         STEPS.into_iter().find(|step| fits(*step) && self.suits_entries(*step, is_square) && self.leaves_remarks(*step))
+    }
+
+    /// Returns the limit for a step. The logs of a sandbox grow, so they start narrow, and the first writes move no
+    /// column. Only configurations need more.
+    fn widest_step(&self) -> f64 {
+        let Sheet { moment, view, .. } = self.sheet;
+        if !view.is_sandbox || moment.mechanisms.set.has(Mechanism::Voters) {
+            return f64::MAX;
+        }
+        self.readable_step.max(if view.is_phone { ROOMY_ON_PHONE } else { ROOMY })
     }
 
     /// Returns true if entries look right at a step. `is_square` is for the entries of the whiteboard.
@@ -349,7 +362,7 @@ impl<'s> Space<'s> {
         let for_content = if self.height < TWO_LINES {
             88.0
         } else if view.is_phone {
-            44.0
+            ROOMY_ON_PHONE
         } else {
             ROOMY
         };

@@ -2,6 +2,7 @@
 //!
 //! Its items are listed by importance, and those without room are left out. A *still* (a picture in which time does not
 //! run) explains exactly the signs of its messages, whereas a moving picture has items that seldom change.
+//! A calm view keeps those in a pause, unless a message has an unusual sign.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -100,7 +101,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
             item(Sign::Entry(EntryState::Stored), text::STORED),
             (Sign::Entry(EntryState::Committed), text::known(sheet.moment.parts)),
         ])
-    } else if sheet.view.is_moving {
+    } else if sheet.view.is_moving || (sheet.view.is_calm && !has_unusual_signs(sheet, signs)) {
         items_in_motion(sheet, grid)
     } else {
         items_of_still(sheet, grid, signs)
@@ -113,6 +114,13 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
         let items = log_items(sheet, grid);
         draw_line(sheet, items, island.rows_bottom + island.foot - FOOT_INSET);
     }
+}
+
+/// Returns true if the messages or links have a sign that the key of a moving picture does not explain.
+fn has_unusual_signs(sheet: &Sheet<'_>, signs: MessageSigns) -> bool {
+    let MessageSigns { heartbeat: _, reply: _, request, answer, held, lost, queued, short_index } = signs;
+    let has_shortened_token = request || answer || queued.is_some() || short_index.is_some();
+    has_shortened_token || held || lost || sheet.has_shape(Layer::Links, "cut")
 }
 
 /// Returns true if the key shares its line with the times of leases, where the sign of an entry would pass for a bar.
@@ -285,12 +293,13 @@ fn link_items(sheet: &Sheet<'_>) -> Vec<Item> {
 fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
     let moment = sheet.moment;
     let mut items = Vec::new();
-    if grid.columns.last == 0 {
+    // A calm view explains its entries before the first one comes, so that the key does not change then.
+    if grid.columns.last == 0 && !sheet.view.is_calm {
         return items;
     }
 
     items.push(item(Sign::Entry(EntryState::Stored), text::STORED));
-    if moment.servers.iter().any(|server| server.commit > Index(0)) {
+    if sheet.view.is_calm || moment.servers.iter().any(|server| server.commit > Index(0)) {
         items.push((Sign::Entry(EntryState::Committed), text::known(moment.parts)));
     }
 
@@ -299,7 +308,7 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         items.extend(term_item(sheet, grid));
     }
     if let Some(leader) = moment.leader()
-        && sheet.view.has_progress
+        && sheet.subjects.shows_progress()
         && moment.servers.len() > 1
     {
         items.push(item(Sign::Progress, text::progress(leader.id, moment.is_pipelined)));

@@ -20,7 +20,7 @@ pub fn outline(area: Rect, radius: f64) -> Mark {
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let moment = sheet.moment;
     let Some(leader) = moment.leader() else { return };
-    if sheet.is_busy() {
+    if sheet.is_busy() || !sheet.subjects.shows_replication() {
         return;
     }
     for window in &moment.mechanisms.windows {

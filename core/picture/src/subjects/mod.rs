@@ -9,6 +9,7 @@ mod keywords;
 mod loud_entries;
 
 use crate::mechanisms::Mechanism;
+use crate::mechanisms::remark::Topic;
 use crate::mentions::{Look, Mention};
 use crate::moment::{ClientState, Moment, ServerState};
 use crate::view::{Arrangement, View};
@@ -35,6 +36,25 @@ impl<'s> Subjects<'s> {
     /// Returns true if the run is about a mechanism, which then also appears while nothing unusual happens.
     pub fn is_about(self, mechanism: Mechanism) -> bool {
         self.moment.mechanisms.set.is_about(mechanism)
+    }
+
+    /// Returns true if the logs have the marks of replication: windows, consistency checks, and the leader's indexes.
+    /// A calm view has them only where they explain something: under load, or while a follower lags or is repaired.
+    pub fn shows_replication(self) -> bool {
+        let Subjects { moment, view, .. } = self;
+        if !view.is_calm {
+            return true;
+        }
+
+        let mechanisms = &moment.mechanisms;
+        let is_repairing = moment.has_recent_rejection || !mechanisms.next_indexes.is_empty();
+        let has_full_window = mechanisms.remarks.iter().any(|remark| remark.topic == Topic::Window);
+        moment.has_load || moment.has_lagging_follower || is_repairing || has_full_window
+    }
+
+    /// Returns true if the logs show the leader's `nextIndex` and `matchIndex`.
+    pub fn shows_progress(self) -> bool {
+        self.view.has_progress && self.shows_replication()
     }
 
     /// Returns true if a sentence names something in the picture, so that the rest is pale.

@@ -48,6 +48,10 @@ impl Playback {
 
         let mechanisms = MechanismSet::used_by(self.scenario(), labels, self.world());
         moment.show_mechanisms(self.world(), self.records(), mechanisms);
+        // The hidden set-up of a drawn story drops its leftover messages, which its reader has never seen.
+        if !self.labels.is_drawn(self.scenario()) {
+            moment.show_dropped(self.world(), self.records());
+        }
         self.show_followed(&mut moment);
         moment
     }

@@ -1,5 +1,6 @@
 //! Tests of frames, versions and halts.
 
+mod calm;
 mod sandbox;
 mod sharing;
 mod surfaces;

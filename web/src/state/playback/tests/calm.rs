@@ -1,0 +1,262 @@
+//! Tests of what the sandbox leaves out while nothing unusual happens. They look at each frame of a running picture.
+
+use raft_core::{ServerId, Time};
+use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_picture::marks::{Mark, Subject};
+use raft_sim_picture::motion::Motion;
+use raft_sim_picture::{Arrangement, Picture, View, picture};
+use raft_sim_scenario::{Action, MessageKind, Scenario, Who, parse};
+
+use crate::state::membership::free_client;
+use crate::state::playback::Playback;
+use crate::state::{first_run, scenarios};
+
+const DESKTOP: (f64, f64) = (1_248.0, 540.0);
+const BESIDE_TOOLS: (f64, f64) = (860.0, 500.0);
+const PHONE: (f64, f64) = (374.0, 490.0);
+
+/// The simulated time between two frames.
+const FRAME: Time = Time(1_300);
+
+const MARKS_OF_REPLICATION: [&str; 3] = ["unacknowledged", "checked", "next"];
+
+struct Sandbox {
+    playback: Playback,
+    view: View<'static>,
+    motion: Motion,
+    writes: u32,
+}
+
+impl Sandbox {
+    /// Returns a playing sandbox in which nothing is selected, after its first election.
+    fn new(scenario: Scenario, (width, height): (f64, f64)) -> Sandbox {
+        let mut view = View::new(width, height, Arrangement::Rows);
+        view.is_sandbox = true;
+        view.is_calm = true;
+        view.is_moving = true;
+        view.is_phone = (width, height) == PHONE;
+        view.has_progress = true;
+        view.has_wide_lane = true;
+
+        let mut sandbox = Sandbox { playback: Playback::plain(scenario), view, motion: Motion::default(), writes: 1 };
+        sandbox.skip(600);
+        sandbox
+    }
+
+    fn skip(&mut self, millis: u64) {
+        assert!(self.playback.seek(self.playback.now() + Time::millis(millis)));
+    }
+
+    fn act(&mut self, action: Action) {
+        self.playback.act(action).expect("a possible action");
+    }
+
+    fn write(&mut self) {
+        self.writes += 1;
+        let operation = Operation::Set { key: "x".into(), value: self.writes.to_string().into() };
+        let by = free_client(self.playback.scenario(), self.playback.world());
+        self.act(Action::Request { operation, to: Some(Who::Leader), by });
+    }
+
+    fn follower(&self) -> ServerId {
+        self.playback.world().servers().iter().find(|server| !server.leads()).expect("a follower").id
+    }
+
+    fn look(&mut self) -> Picture {
+        let moment = self.playback.moment();
+        let mut view = self.view;
+        view.motion = &self.motion;
+        let drawn = picture(&moment, &view);
+        self.motion.remember(&moment, &drawn);
+        drawn
+    }
+
+    fn watch(&mut self, millis: u64) -> Vec<Picture> {
+        let end = self.playback.now() + Time::millis(millis);
+        let mut frames = Vec::new();
+        while self.playback.now() < end {
+            assert!(self.playback.seek(self.playback.now() + FRAME));
+            frames.push(self.look());
+        }
+        frames
+    }
+}
+
+/// Returns the sandbox that the home page leads to, and the one that a new visit of the sandbox has.
+fn both_clusters() -> [Scenario; 2] {
+    [first_run::with_value(), scenarios::first()]
+}
+
+fn words_in(drawn: &Picture, part: &'static str) -> Vec<String> {
+    let mut words = Vec::new();
+    drawn.visit(&mut |mark, _, groups| {
+        if let Mark::Label(label) = mark
+            && groups.contains(&Subject::Part(part))
+        {
+            words.push(label.words.clone());
+        }
+    });
+    words
+}
+
+fn has_shape(drawn: &Picture, name: &str) -> bool {
+    let mut is_found = false;
+    drawn.visit(&mut |mark, _, _| is_found |= matches!(mark, Mark::Shape(shape) if shape.name == name));
+    is_found
+}
+
+/// Returns the font size of each label on a message, as it appears on the screen.
+fn label_sizes(drawn: &Picture) -> Vec<f64> {
+    let mut sizes = Vec::new();
+    drawn.visit(&mut |mark, _, _| {
+        let Mark::Group(token) = mark else { return };
+        for mark in &token.marks {
+            if let (Subject::Message(_), Mark::Label(label)) = (token.subject, mark) {
+                sizes.push(label.font.size * token.scale);
+            }
+        }
+    });
+    sizes
+}
+
+#[test]
+fn no_label_of_a_message_is_below_9_px() {
+    for (size, arrangement) in [DESKTOP, BESIDE_TOOLS, PHONE]
+        .map(|size| (size, Arrangement::Rows))
+        .into_iter()
+        .chain([(DESKTOP, Arrangement::Ring)])
+    {
+        let mut sandbox = Sandbox::new(first_run::with_value(), size);
+        sandbox.view.arrangement = arrangement;
+        sandbox.write();
+        let mut frames = sandbox.watch(10);
+        sandbox.write();
+        frames.extend(sandbox.watch(80));
+        sandbox.act(Action::Crash(Who::Leader));
+        frames.extend(sandbox.watch(400));
+
+        let sizes: Vec<f64> = frames.iter().flat_map(label_sizes).collect();
+        assert!(sizes.len() > 100, "{size:?} has only {} labels", sizes.len());
+        let smallest = sizes.into_iter().fold(f64::MAX, f64::min);
+        assert!(smallest >= 9.0, "{smallest} px at {size:?}");
+    }
+}
+
+#[test]
+fn an_idle_cluster_with_a_server_down_shows_only_heartbeats() {
+    for scenario in both_clusters() {
+        for crashes_leader in [true, false] {
+            let mut sandbox = Sandbox::new(scenario.clone(), DESKTOP);
+            sandbox.act(Action::Crash(if crashes_leader { Who::Leader } else { Who::Server(sandbox.follower()) }));
+            sandbox.skip(1_500);
+            sandbox.write();
+            sandbox.skip(500);
+
+            let frames = sandbox.watch(300);
+            assert!(frames.iter().any(|frame| frame.messages.len() == 4), "the crashed server gets heartbeats too");
+            for frame in &frames {
+                assert_eq!(words_in(frame, "messages"), [""; 0], "no pill and no heading");
+            }
+        }
+    }
+}
+
+#[test]
+fn writes_in_a_healthy_sandbox_change_neither_the_legend_nor_the_columns() {
+    for scenario in both_clusters() {
+        for size in [DESKTOP, BESIDE_TOOLS, PHONE] {
+            let mut sandbox = Sandbox::new(scenario.clone(), size);
+            let before = sandbox.look();
+            assert_eq!(words_in(&before, "legend")[0], "stored");
+            let first_heading = |drawn: &Picture| drawn.labels().iter().find(|(it, _)| it.name == "col").map(|it| it.1);
+
+            // The writes are too far apart to overtake each other, which would lead to a rejection.
+            for pause in [12, 90] {
+                sandbox.write();
+                for frame in sandbox.watch(pause) {
+                    assert_eq!(words_in(&frame, "legend"), words_in(&before, "legend"), "{size:?}");
+                    assert!(!MARKS_OF_REPLICATION.iter().any(|name| has_shape(&frame, name)), "{size:?}");
+                    assert!(size == PHONE || first_heading(&frame) == first_heading(&before), "{size:?}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_burst_of_writes_makes_no_follower_lag() {
+    for seed in 0..10 {
+        let mut sandbox = Sandbox::new(Scenario { seed, ..scenarios::first() }, DESKTOP);
+        sandbox.skip(1_000);
+        for _ in 0..6 {
+            sandbox.write();
+        }
+        assert!(!sandbox.watch(200).iter().any(|frame| has_shape(frame, "next")));
+    }
+}
+
+#[test]
+fn the_marks_of_replication_return_for_a_selection_and_move_no_column() {
+    let mut sandbox = Sandbox::new(first_run::with_value(), DESKTOP);
+    let calm = sandbox.look();
+    sandbox.view.is_calm = false;
+    assert_eq!(sandbox.look().columns, calm.columns);
+
+    sandbox.write();
+    let frames = sandbox.watch(60);
+    for name in MARKS_OF_REPLICATION {
+        assert!(frames.iter().any(|frame| has_shape(frame, name)), "{name}");
+    }
+}
+
+#[test]
+fn a_follower_that_catches_up_has_the_marks_until_it_is_done() {
+    for scenario in both_clusters() {
+        let mut sandbox = Sandbox::new(scenario, DESKTOP);
+        let follower = Who::Server(sandbox.follower());
+        sandbox.act(Action::Crash(follower));
+        for _ in 0..3 {
+            sandbox.write();
+            sandbox.skip(100);
+        }
+        assert!(!has_shape(&sandbox.look(), "next"));
+
+        sandbox.act(Action::Restart(follower));
+        assert!(has_shape(&sandbox.look(), "next"));
+        sandbox.skip(500);
+        assert!(!has_shape(&sandbox.look(), "next"));
+    }
+}
+
+#[test]
+fn a_rejection_shows_its_failed_check() {
+    let text = "raft 1\nservers 3\nstart S1 term 2 log 1 2\nstart S2 term 2 log 1 2\nstart S3 term 2 log 1 1\n\
+                set election-timeout 5s..6s\nat 601ms timeout S1";
+    let mut sandbox = Sandbox::new(parse(text).expect("a scenario").scenario, DESKTOP);
+    assert!(sandbox.watch(100).iter().any(|frame| has_shape(frame, "check-fails") && has_shape(frame, "next")));
+}
+
+#[test]
+fn a_dropped_message_leaves_a_cross_for_a_moment() {
+    let mut sandbox = Sandbox::new(first_run::with_value(), DESKTOP);
+    sandbox.view.is_moving = false;
+    sandbox.view.is_calm = false;
+    sandbox.write();
+    let append = |playback: &Playback| {
+        playback.world().flights().iter().find(|it| it.kind() == MessageKind::Append).map(|it| it.id)
+    };
+    while append(&sandbox.playback).is_none() {
+        sandbox.playback.step(1);
+    }
+    let sent = |drawn: &Picture| words_in(drawn, "in-window").len();
+    let before = sandbox.look();
+    assert_eq!((has_shape(&before, "fault"), sent(&before)), (false, 4));
+
+    let message = append(&sandbox.playback).and_then(|id| sandbox.playback.world().select(id));
+    sandbox.act(Action::Drop(message.expect("an AppendEntries")));
+    let after = sandbox.look();
+    assert_eq!((has_shape(&after, "fault"), sent(&after)), (true, 3));
+
+    sandbox.skip(30);
+    assert!(!has_shape(&sandbox.look(), "fault"));
+}
