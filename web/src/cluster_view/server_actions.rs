@@ -1,4 +1,4 @@
-//! The actions on a server, in its menu and at the foot of its card.
+//! The actions on a server, in its menu and at the top of its card.
 
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
@@ -46,7 +46,7 @@ pub fn MenuActions(id: ServerId, shown: ShownSection) -> impl IntoView {
     }
 }
 
-/// The actions on a card, where another section opens above the first actions.
+/// The actions on a card, where another section opens under the first actions.
 #[component]
 pub fn CardActions(id: ServerId) -> impl IntoView {
     let shown = ShownSection::default();
@@ -62,12 +62,12 @@ pub fn CardActions(id: ServerId) -> impl IntoView {
 
     view! {
         <div class="server-actions" class:open=is_open on:keydown=close_on_escape>
-            <div class="items" hidden=move || !is_open()>
-                <SectionItems id section=Signal::derive(move || shown.get()) />
-            </div>
             <div class="first-actions">
                 <FirstActions id shown />
                 <MoreButton shown />
+            </div>
+            <div class="items" hidden=move || !is_open()>
+                <SectionItems id section=Signal::derive(move || shown.get()) />
             </div>
         </div>
     }

@@ -220,7 +220,11 @@ fn is_on_log_or_client(event: &Event) -> bool {
 fn activate(page: Page, selection: Selection, event: &Event) {
     event.stop_propagation();
     event.prevent_default();
-    page.activate(selection);
+    if event.type_() == "contextmenu" {
+        page.open_menu(selection);
+    } else {
+        page.activate(selection);
+    }
     browser::enter(".menu");
 }
 

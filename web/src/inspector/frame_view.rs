@@ -8,7 +8,7 @@ use crate::dom::widgets::{CloseButton, Expander};
 use crate::state::app_state::use_page;
 use crate::text::language::t;
 
-/// A name above content that scrolls, and actions that stay in place under it.
+/// A name and actions that stay in place, above content that scrolls.
 #[component]
 pub fn CardFrame(
     #[prop(into)] name: Text,
@@ -42,10 +42,10 @@ pub fn CardFrame(
                 <Expander name="Show all" open=is_unfolded class="card-fold" />
                 <CloseButton name="Close" close=move || page.close_card() />
             </div>
+            {actions}
             <div class="inspect-body" tabindex="0">
                 {children()}
             </div>
-            {actions}
         </section>
     }
 }

@@ -24,7 +24,7 @@ use crate::text::language::t;
 #[derive(Default)]
 struct ShowsOtherState(RwSignal<bool>);
 
-/// Everything between a server's name and its actions.
+/// Everything under a server's name and its actions.
 #[component]
 pub fn ServerFacts(id: ServerId, questions: AnyView) -> impl IntoView {
     let page = use_page();

@@ -128,6 +128,15 @@ impl Page {
         self.choose(selection, Input::Press);
     }
 
+    /// Opens the menu at a server, as a right click does, even where a click would open its card far away.
+    pub fn open_menu(&self, selection: Selection) {
+        if self.has_menu(selection) {
+            self.select_without_card(selection, Input::Press);
+        } else {
+            self.activate(selection);
+        }
+    }
+
     fn choose(&self, selection: Selection, input: Input) {
         if let Selection::Server(id) = selection
             && self.use_as_input(id, input)
