@@ -47,8 +47,24 @@ pub struct Hint {
     pub is_due: bool,
 }
 
+impl Hint {
+    /// Returns the hint for the time in which the logs appear, and the first write waits.
+    pub fn introducing_logs(self) -> Hint {
+        Hint { says: text!("Each server keeps a log of the writes."), is_due: false, ..self }
+    }
+}
+
+/// The visitor's main pointer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Pointer {
+    /// A drag across the picture draws a wall.
+    Mouse,
+    /// A drag scrolls the page.
+    Finger,
+}
+
 /// Returns the hint for the present moment.
-pub fn hint(playback: &Playback, tried: Tried) -> Hint {
+pub fn hint(playback: &Playback, tried: Tried, pointer: Pointer) -> Hint {
     let Caption { text: says, situation, .. } = playback.caption();
     let world = playback.world();
     let cluster = Cluster::of(world);
@@ -68,7 +84,7 @@ pub fn hint(playback: &Playback, tried: Tried) -> Hint {
                 Some(server) if !cluster.has_cuts => TourAction::Restart(server),
                 _ => tour_action,
             };
-            Hint { says: lead_in(&cluster, leader, subject), tour_action, is_due: true }
+            Hint { says: lead_in(world, leader, subject, pointer), tour_action, is_due: true }
         }
         // The action is not due while the caption describes an event. A note of the author does not delay it.
         _ => Hint { says, tour_action, is_due: situation == Situation::Note },
@@ -88,18 +104,17 @@ fn next_action(cluster: &Cluster<'_>, tried: Tried) -> TourAction {
 }
 
 /// Describes a cluster that works, in a way that leads to the action.
-fn lead_in(cluster: &Cluster<'_>, leader: &Server, tour_action: TourAction) -> Text {
+fn lead_in(world: &World, leader: &Server, tour_action: TourAction, pointer: Pointer) -> Text {
+    let cluster = Cluster::of(world);
     let id = leader.id;
     let sentence = match (tour_action, leader.store().and_then(|store| store.value("x"))) {
         (TourAction::Write, _) => None,
         (TourAction::CrashLeader, _) => cluster.saved_write(leader).map(|(client, write)| {
             text!("{client} hears “saved”. Does {write} survive a crash of {leader}?", client, write, leader = id)
         }),
-        (TourAction::Restart(server), Some(value)) => {
-            let write = Text::verbatim(["x=", value].concat());
-            Some(text!("{server} is down, but the leader {leader} still has {write}.", server, leader = id, write))
-        }
+        (TourAction::Restart(_), Some(value)) => Some(surviving_value(world, id, value)),
         (TourAction::Restart(_) | TourAction::Heal, _) => cluster.fault(leader),
+        (TourAction::Wall, _) if pointer == Pointer::Finger => Some("What if the network splits?".into()),
         (TourAction::Wall, _) => {
             Some("What if the network splits? Press the button, or draw a line through the cluster.".into())
         }
@@ -108,6 +123,16 @@ fn lead_in(cluster: &Cluster<'_>, leader: &Server, tour_action: TourAction) -> T
     };
 
     sentence.unwrap_or_else(|| text!("{leader} leads: every write goes through it.", leader = id))
+}
+
+/// Names all servers that are down, and the value of x that the leader has without them.
+fn surviving_value(world: &World, leader: ServerId, value: &str) -> Text {
+    let write = Text::verbatim(["x=", value].concat());
+    let down: Vec<ServerId> = world.servers().iter().filter(|server| !server.is_up()).map(|server| server.id).collect();
+    if let [server] = down[..] {
+        return text!("{server} is down, but the leader {leader} still has {write}.", server, leader, write);
+    }
+    text!("{servers} are down, but the leader {leader} still has {write}.", servers = Text::list(down), leader, write)
 }
 
 /// Returns the action of [`TourAction::Wall`].

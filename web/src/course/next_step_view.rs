@@ -4,9 +4,10 @@ use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, text};
 
-use super::next_step::{Hint, TourAction, hint, wall};
+use super::next_step::{Hint, Pointer, TourAction, hint, wall};
 use super::text as course_text;
 use crate::components::sentence::PointingSentence;
+use crate::dom::browser;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::chapter_link;
 use crate::text::common;
@@ -14,10 +15,14 @@ use crate::text::language::t;
 
 /// Returns the hint for the present moment.
 pub fn present(page: Page) -> Memo<Hint> {
+    let pointer = if browser::has_coarse_pointer() { Pointer::Finger } else { Pointer::Mouse };
     Memo::new(move |_| {
         // A sentence changes in the same frame as the roles in the picture.
         page.cluster.track();
-        page.watch(|playback| hint(playback, page.tried.get()))
+        page.watch(|playback| {
+            let hint = hint(playback, page.tried.get(), pointer);
+            if page.is_introducing_logs(playback.world()) { hint.introducing_logs() } else { hint }
+        })
     })
 }
 

@@ -163,10 +163,15 @@ impl Page {
         let is_write = matches!(operation, Operation::Set { .. });
         let by = self.read(|playback| membership::free_client(playback.scenario(), playback.world()));
         let is_sent = self.act(Action::Request { operation, to: to.map(Who::Server), by });
-        if is_sent && is_write {
-            self.tried.update(|tried| tried.write = true);
+        if !is_sent || !is_write {
+            return is_sent;
         }
-        is_sent
+
+        if self.layout.get_untracked() == Layout::Start && !self.tried.get_untracked().write {
+            self.introduce_logs();
+        }
+        self.tried.update(|tried| tried.write = true);
+        true
     }
 
     /// Asks the leader for a membership change. Returns false if that is impossible or the leader rejects it.

@@ -52,6 +52,8 @@ pub(crate) mod library_texts;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod link_base;
 #[cfg(target_arch = "wasm32")]
+mod log_introduction;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod navigation;
 #[cfg(target_arch = "wasm32")]
 mod open_story;

@@ -45,6 +45,10 @@ impl Page {
             moment.hide_mechanisms();
         } else if self.layout.get_untracked() == Layout::Start {
             moment.keep_only_basics();
+            if untrack(|| self.is_introducing_logs(playback.world())) {
+                moment.messages.clear();
+                moment.latest_request = None;
+            }
         } else if let Some(question) =
             self.answer.with_untracked(|answer| answer.as_ref().map(|answer| answer.question))
         {

@@ -220,6 +220,11 @@ impl Page {
             return false;
         }
 
+        if self.continue_log_introduction(real_micros) {
+            self.refresh_throttled();
+            return true;
+        }
+
         let outcome = self.try_update(|model| model.advance_frame(real_micros)).unwrap_or_default();
         if outcome.has_arrived {
             // This may be the last frame, so the texts cannot wait for their turn.

@@ -40,14 +40,15 @@ fn check_truth(says: &str, world: &World) {
     });
     let waits = world.clients().iter().any(|client| client.waits_for().is_some());
     let role = |server: &Server| server.view().map(|view| view.role);
+    let named_down = || servers[..servers.len() - 1].iter().map(|server| server.id);
     let claims: [(&str, &dyn Fn() -> bool); 12] = [
         (" is committed", &|| is_committed),
         ("“saved”", &|| is_committed && !waits),
-        ("still has", &|| is_committed && servers[1].leads()),
+        ("still has", &|| is_committed && servers[servers.len() - 1].leads()),
         (" waits ", &|| waits),
         ("must store", &|| waits && servers[0].leads()),
         ("has crashed", &|| role(servers[0]).is_none()),
-        ("is down", &|| role(servers[0]).is_none()),
+        (" down, but", &|| world.servers().iter().filter(|it| !it.is_up()).map(|it| it.id).eq(named_down())),
         ("asks for votes", &|| servers.iter().any(|server| role(server) == Some(RoleName::Candidate))),
         ("o server leads", &|| world.leader().is_none()),
         (" leads:", &|| servers[0].leads()),
@@ -66,7 +67,7 @@ fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
         let (mut tour_actions, mut said, mut waited) = (Vec::new(), String::new(), 0);
         while tour_actions.last() != Some(&TourAction::Course) {
             assert!(playback.now() < Time::seconds(20), "{tour_actions:?}: {said}");
-            let Hint { says, tour_action, is_due, .. } = hint(&playback, tried);
+            let Hint { says, tour_action, is_due, .. } = hint(&playback, tried, Pointer::Mouse);
             check_truth(&says, playback.world());
             said.push_str(&says);
             waited = if is_due { waited + 1 } else { 0 };
@@ -102,7 +103,7 @@ fn each_sentence_is_true_of_its_moment_whatever_the_reader_does() {
         for n in 1..600u64 {
             let chance = (seed * 1_000 + n).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40;
             let who = Who::Server(ServerId(1 + (chance / 100 % 5) as u32));
-            let hint = hint(&playback, tried);
+            let hint = hint(&playback, tried, Pointer::Mouse);
             check_truth(&hint.says, playback.world());
             match chance % 100 {
                 0 => _ = playback.act(Action::Crash(who)),
@@ -124,7 +125,7 @@ fn a_leader_that_nobody_hears_is_not_praised() {
         if let Some(fault) = fault {
             playback.act(fault).expect("an action");
         }
-        hint(&playback, Tried::default()).says.replace(&leader.to_string(), "S*")
+        hint(&playback, Tried::default(), Pointer::Mouse).says.replace(&leader.to_string(), "S*")
     };
     assert_eq!(says(None), "S* leads: every write goes through it.");
     assert_eq!(says(Some(Action::Pause(Who::Leader))), "The leader S* is paused, so it sends no heartbeats.");
@@ -138,8 +139,34 @@ fn after_all_deeds_come_the_course_and_sharing() {
     let mut playback = Playback::plain(scenarios::first());
     playback.seek(Time::seconds(1));
     let tried = Tried { crash: true, write: true, wall: true, ..Tried::default() };
-    assert_eq!(hint(&playback, tried).tour_action, TourAction::Course);
-    assert_eq!(hint(&playback, Tried { course: true, ..tried }).tour_action, TourAction::Share);
+    assert_eq!(hint(&playback, tried, Pointer::Mouse).tour_action, TourAction::Course);
+    assert_eq!(hint(&playback, Tried { course: true, ..tried }, Pointer::Mouse).tour_action, TourAction::Share);
+}
+
+#[test]
+fn the_caption_names_all_crashed_servers() {
+    let mut playback = Playback::plain(first_run::with_value());
+    playback.seek(Time::seconds(1));
+
+    let mut crash_leader = || {
+        let crashed = playback.world().leader().expect("a leader");
+        playback.act(Action::Crash(Who::Leader)).expect("a crash");
+        playback.seek(playback.now() + Time::seconds(3));
+        (crashed, playback.world().leader().expect("a new leader"), hint(&playback, Tried::default(), Pointer::Mouse))
+    };
+    let (first, leader, Hint { says, .. }) = crash_leader();
+    assert_eq!(*says, format!("{first} is down, but the leader {leader} still has x=1."));
+    let (second, leader, Hint { says, .. }) = crash_leader();
+    assert_eq!(*says, format!("{first} and {second} are down, but the leader {leader} still has x=1."));
+}
+
+#[test]
+fn only_a_mouse_is_invited_to_draw_a_wall() {
+    let mut playback = Playback::plain(first_run::with_value());
+    playback.seek(Time::seconds(1));
+    let tried = Tried { crash: true, write: true, ..Tried::default() };
+    assert!(hint(&playback, tried, Pointer::Mouse).says.contains("draw a line"));
+    assert_eq!(hint(&playback, tried, Pointer::Finger).says, "What if the network splits?");
 }
 
 const FRAME_MICROS: u64 = 20_000;
@@ -154,7 +181,7 @@ fn longest_wait(hesitation_micros: u64) -> u64 {
     let mut tried = Tried::default();
     let (mut enabled_for, mut disabled_for, mut longest) = (0, 0, 0);
     loop {
-        let Hint { tour_action, is_due, .. } = hint(&playback, tried);
+        let Hint { tour_action, is_due, .. } = hint(&playback, tried, Pointer::Mouse);
         if is_due && tour_action == TourAction::Course {
             return longest;
         }
