@@ -10,6 +10,7 @@ use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::{Form, Text};
 
+use super::setting_text;
 use super::table::{Table, mirrored};
 use crate::dom::{browser, js};
 
@@ -104,7 +105,13 @@ pub fn in_language(text: Text) -> String {
     // An author's own words and a quoted statement keep their spelling.
     let has_filler = text.contains(FILLER) && !matches!(text.form(), Form::Words) && !text.contains("\"write ");
 
-    let translation = if IS_TRANSLATED.get() { translated(&text) } else { text.into() };
+    // `raftlab` advises a statement for the scenario, but the page has a control for it.
+    let advice = if matches!(text.form(), Form::Words) { None } else { setting_text::advice_for_control(&text) };
+
+    let mut translation = if IS_TRANSLATED.get() { translated(&text) } else { text.into() };
+    if let Some((statement, for_control)) = advice {
+        translation = translation.replace(&statement, &in_language(for_control));
+    }
     if has_filler { translation.replace(FILLER, &in_language(text!("a write"))) } else { translation }
 }
 

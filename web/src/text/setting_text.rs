@@ -9,6 +9,19 @@ use raft_sim_scenario::{Change, text};
 /// The names of the replication modes, in the order of the setting's words.
 pub const REPLICATION_MODES: [&str; 3] = ["Stop-and-wait", "Pipelined", "Streaming"];
 
+/// Finds advice in an English text that ends in a statement, as in "Use a shorter interval: set heartbeat 6ms."
+/// Returns this statement, and the same advice for the setting's control.
+pub fn advice_for_control(text: &str) -> Option<(String, Text)> {
+    let (_, advice) = text.split_once(": set ")?;
+    let mut words = advice.split(' ');
+    let setting = Setting::find(words.next()?)?;
+    let value = words.next()?.strip_suffix('.')?;
+
+    let statement = ["set", setting.name, value].join(" ");
+    let for_control = text!("set “{control}” to {value}", control = label(setting), value = Text::verbatim(value));
+    Some((statement, for_control))
+}
+
 /// Returns the label of a setting's control.
 pub fn label(setting: &Setting) -> &'static str {
     match setting.name {
@@ -114,4 +127,23 @@ pub fn value(change: &Change) -> Text {
 fn milliseconds(time: Time) -> String {
     let exact = format!("{}.{:03}", grouped(time.0 / 1_000), time.0 % 1_000);
     exact.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn advice_names_the_control_instead_of_the_statement() {
+        let reworded = |text: &str| advice_for_control(text).map(|(statement, words)| text.replace(&statement, &words));
+        assert_eq!(
+            reworded("Use a shorter interval: set heartbeat 6ms.").as_deref(),
+            Some("Use a shorter interval: set “Heartbeat interval” to 6ms.")
+        );
+        assert_eq!(
+            reworded("Use a range: set election-timeout 1s..2s. More.").as_deref(),
+            Some("Use a range: set “Election timeout” to 1s..2s. More.")
+        );
+        assert_eq!(reworded("line 3: set it on a server."), None);
+    }
 }
