@@ -61,7 +61,7 @@ for (const [kind, hash, labels, opensIn] of [
     await check("a share link");
 
     await reopen(page, shared.split("#")[0]);
-    await button(page.locator(".offer"), "Continue").click();
+    await page.locator(".resume").click();
     await check("the autosave");
 
     await openLink(page, "#tools&at=1ms");

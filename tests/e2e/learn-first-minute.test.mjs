@@ -94,7 +94,7 @@ test("one button leads through a write, a crash and a wall, and the run stays wi
   // The bare URL still opens the home page.
   await page.goto("about:blank");
   await page.goto(openPage.server.url());
-  await page.getByText("Continue where you left off?").waitFor();
+  await page.getByTitle("Continue where you left off?").waitFor();
   await page.getByRole("link", { name: /^Learn/ }).waitFor();
 });
 
@@ -162,7 +162,7 @@ describe("a notice covers neither a server nor the sentence", () => {
         const page = await openPage(t, { stored: STORED[layout], viewport, prepare: last });
         // Only the home page offers to continue.
         if (layout === "tools") await command(page, "load", { link: "#lesson=none" });
-        await page.getByText(layout === "tools" ? "No chapter has this name." : "Continue where you left off?").first().waitFor();
+        await (layout === "tools" ? page.getByText("No chapter has this name.") : page.locator(".resume")).first().waitFor();
         await frames(page);
         assert.deepEqual(await hidden(page, [".says"]), []);
       });
@@ -222,4 +222,39 @@ describe("the picture stays where it is, whatever happens and whatever the page 
       assert.equal(await places(), before, "with an open menu");
     });
   }
+});
+
+test("the first write leaves only when the logs have been named and the servers are at rest", async (t) => {
+  const page = await openPage(t);
+  await page.locator(".deed-button[aria-disabled=false]", { hasText: "Write" }).waitFor();
+  await page.evaluate(() => {
+    window.slides = [];
+    const look = () => {
+      const picture = document.querySelector(".picture[data-sliding]");
+      if (picture) window.slides.push([picture.querySelector(".messages").textContent, picture.querySelector(".clients").textContent.includes("x=2")]);
+      requestAnimationFrame(look);
+    };
+    look();
+  });
+  await filled(page).click();
+  await page.locator(".says", { hasText: "Each server keeps a log of the writes." }).waitFor();
+  await page.locator(".messages .capsule", { hasText: "x=2" }).first().waitFor();
+  const slides = await page.evaluate(() => window.slides);
+  assert.deepEqual([...new Set(slides.map(String))], [",true"], "each frame has the client's write, and no message");
+});
+
+test("the sandbox marks the leader's indexes only for a selection, and has a server's actions near the click", async (t) => {
+  const page = await openPage(t, { hash: "#text=raft%201%0Aat%200ms%20timeout%20S1&at=300ms&in=tools", viewport: { width: 1440, height: 900 } });
+  const indexes = page.locator(".picture .legend", { hasText: "matchIndex" });
+  await page.locator(".picture .legend", { hasText: "stored" }).waitFor();
+  assert.equal(await indexes.count(), 0);
+
+  await page.locator("#server-2 .face").click();
+  await indexes.waitFor();
+  const top = async (part) => (await page.locator(`.inspect-card ${part}`).boundingBox()).y;
+  assert.ok((await top(".first-actions")) < (await top(".inspect-body")));
+
+  await page.locator("#server-3 .face").click({ button: "right" });
+  await button(page.getByRole("dialog", { name: "Actions for S3" }), /^Crash/).click();
+  await page.locator("#server-3", { hasText: "crashed" }).waitFor();
 });

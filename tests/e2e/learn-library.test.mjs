@@ -92,7 +92,7 @@ test("the home page offers the run that waited behind the library", async (t) =>
   await openLibrary(page);
   await page.goto("about:blank");
   await page.goto(openPage.server.url());
-  await button(page.locator(".offer"), "Continue").click();
+  await page.locator(".resume").click();
   await until(page, "the same run", (now) => now.digest === digest);
 });
 

@@ -18,7 +18,7 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
   await button(page, "Crash S1").click();
   await says(page, "S1 has crashed.");
   await loadAnew(page, page.url().split("#")[0]);
-  await page.locator(".offer", { hasText: "Chapter 1 of 21" }).getByRole("button", { name: "Continue" }).click();
+  await page.locator(".resume", { hasText: "Chapter 1 of 21" }).click();
   await says(page, "S1 has crashed.");
 
   await button(page, "Leave the course").click();
@@ -44,7 +44,7 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
   await button(page, "← Back").click();
   await page.waitForURL(/#lesson=copies&stop=7/);
   await loadAnew(page, page.url().split("#")[0]);
-  await page.locator(".offer", { hasText: "Chapter 2 of 21" }).getByRole("button", { name: "Continue" }).click();
+  await page.locator(".resume", { hasText: "Chapter 2 of 21" }).click();
   await page.waitForURL(/#lesson=copies&stop=7/);
 
   // Neither that finished chapter nor the first stop of another one replaces the stored stop.

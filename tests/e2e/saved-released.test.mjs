@@ -16,7 +16,7 @@ async function continueFrom(t, release) {
   const stored = JSON.parse(readFileSync(new URL(`storage-${release}.json`, import.meta.url), "utf8"));
   const prepare = (page) => page.addInitScript((all) => void Object.assign(localStorage, all), stored);
   const page = await openPage(t, { reducedMotion: "reduce", prepare });
-  await button(page.locator(".offer"), "Continue").click();
+  await page.locator(".resume").click();
   await settled(page);
   return page;
 }

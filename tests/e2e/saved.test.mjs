@@ -251,14 +251,17 @@ test("who comes again is quietly asked whether to go on, and may say no", async 
   await pause(page);
   const { digest, t: at } = await state(page);
   await comeAgain(page);
-  const offer = page.getByText("Continue where you left off?");
+  const offer = page.getByTitle("Continue where you left off?");
   await offer.waitFor();
   assert.notEqual((await state(page)).digest, digest, "nothing opens by itself");
   await axe(page);
-  await button(page, "Dismiss").click();
+  const sandbox = page.getByRole("link", { name: /^Sandbox/ });
+  const place = await sandbox.boundingBox();
+  await page.locator("#purpose").click();
   await offer.waitFor({ state: "detached" });
+  assert.deepEqual(await sandbox.boundingBox(), place, "nothing moves");
   await comeAgain(page);
-  await button(page.locator(".offer"), "Continue").click();
+  await page.locator(".resume").click();
   await until(page, "the moment of before", (now) => now.digest === digest && now.t === at);
   await offer.waitFor({ state: "detached" });
 });
@@ -271,10 +274,10 @@ test("nobody is asked on a first visit, with a link, or in a figure", async (t) 
     await page.goto(openPage.server.url(rest));
     await page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
     assert.notEqual(await stored(page, "last"), null);
-    assert.equal(await page.getByText("Continue where you left off?").count(), 0, rest);
+    assert.equal(await page.getByTitle("Continue where you left off?").count(), 0, rest);
   }
   const first = await openPage(t);
-  assert.equal(await first.getByText("Continue where you left off?").count(), 0);
+  assert.equal(await first.getByTitle("Continue where you left off?").count(), 0);
 });
 
 test("in a sandboxed figure of another site nothing is stored, offered or registered", async (t) => {
@@ -318,7 +321,7 @@ test("only an edit replaces an edited autosave", async (t) => {
   await openLink(page, "#demo=figure-8");
   await settled(page);
   await comeAgain(page);
-  await button(page.locator(".offer"), "Continue").click();
+  await page.locator(".resume").click();
   await until(page, "the last edit", (now) => now.digest === digest);
 });
 

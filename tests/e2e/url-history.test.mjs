@@ -170,7 +170,7 @@ test("the offer to continue goes with the first action", async (t) => {
   const prepare = (page) =>
     page.addInitScript(() => localStorage.setItem("raft-playground.last", "#text=raft%201%0A&at=1s"));
   const page = await visit(t, "", { prepare });
-  const offer = page.getByText("Continue where you left off?");
+  const offer = page.getByTitle("Continue where you left off?");
   await page.keyboard.press("Tab");
   await offer.waitFor();
   await button(page, /^Play$/).click();

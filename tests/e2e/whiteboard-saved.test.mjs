@@ -142,7 +142,7 @@ test("the saved runs and the autosave of 0.1.4 open, and only an edit adds a sto
   await page.evaluate((all) => void Object.assign(localStorage, all), stored);
   await author.logs("S1", "1");
   await page.goto(openPage.server.url(""));
-  await button(page.locator(".offer"), "Continue").click();
+  await page.locator(".resume").click();
   await author.press(/^Stop 5/, "Saved work", /^For the lecture/, /^Stop 2/);
   assert.match(await scenario(page), /^title Back with a high term$/m);
   await author.press("Read from the start", "Experiment from here", "Time out: N2");
@@ -154,7 +154,7 @@ test("the stories, drafts and autosave of 0.1.5 open whole, and stay as they wer
   const prepare = (page) => page.addInitScript((all) => void Object.assign(localStorage, all), stored);
   const page = await openPage(t, { reducedMotion: "reduce", prepare });
   const author = new Author(page);
-  await button(page.locator(".offer"), "Continue").click();
+  await page.locator(".resume").click();
   await settled(page);
   assert.match(await scenario(page), /at 1s crash \w+\nat 1s stop The leader is down\.\n$/);
   await page.keyboard.press("'");

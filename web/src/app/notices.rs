@@ -7,7 +7,7 @@ use super::variant_notice::VariantNotice;
 use crate::answers::view::AnswerNotice;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
-use crate::saved::offer_view::OfferNotice;
+use crate::saved::offer_view::UpdateNotice;
 use crate::state::app_state::{Notice, use_page};
 use crate::text::language::{self, t};
 use crate::timeline::seek_progress::SeekProgress;
@@ -19,7 +19,7 @@ pub fn Notices() -> impl IntoView {
     let page = use_page();
     view! {
         <section class="notices" aria-label=t("Notices")>
-            <OfferNotice />
+            <UpdateNotice />
             <Anew view=move || page.notice.get().map(|notice| view! { <NoticeCard notice /> }) />
             <AnswerNotice />
             <VariantNotice />

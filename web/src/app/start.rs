@@ -12,6 +12,7 @@ use crate::components::place_link::PlaceLink;
 use crate::course::next_step_view::{self, HintSentence, TourButton};
 use crate::dom::flow::When;
 use crate::game;
+use crate::saved::offer_view::ContinueButton;
 use crate::state::app_state::{Page, use_page};
 use crate::state::chapter_link;
 use crate::text::language::t;
@@ -78,6 +79,7 @@ fn HomeLinks() -> impl IntoView {
             <HomeLink words=texts::SANDBOX route=Place::FreePlay.into() open=Page::choose_all_tools />
             <HomeLink words=texts::DRAW route=Place::Board(String::new()).into() />
             <HomeLink words=texts::TEACH route=Overlay::Teach.into() />
+            <ContinueButton />
         </nav>
     }
 }

@@ -1,4 +1,4 @@
-//! The notices that offer the last run of the previous visit, and a new version of the page.
+//! The two offers that the page makes without a request: the last run of the previous visit, and a new version.
 
 use std::cell::Cell;
 
@@ -12,7 +12,8 @@ use raft_sim_scenario::text::Text;
 
 use super::{autosave, text as texts};
 use crate::dom::events::on_window;
-use crate::dom::flow::Anew;
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, js};
 use crate::state::app_state::{Page, use_page};
@@ -22,25 +23,14 @@ use crate::state::{chapter_link, lesson_text};
 use crate::text::common;
 use crate::text::language::t;
 
-/// A notice that the page shows without a request.
-#[derive(Clone, PartialEq, Eq, Debug)]
-enum Offer {
-    /// Continue the last run of the previous visit. The value is its link.
-    Continue(String),
-    /// Load a new version of the page.
-    Reload,
-}
-
 #[derive(Default)]
 struct Offers {
-    current: RwSignal<Option<Offer>>,
+    /// The link of the previous visit's last run, while the home page offers it.
+    last_run: RwSignal<Option<String>>,
+    /// True while a notice offers a new version of the page.
+    has_update: RwSignal<bool>,
     /// True once [`follow`] has added its listeners.
     is_listening: Cell<bool>,
-}
-
-/// The current offer of the page.
-fn current_offer(page: Page) -> RwSignal<Option<Offer>> {
-    page.state::<Offers>().current
 }
 
 /// After the reader's first action, stores the last moment of the visit, and announces new versions of the page.
@@ -56,7 +46,7 @@ pub fn follow(page: Page) {
 
     let offer_update = move || {
         if update_function().is_some() {
-            current_offer(page).set(Some(Offer::Reload));
+            page.state::<Offers>().has_update.set(true);
         }
     };
     on_window("raft-update", move |_| offer_update());
@@ -68,7 +58,7 @@ pub fn begin(page: Page) {
     if browser::fragment().is_empty()
         && let Some(link) = link_to_continue()
     {
-        current_offer(page).set(Some(Offer::Continue(link)));
+        page.state::<Offers>().last_run.set(Some(link));
         for action in ["click", "keydown", "drop", "hashchange"] {
             on_window(action, move |event| withdraw(page, &event));
         }
@@ -99,14 +89,12 @@ fn withdraw(page: Page, event: &Event) {
     // These keys can be the visitor's way to the offer.
     let is_tab_or_modifier =
         event.type_() == "keydown" && ["Tab", "Shift", "Alt", "Control", "Meta"].contains(&&*browser::key(event));
-    let is_in_offer = |target| browser::closest(&target, ".notice.offer").is_some();
+    let is_in_offer = |target| browser::closest(&target, ".resume").is_some();
     if is_tab_or_modifier || browser::target(event).is_some_and(is_in_offer) {
         return;
     }
 
-    if matches!(current_offer(page).get_untracked(), Some(Offer::Continue(_))) {
-        current_offer(page).set(None);
-    }
+    page.state::<Offers>().last_run.set_if_new(None);
 }
 
 /// Returns the function that loads the new version. `offline.js` has defined it.
@@ -114,44 +102,57 @@ fn update_function() -> Option<Function> {
     js::function(&browser::window(), "raftUpdate")
 }
 
-/// The notice with the current offer, if there is one.
+/// The button that continues the last run or chapter. It lies over the home page's links, so it moves none of them.
 #[component]
-pub fn OfferNotice() -> impl IntoView {
-    let current_offer = current_offer(use_page());
-    view! { <Anew view=move || current_offer.get().map(|offer| view! { <OfferCard offer /> }) /> }
-}
-
-/// The card of an offer.
-#[component]
-fn OfferCard(offer: Offer) -> impl IntoView {
+pub fn ContinueButton() -> impl IntoView {
     let page = use_page();
-    let (heading, text, button_label) = match &offer {
-        Offer::Continue(link) => (texts::OFFER_TO_CONTINUE, describe_link(link), texts::CONTINUE),
-        Offer::Reload => (texts::NEW_VERSION, texts::STAYS.into(), texts::RELOAD),
+    let last_run = page.state::<Offers>().last_run;
+
+    let button = move || {
+        let link = last_run.get()?;
+        let class = if chapter_of(&link).is_some() { "resume of-chapter" } else { "resume" };
+        let description = t(describe_link(&link));
+        let open = move |_| {
+            last_run.set(None);
+            page.dispatch(Task::OpenLink(link.clone()));
+        };
+        Some(view! {
+            <button class=class title=t(texts::OFFER_TO_CONTINUE) on:click=open>
+                <b>{t(texts::CONTINUE)}</b>
+                " "
+                <span>{description}</span>
+            </button>
+        })
     };
 
-    let close = move || current_offer(page).set(None);
-    let accept = move |_| {
+    view! { <Anew view=button /> }
+}
+
+/// The notice that offers a new version of the page, if there is one.
+#[component]
+pub fn UpdateNotice() -> impl IntoView {
+    let page = use_page();
+    let has_update = page.state::<Offers>().has_update;
+
+    let close = move || has_update.set(false);
+    let reload = move |_| {
         close();
-        match &offer {
-            Offer::Continue(link) => _ = page.dispatch(Task::OpenLink(link.clone())),
-            Offer::Reload => {
-                page.pause();
-                page.dispatch(Task::LeavePlace);
-                if let Some(update) = update_function() {
-                    let _ = update.call0(&JsValue::NULL);
-                }
-            }
+        page.pause();
+        page.dispatch(Task::LeavePlace);
+        if let Some(update) = update_function() {
+            let _ = update.call0(&JsValue::NULL);
         }
     };
 
     view! {
-        <div class="notice calm offer" role="status">
-            <b>{t(heading)}</b>
-            <CloseButton name="Dismiss" close />
-            <p>{t(text)}</p>
-            <button on:click=accept>{t(button_label)}</button>
-        </div>
+        <When holds=move || has_update.get()>
+            <div class="notice calm offer" role="status">
+                <b>{t(texts::NEW_VERSION)}</b>
+                <CloseButton name="Dismiss" close />
+                <p>{t(texts::STAYS)}</p>
+                <button on:click=reload>{t(texts::RELOAD)}</button>
+            </div>
+        </When>
     }
 }
 
