@@ -106,13 +106,19 @@ impl Mechanisms {
         self.violation = None;
         self.next_indexes.clear();
         self.remarks.retain(|remark| {
-            !matches!(remark.topic, Topic::Harm | Topic::Request | Topic::Snapshot | Topic::MatchIndex)
+            !matches!(
+                remark.topic,
+                Topic::Harm | Topic::Request | Topic::Redirect | Topic::Snapshot | Topic::MatchIndex
+            )
         });
     }
 
     /// Returns the few facts that a printed panel, which has only logs, lists under its caption.
     pub fn summary(&self) -> Vec<Text> {
-        let notable = self.remarks.iter().filter(|remark| !matches!(remark.topic, Topic::MatchIndex | Topic::Request));
+        let notable = self
+            .remarks
+            .iter()
+            .filter(|remark| !matches!(remark.topic, Topic::MatchIndex | Topic::Request | Topic::Redirect));
         let quorum = self.quorum.iter().filter(|quorum| quorum.rails.len() > 1 || quorum.is_about_answers);
 
         let mut facts: Vec<_> = notable.take(MAX_SUMMARY_REMARKS).map(|remark| remark.in_words(Length::Long)).collect();

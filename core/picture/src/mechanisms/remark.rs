@@ -18,6 +18,8 @@ pub enum Topic {
     Leadership,
     Retry,
     Request,
+    /// The server has sent a client to the leader.
+    Redirect,
     Write,
     Snapshot,
     Window,

@@ -101,7 +101,7 @@ pub fn add_redirects(world: &World, records: &[Record], remarks: &mut Vec<Remark
         {
             seen.push(server);
             let advice = text!("ask {leader}", leader);
-            let mut remark = Remark::new(server, Topic::Request, text!("redirect"), advice);
+            let mut remark = Remark::new(server, Topic::Redirect, text!("redirect"), advice);
             remark.head.long = text!("not the leader");
             remarks.push(remark);
         }

@@ -229,7 +229,9 @@ fn entry_name(sheet: &Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_>, c
         Some(Label::new("cmd", Point::default(), font.fit_pair(name, MAX_NAME_WIDTH), font, colour))
     } else if view.is_sandbox {
         // The index above the column is far away, and the caption can be about something else.
-        Some(Label::new("counted-entry", Point::default(), view.say(text::entry(at.index.0)), font, colour))
+        // A newcomer knows a write by its value, and would take "entry 3" for x=3.
+        let name = if view.is_calm { moment.name_of(at.index, entry) } else { text::entry(at.index.0) };
+        Some(Label::new("counted-entry", Point::default(), font.fit_pair(view.say(name), MAX_NAME_WIDTH), font, colour))
     } else {
         None
     }

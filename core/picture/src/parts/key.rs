@@ -261,12 +261,18 @@ fn check_items(sheet: &Sheet<'_>) -> Vec<Item> {
     }
 
     if sheet.has_shape(Layer::Logs, "check-passes") {
-        let words = Wording { long: text!("previous entry matches"), short: text!("match") };
-        items.push((Sign::Check { passes: true }, words));
+        // No caption of a sandbox gives the check the name that it has in the paper.
+        let long =
+            if sheet.view.is_sandbox { text!("consistency check passed") } else { text!("previous entry matches") };
+        items.push((Sign::Check { passes: true }, Wording { long, short: text!("match") }));
     }
     if sheet.has_shape(Layer::Logs, "check-fails") {
-        let words = Wording { long: text!("previous entry does not match"), short: text!("no match") };
-        items.push((Sign::Check { passes: false }, words));
+        let long = if sheet.view.is_sandbox {
+            text!("consistency check failed")
+        } else {
+            text!("previous entry does not match")
+        };
+        items.push((Sign::Check { passes: false }, Wording { long, short: text!("no match") }));
     }
     items
 }

@@ -39,11 +39,20 @@ fn first_remarks<'s>(sheet: &Sheet<'s>) -> Vec<(&'s Remark, &'s Seat)> {
     for remark in &sheet.moment.mechanisms.remarks {
         let would_flicker = is_busy && matches!(remark.topic, Topic::Write | Topic::Window);
         let is_redundant = remark.topic == Topic::Retry && sheet.labelled_copies.contains(&remark.server);
-        if !would_flicker && !is_redundant && all.iter().all(|(known, _)| known.server != remark.server) {
+        let is_outdated = remark.topic == Topic::Redirect && is_redirect_over(sheet, remark.server);
+        if !would_flicker && !is_redundant && !is_outdated && all.iter().all(|(known, _)| known.server != remark.server)
+        {
             all.extend(sheet.seating.seat(remark.server).map(|seat| (remark, seat)));
         }
     }
     all
+}
+
+/// Returns true in a sandbox once the client has a server's redirect. Without a caption about it, the remark would then
+/// pass for a rejection of the entries that the leader sends.
+fn is_redirect_over(sheet: &Sheet<'_>, server: ServerId) -> bool {
+    let mut answers = sheet.moment.messages.iter().filter(|message| message.to.server().is_none());
+    sheet.view.is_sandbox && !answers.any(|answer| answer.from.server() == Some(server))
 }
 
 /// Returns the right edge of everything in a row so far.
@@ -95,7 +104,7 @@ fn try_draw_after_log(sheet: &mut Sheet<'_>, grid: &Grid, remark: &Remark, seat:
 
 /// Writes the most important remark without room under its island.
 pub fn draw_below(sheet: &mut Sheet<'_>, left_over: &[(&Remark, &Seat)]) {
-    let needs_its_row = |topic| matches!(topic, Topic::Request | Topic::MatchIndex);
+    let needs_its_row = |topic| matches!(topic, Topic::Request | Topic::Redirect | Topic::MatchIndex);
     let Some((remark, seat)) = left_over.iter().find(|(remark, _)| !needs_its_row(remark.topic)) else { return };
     let Some(island) = sheet.seating.islands.get(seat.island).filter(|island| island.has_foot()) else { return };
 

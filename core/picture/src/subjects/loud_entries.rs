@@ -4,7 +4,7 @@
 //! is loud only if the caption names it. The facts of a violation are loud under each rule.
 //!
 //! The *board* of the game and the *whiteboard* are played by hand, and choose their rule alike. A *sandbox* is a run
-//! that no author has prepared; it does not affect the choice. A *fork* is the first index at which logs conflict.
+//! that no author has prepared, and always has a loud write. A *fork* is the first index at which logs conflict.
 
 use alloc::vec::Vec;
 
@@ -70,11 +70,14 @@ impl<'s> Subjects<'s> {
         }
 
         // For a caption without entries, `named_entries` returns the writes of the clients that it names, if any.
-        Rule::News(self.named_entries().iter().map(|held| Span { first: held.at.index, last: held.at }).collect())
+        let named: Vec<Span> =
+            self.named_entries().iter().map(|held| Span { first: held.at.index, last: held.at }).collect();
+        // In a sandbox, a write that turned pale during an election would look less safe than before.
+        Rule::News(if named.is_empty() && self.view.is_sandbox { self.newest() } else { named })
     }
 
     /// Returns the uncommitted entries of each leader, or its last write. Without a leader, it is the latest write of
-    /// any log, unless that is committed.
+    /// any log, in a story only while that is uncommitted.
     fn newest(self) -> Vec<Span> {
         let moment = self.moment;
         let mut spans = Vec::new();
@@ -84,11 +87,11 @@ impl<'s> Subjects<'s> {
             }
         }
 
-        // Without a leader, a committed entry is no news: the leader was lost after that commit.
+        // In a story without a leader, a committed entry is no news: the leader was lost after that commit.
         if moment.leader().is_none()
             && let Some(furthest) = moment.servers.iter().max_by_key(|server| server.last())
             && let Some(Held { at: last, entry, .. }) = self.last_write(furthest)
-            && !moment.is_committed(last.index, entry)
+            && (self.view.is_sandbox || !moment.is_committed(last.index, entry))
         {
             spans.push(Span { first: last.index, last });
         }

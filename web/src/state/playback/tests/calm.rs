@@ -2,7 +2,8 @@
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::kv_store::Operation;
-use raft_sim_picture::marks::{Mark, Subject};
+use raft_sim_picture::marks::{Colour, Mark, Subject};
+use raft_sim_picture::mentions::stressed;
 use raft_sim_picture::motion::Motion;
 use raft_sim_picture::{Arrangement, Picture, View, picture};
 use raft_sim_scenario::{Action, MessageKind, Scenario, Who, parse};
@@ -259,4 +260,40 @@ fn a_dropped_message_leaves_a_cross_for_a_moment() {
 
     sandbox.skip(30);
     assert!(!has_shape(&sandbox.look(), "fault"));
+}
+
+#[test]
+fn the_newest_write_stays_loud_through_a_crash_and_an_election() {
+    let mut sandbox = Sandbox::new(first_run::with_value(), DESKTOP);
+    sandbox.write();
+    sandbox.skip(200);
+    sandbox.act(Action::Crash(Who::Leader));
+
+    for _ in 0..200 {
+        sandbox.skip(5);
+        let mentions = stressed(&sandbox.playback.caption().text);
+        let mut view = sandbox.view;
+        view.mentions = &mentions;
+
+        let drawn = picture(&sandbox.playback.moment(), &view);
+        let loud = drawn.labels().into_iter().filter(|(label, _)| label.name == "cmd" && label.colour == Colour::On);
+        let in_logs = loud.filter(|(_, area)| drawn.message_at(area.centre(), 0.0).is_none());
+        assert_eq!(Vec::from_iter(in_logs.map(|(label, _)| label.words.as_str())), ["x=2"; 4]);
+    }
+    assert!(sandbox.playback.world().leader().is_some());
+}
+
+#[test]
+fn a_count_names_its_write_and_a_redirect_ends_when_the_client_has_it() {
+    let mut sandbox = Sandbox::new(first_run::with_value(), DESKTOP);
+    let operation = Operation::Set { key: "x".into(), value: "2".into() };
+    sandbox.act(Action::Request { operation, to: Some(Who::Server(sandbox.follower())), by: None });
+
+    let says = |drawn: &Picture, name: &str, words: &str| {
+        drawn.labels().iter().any(|(label, _)| (name.is_empty() || label.name == name) && label.words == words)
+    };
+    let frames = sandbox.watch(80);
+    let last_redirect = frames.iter().rposition(|frame| says(frame, "", "ask S1")).expect("a redirect");
+    let first_count = frames.iter().position(|frame| says(frame, "counted-entry", "x=2")).expect("a count");
+    assert!(last_redirect < first_count);
 }
