@@ -223,4 +223,8 @@ fn a_stop_prefers_the_message_that_has_ended_its_wait_or_that_its_step_delivered
                    deliver S2->S1 vote-reply\nafter 10ms deliver S1->S2 append\nnote S2 appends.";
     visit_story("own", by_hand, &mut |stop| shown = listed(&stop.moment));
     assert_eq!(shown, "S1->S2 append, S1->S3 append held");
+
+    let settled = "raft 1\nservers 3\nset network manual\nat 0ms timeout S1\nsettle S1 S2\nnote S1 wins.";
+    visit_story("own", settled, &mut |stop| shown = listed(&stop.moment));
+    assert_eq!(shown, "S2->S1 vote-reply");
 }

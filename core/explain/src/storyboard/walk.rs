@@ -559,6 +559,9 @@ impl Iterator for Walk {
         let action = line.map(|line| &self.story.scenario.steps[line.step].actions[line.action]);
         let is_remark = action.map_or(moved == Moved::Wait, Action::is_remark);
 
+        // The last of the many messages that `settle` delivers matters no more than the others.
+        let is_settling = matches!(action, Some(Action::Settle { .. }));
+
         // A card stays until the world changes again.
         let keeps_card = at == time_before && (is_remark || matches!(action, Some(Action::Set(_))));
         if matches!(action, Some(Action::Deliver(_))) {
@@ -571,6 +574,9 @@ impl Iterator for Walk {
         self.remember(&records);
         let ended = self.trace.ended_flights.take().unwrap_or_default();
         self.past_messages.add(self.run.run().world(), &records, &ended, first_sent);
+        if is_settling {
+            self.past_messages.forget_trigger();
+        }
         self.find_end();
         self.update_stop();
 

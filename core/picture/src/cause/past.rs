@@ -90,6 +90,11 @@ impl PastMessages {
         }
     }
 
+    /// Keeps the latest arrival from counting as the trigger of a stop.
+    pub fn forget_trigger(&mut self) {
+        self.last_arrival = None;
+    }
+
     /// Records that the story has passed a stop. All messages that have ended move to the period before it.
     pub fn pass_stop(&mut self, world: &World) {
         self.first_since_stop = world.flights_sent() + 1;

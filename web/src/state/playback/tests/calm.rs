@@ -285,15 +285,16 @@ fn the_newest_write_stays_loud_through_a_crash_and_an_election() {
 
 #[test]
 fn a_count_names_its_write_and_a_redirect_ends_when_the_client_has_it() {
-    let mut sandbox = Sandbox::new(first_run::with_value(), DESKTOP);
+    // S3 leads here, and the client asks S1 first.
+    let mut sandbox = Sandbox::new(scenarios::first(), DESKTOP);
     let operation = Operation::Set { key: "x".into(), value: "2".into() };
-    sandbox.act(Action::Request { operation, to: Some(Who::Server(sandbox.follower())), by: None });
+    sandbox.act(Action::Request { operation, to: None, by: None });
 
     let says = |drawn: &Picture, name: &str, words: &str| {
         drawn.labels().iter().any(|(label, _)| (name.is_empty() || label.name == name) && label.words == words)
     };
     let frames = sandbox.watch(80);
-    let last_redirect = frames.iter().rposition(|frame| says(frame, "", "ask S1")).expect("a redirect");
+    let last_redirect = frames.iter().rposition(|frame| says(frame, "", "ask S3")).expect("a redirect");
     let first_count = frames.iter().position(|frame| says(frame, "counted-entry", "x=2")).expect("a count");
     assert!(last_redirect < first_count);
 }
