@@ -84,10 +84,10 @@ fn is_safe_with_leases(lines: &str) -> bool {
 fn an_expired_lease_ends_before_any_other_input() {
     let deposed = |stall: &str, read: &str| {
         format!(
-            "at 0ms timeout S1\nat 1s {stall}\nat 1050ms isolate S1\nat 2s write x=2 to leader by C2\nat 2500ms {read}"
+            "at 0ms timeout S1\nat 500ms set fsync 2s on S1\nat 1s {stall}\nat 1050ms isolate S1\nat 2s write x=2 to leader by C2\nat 2500ms {read}"
         )
     };
-    let blocked = deposed("set fsync 2s on S1\nwrite y=1 to S1", "read x from S1 by C2");
+    let blocked = deposed("write y=1 to S1", "read x from S1 by C2");
     assert!(is_safe_with_leases(&format!("set disk-blocks on\n{blocked}")));
     assert!(is_safe_with_leases(&deposed("pause S1", "read x from S1 by C2\nresume S1\ndeliver C2->S1")));
 }

@@ -18,7 +18,7 @@ use super::settings;
 /// The number of steps that are drawn.
 const STEPS: usize = 150;
 
-const CLIENTS: u64 = 6;
+const CLIENTS: u64 = 7;
 
 pub struct Schedule {
     chance: Chance,
@@ -192,20 +192,24 @@ impl Schedule {
         }
 
         let read = format!("read x from {old} by C6");
-        let (stall, end) = match self.chance.below(4) {
+        let (stall, end) = match self.chance.below(5) {
             0 => (String::new(), read),
             1 => (format!("pause {old}"), format!("{read}\nresume {old}\ndeliver C6->{old}")),
             2 => (format!("pause {old}"), read),
-            _ => (format!("set fsync 1200ms on {old}\nwrite y=2 to {old} by C5"), read),
+            _ => {
+                // Each `set` ends the lease, so the disk gets slow well before the write.
+                self.execute_lines(&format!("set fsync 1200ms on {old}"));
+                (format!("write y=2 to {old} by C7"), read)
+            }
         };
         self.repair();
         self.plan.extend([
             (100, stall),
             (25, format!("isolate {old}")),
-            (*self.chance.pick(&[200, 600]), format!("write x={} to leader by C6", self.steps_drawn)),
+            (600, format!("write x={} to leader by C6", self.steps_drawn)),
             (200, end),
-            (50, format!("resume {old}\nset fsync 0ms on {old}")),
-            (400, "heal".into()),
+            (50, format!("resume {old}")),
+            (450, format!("heal\nset fsync 0ms on {old}")),
         ]);
     }
 }
