@@ -23,8 +23,8 @@ const HEAD_DISTANCE: f64 = 5.0;
 /// The least width of an arrow with a name. Narrower ones are too close for a name to tell them apart.
 const MIN_NAMED_WIDTH: f64 = 12.0;
 
-/// The most arrows of other names that a name may cover.
-const MAX_COVERED: usize = 2;
+/// The distance between an arrow and a name beside it.
+const GAP: f64 = 4.0;
 
 /// The most arrows above and under a name. Among more, nobody could tell which one it means.
 const MAX_NEIGHBOURS: usize = 20;
@@ -75,7 +75,21 @@ impl Arrow {
         self.trip.kind == other.trip.kind && (is_broadcast || (self.trip.to == other.trip.to && overlaps))
     }
 
-    fn crosses(&self, area: Rect) -> bool {
+    /// Returns the places for its name, the best first: on the arrow, and then on either side of it.
+    fn areas_for_name(&self, width: f64) -> impl Iterator<Item = Rect> {
+        let Arrow { tail, tip, .. } = *self;
+        let is_short = tail.distance(tip) < MIN_COVERED_LENGTH;
+        let beside = width / 2.0 + GAP;
+
+        let places = [0.0, beside, -beside].into_iter().flat_map(|shift| SHARES.map(|share| (shift, share)));
+        places.map(move |(shift, share)| {
+            let middle = if is_short { tip.plus(beside + GAP, 0.0) } else { tail.towards(tip, share).plus(shift, 0.0) };
+            Rect::around(middle, width, FONT.size + 1.0)
+        })
+    }
+
+    /// Returns true if the arrow runs through the middle line of an area.
+    pub fn crosses(&self, area: Rect) -> bool {
         let (top, bottom) = (self.tail.y.min(self.tip.y), self.tail.y.max(self.tip.y));
         let y = area.centre().y;
         let x = self.tail.towards(self.tip, (y - self.tail.y) / (self.tip.y - self.tail.y)).x;
@@ -83,9 +97,11 @@ impl Arrow {
     }
 }
 
-/// Returns the middle and the words of each name that finds room. Earlier arrows choose first.
+/// Returns the middle and the words of each name that finds room. Earlier arrows choose first, and heartbeats
+/// last.
 ///
-/// A name stays inside `bounds`, and clear of the areas in `taken`, which include the lines of the servers.
+/// A name stays inside `bounds`, and clear of the arrows of other kinds and of the areas in `taken`, which include the
+/// lines of the servers.
 pub fn names(
     arrows: &[Arrow],
     bounds: Rect,
@@ -98,7 +114,8 @@ pub fn names(
     }
 
     let mut named: Vec<&Arrow> = Vec::new();
-    for arrow in arrows {
+    let is_heartbeat = |arrow: &&Arrow| arrow.trip.kind == MessageKind::Heartbeat;
+    for arrow in arrows.iter().filter(|arrow| !is_heartbeat(arrow)).chain(arrows.iter().filter(is_heartbeat)) {
         let is_steep = arrow.tip.x - arrow.tail.x < MIN_NAMED_WIDTH;
         let is_named = named.iter().any(|earlier| earlier.shares_name_with(arrow));
         if is_steep || is_named || arrow.trip.kind == MessageKind::HeartbeatReply {
@@ -106,22 +123,16 @@ pub fn names(
         }
 
         let words = say(message_name(arrow.trip.kind));
-        let width = FONT.width(&words);
-        let is_short = arrow.tail.distance(arrow.tip) < MIN_COVERED_LENGTH;
-        let area_at = |share| {
-            let middle =
-                if is_short { arrow.tip.plus(width / 2.0 + 8.0, 0.0) } else { arrow.tail.towards(arrow.tip, share) };
-            Rect::around(middle, width, FONT.size + 1.0)
-        };
-        let is_free = |area: &Rect| bounds.contains(*area) && !taken.iter().any(|other| other.overlaps(*area));
-        let covered = |area: &Rect| {
-            arrows.iter().filter(|other| other.trip.kind != arrow.trip.kind && other.crosses(*area)).count()
+        let is_free = |area: &Rect| {
+            let covers_other_kind =
+                arrows.iter().any(|other| other.trip.kind != arrow.trip.kind && other.crosses(*area));
+            bounds.contains(*area) && !covers_other_kind && !taken.iter().any(|other| other.overlaps(*area))
         };
         let neighbours =
             |area: &Rect| arrows.iter().filter(|other| other.tail.x < area.right && area.left < other.tip.x).count();
 
-        let best = SHARES.map(area_at).into_iter().filter(is_free).min_by_key(covered);
-        if let Some(area) = best.filter(|area| covered(area) <= MAX_COVERED && neighbours(area) <= MAX_NEIGHBOURS) {
+        let best = arrow.areas_for_name(FONT.width(&words)).find(is_free);
+        if let Some(area) = best.filter(|area| neighbours(area) <= MAX_NEIGHBOURS) {
             named.push(arrow);
             let is_said = |(at, other): &(Point, String)| *other == words && at.distance(area.centre()) < area.width();
             if !names.iter().any(is_said) {

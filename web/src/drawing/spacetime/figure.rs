@@ -285,6 +285,11 @@ impl Figure {
         self.taken.extend(asked.iter().map(|caption| area(caption, 0.5)));
         self.taken.extend(gaps.iter().chain(groups).chain(band_names).map(|caption| area(caption, 0.0)));
 
+        // The messages that end or travel at the present moment are what a stop is about, so they choose first.
+        let present = arrows.iter().map(|arrow| arrow.tip.x).fold(0.0, f64::max);
+        let (mut arrows, earlier): (Vec<_>, Vec<_>) = arrows.into_iter().partition(|arrow| arrow.tip.x == present);
+        arrows.extend(earlier);
+
         let bounds = Rect::new(self.frame.across.start, 0.0, self.frame.across.end + 8.0, self.axis_y);
         for (middle, words) in arrow_labels::names(&arrows, bounds, self.taken.clone(), &|name| say(name.into())) {
             self.add_label(middle, words);
@@ -361,6 +366,29 @@ mod tests {
         assert!(labels(elected).contains(&"vote reply"), "{:?}", labels(elected));
         assert_eq!(asked.frame, elected.frame, "the axis is the same at all stops");
         assert!(asked.axis.contains("l4 -8"), "the wait is marked as shortened");
+    }
+
+    #[test]
+    fn the_messages_of_a_stop_have_their_name_and_no_name_covers_another_kind() {
+        let text = raft_library::scenarios::find("write-and-commit").expect("a story").text;
+        let figures = at_stops(text);
+        assert!(labels(&figures[2]).contains(&"AppendEntries"), "{:?}", labels(&figures[2]));
+
+        for figure in &figures {
+            for DrawnMessage { trip, at, progress } in &figure.messages {
+                let (tail, tip) = figure.frame.arrow(trip, *at, *progress).expect("an arrow");
+                let arrow = Arrow::new(*trip, point(tail.x, tail.y), point(tip.x, tip.y));
+
+                let is_of_other_kind = |words: &str| {
+                    let mut names = figure.messages.iter().map(|other| common::kind(other.trip.kind));
+                    words != common::kind(trip.kind) && names.any(|name| name == words)
+                };
+                for Caption { at, words } in figure.labels.iter().filter(|label| is_of_other_kind(&label.words)) {
+                    let area = Rect::around(point(at.x, at.y - BASELINE_OFFSET), FONT.width(words), FONT.size);
+                    assert!(!arrow.crosses(area), "{words} covers {trip:?}");
+                }
+            }
+        }
     }
 
     #[test]
