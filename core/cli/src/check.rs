@@ -173,6 +173,8 @@ fn check(file: &str) -> Result<(FileVerdict, Vec<Warning>), String> {
         DocumentKind::Lesson => {
             let script = open.unchecked_lesson()?;
             let mut warnings = stops_without_claims(&script);
+            let of_lines = line_warnings::of_document(&open.document, &open.source, MAX_EVENTS as u64);
+            warnings.extend(of_lines.into_iter().map(Warning::from));
             warnings.extend(comments::warnings(&open.source));
             (check_lesson(&script), warnings)
         }

@@ -15,6 +15,7 @@ use raft_core::compact;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
 use raft_sim_engine::world::run::by_move::{Line, Moved, RunByMove};
+use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Parsed};
 
@@ -29,6 +30,23 @@ pub struct LineWarning {
     pub line: u32,
     /// The mistake and the right form.
     pub text: Text,
+}
+
+/// Returns all warnings about a document, in the order of their lines. `source` is its text as it was written, and each
+/// of its runs plays at most `max_events`.
+pub fn of_document(document: &Document, source: &str, max_events: u64) -> Vec<LineWarning> {
+    let mut warnings = Vec::new();
+    for run in document.runs() {
+        let parsed = Parsed { scenario: run.scenario.clone(), lines: run.lines.clone() };
+        // The runs of a lesson share most of their lines.
+        for warning in of_text(&parsed, source).into_iter().chain(of_run(&parsed, max_events)) {
+            if !warnings.contains(&warning) {
+                warnings.push(warning);
+            }
+        }
+    }
+    compact::sort_by_key(&mut warnings, |warning| warning.line);
+    warnings
 }
 
 /// Returns the warnings that need no simulation, in the order of their lines. `source` is the text as it was written.

@@ -60,12 +60,10 @@ impl Draft {
         if let Content::Errors(errors) = &self.content { errors } else { &[] }
     }
 
-    /// Returns the lines of a scenario that probably do not do what their author meant. This plays the scenario.
+    /// Returns the lines that probably do not do what their author meant. This plays the text.
     pub fn warnings(&self) -> Vec<LineWarning> {
-        let Some(parsed) = self.parsed() else { return Vec::new() };
-        let mut found = warnings::of_text(parsed, &self.text);
-        found.extend(warnings::of_run(parsed, MAX_EVENTS_FOR_WARNINGS));
-        found
+        let Ok(document) = Document::read(&self.text) else { return Vec::new() };
+        warnings::of_document(&document, &self.text, MAX_EVENTS_FOR_WARNINGS)
     }
 
     /// Returns the scenario in the text; `None` for a lesson, a level, or a text with errors.
