@@ -109,7 +109,7 @@ fn a_client_of_a_drawn_start_appears_only_if_the_author_uses_it() {
     let start = "raft 1\nservers 3\nclients 2\nset network manual\n\
                  at 0ms timeout S1\nsettle\nwrite a=1 to S1\nsettle\nwrite b=2 to S1 by C2\ndrop all\n";
     let clients = |story: &str| -> Vec<Vec<u32>> {
-        let ids = |drawn: &Picture| drawn.seating.clients.iter().map(|(id, _)| id.0.into()).collect();
+        let ids = |drawn: &Picture| drawn.seating.clients.iter().map(|(id, _)| id.0).collect();
         own_stops(&[start, story].concat()).iter().map(ids).collect()
     };
 
