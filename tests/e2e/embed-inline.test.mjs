@@ -139,7 +139,7 @@ test("the snippet of Share opens at the stop in view, follows a dark page, and i
   assert.equal(await author.getByRole("dialog").getByText("Only the majority commits").first().isVisible(), false);
   const example = await stopLink(author, 4);
   const code = await embedCode(author, "Component");
-  const [, id] = / theme="page" inline="1" id="(raft-[\w-]+)" stop="3" height="400" /.exec(code) ?? assert.fail(code);
+  const [, id] = / theme="page" inline="1" id="(raft-[\w-]+)" stop="3" height="440" /.exec(code) ?? assert.fail(code);
 
   const page = await openNotes(t, `<div style="background: oklch(0.2 0.02 260)"><div>${code}</div>${example}</div>`);
   await arrivesAt(page, id, "There are two leaders");
