@@ -342,6 +342,9 @@ pub fn takes(s: &Sentence, step: &Step, world: &mut World) -> Option<bool> {
                 "{server} sends heartbeats." => *action == Action::Heartbeat(who?),
                 "{server} restarts." => *action == Action::Restart(who?),
                 "{server} resumes." => *action == Action::Resume(who?),
+                "The leader starts a leadership transfer to {server}." => {
+                    world.leading().is_some() && *action == Action::Transfer { to: who?, via: None }
+                }
                 "{client} resumes." => matches!(action, Action::ResumeClient(client) if s.says("client", client)),
                 "{client} makes one more request: {operation}." => {
                     let Action::Request { operation, by: Some(client), .. } = action else { return Some(false) };
