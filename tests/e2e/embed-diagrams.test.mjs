@@ -91,11 +91,11 @@ at 75ms note Elected.`;
   assert.equal((await page.locator("#votes").boundingBox()).height, 320);
 });
 
-test("a low embed of the sequence diagram shows it beside a title or the events", async (t) => {
+test("a low embed shows its space-time diagram beside a title or the events", async (t) => {
   for (const view of ["time,title", "time,events"]) {
     const viewport = { width: 700, height: 500 };
     const page = await openPage(t, { query: `?embed=1&view=${view}`, hash: "#demo=first-election&at=400ms", viewport });
-    await page.locator(".lane-name").first().waitFor();
+    await page.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
   }
 });
 
