@@ -72,6 +72,18 @@ fn an_anchor_is_the_heading_without_signs() {
     assert_eq!(all.into_iter().collect::<Vec<_>>(), ["a-b-c", "traces-other"]);
 }
 
+/// An interactive zsh, the shell of macOS, would pass the comment's words as arguments.
+#[test]
+fn no_command_has_a_comment() {
+    let mut wrong = Vec::new();
+    for (path, page) in pages() {
+        let commands = page.lines().zip(1..).filter(|(line, _)| line.trim_start().starts_with("$ "));
+        let commented = commands.filter(|(line, _)| line.contains(" # "));
+        wrong.extend(commented.map(|(line, number)| format!("{path}:{number}: {line}")));
+    }
+    nothing(wrong);
+}
+
 /// The words in italics in a line.
 fn italics(line: &str) -> Vec<&str> {
     // Code can contain stars, and two stars are bold.
