@@ -42,6 +42,18 @@ pub use raft_sim_picture::setup::prelude_of;
 pub use script::{StopText, followed_in, hidden_steps, stops_in};
 pub use walk::{Ending, MAX_STORY_EVENTS, Move, Reached, Walk};
 
+/// Returns the first stop of a story that no reader reaches, because the viewer ends after [`MAX_STORY_EVENTS`].
+#[doc(hidden)]
+pub fn late_stop(story: &Labelled) -> Option<Line> {
+    if !is_story(story) {
+        return None;
+    }
+
+    let walk = Walk::at_stop(story, stops_in(story).len());
+    let stop = walk.next_stop()?;
+    (walk.ending() == Some(Ending::TooLong)).then_some(stop.line)
+}
+
 /// Returns true if the viewer can tell a run: it has stops, no task, and needs no program.
 pub fn is_story(run: &Labelled) -> bool {
     let scenario = &run.scenario;

@@ -83,9 +83,14 @@ impl Attempt {
         (start, run.world().events())
     }
 
+    /// Returns the number of steps that the exercise gives.
+    pub fn given_steps(&self) -> usize {
+        self.exercise.scenario().steps.len()
+    }
+
     /// Returns true if a run has only as many steps as the exercise gives.
     pub fn is_untouched(&self, run: &Scenario) -> bool {
-        run.steps.len() == self.exercise.scenario().steps.len()
+        run.steps.len() == self.given_steps()
     }
 
     /// Returns the answer to the question in its task, which a win shows.

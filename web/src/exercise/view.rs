@@ -95,6 +95,7 @@ fn update_attempt(page: Page) -> Option<Status> {
         }
 
         let Some(attempt) = &*attempt else { return Some(Status { standing: None, takes_caption: false }) };
+        playback.given_steps.set(attempt.given_steps());
         Some(Status {
             standing: attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
             takes_caption: attempt.takes_caption(playback.run()),

@@ -28,7 +28,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
 
     let is_story = RwSignal::new(subject_view::begins_with_story(page));
     let link = Memo::new(move |_| {
-        // A new title replays the run, which can take several frames.
+        // A new title is another version of the run, which notifies this signal too.
         page.moment.track();
         subject_view::link(page, is_story.get())
     });

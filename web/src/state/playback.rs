@@ -49,6 +49,7 @@ mod outline;
 mod schedule;
 mod printout;
 
+use std::cell::Cell;
 use std::sync::Arc;
 
 use raft_core::Time;
@@ -100,8 +101,8 @@ pub struct Playback {
     pub(super) labels: Arc<Labels>,
     /// The versions before and after the present one.
     pub undo: UndoHistory,
-    /// The number of steps that the run had when it was opened or its text was edited. In an exercise, they are given.
-    given_steps: usize,
+    /// The number of steps that an exercise gives. Its grader corrects this for a run that was opened with a solution.
+    pub given_steps: Cell<usize>,
 
     drive: Drive,
     transport: Transport,
@@ -150,7 +151,7 @@ impl Playback {
         let timeline = Timeline::new(Arc::unwrap_or_clone(scenario));
         let mut playback = Playback {
             version: Version::new(timeline.scenario()),
-            given_steps: timeline.scenario().steps.len(),
+            given_steps: Cell::new(timeline.scenario().steps.len()),
             timeline,
             history: History::default(),
             labels,

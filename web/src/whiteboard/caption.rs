@@ -8,7 +8,7 @@
 
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::Editor;
-use raft_sim_explain::storyboard::Line;
+use raft_sim_explain::storyboard::{Line, MAX_STORY_EVENTS};
 use raft_sim_scenario::Action;
 use raft_sim_scenario::pointer::Pointer;
 
@@ -126,7 +126,8 @@ impl Caption {
             session::ask_to_persist(page);
         });
 
-        if page.read(Playback::has_stop_beyond_viewer) {
+        let is_late = page.world(|world| world.events() > MAX_STORY_EVENTS);
+        if is_late && page.read(Playback::has_stop_beyond_viewer) {
             page.inform(common::LATE_STOP, common::late_stop_advice());
         }
     }

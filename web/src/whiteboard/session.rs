@@ -27,7 +27,7 @@ use super::{sandbox, text as texts};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage;
 use crate::state::activity::{Layout, Sandbox};
-use crate::state::app_state::{Dialog, Page};
+use crate::state::app_state::{Dialog, Model, Page};
 use crate::state::mode::{ByHand, Move};
 use crate::state::playback::Playback;
 use crate::state::scenarios;
@@ -498,6 +498,8 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
         return page.change(change);
     }
 
+    // The move meets the shown world, so the editor must not take the goal of an unfinished seek for the present.
+    page.update(Model::cancel_seek);
     follow_run(page);
     if ask_untracked(page, |editor| editor.drawing().refusal.is_some()) {
         return Err(text!("correct the start first"));
@@ -512,7 +514,7 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
 fn insert_move(page: Page, change: Move<'_>) -> Result<(), Text> {
     let story = page.scenario();
     page.change(change)?;
-    page.change(|playback| playback.drop_branch_of(&story));
+    page.change(|playback| playback.rejoin_branch(&story));
 
     let mut result = Ok(());
     apply(page, EditKind::Other, &mut |editor| result = editor.insert_move(&page.scenario(), cursor(page)));

@@ -207,3 +207,23 @@ fn an_overtaken_request_keeps_its_operation_in_a_sequence_diagram() {
     let requests: Vec<_> = diagram.lines().filter(|line| line.contains("C1->>S1")).collect();
     assert!(matches!(requests[..], [first, late] if first.ends_with("b=new") && late.ends_with("a=old")), "{diagram}");
 }
+
+#[test]
+fn an_export_ends_at_the_event_of_its_link() {
+    let link = |event: u32| format!("#text=raft%201%0Aat%201ms%20crash%20S1%0Aat%201ms%20crash%20S2&at=1ms&event={event}");
+    for format in ["transcript", "mermaid", "json", "trace", "report"] {
+        let [first, both] = [1, 2].map(|event| printed(&["export", &link(event), "--as", format]));
+        assert_ne!(first, both, "{format}");
+    }
+    assert!(!printed(&["export", &link(1), "--as", "transcript"]).contains("S2 crashes"));
+    assert_eq!(printed(&["run", &link(1), "--json"]), printed(&["export", &link(1), "--as", "json"]));
+}
+
+#[test]
+fn check_warns_of_a_stop_that_the_viewer_does_not_reach() {
+    let check = |time| raftlab(&["check", "-"], &format!("raft 1\nset heartbeat 1ms\nat {time} stop Late.\n"));
+    assert!(!check("20s").out.contains("warning"));
+
+    let late = check("40s");
+    assert!(late.code == 0 && late.out.contains(":3: no reader reaches this stop"), "{}", late.out);
+}

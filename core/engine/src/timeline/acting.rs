@@ -49,7 +49,7 @@ impl Timeline {
     /// script are removed. A request can name the client after the last one, which the scenario then gets.
     pub fn act(&mut self, action: Action) -> Result<(), Refused> {
         // An action comes after all events of the same time, here and in the replay.
-        self.finish_instant_with_steps();
+        self.finish_given(usize::MAX);
         self.act_here(alloc::vec![action])
     }
 
@@ -79,19 +79,25 @@ impl Timeline {
     /// Like [`Timeline::act_here`], but those of the first `given` steps that are due now happen first.
     #[doc(hidden)]
     pub fn act_after_given(&mut self, given: usize, actions: Vec<Action>) -> Result<(), Refused> {
-        let is_due = |timeline: &Timeline| {
-            let run = timeline.run();
-            run.steps_done() < given && run.next_due().is_some_and(|due| due <= timeline.now())
-        };
-        if !is_due(self) {
+        if !self.is_given_due(given) {
             return self.act_here(actions);
         }
 
         let mut attempt = self.clone();
-        while is_due(&attempt) && attempt.execute_event() {}
+        attempt.finish_given(given);
         attempt.act_here(actions)?;
         *self = attempt;
         Ok(())
+    }
+
+    /// Executes those of the first `given` steps that are due now.
+    #[doc(hidden)]
+    pub fn finish_given(&mut self, given: usize) {
+        while self.is_given_due(given) && self.execute_event() {}
+    }
+
+    fn is_given_due(&self, given: usize) -> bool {
+        self.run.steps_done() < given && !self.run.has_reached(Some(self.now()))
     }
 
     /// Adds the step just before the present time if the replay then has the `expected` world, as when a message is
@@ -178,7 +184,7 @@ impl Timeline {
     /// starts no branch, and the later steps stay. Returns the latest time that was shown. The later part must be
     /// simulated again.
     pub fn annotate(&mut self, text: Action) -> Result<Time, Refused> {
-        self.finish_instant_with_steps();
+        self.finish_given(usize::MAX);
         self.annotate_here(text)
     }
 
@@ -201,11 +207,6 @@ impl Timeline {
         self.rewrite(self.run.with_action_now(text));
         self.execute_next_step();
         Ok(end)
-    }
-
-    /// Executes everything that is due now, including the steps of the script.
-    fn finish_instant_with_steps(&mut self) {
-        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
     }
 
     /// Executes the events of the world that are due now. In a replay, they come before a step of this time.

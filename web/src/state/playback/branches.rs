@@ -1,6 +1,7 @@
 //! The branches of a run. An action in the past starts a new branch, and the timeline keeps the old one. An `index`
 //! refers to [`Playback::branches`], which does not contain the current branch.
 
+use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::Scenario;
 
@@ -22,12 +23,16 @@ impl Playback {
         true
     }
 
-    /// Removes the branch without a name that has this scenario, because its steps are not lost after all.
-    pub fn drop_branch_of(&mut self, scenario: &Scenario) {
-        let is_copy = |branch: &Branch| branch.name.is_empty() && *branch.scenario == *scenario;
-        if let Some(index) = self.branches().iter().rposition(is_copy) {
-            self.drop_branch(index);
+    /// Removes the branch with this scenario, because the run goes on with its steps after all, and takes its name back.
+    /// Returns its end.
+    pub fn rejoin_branch(&mut self, scenario: &Scenario) -> Option<Time> {
+        let has_name = !self.name().is_empty();
+        let can_rejoin = |branch: &Branch| *branch.scenario == *scenario && (!has_name || branch.name.is_empty());
+        let branch = self.drop_branch(self.branches().iter().rposition(can_rejoin)?)?;
+        if !has_name {
+            self.rename(None, &branch.name);
         }
+        Some(branch.end)
     }
 
     /// Returns the name of this branch.

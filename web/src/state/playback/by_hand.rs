@@ -34,7 +34,7 @@ impl Playback {
     pub(super) fn add_step(&mut self, wanted: Vec<Action>) -> Result<(), Refused> {
         // The solution of an exercise must not switch the network.
         if self.is_solution() {
-            return self.timeline.act_after_given(self.given_steps, wanted);
+            return self.timeline.act_after_given(self.given_steps.get(), wanted);
         }
 
         let is_manual = self.world().settings().network() == Network::Manual;
@@ -83,9 +83,12 @@ impl Playback {
 
     /// Replaces the scenario, and goes to a moment of an earlier version, or as near to it as the steps allow.
     pub fn show_cursor(&mut self, scenario: &Scenario, cursor: Cursor) {
-        self.drop_branch_of(scenario);
+        let old_end = self.rejoin_branch(scenario);
         self.timeline.adopt(scenario.clone());
         self.start_seek(Seek::Return(cursor, OnReturn::CheckStep));
+        if let Some(end) = old_end {
+            self.keep_end(end);
+        }
     }
 
     /// Returns the thing that the stop at the present moment points at.

@@ -36,7 +36,6 @@ impl Playback {
         }
 
         let now = self.now();
-        self.given_steps = scenario.steps.len();
         self.timeline.begin_anew(scenario);
         self.seek(now);
     }

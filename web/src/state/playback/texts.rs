@@ -9,11 +9,10 @@
 use std::sync::Arc;
 
 use raft_sim_classroom::whiteboard::with_caption;
-use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::exchange::PresentMessages;
-use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, has_aftermath, point_at_flights, stops_in};
+use raft_sim_explain::storyboard::{has_aftermath, late_stop, point_at_flights, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Quiz, Scenario, Step, clean_text, whole_clean_text};
 
@@ -63,11 +62,11 @@ impl Playback {
         let is_new_story = stops_in(&self.labelled()).is_empty();
         let is_exercise = !self.scenario().goals.is_empty();
 
-        // Unlike `annotate_here`, `Timeline::annotate` first executes the other steps of this time: the steps of an
-        // exercise must come before those of its solution. Both return the latest time that was shown, up to which the
-        // run must be simulated again.
-        let annotate = if is_exercise { Timeline::annotate } else { Timeline::annotate_here };
-        let end = annotate(&mut self.timeline, Action::Stop(caption)).map_err(|error| error.text())?;
+        // The steps of an exercise must come before those of its solution.
+        if is_exercise {
+            self.timeline.finish_given(self.given_steps.get());
+        }
+        let end = self.timeline.annotate_here(Action::Stop(caption)).map_err(|error| error.text())?;
 
         // Nobody reads a solution as a story.
         if !is_exercise {
@@ -131,10 +130,9 @@ impl Playback {
         self.keep_end(end);
     }
 
-    /// Returns true if the run has a stop so late that the viewer ends the story before it.
+    /// Returns true if the run has a stop so late that the viewer ends the story before it. This plays the story.
     pub fn has_stop_beyond_viewer(&self) -> bool {
-        let mut late_records = self.history.listed.iter().rev().take_while(|item| item.record.event > MAX_STORY_EVENTS);
-        late_records.any(|item| item.record.what.is_text() && !matches!(item.record.what, What::Marks(_)))
+        late_stop(&self.labelled()).is_some()
     }
 }
 

@@ -96,6 +96,36 @@ fn a_move_at_the_second_of_four_stops_lands_there() {
     assert_eq!(**playback.scenario(), parse(&format!("{story}at 0ms crash S2")).expect("a story").scenario);
 }
 
+#[test]
+fn taking_a_move_back_restores_the_end_and_the_name_of_the_run() {
+    let mut playback = Playback::plain(parse("raft 1\nat 2s crash S1").expect("a scenario").scenario);
+    playback.seek(Time::seconds(3));
+    playback.seek(Time::seconds(1));
+    playback.rename(None, "mine");
+    playback.drive = Drive::ByHand;
+    let (scenario, cursor) = (playback.scenario().clone(), playback.cursor());
+
+    playback.act(step_of("crash S2")).expect("S2 is up");
+    playback.show_cursor(&scenario, cursor);
+    assert_eq!((playback.end(), playback.name(), playback.branches().len()), (Time::seconds(3), "mine", 0));
+}
+
+#[test]
+fn in_an_exercise_only_the_given_steps_come_before_an_action_or_a_caption() {
+    let exercise = parse("raft 1\ngoal leader within 2s\nat 0ms crash S1").expect("an exercise").scenario;
+    let mut playback = Playback::plain(exercise);
+    let down = |playback: &Playback| playback.world().servers().iter().filter(|it| !it.is_up()).count();
+
+    playback.act(step_of("crash S2")).expect("S2 is up");
+    playback.step(-2);
+    playback.add_stop("Look.").expect("there is room");
+    assert_eq!(down(&playback), 1);
+
+    playback.step(-2);
+    playback.act(step_of("crash S3")).expect("S3 is up");
+    assert_eq!((down(&playback), playback.branches().len()), (2, 1));
+}
+
 /// Makes a move at the present moment, returns to Auto, and checks that the run goes on by itself.
 fn check_goes_on(mut playback: Playback, place: &str) {
     let Some(id): Option<ServerId> = playback.world().servers().iter().find(|it| it.runs()).map(|it| it.id) else {
