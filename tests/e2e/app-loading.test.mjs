@@ -12,9 +12,9 @@ import { button, command, openLink, openSettings, openTab, state } from "./lib/p
 import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
 import { bestMoves, lessons, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 
-const LATER = /split_(course|game|board|details|diagrams|tools)\.wasm$|\/([\w-]+)\.json$/;
+const LATER = /split_(course|game|board|details|diagrams|menu|tools)\.wasm$|\/([\w-]+)\.json$/;
 const SANDBOX = `${SHARE_LINK}&in=tools`;
-const SMALL_FILES = ["course", "game", "board", "details", "diagrams"];
+const SMALL_FILES = ["course", "game", "board", "details", "diagrams", "menu"];
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
 const openPage = pages({ before, after }, { fresh: true });
@@ -52,7 +52,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
     assert.deepEqual(fetched, []);
     await button(page, "Pause").click();
     await page.locator("html[data-loaded=all]").waitFor({ state: "attached" });
-    assert.deepEqual(fetched.sort(), ["board", "course", "details", "diagrams", "game", "tools"]);
+    assert.deepEqual(fetched.sort(), ["board", "course", "details", "diagrams", "game", "menu", "tools"]);
   });
 
   test("comes with the scenario or chunk of the URL", async (t) => {
@@ -182,6 +182,14 @@ describe("the first chunk", { skip: DRAFT }, () => {
       assert.deepEqual(fetched, []);
     });
   }
+
+  test("moves the focus into a server's menu once that has loaded", async (t) => {
+    const { page, bring } = await openCounting(t, { query: "?embed=1&poster=0", hash: "#sandbox&at=1s", held: ["menu"] });
+    await page.locator("#server-2").click({ button: "right" });
+    await loading(page).waitFor();
+    bring("menu");
+    await page.locator(".menu .first:focus").waitFor();
+  });
 
   test("keeps a chapter's caption on a phone until the card has loaded", async (t) => {
     const viewport = { width: 390, height: 844 };

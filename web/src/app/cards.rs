@@ -1,13 +1,14 @@
 //! Assembles the *cards*, which explain the selected server, entry, message, client or link, from their features.
 //!
-//! All their content loads on demand, except for a server's actions and the messages of a story or a level.
+//! All their content loads on demand, except for the messages of a story or a level. A server's actions are a small
+//! download of their own.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_explain::inspect::Subject;
 
 use super::chunks::DETAILS;
-use crate::cluster_view::server_actions::CardActions;
+use crate::cluster_view::menu::MENU;
 use crate::components::message_card::SelectedMessage;
 use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
@@ -126,7 +127,8 @@ fn ServerCard(id: ServerId) -> impl IntoView {
 
     // Beside the side panel of an embed, the server's menu has its actions.
     let has_menu = page.is_embed && untrack(|| page.has_card_in_panel());
-    let actions = (!has_menu && !page.embed_options.readonly).then(|| view! { <CardActions id /> }).into_any();
+    let actions =
+        (!has_menu && !page.embed_options.readonly).then(|| MENU.view(move |menu| (menu.on_card)(id))).into_any();
 
     view! {
         <CardFrame name=id detail actions>

@@ -18,6 +18,7 @@ use super::{
     cards, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
 };
 use crate::answers::chunks::AnswerTools;
+use crate::cluster_view::menu::Menu;
 use crate::components::diagram_preview::DiagramPreview;
 use crate::components::load_charts::LoadCharts;
 use crate::components::term_view::GlossaryCards;
@@ -144,5 +145,6 @@ chunks! {
     board: Whiteboard;
     details: Details, GlossaryCards;
     diagrams: Diagrams, DiagramPreview;
+    menu: Menu;
     tools: Tools, AnswerTools, CourseTools, ExerciseTools, LibraryTools, LibraryTexts, WhyTools;
 }

@@ -11,10 +11,11 @@ use raft_sim_scenario::text::Text;
 
 use super::menu_items::{Section, ShownSection};
 use super::menu_place;
-use super::server_actions::MenuActions;
+use super::server_actions::{CardActions, MenuActions};
 use crate::components::message_card::CardFields;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
+use crate::dom::loading::split_points;
 use crate::dom::resize::watch_size;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
@@ -27,9 +28,24 @@ use crate::text::language::t;
 /// The width of the menu's two borders, which its measured size lacks.
 const BORDERS: f64 = 2.0;
 
+split_points! {
+    /// A server's menu, and the same actions on its card. Only a click needs them.
+    pub(crate) static MENU: Menu in Menu {
+        of_server: fn(ServerId) -> AnyView = |id| view! { <ServerMenu id /> }.into_any();
+        on_card: fn(ServerId) -> AnyView = |id| view! { <CardActions id /> }.into_any();
+    }
+}
+
+/// Moves the focus into the menu, if a press has just opened it.
+pub fn enter(page: Page) {
+    if page.is_menu_open.get_untracked() {
+        MENU.with(|_| browser::enter(".menu"));
+    }
+}
+
 /// The menu of a server. It is as near to the server as it can be without covering one.
 #[component]
-pub fn ServerMenu(id: ServerId) -> impl IntoView {
+fn ServerMenu(id: ServerId) -> impl IntoView {
     let page = use_page();
     let shown = ShownSection::default();
     let menu = NodeRef::<html::Div>::new();

@@ -12,9 +12,9 @@ mod names;
 #[cfg(target_arch = "wasm32")]
 mod server_middles;
 #[cfg(target_arch = "wasm32")]
-mod menu;
+pub(crate) mod menu;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod server_actions;
+mod server_actions;
 #[cfg(target_arch = "wasm32")]
 mod menu_items;
 #[cfg(target_arch = "wasm32")]

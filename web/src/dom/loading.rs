@@ -29,6 +29,8 @@ pub enum Chunk {
     Details,
     /// The diagram of the roles, and the sequence diagram.
     Diagrams,
+    /// The actions on a server, in its menu and on its card.
+    Menu,
     /// Everything else, with the texts of all scenarios. The other chunks arrive before it, except that an embed leaves
     /// out the diagrams.
     Tools,
@@ -42,6 +44,7 @@ impl Chunk {
             Chunk::Whiteboard => "board",
             Chunk::Details => "details",
             Chunk::Diagrams => "diagrams",
+            Chunk::Menu => "menu",
             Chunk::Tools => "tools",
         }
     }

@@ -210,7 +210,8 @@ fn an_overtaken_request_keeps_its_operation_in_a_sequence_diagram() {
 
 #[test]
 fn an_export_ends_at_the_event_of_its_link() {
-    let link = |event: u32| format!("#text=raft%201%0Aat%201ms%20crash%20S1%0Aat%201ms%20crash%20S2&at=1ms&event={event}");
+    let link =
+        |event: u32| format!("#text=raft%201%0Aat%201ms%20crash%20S1%0Aat%201ms%20crash%20S2&at=1ms&event={event}");
     for format in ["transcript", "mermaid", "json", "trace", "report"] {
         let [first, both] = [1, 2].map(|event| printed(&["export", &link(event), "--as", format]));
         assert_ne!(first, both, "{format}");

@@ -12,6 +12,7 @@ use super::chunks::DETAILS;
 use super::header::PageHeader;
 use super::main_area::MainArea;
 use super::side_column::SideColumn;
+use crate::cluster_view::menu::MENU;
 use crate::dom::browser;
 use crate::dom::signal::react;
 use crate::state::activity::Layout;
@@ -27,6 +28,7 @@ pub fn WorkspaceParts() -> impl IntoView {
     let page = use_page();
     follow_run(page);
     DETAILS.prefetch();
+    MENU.prefetch();
     let is_violation_new = violation::follow(page);
 
     view! {
