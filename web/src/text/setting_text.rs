@@ -12,8 +12,8 @@ pub const REPLICATION_MODES: [&str; 3] = ["Stop-and-wait", "Pipelined", "Streami
 /// Finds advice in an English text that ends in a statement, as in "Use a shorter interval: set heartbeat 6ms."
 /// Returns this statement, and the same advice for the setting's control.
 pub fn advice_for_control(text: &str) -> Option<(String, Text)> {
-    let (_, advice) = text.split_once(": set ")?;
-    let mut words = advice.split(' ');
+    let advice = text.split(':').skip(1).find(|part| part.split_whitespace().next() == Some("set"))?;
+    let mut words = advice.split_whitespace().skip(1);
     let setting = Setting::find(words.next()?)?;
     let value = words.next()?.strip_suffix('.')?;
 
