@@ -158,24 +158,26 @@ fn long_run(seed: u64) {
     user.seek(time);
     assert!(user.playback.world().events() > MAX_LINKED_EVENT, "only {} events", user.playback.world().events());
 
-    let mut late_links = 0;
     for _ in 0..30 {
         // An action in the early past would leave a short run.
         if user.playback.end() < time {
             user.seek(time);
         }
         user.work();
-        if user.playback.world().events() > MAX_LINKED_EVENT && user.playback.url_view().event.is_some() {
-            late_links += 1;
-        }
         check_url(&user);
     }
 
     user.seek(user.playback.end().max(time));
     check_new_stop(&mut user);
-    check_packed_forms(&user);
     check_exports(&user);
-    assert!(late_links > 0, "no link has named a late event\n{}", user.report());
+
+    // A link by hand always names its event.
+    if !user.playback.is_by_hand() {
+        user.switch_mode();
+    }
+    user.act_in_one_pause();
+    assert!(user.playback.url_view().event > Some(MAX_LINKED_EVENT), "no late event is named\n{}", user.report());
+    check_packed_forms(&user);
 }
 
 #[test]

@@ -136,7 +136,7 @@ impl User {
     }
 
     /// Acts several times while the clock stands still, and sometimes takes an action back.
-    fn act_in_one_pause(&mut self) {
+    pub fn act_in_one_pause(&mut self) {
         for _ in 0..1 + self.chance.below(3) {
             let words = match self.chance.below(3) {
                 0 => self.chance.pick::<&str>(OTHER_ACTIONS).to_string(),
@@ -211,7 +211,7 @@ impl User {
         self.change(|playback| playback.wait_until(until).is_ok());
     }
 
-    fn switch_mode(&mut self) {
+    pub fn switch_mode(&mut self) {
         self.note("switch the mode");
         if self.playback.is_by_hand() {
             self.playback.adapt_to(Layout::Tools, true);
