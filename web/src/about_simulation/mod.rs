@@ -86,7 +86,7 @@ mod tests {
     #[test]
     fn the_text_uses_only_these_parts() {
         let blocks = read(SOURCE);
-        assert_eq!(blocks.iter().filter(|block| matches!(block, Block::Heading(_))).count(), 4);
+        assert_eq!(blocks.iter().filter(|block| matches!(block, Block::Heading(_))).count(), 5);
         let left = |text: &String| ["**", "](", "|", "##", "```", "\n"].iter().any(|sign| text.contains(sign));
         let all = blocks.iter().flat_map(|block| match block {
             Block::Heading(text) => vec![text.clone()],

@@ -8,7 +8,7 @@ pub const OPTIONS: &[Row] = &[
     &[
         "view",
         "`ring`, `rows`, `legend`, `title`, `logs`, `events`, `time`, `roles`, or `all`; several with commas",
-        "visible parts. `ring` has no logs, and `logs` has no messages. `rows` and `ring,logs` have both in one picture. With little room, `rows` puts the servers above each other, while `ring,logs` first folds the logs to keep the ring. A drawn story has a ring beside its logs only with `ring,logs`. `events` also brings the Inspect tab. `roles` and `time` are [diagrams](#diagrams), and `all` leaves out `roles`",
+        "visible parts. `ring` has no logs, and `logs` has no messages. `rows` and `ring,logs` have both in one picture. With little room, `rows` puts the servers above each other, while `ring,logs` first folds the logs to keep the ring. A drawn story has a ring beside its logs only with `ring,logs`. `events` also brings the Inspect tab. `roles` and `time` are [diagrams](#diagrams), and `all` leaves out `roles` unless you write `all,roles`. The browser's console warns of an unknown name",
         "`rows,legend` for a drawn story or a run with given logs, requests, snapshots or membership changes. Other runs get `ring,legend`, and so do an embed with `exam` and a library story that mentions no entry",
     ],
     &[
@@ -64,7 +64,11 @@ pub const SHOWN: &[Row] = &[
     &["link", "a share link", "the part of the link from `#` on"],
     &["stop", "number of a story's stop, or `end`", "`&stop=2`"],
     &["at", "simulated time, such as `1.2s`", "`&at=1.2s`"],
-    &["event", "the embed opens after this number of events", "`&event=87`"],
+    &[
+        "event",
+        "the embed opens after this number of events; beyond 100,000, also give their time as `at`",
+        "`&event=87`",
+    ],
     &["seed", "another seed for the random numbers", "`&seed=7`"],
     &["servers", "another number of servers", "`&servers=3`"],
     &["select", "a selected server", "`&select=S3`"],
