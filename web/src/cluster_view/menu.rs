@@ -36,11 +36,16 @@ split_points! {
     }
 }
 
-/// Moves the focus into the menu, if a press has just opened it.
-pub fn enter(page: Page) {
-    if page.is_menu_open.get_untracked() {
-        MENU.with(|_| browser::enter(".menu"));
-    }
+/// Returns the menu of a server, which is empty until its code has arrived.
+pub(super) fn of_server(id: ServerId) -> AnyView {
+    // A press moves the focus into its menu at once, which is too early then.
+    let is_late = MENU.get().is_none();
+    MENU.view(move |menu| {
+        if is_late {
+            browser::enter(".menu");
+        }
+        (menu.of_server)(id)
+    })
 }
 
 /// The menu of a server. It is as near to the server as it can be without covering one.

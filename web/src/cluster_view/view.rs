@@ -12,7 +12,7 @@ use raft_sim_picture::Arrangement;
 use raft_sim_picture::geometry::{Rect, tenths};
 use raft_sim_scenario::text;
 
-use super::menu::{self, MENU};
+use super::menu;
 use super::{server_middles, text as texts, wall_gesture};
 use crate::dom::browser;
 use crate::dom::direction::directed;
@@ -79,7 +79,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
             return None;
         }
         let id = page.selection.get()?.server()?;
-        Some(MENU.view(move |menu| (menu.of_server)(id)))
+        Some(menu::of_server(id))
     };
 
     view! {
@@ -225,7 +225,7 @@ fn activate(page: Page, selection: Selection, event: &Event) {
     } else {
         page.activate(selection);
     }
-    menu::enter(page);
+    browser::enter(".menu");
 }
 
 /// Handles a key on the control of a server.

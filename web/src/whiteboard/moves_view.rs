@@ -8,8 +8,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Select, Which, Who};
 
 use super::text as texts;
-use crate::cluster_view::menu;
 use crate::components::board::of_server;
+use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::state::app_state::{Selection, use_page};
 use crate::text::language::{t, verbatim};
@@ -53,7 +53,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
 
     let open_menu = move |_| {
         page.activate(Selection::Server(id));
-        menu::enter(page);
+        browser::enter(".menu");
     };
     let menu_label = move || page.watch(|_| t(of_server("More moves", id)));
 
