@@ -102,6 +102,7 @@ test("a figure like RaftScope plays by itself, and has the menus and keys of Raf
   const open = async (name) => {
     await page.getByRole("button", { name }).first().click({ button: "right" });
     const menu = page.getByRole("dialog", { name: /^Actions for/ });
+    await menu.waitFor();
     return { menu, items: (await menu.getByRole("button").allInnerTexts()).filter(Boolean) };
   };
   const { menu, items } = await open(new RegExp(`^${other.id} `));

@@ -130,7 +130,8 @@ impl Page {
 
     /// Opens the menu at a server, as a right click does, even where a click would open its card far away.
     pub fn open_menu(&self, selection: Selection) {
-        if self.has_menu(selection) {
+        // The menu of an embed like RaftScope lacks the server's state, which only its card has.
+        if self.has_menu(selection) && !self.embed_options.raftscope {
             self.select_without_card(selection, Input::Press);
         } else {
             self.activate(selection);
