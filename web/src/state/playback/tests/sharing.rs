@@ -156,7 +156,13 @@ fn long_run(seed: u64) {
     let (script, time) = LONG_RUNS[seed as usize % LONG_RUNS.len()];
     let mut user = User::new(&format!("raft 1\nseed {}\n{script}", seed + 3), seed);
     user.seek(time);
-    assert!(user.playback.world().events() > MAX_LINKED_EVENT, "only {} events", user.playback.world().events());
+
+    // A link by hand always names its event.
+    user.switch_mode();
+    user.act_in_one_pause();
+    assert!(user.playback.url_view().event > Some(MAX_LINKED_EVENT), "no late event is named\n{}", user.report());
+    check_link(&user);
+    user.switch_mode();
 
     for _ in 0..30 {
         // An action in the early past would leave a short run.
@@ -169,15 +175,8 @@ fn long_run(seed: u64) {
 
     user.seek(user.playback.end().max(time));
     check_new_stop(&mut user);
-    check_exports(&user);
-
-    // A link by hand always names its event.
-    if !user.playback.is_by_hand() {
-        user.switch_mode();
-    }
-    user.act_in_one_pause();
-    assert!(user.playback.url_view().event > Some(MAX_LINKED_EVENT), "no late event is named\n{}", user.report());
     check_packed_forms(&user);
+    check_exports(&user);
 }
 
 #[test]
