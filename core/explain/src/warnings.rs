@@ -64,7 +64,8 @@ pub fn of_run(Parsed { scenario, lines }: &Parsed, max_events: u64) -> Vec<LineW
         return Vec::new();
     };
 
-    let (mut silent, mut recording) = (Trace::silent(), Trace::new());
+    let mut silent = Trace::silent();
+    let mut recording = Trace::new();
     let mut run = RunByMove::new(Run::new(Arc::new(scenario.clone()), &mut silent));
     let mut requests = OpenRequests::default();
     let mut expectations = OpenExpectations::default();

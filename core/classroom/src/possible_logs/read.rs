@@ -184,7 +184,8 @@ fn check_quotes(lines: &[&str]) -> Result<(), ReadError> {
 /// Refuses a table of entries such as `1:2 2:2`, in which each can as well be an index and its term.
 fn check_numbers_as_commands(rows: &[PrintedRow]) -> Result<(), ReadError> {
     let Some(position) = rows.iter().position(|row| !row.log.is_empty()) else { return Ok(()) };
-    let (first, command) = (rows[position].log[0], &rows[position].commands[0]);
+    let first = rows[position].log[0];
+    let command = &rows[position].commands[0];
 
     let has_indexes = |row: &PrintedRow| {
         let counts_up = row.log.iter().zip(first.0..).all(|(number, index)| number.0 == index);

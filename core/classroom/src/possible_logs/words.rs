@@ -88,7 +88,8 @@ fn starts_like_name(cell: &str) -> bool {
 /// Splits a text at its first `:` or `=`, unless this sign is inside an entry such as `2:x=1`.
 fn split_before_entries(text: &str) -> Option<(&str, &str)> {
     let (before, after) = text.split_once([':', '='])?;
-    let (term, command) = (before.rsplit(ends_word).next()?, after.split(ends_word).next()?);
+    let term = before.rsplit(ends_word).next()?;
+    let command = after.split(ends_word).next()?;
 
     // `5:1 2` is the log of server 5, but `1:5 1:7` has two entries.
     let has_number_as_command = |word: &str| PrintedEntry::with_number_as_command(word).is_some();

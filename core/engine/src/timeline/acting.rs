@@ -104,7 +104,8 @@ impl Timeline {
     /// dropped that has not arrived yet. Otherwise the step follows the instant.
     fn act_within_instant(&mut self, actions: &[Action], expected: &World) -> Result<(), Refused> {
         if let Some(scenario) = self.with_step_before_instant(actions, expected) {
-            let (now, event) = (self.now(), self.events() + 1);
+            let now = self.now();
+            let event = self.events() + 1;
             self.adopt(scenario);
             self.seek_moment(now, event);
             return Ok(());
@@ -162,7 +163,8 @@ impl Timeline {
 
         // The past changes too, because the unfinished step ends earlier. Without a finished line, it loses its event.
         let loses_event = scenario.steps.len() == position.run().steps_done();
-        let (now, event) = (self.now(), self.events() - u64::from(loses_event));
+        let now = self.now();
+        let event = self.events() - u64::from(loses_event);
         self.adopt(scenario);
         self.seek_moment(now, event);
     }

@@ -1,5 +1,5 @@
-//! What an attempt of a read without a log entry waited for (thesis §6.4). `client.rs` says the same of a read that
-//! still waits.
+//! The wait of a past attempt of a read without a log entry (thesis §6.4). `client.rs` describes that of a read that is
+//! still open.
 
 use raft_core::{Index, Note, ServerId};
 use raft_sim_engine::world::event_log::What;
