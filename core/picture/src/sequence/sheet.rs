@@ -111,8 +111,7 @@ impl<'a> Sheet<'a> {
     pub fn draw_lines(&mut self) -> Vec<Mark> {
         let now_x = self.x(self.content.now).min(self.lines.right);
         let now = path(&[("M", now_x), (" ", self.lines.top), ("V", self.lines.bottom + WORDS_HEIGHT)], "");
-        let mut marks =
-            Vec::from([Shape::path(now).named("present").lined(Pen::new(Colour::Edge, 1.0).pale(true)).into()]);
+        let mut marks = Vec::from([Shape::path(now).lined(Pen::new(Colour::Edge, 1.0).pale(true)).into()]);
 
         for &line in &self.content.lines {
             let y = self.y(line).unwrap_or_default();
@@ -150,7 +149,7 @@ pub fn level(left: f64, right: f64, y: f64, pen: Pen) -> Mark {
 /// Returns a red cross, the sign of a loss or a crash.
 pub fn cross(at: Point) -> Mark {
     let lines = path(&[("M", at.x - 3.5), (" ", at.y - 3.5)], "l7 7m0 -7l-7 7");
-    Shape::path(lines).named("cross").lined(Pen::new(Colour::Fault, 2.0)).into()
+    Shape::path(lines).lined(Pen::new(Colour::Fault, 2.0)).into()
 }
 
 fn line_name(line: Place, view: &View<'_>) -> String {

@@ -33,7 +33,7 @@ pub fn draw_partitions(sheet: &mut Sheet<'_>) -> Vec<Mark> {
         let holds = partition.to.is_none_or(|to| to > sheet.content.now);
         let right = if holds { sheet.lines.right } else { right };
         let area = Rect { left, right: (right - 1.0).max(left + 1.0), ..sheet.bounds() };
-        let shade = Shape::plate(area, 0.0).named("parted").filled(Colour::FaultTint);
+        let shade = Shape::plate(area, 0.0).filled(Colour::FaultTint);
         marks.push(faded(Vec::from([shade.into()]), if is_past { 0.5 } else { 1.0 }));
 
         let is_split = partition.words.contains('|');
