@@ -24,7 +24,7 @@ pub const HEAVY_RATE: u32 = 100;
 const READABLE_BACKLOG: u64 = 16;
 
 /// The key that the load writes.
-pub(crate) const KEY: &str = "load";
+pub const KEY: &str = "load";
 
 /// The maximum memory for the entries of a run, in bytes. `raftlab run` and the comparison in the page keep two runs,
 /// and both together stay below 1 GB.

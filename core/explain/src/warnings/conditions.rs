@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Index, Position, Time};
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
+use raft_sim_engine::world::load;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Compare, Parsed, Predicate, Scenario, Trigger, format_predicate};
 
@@ -174,7 +175,7 @@ fn writes<'a>(scenario: &'a Scenario, key: &'a str) -> impl Iterator<Item = &'a 
 /// Returns true if a load writes this key.
 fn has_load(scenario: &Scenario, key: &str) -> bool {
     let later = actions(scenario).filter_map(|action| if let Action::Set(set) = action { Some(set) } else { None });
-    key == "load" && scenario.settings.iter().chain(later).any(|set| matches!(set.change, Change::Load(1..)))
+    key == load::KEY && scenario.settings.iter().chain(later).any(|set| matches!(set.change, Change::Load(1..)))
 }
 
 fn actions(scenario: &Scenario) -> impl Iterator<Item = &Action> {
