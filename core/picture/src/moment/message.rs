@@ -160,7 +160,7 @@ pub(crate) fn returns_to_asker(from: Place, to: Place, is_reply: bool) -> bool {
 }
 
 /// Returns the kind of request that a kind of reply answers, and any other kind itself.
-pub(crate) fn request_of(kind: MessageKind) -> MessageKind {
+pub fn request_of(kind: MessageKind) -> MessageKind {
     match kind {
         MessageKind::PreVoteReply => MessageKind::PreVote,
         MessageKind::VoteReply => MessageKind::Vote,

@@ -43,10 +43,10 @@ pub use exchanges::{EXCHANGE_RECORDS, is_repeat};
 pub use from_world::members;
 pub(crate) use from_world::message_state;
 pub(crate) use lag::Lag;
+pub(crate) use message::returns_to_asker;
 #[doc(hidden)]
-pub use message::ConsistencyCheck;
+pub use message::{ConsistencyCheck, request_of};
 pub use message::{Load, MessageState};
-pub(crate) use message::{request_of, returns_to_asker};
 #[doc(hidden)]
 pub use pointed::Pointed;
 pub use shown::{RaftPart, ShownParts};

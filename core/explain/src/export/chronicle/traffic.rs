@@ -10,6 +10,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
 use raft_sim_picture::cause::Cause;
+use raft_sim_picture::moment::request_of;
 use raft_sim_picture::stroke::Stroke;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
@@ -96,18 +97,9 @@ fn join_replies(all: &mut [Sent], moves: &[Move]) {
 }
 
 fn answers(reply: MessageKind, request: MessageKind) -> bool {
-    use MessageKind::*;
-    matches!(
-        (reply, request),
-        (VoteReply, Vote)
-            | (PreVoteReply, PreVote)
-            | (AppendReply, Append | Heartbeat | Snapshot)
-            | (HeartbeatReply, Heartbeat)
-            | (SnapshotReply, Snapshot)
-            | (ReadIndexReply, ReadIndex)
-            | (StreamAck, Stream)
-            | (Answer, Request)
-    )
+    use MessageKind::{AppendReply, Heartbeat, Snapshot};
+    let is_usual_reply = reply != request && request_of(reply) == request;
+    is_usual_reply || matches!((reply, request), (AppendReply, Heartbeat | Snapshot))
 }
 
 /// Returns true for the kinds of messages that a leader and its followers exchange for ever.
