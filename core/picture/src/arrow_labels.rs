@@ -1,4 +1,4 @@
-//! The heads and names of the arrows in a space-time diagram, for a figure and for the export.
+//! The heads and names of the arrows in the sequence diagram, and in the exported space-time diagram.
 //!
 //! The messages that a server sends at once share one name. A reply that says yes or no has a *sign* of its own
 //! instead. A name has several *forms*, and takes the longest that finds room.

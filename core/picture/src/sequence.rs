@@ -79,7 +79,7 @@ pub struct Sequence {
     pub past_until: AxisPosition,
     /// The present moment. Nothing after it is drawn.
     pub now: AxisPosition,
-    /// The states of the servers, in the order of their beginnings.
+    /// The states of the servers. The roles of one server are in the order of time.
     pub bars: Vec<Bar>,
     /// The times with cut links.
     pub partitions: Vec<Partition>,

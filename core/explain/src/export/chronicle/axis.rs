@@ -4,7 +4,7 @@
 //! fall on one spot. So the axis counts in *flights*, the usual travel time of a message that the diagram shows:
 //!
 //! - Time runs evenly while such a message travels.
-//! - A longer *wait* shrinks to one flight, and the axis has a *break* there.
+//! - A longer *wait* shrinks to one flight. If it was longer than two, the axis has a *break* there.
 //! - A stop and a move by hand add half a flight.
 
 use alloc::vec::Vec;
@@ -28,7 +28,7 @@ const MAX_BUSY_FLIGHTS: u64 = 2;
 pub(super) struct Axis {
     /// The beginning, and then each move.
     pub steps: Vec<Step>,
-    /// The middle of each wait that has shrunk.
+    /// The middle of each wait that was longer than [`MAX_BUSY_FLIGHTS`].
     pub breaks: Vec<AxisPosition>,
     pub flight: AxisPosition,
 }

@@ -132,7 +132,7 @@ pub(in crate::export) fn brings_news(trip: &Trip, records: &[Record]) -> bool {
     !is_periodic(trip.kind) || records.iter().any(changes_receiver)
 }
 
-/// Returns the reason why a reply refuses a request with entries. Only the follower's record has it.
+/// Returns the reason why a reply refuses an AppendEntries. Only the follower's record has it.
 pub(super) fn reason_for_refusing(reply: &Sent, request: &Sent, moves: &[Move]) -> Option<Text> {
     if reply.trip.kind != MessageKind::AppendReply || reply.request.is_none() || reply.trip.gist.agrees() != Some(false)
     {
