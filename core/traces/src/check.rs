@@ -24,8 +24,6 @@ use certainty::Doubt;
 pub(crate) use certainty::LogContext;
 use events::ServerAtLine;
 
-/// The maximum number of findings for each rule. The first one matters most.
-pub(crate) const MAX_FINDINGS: usize = 50;
 /// The maximum number of findings for each rule that wait for their review. It can make most of them unclear, so this
 /// is far more than a report has.
 const MAX_PENDING: usize = 2_000;

@@ -6,12 +6,15 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
-use super::check::{ClusterCheck, LogContext, MAX_FINDINGS};
+use super::check::{ClusterCheck, LogContext};
 use super::facts::NO_GROUP;
 use super::{
     Cause, Change, Clock, Ending, Fact, Failure, Finding, Format, LeaderInterval, Leadership, LogReader, Odd, Replay,
     Step, leadership, notes,
 };
+
+/// The maximum number of findings for each rule. The first one matters most.
+const MAX_FINDINGS: usize = 50;
 
 /// The result of the check of a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
