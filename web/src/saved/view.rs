@@ -74,7 +74,7 @@ impl DialogState {
         // A dry run finds the status and the new size.
         let mut changed = parse(&storage::read(&list_name()).text);
         let mut status = change(&mut changed);
-        // A larger text could not be read again. Names and links are limited, but a story's `SavedRun::draft` is not.
+        // A larger list could not be imported again. Names and links are limited, but a story's draft is not.
         if changed.stored_text().len() > MAX_FILE_BYTES {
             return self.show_error("The storage of this browser is full.");
         }

@@ -36,8 +36,8 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
         choices.insert(0, texts::STOPS.into());
     }
 
-    // The list begins with the present moment, unless the run is at its start. A picture of
-    // the start shows nothing, so the default is then the last moment.
+    // The list begins with the present moment, unless the run is at its start. A picture of the start shows nothing,
+    // so the default is then the last moment.
     let is_at_start = moments[0].until == Until::Event(0);
     let chosen = RwSignal::new(if is_at_start && !has_stops { moments.len() - 1 } else { 0 });
     let moment_index = move || chosen.get().checked_sub(usize::from(has_stops));
