@@ -24,6 +24,8 @@ mod used_names;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+#[doc(hidden)]
+pub use self::parse::lines_of_runs;
 use self::statements::STATEMENTS;
 use crate::labels::{Labelled, Labels};
 use crate::operation::{ClientId, Operation};

@@ -186,6 +186,11 @@ impl<'a> Line<'a> {
         }
     }
 
+    /// Returns the text after the position.
+    pub(crate) fn rest(&self) -> &'a str {
+        &self.text[self.at..]
+    }
+
     /// Takes a text of 1 to `max` characters up to the end of the line, including `#`.
     pub(crate) fn take_text(&mut self, max: usize) -> Result<String> {
         if self.text[self.at..].trim().is_empty() {

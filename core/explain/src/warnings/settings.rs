@@ -5,10 +5,11 @@
 //! The others are its *leftovers*.
 
 use alloc::format;
-use alloc::string::ToString;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_core::Time;
+use raft_sim_scenario::document::lines_of_runs;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Change, read};
 
@@ -33,20 +34,25 @@ struct SetLine<'a> {
 }
 
 pub(super) fn warnings(source: &str) -> Vec<LineWarning> {
-    let lines = set_lines(source);
-    let mut warnings = Vec::new();
-    for (position, line) in lines.iter().enumerate() {
-        let text = line.bits_as_bytes().or_else(|| leftover(&lines, position));
-        warnings.extend(text.map(|text| LineWarning { line: line.number, text }));
+    let mut warnings: Vec<LineWarning> = Vec::new();
+    for run in lines_of_runs(source) {
+        let lines = set_lines(&run);
+        for (position, line) in lines.iter().enumerate() {
+            // The runs of a lesson share most of their lines.
+            if warnings.iter().all(|warning| warning.line != line.number) {
+                let text = line.bits_as_bytes().or_else(|| leftover(&lines, position));
+                warnings.extend(text.map(|text| LineWarning { line: line.number, text }));
+            }
+        }
     }
     warnings
 }
 
-/// Returns the statements about disks, latencies and bandwidths.
-fn set_lines(source: &str) -> Vec<SetLine<'_>> {
+/// Returns the statements of a run about disks, latencies and bandwidths.
+fn set_lines(run: &[(u32, String)]) -> Vec<SetLine<'_>> {
     let mut lines = Vec::new();
     let mut step = 0;
-    for (number, line) in (1..).zip(source.lines()) {
+    for (number, line) in run {
         let words: Vec<&str> = line.split_whitespace().take_while(|word| !word.starts_with('#')).collect();
         let starts_step = words.first().is_some_and(|word| TRIGGERS.contains(word));
         step += usize::from(starts_step);
@@ -63,7 +69,7 @@ fn set_lines(source: &str) -> Vec<SetLine<'_>> {
             && let Ok(parsed) = read(&format!("raft 1\nset {}\n", words.join(" ")))
         {
             let changes = parsed.scenario.settings.into_iter().map(|set| set.change).collect();
-            lines.push(SetLine { number, step, words, scope, changes });
+            lines.push(SetLine { number: *number, step, words, scope, changes });
         }
     }
     lines

@@ -4,6 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_sim_scenario::document::Document;
 use raft_sim_scenario::read;
 
 /// Returns the warnings about these lines, of which the first is line 3.
@@ -81,4 +82,21 @@ fn a_setting_that_is_not_what_it_seems_gets_a_warning() {
     check("set latency 5ms rarely 1s\nat 2s set latency 5ms..9ms", 4, "latency-slow 0ms", ("9ms", "9ms rarely 0ms"));
     check("set bandwidth 100Mb/s", 3, "12.5 MB/s, so write \"12500KB/s\"", ("Mb", "MB"));
     assert_eq!(warnings("set fsync-jitter 9ms\nat 1s set fsync 1ms\nnote We set bandwidth 8Mb/s"), [""; 0]);
+}
+
+#[test]
+fn each_run_of_a_lesson_has_its_own_settings() {
+    let warned_lines = |header: &str, detour: &str| -> Vec<u32> {
+        let source = format!(
+            "raft 1\n{header}\nonly 1 at 25ms stop One.\nswitch Right\noption other: Other\nonly 2 at 25ms stop Two.\n\
+             detour other\n{detour}\nonly 1 at 25ms stop Three.\nswitch Back\nonly 2 at 25ms stop Four.\n"
+        );
+        let document = Document::read(&source).expect(&source);
+        super::of_document(&document, &source, 1_000).iter().map(|warning| warning.line).collect()
+    };
+
+    assert_eq!(warned_lines("set latency 5ms rarely 1s", "set latency 10ms"), [0; 0]);
+    assert_eq!(warned_lines("only 1 set latency 5ms rarely 1s\nonly 2 set latency 10ms", ""), [0; 0]);
+    assert_eq!(warned_lines("set latency 5ms rarely 1s\nonly 2 at 5ms set latency 10ms", ""), [3]);
+    assert_eq!(warned_lines("only 2 set bandwidth 100Mb/s", ""), [2]);
 }

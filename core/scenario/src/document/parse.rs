@@ -52,6 +52,22 @@ pub(crate) fn runs(text: &str, number: &dyn Fn(u32) -> u32) -> OrMistakes<Vec<Do
     Ok(runs)
 }
 
+/// Returns the lines of each run of a valid text, with their numbers and without `only`.
+pub fn lines_of_runs(text: &str) -> Vec<Vec<(u32, String)>> {
+    let empty_roster = Roster::default();
+    let lines: Vec<Line<'_>> = text.lines().zip(1..).map(|(text, at)| Line::new(text, at, &empty_roster)).collect();
+
+    let mut runs = Vec::new();
+    for section in lines.chunk_by(|_, next| !is_detour(next)) {
+        let run_count = statements_named("switch", section).len() + 1;
+        for run in 1..=run_count {
+            let own_lines = lines_of_run(section, run, run_count, &mut Vec::new());
+            runs.push(own_lines.iter().map(|line| (line.number, line.rest().into())).collect());
+        }
+    }
+    runs
+}
+
 /// Parses the lines from the first `detour` on. Each detour borrows `opening`, the main section's line `raft 1`.
 fn add_detours(runs: &mut Vec<DocumentRun>, opening: Option<Line<'_>>, lines: &[Line<'_>]) -> OrMistakes<()> {
     for (detour, count) in lines.chunk_by(|_, next| !is_detour(next)).zip(1..) {
