@@ -284,11 +284,24 @@ pub enum Which {
 }
 
 impl Scenario {
+    /// Returns the actions of all its steps.
+    #[doc(hidden)]
+    pub fn actions(&self) -> impl DoubleEndedIterator<Item = &Action> + Clone {
+        self.steps.iter().flat_map(|step| &step.actions)
+    }
+
+    /// Returns true if the header or a step makes such a change.
+    #[doc(hidden)]
+    pub fn sets(&self, is_match: fn(&Change) -> bool) -> bool {
+        self.settings.iter().any(|set| is_match(&set.change))
+            || self.actions().any(|action| matches!(action, Action::Set(set) if is_match(&set.change)))
+    }
+
     /// Returns the writes on its disks, and the requests of its steps.
     #[doc(hidden)]
     pub fn operations(&self) -> impl DoubleEndedIterator<Item = &Operation> {
         let on_disks = self.starts.iter().flat_map(|start| &start.log).filter_map(|(_, write)| write.as_ref());
-        let requested = self.steps.iter().flat_map(|step| &step.actions).filter_map(|action| match action {
+        let requested = self.actions().filter_map(|action| match action {
             Action::Request { operation, .. } => Some(operation),
             _ => None,
         });
@@ -299,7 +312,7 @@ impl Scenario {
     /// and no time passes.
     #[doc(hidden)]
     pub fn is_drawn_story(&self) -> bool {
-        let mut actions = self.steps.iter().flat_map(|step| &step.actions);
+        let mut actions = self.actions();
         // The whiteboard has no place for notes and questions.
         !actions.clone().any(|action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Question(_))))
             && self.settings.iter().any(|set| set.change == Change::Network(Network::Manual))

@@ -23,7 +23,7 @@ pub fn warnings(Parsed { scenario, lines }: &Parsed) -> Vec<Warning> {
 /// Returns a warning if a step selects a kind of message that needs a setting or an action which the scenario lacks.
 fn unsent_kind(scenario: &Scenario, select: &Select) -> Option<String> {
     let kind = select.kind?;
-    let has_streaming = sets(scenario, |change| *change == Change::Replication(Replication::Streaming));
+    let has_streaming = scenario.sets(|change| *change == Change::Replication(Replication::Streaming));
     let (is_sent, reason) = match kind {
         MessageKind::HeartbeatReply => {
             (has_streaming, "without streaming, the reply to a heartbeat is an \"append-reply\"")
@@ -32,20 +32,20 @@ fn unsent_kind(scenario: &Scenario, select: &Select) -> Option<String> {
             (has_streaming, "it needs \"set replication streaming\"")
         }
         MessageKind::PreVote | MessageKind::PreVoteReply => {
-            (sets(scenario, |change| *change == Change::PreVote(true)), "it needs \"set pre-vote on\"")
+            (scenario.sets(|change| *change == Change::PreVote(true)), "it needs \"set pre-vote on\"")
         }
         MessageKind::ReadIndex | MessageKind::ReadIndexReply => (
-            sets(scenario, |change| matches!(change, Change::Reads(Reads::Index | Reads::Lease))),
+            scenario.sets(|change| matches!(change, Change::Reads(Reads::Index | Reads::Lease))),
             "it needs \"set reads index\"",
         ),
         MessageKind::Snapshot | MessageKind::SnapshotReply => (
-            sets(scenario, |change| matches!(change, Change::SnapshotEvery(1..)))
-                || actions(scenario).any(|action| matches!(action, Action::Snapshot(_) | Action::ForceNewCluster(_))),
+            scenario.sets(|change| matches!(change, Change::SnapshotEvery(1..)))
+                || scenario.actions().any(|action| matches!(action, Action::Snapshot(_) | Action::ForceNewCluster(_))),
             "no server takes a snapshot",
         ),
         // A leader that removes itself hands over, too.
         MessageKind::TimeoutNow => (
-            actions(scenario).any(|action| matches!(action, Action::Transfer { .. } | Action::Reconfigure { .. })),
+            scenario.actions().any(|action| matches!(action, Action::Transfer { .. } | Action::Reconfigure { .. })),
             "no step transfers the leadership",
         ),
         _ => return None,
@@ -54,14 +54,4 @@ fn unsent_kind(scenario: &Scenario, select: &Select) -> Option<String> {
     // A user's program can send any kind of message.
     let has_programs = scenario.programs != Scenario::default().programs;
     (!is_sent && !has_programs).then(|| format!("this cluster never sends a \"{kind}\": {reason}"))
-}
-
-fn actions(scenario: &Scenario) -> impl Iterator<Item = &Action> {
-    scenario.steps.iter().flat_map(|step| &step.actions)
-}
-
-/// Returns true if the header or a step makes such a change.
-fn sets(scenario: &Scenario, is_match: fn(&Change) -> bool) -> bool {
-    scenario.settings.iter().any(|set| is_match(&set.change))
-        || actions(scenario).any(|action| matches!(action, Action::Set(set) if is_match(&set.change)))
 }

@@ -100,7 +100,7 @@ fn opposite(predicate: &Predicate) -> Predicate {
 }
 
 fn has_request(scenario: &Scenario, client: ClientId) -> bool {
-    actions(scenario).any(|action| matches!(action, Action::Request { by, .. } if by.unwrap_or(ClientId(1)) == client))
+    scenario.actions().any(|action| matches!(action, Action::Request { by, .. } if by.unwrap_or(ClientId(1)) == client))
 }
 
 /// Returns a warning about the first key or value in a condition that nothing writes.
@@ -174,10 +174,5 @@ fn writes<'a>(scenario: &'a Scenario, key: &'a str) -> impl Iterator<Item = &'a 
 
 /// Returns true if a load writes this key.
 fn has_load(scenario: &Scenario, key: &str) -> bool {
-    let later = actions(scenario).filter_map(|action| if let Action::Set(set) = action { Some(set) } else { None });
-    key == load::KEY && scenario.settings.iter().chain(later).any(|set| matches!(set.change, Change::Load(1..)))
-}
-
-fn actions(scenario: &Scenario) -> impl Iterator<Item = &Action> {
-    scenario.steps.iter().flat_map(|step| &step.actions)
+    key == load::KEY && scenario.sets(|change| matches!(change, Change::Load(1..)))
 }
