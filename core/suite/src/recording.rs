@@ -19,7 +19,8 @@ use raft_sim_scenario::{Scenario, format as text_of, parse, units};
 use serde_json::{Value, json};
 
 use super::protocol;
-use super::run::{Played, Until, play_on};
+use super::run::{Played, Until, play_with_watch};
+use super::watch::Watch;
 
 /// The `event` of the first line.
 const RUN_EVENT: &str = OF_RUN[0];
@@ -72,11 +73,15 @@ pub fn read(text: &str) -> Option<Played> {
     // Up to version 0.1.9, clients kept following redirects to an outdated leader. A recording does not name the
     // version of the simulator, so only a replay tells which clients it had.
     for programs in [Answers::none(), Answers::with_looping_clients()] {
-        let mut replay = recorded.clone();
-        let played = play_on(&Scenario { programs, ..scenario.clone() }, &mut Until(recorded.end), &mut replay);
-        if !replay.has_diverged {
-            return Some(played);
+        let scenario = Scenario { programs, ..scenario.clone() };
+        let Some(watched) = recorded.replay(&scenario, Some(Watch::of(&scenario))) else { continue };
+        if watched.unused_steps == 0 {
+            return Some(watched.played);
         }
+
+        // An earlier version had fewer checks, and went on after an answer that now fails. Its recording opens whole.
+        let unwatched = recorded.replay(&scenario, None).filter(|replay| replay.unused_steps < watched.unused_steps);
+        return Some(unwatched.unwrap_or(watched).played);
     }
     None
 }
@@ -126,7 +131,21 @@ struct RecordedStep {
     answer: Option<String>,
 }
 
+/// A run with the recorded answers.
+struct Replay {
+    played: Played,
+    /// The number of recorded steps after its end.
+    unused_steps: usize,
+}
+
 impl RecordedPrograms {
+    /// Plays a scenario with these answers. Returns `None` if it asks for other ones.
+    fn replay(&self, scenario: &Scenario, watch: Option<Watch>) -> Option<Replay> {
+        let mut programs = self.clone();
+        let played = play_with_watch(scenario, &mut Until(self.end), &mut programs, watch);
+        (!programs.has_diverged).then_some(Replay { played, unused_steps: programs.steps.len() })
+    }
+
     /// Stores a step or the problem, and skips other events. Returns `None` for a malformed line.
     fn add_line(&mut self, line: &str) -> Option<()> {
         let line: Value = serde_json::from_str(line).ok()?;

@@ -74,11 +74,21 @@ pub fn play(scenario: &Scenario, programs: &mut dyn Programs) -> Played {
 
 /// Runs a scenario, and then the steps of a director.
 pub fn play_on(scenario: &Scenario, director: &mut dyn Director, programs: &mut dyn Programs) -> Played {
+    play_with_watch(scenario, director, programs, Some(Watch::of(scenario)))
+}
+
+/// Like [`play_on`]. Without a watch, only the engine checks the answers.
+pub(crate) fn play_with_watch(
+    scenario: &Scenario,
+    director: &mut dyn Director,
+    programs: &mut dyn Programs,
+    watch: Option<Watch>,
+) -> Played {
     // Every answer comes from `programs`, even if the scenario has those of an earlier run.
     let no_answers =
         if scenario.programs.has_looping_clients() { Answers::with_looping_clients() } else { Answers::none() };
     let mut directed = Scenario { programs: no_answers, ..scenario.clone() };
-    let mut live = LiveRun::start(&mut directed, programs);
+    let mut live = LiveRun::start(&mut directed, programs, watch);
 
     // Only running programs say what they support, so this is read before any can crash.
     let features = Feature::ALL.iter().map(|(feature, _)| *feature);
@@ -126,7 +136,7 @@ struct Connection<'p> {
     /// The servers whose program has got an input since it was last stopped.
     running: BTreeSet<ServerId>,
     records: Vec<Record>,
-    watch: Watch,
+    watch: Option<Watch>,
 }
 
 impl Connection<'_> {
@@ -144,7 +154,9 @@ impl Connection<'_> {
         let answer = reply.as_ref().ok().map(|extended| extended.answer.clone());
         self.records.push(Record { at, what: What::Step { server: *server, input: input.clone(), answer } });
 
-        self.watch.check_last(&self.records, context.extensions)?;
+        if let Some(watch) = &mut self.watch {
+            watch.check_last(&self.records, context.extensions)?;
+        }
         reply
     }
 
@@ -168,8 +180,7 @@ struct LiveRun<'p> {
 
 impl<'p> LiveRun<'p> {
     /// Starts all servers, and adds their first answers to the scenario.
-    fn start(scenario: &mut Scenario, programs: &'p mut dyn Programs) -> LiveRun<'p> {
-        let watch = Watch::of(scenario);
+    fn start(scenario: &mut Scenario, programs: &'p mut dyn Programs, watch: Option<Watch>) -> LiveRun<'p> {
         let mut connection = Connection { programs, running: BTreeSet::new(), records: Vec::new(), watch };
         let mut trace = Trace::new();
 

@@ -7,9 +7,11 @@ use raft_core::{Index, RoleName, ServerId, Term, Time};
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::parse;
 
+use super::failure::Answered;
 use super::records::What;
-use super::run::{Played, play};
-use super::{Answer, Effect, Fault, Input, Programs, Report};
+use super::run::{Played, Until, play, play_with_watch};
+use super::watch::{IDLE_TERM, Watch};
+use super::{Answer, Effect, Fault, Input, Programs, Report, protocol, recording};
 
 /// Programs that follow one function each. The state is the number of inputs so far.
 struct Simple<F>(F, BTreeMap<ServerId, usize>);
@@ -304,4 +306,28 @@ fn index_0_is_not_taken_for_an_entry_that_is_applied_twice() {
     });
     let text = alloc::format!("{}", run.problem.expect("a problem"));
     assert_eq!(text, "S1 applied index 0. The first entry of the log has index 1.");
+}
+
+#[test]
+fn a_recording_from_before_a_check_opens_whole() {
+    let text = alloc::format!("raft 1\ntitle {IDLE_TERM}\nservers 1\nat 3500ms expect safe");
+    let scenario = parse(&text).expect("a scenario").scenario;
+
+    // The only server wins a new term each second.
+    let recorded_and_opened = |watch| {
+        let mut answers = Vec::new();
+        let program = |_, term, input: &Input| {
+            let timer = r#"{"type":"set_timer","timer":"election","ms":1000}"#;
+            let line = alloc::format!(r#"{{"effects":[{timer}],"role":"leader","term":{term}}}"#);
+            answers.push(line.clone());
+            protocol::answer_to(input, &line).expect("an answer")
+        };
+        let played = play_with_watch(&scenario, &mut Until(Time::ZERO), &mut Simple(program, BTreeMap::new()), watch);
+        let run = Answered { played, answers };
+        let opened = recording::read(&run.recording()).expect("a recording");
+        [run.played, opened].map(|played| (played.end, played.problem.is_some()))
+    };
+
+    assert_eq!(recorded_and_opened(Some(Watch::of(&scenario))), [(Time::seconds(1), true); 2]);
+    assert_eq!(recorded_and_opened(None), [(Time::millis(3500), false); 2]);
 }
