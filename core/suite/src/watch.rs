@@ -28,7 +28,7 @@ pub const REPLACED_APPLIED: &str = "applied entry replaced";
 pub const INCOMPLETE_LEADER: &str = "leader without an applied entry";
 
 /// The kind of fault of a server that grants a request of an earlier term.
-const OUTDATED_VOTE: &str = "vote for an outdated request";
+pub const OUTDATED_VOTE: &str = "vote for an outdated request";
 
 /// The history of a run, as far as these checks need it.
 pub(crate) struct Watch {

@@ -131,7 +131,11 @@ func (s *serverState) replies(to int, request, reply summary) {
 	if reply.agrees {
 		s.enter(request.term)
 	}
+	// A reply with the present term was not written in an earlier one, so its vote is a mistake and not just late.
+	grantsOutdated := request.isVote && reply.agrees && reply.term == s.term && 0 < request.term && request.term < s.term
 	switch {
+	case grantsOutdated:
+		s.votes(to)
 	case request.term != s.term && (request.isVote || request.term != 0):
 	case request.isVote && reply.agrees:
 		s.votes(to)

@@ -9,7 +9,7 @@ use raft_core::ServerId;
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_engine::programs::lab_words::in_lab_words;
 use raft_sim_suite::failure::Answered;
-use raft_sim_suite::watch::{IDLE_TERM, INCOMPLETE_LEADER, REPLACED_APPLIED};
+use raft_sim_suite::watch::{IDLE_TERM, INCOMPLETE_LEADER, OUTDATED_VOTE, REPLACED_APPLIED};
 
 use super::contract::Rule;
 use super::evidence::{Evidence, Suspect};
@@ -181,6 +181,7 @@ fn classify(problem: &Problem) -> (Category, &'static str) {
             (WRONG_START, _) | (_, Some(_)) => (Category::Contract, fault.kind),
             (BAD_SNAPSHOT, _) => (Category::Safety, "applyCh"),
             (INCOMPLETE_LEADER | REPLACED_APPLIED, _) => (Category::Safety, LOG_FAMILY),
+            (OUTDATED_VOTE, _) => (Category::Safety, "votes"),
             (IDLE_TERM | SnapshotTerm::TITLE, _) => (Category::Safety, fault.kind),
             _ => (Category::Crash, fault.kind),
         },

@@ -95,3 +95,19 @@ fn a_long_election_timeout_is_named_if_it_can_explain_a_stall() {
     let quick = desk.replay("", "when leader within 3s");
     assert!(quick.code == 1 && !quick.out.contains(long), "{}", quick.out);
 }
+
+#[test]
+#[ignore = "needs Go"]
+fn a_vote_for_a_request_of_an_earlier_term_fails() {
+    let with_term = BALLOT
+        .replace("type Verdict struct{ Yes bool }", "type Verdict struct {\n\tTerm int\n\tYes  bool\n}")
+        .replace("verdict *Verdict) {", "verdict *Verdict) {\n\tdefer func() { verdict.Term = r.term }()");
+    let steps = "servers 3\nat 0ms hold S1->S2\ncut S3->S1\ntimeout S1\nafter 50ms timeout S3\n\
+                 after 50ms release S1->S2\nafter 50ms expect safe";
+    check(&Desk::with("refused vote", &with_term).replay("", steps), 0, &["1 passed"]);
+
+    let grants = with_term.replace("\tif term, _ :=", "\tverdict.Yes = plea.MyTerm < r.term\n\tif term, _ :=");
+    let desk = Desk::with("outdated vote", &grants);
+    check(&desk.replay("", steps), 1, &["S2 voted for S1 in term 2, although S1 has only reached term 1"]);
+    check(&answer(&mut desk.test(&["--replay", "run.raft"])), 1, &["Problem 1: a rule of Raft is broken"]);
+}
