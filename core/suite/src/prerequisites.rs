@@ -4,6 +4,9 @@
 //! No program declares joint consensus. So such a scenario first changes several voters without any fault, between two
 //! writes, and the indexes of these writes show the number of entries that the change has taken.
 
+use alloc::format;
+use alloc::string::String;
+
 use raft_core::{Index, ServerId};
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::programs::contract::{Effect, Feature, Input};
@@ -14,17 +17,16 @@ use super::run::Played;
 
 /// Returns the reason why the run of a fixed scenario says nothing about its program.
 pub(crate) fn missing_prerequisite(played: &Played) -> Option<Problem> {
-    let actions = || played.scenario.steps.iter().flat_map(|step| &step.actions);
     let impossible =
         |action: &Action, reason: &str| Problem::Impossible { action: format_action(action), reason: reason.into() };
 
-    if let Some(snapshot) = actions().find(|action| matches!(action, Action::Snapshot(_)))
+    if let Some(snapshot) = played.scenario.actions().find(|action| matches!(action, Action::Snapshot(_)))
         && !played.supports.contains(&Feature::Snapshot)
     {
         return Some(impossible(snapshot, "the program does not support \"snapshot\""));
     }
 
-    let change = actions().find(|action| matches!(action, Action::Reconfigure { .. }))?;
+    let change = played.scenario.actions().find(|action| matches!(action, Action::Reconfigure { .. }))?;
     let (position, voters) = first_change(&played.records)?;
     if changed_voters(&played.scenario.servers, voters) < 2 {
         return None;
@@ -40,7 +42,16 @@ pub(crate) fn missing_prerequisite(played: &Played) -> Option<Problem> {
             "the program has no joint consensus. It changes several voters with one entry, which is unsafe (§6), but \
              the other tests change only one at a time",
         )),
-        None => Some(impossible(change, "the program does not finish a change of several voters (§6)")),
+        None => Some(impossible(change, &unfinished_change(played))),
+    }
+}
+
+/// Says that a change has not ended. A program may refuse it by crashing, so this skips the test, and names the crash.
+fn unfinished_change(played: &Played) -> String {
+    let reason = "the program does not finish a change of several voters (§6)";
+    match &played.problem {
+        None | Some(Problem::Expected { .. }) => reason.into(),
+        Some(problem) => format!("{reason}. {problem}"),
     }
 }
 

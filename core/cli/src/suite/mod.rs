@@ -42,7 +42,7 @@ use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_scenario::Scenario;
+use raft_sim_scenario::{Scenario, parse};
 use raft_sim_suite::failure::{Answered, difference};
 use raft_sim_suite::recording::diagnosis_line;
 use raft_sim_suite::run::{Director, Until};
@@ -64,6 +64,14 @@ use report::{Failure, Report, StageResult, TestResult};
 
 const DEFAULT_SEEDS: Range<u64> = 1..31;
 const MAX_JOBS: usize = 256;
+
+/// The run that shows whether processes can be reused. Two leaders and a write touch most of a server's state.
+const TRIAL_OF_REUSE: &str = "raft 1
+    servers 3
+    at 0ms timeout S1
+    at 100ms write x=1 to S1
+    at 200ms timeout S2
+    at 300ms expect safe";
 
 /// Test your own Raft, written in any language
 ///
@@ -344,7 +352,7 @@ impl TestSuite {
 
     /// Returns true if a process that ran before answers like a new one.
     fn restarts_cleanly(&self) -> bool {
-        let Some(scenario) = STAGES.iter().find_map(|stage| stage.scenarios().last()) else { return false };
+        let scenario = parse(TRIAL_OF_REUSE).expect("the scenario is valid").scenario;
         let pool = Pool::default();
         let run = |pool| self.program.play(&scenario, &mut Until(Time::ZERO), pool).played.records;
 

@@ -164,3 +164,24 @@ fn a_program_skips_only_the_membership_tests_that_need_what_it_lacks() {
     let counts = [count("does not support \"snapshot\""), count("has no joint consensus")];
     assert!(counts.iter().all(|count| *count > 0) && counts.iter().sum::<usize>() == reasons.len(), "{reasons:?}");
 }
+
+#[test]
+fn a_program_that_keeps_its_log_across_starts_gets_new_processes() {
+    let shares_log: Edits = &[
+        ("class Server:", "LOG = []\n\n\nclass Server:"),
+        (r#"self.log = disk.get("log", [])"#, r#"self.log = disk.get("log", LOG)"#),
+    ];
+    let options = ["--stage", "agreement", "--seeds", "1..2", "--jobs", "1"];
+    let tests = Student::with("shared log", &[shares_log]).test(&options, "");
+    assert!(tests.iter().all(|test| test["result"] == "passed"), "{tests:?}");
+}
+
+#[test]
+fn a_skipped_test_of_joint_consensus_names_the_crash_of_the_program() {
+    let crashes: Edits =
+        &[("    def change(self, id, voters):", "    def change(self, id, voters):\n        assert len(voters) < 5")];
+    let tests = Student::with("refuses", &[crashes]).test(&["--stage", "membership", "--seeds", "1..2"], "");
+
+    let mut reasons = tests.iter().filter_map(|test| test["reason"].as_str());
+    assert!(reasons.any(|reason| reason.contains("several voters") && reason.contains("AssertionError")), "{tests:?}");
+}
