@@ -71,6 +71,24 @@ test("an embed whose own reload finds no network loads again for a link to a sto
   await currentStop(page, 3);
 });
 
+test("a command outlasts an error page that comes late", async (t) => {
+  const { page, network } = await openNotes(t, FAR_COMPONENT);
+  // The component checks its iframe after 500 ms, when this request is still open.
+  const giveUpAt = Date.now() + 1500;
+  network.answer = (request) => Date.now() < giveUpAt && setTimeout(() => request.socket.destroy(), 1500);
+  await page.evaluate(() => void document.querySelector("raft-playground").goToStop(3));
+  await currentStop(page, 3);
+});
+
+test("a command fails in a browser without WebAssembly", async (t) => {
+  const { page } = await openNotes(t, FAR_COMPONENT);
+  await page.context().addInitScript(() => delete globalThis.WebAssembly);
+  await page.reload();
+  await page.locator("raft-playground").scrollIntoViewIfNeeded();
+  await figureOf(page).locator("html[data-boot=refused]").waitFor({ state: "attached" });
+  await assert.rejects(page.evaluate(() => document.querySelector("raft-playground").state()), /did not start/);
+});
+
 test("a slow start is no failure, and offers another attempt", async (t) => {
   const starts = [];
   const stall = (request, response) => {

@@ -53,6 +53,8 @@
     #givesSigns;
     /** The milliseconds for which `#revive` waits. They grow, so that such a release gets the time to start. */
     #patience = 500;
+    /** The timer of `#revive`, while it waits. */
+    #revival;
     #standIn;
 
     connectedCallback() {
@@ -127,6 +129,9 @@
         onload: () => {
           this.#isLost = this.#givesSigns || !this.#isReady;
           frame.contentWindow.postMessage({ raftPlayground: 1, type: "ready" }, "*");
+          // The iframe gets its full time to answer, even if a command came before it had loaded.
+          this.#revival = clearTimeout(this.#revival);
+          if (this.#asked.size) this.#revive();
         },
       });
       this.#frame = frame;
@@ -211,13 +216,13 @@
 
     /** Creates the iframe again if the playground has not arrived in it, for example because the network was down. */
     #revive = () => {
-      const frame = this.#frame;
       const check = () => {
-        if (frame !== this.#frame || !this.#isLost) return;
+        this.#revival = undefined;
+        if (!this.#isLost) return;
         this.#patience = Math.min(this.#patience * 2, 30_000);
         this.#restart();
       };
-      setTimeout(check, this.#patience);
+      this.#revival ??= setTimeout(check, this.#patience);
     };
 
     /** Updates the stand-in for paper. Its picture is hidden, so only printing downloads it. */
