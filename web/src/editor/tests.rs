@@ -176,6 +176,14 @@ fn a_draft_follows_the_run_and_unfinished_text_stays() {
 }
 
 #[test]
+fn a_run_plays_on_when_its_title_is_edited() {
+    let mut playback = Playback::plain(read(TEXT).scenario);
+    playback.play();
+    playback.replace(Scenario { title: "Another title".into(), ..Scenario::clone(playback.scenario()) });
+    assert!(playback.is_playing());
+}
+
+#[test]
 fn comments_belong_to_the_text_and_to_its_link() {
     let run = Arc::new(read(TEXT).scenario);
     assert!(has_comments(TEXT) && !has_comments(&scenario::format(&run)));

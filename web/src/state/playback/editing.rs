@@ -29,10 +29,13 @@ impl Playback {
         Ok(())
     }
 
-    /// Replaces the run and goes to the same time. If only texts differ, the moment and the end stay.
+    /// Replaces the run and goes to the same time. If only texts differ, the moment and the end stay. A run
+    /// that plays goes on.
     pub fn replace(&mut self, scenario: Scenario) {
         if is_reworded(self.scenario(), &scenario) {
-            return self.show_version(scenario, self.cursor());
+            let was_playing = self.is_playing();
+            self.show_version(scenario, self.cursor());
+            return self.drive_on(was_playing);
         }
 
         let now = self.now();
