@@ -91,6 +91,7 @@ impl InlineEmbed {
             tight_height = tight_height.max(height_on_phone(&walk, arrangement, translate));
             walk.reserve_room(&mut extent);
         }
+        extent.finish(walk.world());
 
         let further_servers = walk.world().servers().len().saturating_sub(USUAL_SERVERS) as i32;
         let max_height = USUAL_MAX_HEIGHT + further_servers * HEIGHT_PER_FURTHER_SERVER;
