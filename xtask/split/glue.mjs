@@ -31,6 +31,17 @@ export function glueOf(folder) {
   return buildSync({ ...options, logOverride: { "duplicate-object-key": "silent" } }).outputFiles[0].text;
 }
 
+/**
+ * Returns the script of the workers' module, which restores the module from its columns.
+ * @param {string} bindings the path of the script that wasm-bindgen wrote
+ * @returns {string}
+ */
+export function simulatorScript(bindings) {
+  const restoring = "$&.then((response) => response.arrayBuffer()).then(fromColumns)";
+  edit(bindings, `import { fromColumns } from ${inLoader("columns.mjs")};`, /fetch\(module_or_path\)/, restoring);
+  return buildSync({ entryPoints: [bindings], bundle: true, format: "esm", minify: true, write: false }).outputFiles[0].text;
+}
+
 /** Returns `still.js` with its imports as a plain script, which a sandboxed frame gets from any host. */
 export function stillScript() {
   const entry = fileURLToPath(new URL("../../www/loader/still.js", import.meta.url));

@@ -8,7 +8,7 @@ import { join } from "node:path";
 
 import { shippedScenarios } from "../built-page/shipped.mjs";
 import { inColumns } from "./columns.mjs";
-import { changed, glueOf, stillScript } from "./glue.mjs";
+import { changed, glueOf, simulatorScript, stillScript } from "./glue.mjs";
 
 const [page, chunks] = process.argv.slice(2);
 
@@ -26,6 +26,11 @@ const texts = shippedScenarios();
 for (const [name, text] of texts) {
   files.set(`scenarios/${name}.json`, JSON.stringify({ [name]: text, [`${name}-fixed`]: texts.get(`${name}-fixed`) }));
 }
+
+// The module of the workers is in the page already, and gets columns like the chunks.
+const simulator = join(page, "simulator", "simulator");
+writeFileSync(`${simulator}_bg.wasm`, inColumns(Uint8Array.from(readFileSync(`${simulator}_bg.wasm`))));
+writeFileSync(`${simulator}.js`, simulatorScript(`${simulator}.js`));
 
 // Chunks of two versions would corrupt each other's memory, and a worker of another version would give other runs.
 const assets = readdirSync(page, { recursive: true }).sort().map((name) => join(page, name)).filter((path) => statSync(path).isFile());
