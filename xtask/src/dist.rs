@@ -62,7 +62,10 @@ pub fn dist() -> Outcome {
     run(&mut release_script("xtask/compress.mjs")?)?;
 
     // The page loads this file only to save a run in it, so the service worker does not keep it.
-    one_file::write(&folder, &folder.join(one_file::NAME))
+    one_file::write(&folder, &folder.join(one_file::NAME))?;
+
+    println!("Done. Upload the whole folder {} to your host.", folder.display());
+    Ok(())
 }
 
 /// A Node.js command that runs a script on the folder `dist`. The first lines of each script say what it does.

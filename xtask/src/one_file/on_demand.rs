@@ -26,8 +26,11 @@ pub fn answer_requests(page: PathBuf) -> io::Result<String> {
         while files::modified(&page.join("index.html")) < Some(started) {
             thread::sleep(POLL_INTERVAL);
         }
+        println!("The page is ready. The tool for \"Save as one HTML file\" compiles in the background:");
         // If this fails, the first request compiles it again and reports the error.
-        _ = compile_packer();
+        if compile_packer().is_ok() {
+            println!("Done. The page reloads after each edit, and Ctrl+C stops the server.");
+        }
 
         for connection in listener.incoming().flatten() {
             // An error concerns only this connection, such as that of a closed tab.
