@@ -86,7 +86,10 @@ test("a command fails in a browser without WebAssembly", async (t) => {
   await page.reload();
   await page.locator("raft-playground").scrollIntoViewIfNeeded();
   await figureOf(page).locator("html[data-boot=refused]").waitFor({ state: "attached" });
-  await assert.rejects(page.evaluate(() => document.querySelector("raft-playground").state()), /did not start/);
+  await assert.rejects(
+    page.evaluate(() => document.querySelector("raft-playground").state()),
+    /did not start/,
+  );
 });
 
 test("a slow start is no failure, and offers another attempt", async (t) => {
