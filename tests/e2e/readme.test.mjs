@@ -16,9 +16,8 @@ const LATE_MICROS = 30_000_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-  const [write, resume, followReply, backTo, crash, library, topic, start, next, toEnd, ...untried] = new Set(
-    [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
-  );
+  const labels = new Set([...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label));
+  const [write, resume, followReply, backTo, crash, library, topic, start, next, answer, toEnd, ...untried] = labels;
   assert.deepEqual(untried, []);
 
   const paused = await openPage(t, { reducedMotion: "reduce" });
@@ -60,6 +59,8 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   await page.waitForURL(/#demo=first-election&stop=1$/, { timeout: PATIENCE });
   await button(page, next).click();
   await page.waitForURL(/#demo=first-election&stop=2$/, { timeout: PATIENCE });
+  await button(page, answer).click();
+  await page.getByRole("main").getByText("The right answer is: 3.").waitFor();
 
   await page.emulateMedia({ reducedMotion: "reduce" });
   await drop(page, "story.raft", examples("README.md")[0]);
