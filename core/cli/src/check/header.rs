@@ -35,7 +35,7 @@ fn name_warning(run: &Labelled, server: ServerId) -> Option<String> {
     let name = labels.own_name(server)?;
     // All servers of the run, including those that join later.
     let mut servers = [&scenario.servers[..], &scenario.learners, &scenario.spares].concat();
-    servers.extend(scenario.steps.iter().flat_map(|step| &step.actions).flat_map(Action::joining_servers));
+    servers.extend(scenario.actions().flat_map(Action::joining_servers));
 
     if !servers.contains(&server) {
         return Some(format!(

@@ -111,7 +111,7 @@ impl LabParts {
 
     /// Returns the reason why the lab skips a fixed scenario.
     pub fn reason_to_skip(&self, scenario: &Scenario) -> Option<String> {
-        let actions = || scenario.steps.iter().flat_map(|step| &step.actions);
+        let actions = || scenario.actions();
         self.lacks(|part| match part {
             LabPart::Log => actions().any(|action| matches!(action, Action::Request { .. })),
             LabPart::Persistence => actions().any(|action| matches!(action, Action::Restart(_))),

@@ -204,7 +204,7 @@ fn in_order(receiver: Receiver<FinishedRun>) -> impl Iterator<Item = FinishedRun
 }
 
 fn has_restart(scenario: &Scenario) -> bool {
-    scenario.steps.iter().flat_map(|step| &step.actions).any(|action| matches!(action, Action::Restart(_)))
+    scenario.actions().any(|action| matches!(action, Action::Restart(_)))
 }
 
 /// Frees the memory of a run that passed.

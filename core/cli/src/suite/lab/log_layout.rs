@@ -42,5 +42,5 @@ pub fn has_snapshots(scenario: &Scenario) -> bool {
         Action::Set(set) => turns_on(set),
         _ => false,
     };
-    scenario.settings.iter().any(turns_on) || scenario.steps.iter().flat_map(|step| &step.actions).any(causes_snapshot)
+    scenario.settings.iter().any(turns_on) || scenario.actions().any(causes_snapshot)
 }
