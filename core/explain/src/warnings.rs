@@ -35,11 +35,11 @@ pub struct LineWarning {
 /// Returns all warnings about a document, in the order of their lines. `source` is its text as it was written, and each
 /// of its runs plays at most `max_events`.
 pub fn of_document(document: &Document, source: &str, max_events: u64) -> Vec<LineWarning> {
-    let mut warnings = Vec::new();
+    let mut warnings = settings::warnings(source);
     for run in document.runs() {
         let parsed = Parsed { scenario: run.scenario.clone(), lines: run.lines.clone() };
         // The runs of a lesson share most of their lines.
-        for warning in of_text(&parsed, source).into_iter().chain(of_run(&parsed, max_events)) {
+        for warning in conditions::warnings(&parsed).into_iter().chain(of_run(&parsed, max_events)) {
             if !warnings.contains(&warning) {
                 warnings.push(warning);
             }
