@@ -80,7 +80,7 @@ fn a_later_step_overrides_neither_the_compared_setting_nor_the_chosen_load() {
 }
 
 fn is_set_later(knob: Knob, scenario: &Scenario) -> bool {
-    let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
+    let mut actions = scenario.actions();
     actions.any(|action| matches!(action, Action::Set(set) if set.change.name() == knob.word()))
 }
 

@@ -17,7 +17,7 @@ use raft_sim::world::run::Run;
 #[test]
 fn a_program_finds_the_four_marks_of_figure_8() {
     let scenario = parse(scenarios::find("figure-8").unwrap().text).unwrap().scenario;
-    let remarks = scenario.steps.iter().flat_map(|step| &step.actions).filter_map(Action::remark);
+    let remarks = scenario.actions().filter_map(Action::remark);
     assert_eq!(remarks.clone().filter(|remark| matches!(remark, Remark::Mark(_))).count(), 4);
     assert!(remarks.clone().any(|remark| matches!(remark, Remark::Messages(_))));
 }

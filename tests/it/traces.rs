@@ -85,7 +85,7 @@ fn what_runs_right_is_a_trace_in_which_nothing_is_found() {
         let scenario = parse(&text).expect("a scenario").scenario;
         // Bugs and disks that lose data cause violations.
         let loses = |action: &Action| Fault::of(action) == Some(Fault::Loss);
-        if scenario.bugs.is_empty() && !scenario.steps.iter().flat_map(|step| &step.actions).any(loses) {
+        if scenario.bugs.is_empty() && !scenario.actions().any(loses) {
             all.push((name, scenario, None));
         }
     }

@@ -100,7 +100,7 @@ impl Level {
     /// Returns true if its goal is a lost write, and no client ever writes. Such a level opens, but nobody can win it.
     #[doc(hidden)]
     pub fn lacks_write(&self) -> bool {
-        let mut actions = self.start.steps.iter().flat_map(|step| &step.actions);
+        let mut actions = self.start.actions();
         let writes = self.cards.iter().any(|card| !card.operation.is_read())
             || actions.any(|action| matches!(action, Action::Request { operation, .. } if !operation.is_read()));
         self.goal.is_none() && !writes

@@ -42,7 +42,7 @@ mod tests {
     fn told(text: &str) -> Option<Prediction> {
         let scenario = Arc::new(parse(text).expect("a scenario").scenario);
         let mut run = Run::new(scenario.clone(), &mut Trace::silent());
-        let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
+        let mut actions = scenario.actions();
         let predicate = actions.find_map(|action| match action {
             Action::Ask(quiz) => match &quiz.answers {
                 Answers::Run(predicate) => Some(predicate),

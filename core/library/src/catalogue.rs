@@ -186,7 +186,7 @@ pub(crate) fn topic_and_sections(name: &str) -> Option<(&'static str, &'static s
 fn texts(scenario: &Scenario) -> Vec<String> {
     let mut texts = vec![scenario.title.clone()];
     texts.extend(scenario.about.iter().cloned());
-    for action in scenario.steps.iter().flat_map(|step| &step.actions) {
+    for action in scenario.actions() {
         // A reason is left out: it says why a rule holds, and not what the scenario is about.
         match action.remark() {
             Some(Remark::Note(text) | Remark::Stop(text)) => texts.push(text.into()),
@@ -199,7 +199,7 @@ fn texts(scenario: &Scenario) -> Vec<String> {
 
 /// Returns the number of questions in a scenario.
 pub fn questions(scenario: &Scenario) -> usize {
-    let actions = scenario.steps.iter().flat_map(|step| &step.actions);
+    let actions = scenario.actions();
     actions.filter(|action| matches!(action, Action::Ask(_))).count()
 }
 

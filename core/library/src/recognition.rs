@@ -82,7 +82,7 @@ pub fn wording(scenario: &Scenario) -> Vec<u32> {
     let Scenario { seed, servers, clients, steps, .. } = Scenario::default();
     let header = format(&Scenario { seed, servers, clients, steps, ..scenario.clone() });
 
-    let actions = scenario.steps.iter().flat_map(|step| &step.actions);
+    let actions = scenario.actions();
     let remarks = actions.filter(|action| action.is_remark() && !action.chooses_messages()).map(format_action);
     [scenario.title.clone(), header].into_iter().chain(remarks).map(|text| hash(text.as_bytes())).collect()
 }

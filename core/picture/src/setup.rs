@@ -36,6 +36,6 @@ pub(crate) fn is_request_of_setup(scenario: &Scenario, client: ClientId, serial:
     }
 
     let name = client.to_string();
-    let mut captions = scenario.steps.iter().flat_map(|step| &step.actions).filter_map(Action::caption);
+    let mut captions = scenario.actions().filter_map(Action::caption);
     !captions.any(|caption| caption.contains(name.as_str()))
 }

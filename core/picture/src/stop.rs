@@ -100,5 +100,5 @@ fn is_about_logs(scenario: &Scenario) -> bool {
     mechanisms.has(Mechanism::Durability)
         || mechanisms.has(Mechanism::Snapshots)
         || scenario.starts.iter().any(|start| !start.log.is_empty())
-        || scenario.steps.iter().flat_map(|step| &step.actions).any(changes_logs)
+        || scenario.actions().any(changes_logs)
 }

@@ -325,7 +325,7 @@ impl Scenario {
     #[doc(hidden)]
     pub fn newcomers(&self) -> Vec<ServerId> {
         let mut newcomers = Vec::new();
-        for id in self.steps.iter().flat_map(|step| &step.actions).flat_map(Action::joining_servers) {
+        for id in self.actions().flat_map(Action::joining_servers) {
             let is_known =
                 [&self.servers, &self.learners, &self.spares, &newcomers].iter().any(|ids| ids.contains(&id));
             if !is_known {

@@ -12,7 +12,7 @@ impl Scenario {
             Trigger::When { predicate, .. } => Some(predicate),
             _ => None,
         });
-        let expected = self.steps.iter().flat_map(|step| &step.actions).filter_map(|action| match action {
+        let expected = self.actions().filter_map(|action| match action {
             Action::Expect { predicate, .. } => Some(predicate),
             _ => None,
         });

@@ -250,7 +250,7 @@ fn a_program_without_any_progress_loses_all_faults_in_one_run() {
     let steps = "at 0ms isolate S1\nat 1ms crash S2\nat 2ms heal\nrestart S2\nexpect one leader within 1s";
     let run = played(steps, |_, _, _| Answer::default());
     let shortest = super::shorten::shorten(&run.scenario, &run.problem.expect("no leader"), 1, |_| true);
-    let left: Vec<_> = shortest.steps.iter().flat_map(|step| &step.actions).collect();
+    let left: Vec<_> = shortest.actions().collect();
     assert!(matches!(left[..], [raft_sim_scenario::Action::Expect { .. }]), "{left:?}");
 }
 

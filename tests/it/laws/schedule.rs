@@ -69,7 +69,7 @@ impl Schedule {
     }
 
     pub fn has_lacked_sessions(&self) -> bool {
-        let actions = self.scenario.steps.iter().flat_map(|step| &step.actions);
+        let actions = self.scenario.actions();
         let later = actions.filter_map(|action| if let Action::Set(set) = action { Some(set) } else { None });
         self.scenario.settings.iter().chain(later).any(|set| set.change == Change::Sessions(false))
     }

@@ -75,7 +75,7 @@ fn each_setting_is_drawn_or_has_a_reason() {
         while schedule.advance() {}
 
         let scenario = schedule.scenario();
-        let actions = scenario.steps.iter().flat_map(|step| &step.actions);
+        let actions = scenario.actions();
         let later = actions.filter_map(|action| if let Action::Set(set) = action { Some(set) } else { None });
         seen.extend(later.clone().map(|set| format!("{} later", set.change.name())));
 

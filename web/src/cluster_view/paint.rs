@@ -214,7 +214,7 @@ fn wants_replication_marks(page: Page, playback: &Playback) -> bool {
     let inspects = matches!(page.selection.get_untracked(), Some(Selection::Server(_) | Selection::Message(_)));
     let has_highlight = page.highlight.with_untracked(Option::is_some);
 
-    let mut actions = playback.scenario().steps.iter().flat_map(|step| &step.actions);
+    let mut actions = playback.scenario().actions();
     let is_presented = page.is_embed || page.layout.get_untracked() == Layout::Present;
     let has_texts = untrack(|| page.trial()).is_some() || actions.any(Action::makes_stop);
     inspects || has_highlight || is_presented || has_texts

@@ -104,7 +104,7 @@ pub fn locks(client: &Client, world: &World) -> Vec<Lock> {
 
 /// Returns true if a step of the scenario takes a lock or writes with a fencing token.
 pub fn uses_locks(scenario: &Scenario) -> bool {
-    scenario.steps.iter().flat_map(|step| &step.actions).any(|action| {
+    scenario.actions().any(|action| {
         let Action::Request { operation, .. } = action else { return false };
         matches!(operation, Operation::Lock { .. } | Operation::SetWith { token: Some(_), .. })
     })

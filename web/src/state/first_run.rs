@@ -54,7 +54,7 @@ fn fits_home_page(scenario: &Scenario) -> bool {
         use Action::{ForceNewCluster, ForgetVote, Lose, Reconfigure, Wipe};
         matches!(action, Wipe(_) | Lose { .. } | ForceNewCluster(_) | ForgetVote(_) | Reconfigure { .. })
     };
-    if scenario.starts.is_empty() || scenario.steps.iter().flat_map(|step| &step.actions).any(breaks_promise) {
+    if scenario.starts.is_empty() || scenario.actions().any(breaks_promise) {
         return false;
     }
 

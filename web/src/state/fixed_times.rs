@@ -5,7 +5,7 @@ use raft_sim_scenario::{Action, Remark, Scenario};
 
 /// Returns true if a step sets a timer or the delay of a message, so that not everything is random.
 pub fn is_arranged(scenario: &Scenario) -> bool {
-    scenario.steps.iter().flat_map(|step| &step.actions).any(|action| {
+    scenario.actions().any(|action| {
         matches!(
             action,
             Action::Timeout(_)

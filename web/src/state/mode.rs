@@ -260,5 +260,5 @@ impl Page {
 }
 
 fn moves(scenario: &Scenario) -> impl Iterator<Item = &Action> {
-    scenario.steps.iter().flat_map(|step| &step.actions).filter(|action| !action.is_remark())
+    scenario.actions().filter(|action| !action.is_remark())
 }

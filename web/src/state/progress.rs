@@ -27,7 +27,7 @@ pub struct Tried {
 impl Tried {
     /// Notes the actions of a run that is opened again.
     pub fn recall(&mut self, scenario: &Scenario) {
-        let has = |is_wanted: fn(&Action) -> bool| scenario.steps.iter().flat_map(|step| &step.actions).any(is_wanted);
+        let has = |is_wanted: fn(&Action) -> bool| scenario.actions().any(is_wanted);
         self.crash = has(|action| matches!(action, Action::Crash(_)));
         self.write = has(|action| matches!(action, Action::Request { .. }));
         self.wall = has(|action| matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. }));

@@ -83,7 +83,7 @@ pub fn answer_label(answer: &str, scenario: &Scenario) -> Text {
 
     if let Some((index, term)) = answer.split_once('@')
         && let (Ok(index), Ok(term)) = (index.parse(), term.parse())
-        && !scenario.steps.iter().flat_map(|step| &step.actions).any(has_value)
+        && !scenario.actions().any(has_value)
     {
         return Text::from(Position { index: Index(index), term: Term(term) }).with_positions_in_words();
     }

@@ -35,7 +35,7 @@ impl Written {
 
 /// Returns the questions that take a text, with their answers.
 pub(super) fn questions(scenario: &Scenario) -> impl Iterator<Item = (&str, &str)> {
-    scenario.steps.iter().flat_map(|step| &step.actions).filter_map(|action| {
+    scenario.actions().filter_map(|action| {
         let Action::Ask(quiz) = action else { return None };
         let Answers::Text(answer) = &quiz.answers else { return None };
         Some((&*quiz.question, &**answer))

@@ -193,7 +193,7 @@ fn price_of(runs: &[DocumentRun], error_at: ErrorAt<'_>) -> Result<Option<String
 
 fn has_stop(scenario: &Scenario) -> bool {
     use raft_sim_scenario::Action::{Ask, Note, Stop};
-    scenario.steps.iter().flat_map(|step| &step.actions).any(|action| matches!(action, Stop(_) | Note(_) | Ask(_)))
+    scenario.actions().any(|action| matches!(action, Stop(_) | Note(_) | Ask(_)))
 }
 
 impl LessonStop {

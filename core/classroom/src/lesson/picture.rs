@@ -49,7 +49,7 @@ impl LessonRun {
     }
 
     fn last_request(&self) -> Option<&Operation> {
-        self.scenario.steps.iter().flat_map(|step| &step.actions).rev().find_map(|action| match action {
+        self.scenario.actions().rev().find_map(|action| match action {
             Action::Request { operation, .. } => Some(operation),
             _ => None,
         })

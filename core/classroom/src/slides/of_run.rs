@@ -34,7 +34,7 @@ impl Deck {
     #[doc(hidden)]
     pub fn add_story(&mut self, story: &Labelled, until: Time, link: &str) {
         let walk = Walk::new(story);
-        let mut actions = story.scenario.steps.iter().flat_map(|step| &step.actions);
+        let mut actions = story.scenario.actions();
         let has_chosen_moments =
             !walk.stops().is_empty() || actions.any(|action| matches!(action.remark(), Some(Remark::Mark(_))));
         let deck =

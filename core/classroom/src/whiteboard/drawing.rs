@@ -104,7 +104,7 @@ impl Drawing {
 
     /// Returns the text of each `note` and `stop`.
     pub fn captions(&self) -> impl Iterator<Item = &str> {
-        self.story.scenario.steps.iter().flat_map(|step| &step.actions).filter_map(Action::caption)
+        self.story.scenario.actions().filter_map(Action::caption)
     }
 
     /// Returns true if the picture of a stop has changed since its author typed or confirmed the caption.

@@ -30,7 +30,7 @@ pub(super) fn world_after(scenario: &Scenario) -> World {
     let prelude = alone(scenario);
     let mut trace = Trace::silent();
     let mut world = World::new(&prelude, &mut trace);
-    for action in prelude.steps.iter().flat_map(|step| &step.actions) {
+    for action in prelude.actions() {
         _ = world.act(action, &mut trace);
     }
     world

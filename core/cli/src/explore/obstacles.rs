@@ -65,7 +65,7 @@ fn missing_fault(bug: Bug, scenario: Option<&Scenario>, budget: &Budget) -> Opti
         _ => return None,
     };
 
-    let mut earlier = scenario.iter().flat_map(|scenario| &scenario.steps).flat_map(|step| &step.actions);
+    let mut earlier = scenario.iter().flat_map(|scenario| scenario.actions());
     let is_possible = budget.left(needed) > 0 || earlier.any(|action| Fault::of(action) == Some(needed));
     (!is_possible).then(|| format!("--budget allows {}: write \"{}\"", needed.counted(0), needed.counted(3)))
 }

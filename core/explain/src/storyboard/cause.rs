@@ -64,7 +64,7 @@ pub fn point_at_flights(world: &World) -> Vec<Action> {
 
 /// Returns the lines `point messages` of a story that find no message.
 pub fn unmet_choices(story: &Labelled) -> Vec<Failure> {
-    if !story.scenario.steps.iter().flat_map(|step| &step.actions).any(Action::chooses_messages) {
+    if !story.scenario.actions().any(Action::chooses_messages) {
         return Vec::new();
     }
 
@@ -81,7 +81,7 @@ pub fn without_stale_choices(mut edited: Scenario) -> Scenario {
         Some(Remark::Messages(choice)) => choice.fate == Some(Fate::InFlight) || choice.followed.is_some(),
         _ => false,
     };
-    if !edited.steps.iter().flat_map(|step| &step.actions).any(is_removable) {
+    if !edited.actions().any(is_removable) {
         return edited;
     }
 

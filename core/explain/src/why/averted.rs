@@ -135,7 +135,7 @@ mod tests {
     /// Searches for an action that prevents the condition of the question in the second after it.
     fn averted(text: &str) -> (World, Predicate, Found) {
         let scenario = Arc::new(parse(text).expect("a scenario").scenario);
-        let quiz = scenario.steps.iter().flat_map(|step| &step.actions).find_map(|action| match action {
+        let quiz = scenario.actions().find_map(|action| match action {
             Action::Ask(quiz) => Some(quiz.clone()),
             _ => None,
         });

@@ -8,7 +8,7 @@ use crate::scenarios::{BROKEN, FIXES, SHIPPED, Shipped};
 
 /// Returns true if a scenario has exactly the present captions of a story of the library.
 pub fn has_library_captions(scenario: &Scenario) -> bool {
-    let captions = scenario.steps.iter().flat_map(|step| &step.actions).filter_map(Action::caption);
+    let captions = scenario.actions().filter_map(Action::caption);
     let sum = captions.map(|caption| hash(caption.as_bytes())).reduce(u32::wrapping_add);
     sum.is_some_and(|sum| SUMS.iter().any(|list| list.contains(&sum)))
 }

@@ -7,7 +7,7 @@ use super::*;
 use crate::scenarios::{self, BROKEN, FIXES, SHIPPED, Shipped};
 
 fn remarks(scenario: &Scenario) -> impl Iterator<Item = &Action> {
-    scenario.steps.iter().flat_map(|step| &step.actions).filter(|action| action.is_remark())
+    scenario.actions().filter(|action| action.is_remark())
 }
 
 fn read(text: &str) -> Scenario {

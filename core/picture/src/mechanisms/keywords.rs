@@ -21,6 +21,6 @@ pub fn mechanisms_named_in(text: &str) -> impl Iterator<Item = Mechanism> {
 
 /// Returns true if a caption of a scenario names a mechanism.
 pub fn captions_name(scenario: &Scenario, mechanism: Mechanism) -> bool {
-    let captions = scenario.steps.iter().flat_map(|step| &step.actions).filter_map(Action::caption);
+    let captions = scenario.actions().filter_map(Action::caption);
     captions.flat_map(mechanisms_named_in).any(|named| named == mechanism)
 }

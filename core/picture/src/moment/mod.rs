@@ -310,7 +310,7 @@ impl<'a> Moment<'a> {
 
     /// Returns true if a client has asked for something, or will. Fillers only make a log longer.
     fn has_requests(&self, scenario: &Scenario) -> bool {
-        let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
+        let mut actions = scenario.actions();
         self.clients.iter().any(has_request)
             || actions.any(|action| matches!(action, Action::Request { operation, .. } if !is_filler(operation)))
     }

@@ -12,7 +12,7 @@ const WORDS_OF_LOGS: [&str; 5] = ["entr", "commit", "uncommit", "snapshot", "con
 /// Returns true if a story has captions, and they need no rows: none speaks of an entry, and the run has no disks to
 /// show.
 pub fn is_told_without_logs(scenario: &Scenario) -> bool {
-    let remarks = scenario.steps.iter().flat_map(|step| &step.actions).filter_map(Action::remark);
+    let remarks = scenario.actions().filter_map(Action::remark);
     let mut has_texts = false;
     for remark in remarks {
         let text: &str = match remark {

@@ -285,8 +285,7 @@ fn explain(mistake: ParseError, lines: &[Line<'_>], names: &Roster, extras: &Ext
 
 /// Checks what concerns all runs of a lesson, so that its canonical text is a lesson again.
 fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> {
-    let mut actions = runs.iter().flat_map(|run| &run.scenario.steps).flat_map(|step| &step.actions);
-    if !actions.any(Action::makes_stop) {
+    if !runs.iter().any(|run| run.scenario.actions().any(Action::makes_stop)) {
         return Err(at_start(Problem::Expected("a \"stop\" of the lesson")));
     }
     check_switches(runs, switches)?;

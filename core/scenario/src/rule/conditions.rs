@@ -65,7 +65,7 @@ impl Rule {
     #[doc(hidden)]
     pub fn missing_setting(self, scenario: &Scenario) -> Option<Text> {
         let Condition { is_met, sentence } = self.condition()?;
-        let actions = scenario.steps.iter().flat_map(|step| &step.actions);
+        let actions = scenario.actions();
         let later = actions.filter_map(|action| if let Action::Set(set) = action { Some(set) } else { None });
 
         let mut settings = Settings::default();

@@ -110,7 +110,7 @@ fn set_throughout(scenario: &mut Scenario, change: Change) {
 
 /// Returns true if clients write or read in a run.
 fn has_work(original: &Scenario) -> bool {
-    let mut actions = original.steps.iter().flat_map(|step| &step.actions);
+    let mut actions = original.actions();
     let sets_load = |set: &Set| matches!(set.change, Change::Load(rate) if rate > 0);
     original.settings.iter().any(sets_load)
         || actions.any(|action| match action {

@@ -75,7 +75,7 @@ fn each_shipped_scenario_shows_every_note_and_no_caption_for_less_than_a_second_
         // The last caption stays.
         let short = captions.iter().rev().skip(1).filter(|(_, real)| *real < 1_500_000);
         faults.extend(short.map(|(caption, real)| format!("{name}: {real} µs for: {caption}")));
-        for action in scenario.steps.iter().flat_map(|step| &step.actions) {
+        for action in scenario.actions() {
             if matches!(action.remark(), Some(Remark::Note(note)) if !captions.iter().any(|(caption, _)| caption.contains(note)))
             {
                 faults.push(format!("{name}: never shown: {action:?}"));

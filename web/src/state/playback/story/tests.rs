@@ -155,7 +155,7 @@ fn texts_of(scenario: &Scenario) -> Vec<String> {
         Action::Ask(quiz) => Some(quiz.question.clone()),
         _ => action.caption().map(String::from),
     };
-    scenario.steps.iter().flat_map(|step| &step.actions).filter_map(text).collect()
+    scenario.actions().filter_map(text).collect()
 }
 
 /// Plays a story, and shows each frame in motion to a function.

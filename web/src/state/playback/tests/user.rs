@@ -52,7 +52,7 @@ fn has_due_events(world: &World) -> bool {
 }
 
 fn moves_of(scenario: &Scenario) -> Vec<&Action> {
-    scenario.steps.iter().flat_map(|step| &step.actions).filter(|action| !action.is_remark()).collect()
+    scenario.actions().filter(|action| !action.is_remark()).collect()
 }
 
 pub struct User {
