@@ -12,6 +12,7 @@
 #[macro_use]
 mod define;
 pub(crate) mod parse;
+mod statement;
 
 use core::ops::Range;
 

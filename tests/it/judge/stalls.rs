@@ -44,7 +44,7 @@ pub fn holds(s: &Sentence, m: &Moment, observed: &Observed) -> Option<bool> {
             let is_behind = leader.leads() && server.commit() < leader.commit();
             is_stuck && is_behind && are_connected(world, &[leader.id, server.id])
         }
-        "All servers have the same election timeout ({timeout}). They start elections at the same time and split the votes. Use a range: set election-timeout {range}." =>
+        "All servers have the same election timeout ({timeout}). They start elections at the same time and split the votes. Use a range: {statement}." =>
         {
             let timeout = s.time("timeout")?;
             let are_equal = timeouts().all(|range| range == (timeout..timeout + Time(1)));
@@ -53,15 +53,15 @@ pub fn holds(s: &Sentence, m: &Moment, observed: &Observed) -> Option<bool> {
             let recently = world.now().since(Time(3 * timeout.0))..world.now() + Time(1);
             are_equal && voters.iter().any(has_partners) && observed.elections(recently) > 1
         }
-        "Followers start an election after {timeout} without a heartbeat, but a leader sends a heartbeat only every {heartbeat}. Use a shorter interval: set heartbeat {shorter}." =>
+        "Followers start an election after {timeout} without a heartbeat, but a leader sends a heartbeat only every {heartbeat}. Use a shorter interval: {statement}." =>
         {
             let timeout = s.time("timeout")?;
             let heartbeat = s.time("heartbeat")?;
             let are_set = timeouts().any(|range| range.start == timeout)
                 && voters.iter().any(|id| settings.heartbeat(*id) == heartbeat);
-            are_set && s.time("shorter")? < timeout && timeout <= heartbeat
+            are_set && s.clause("statement")?.time("value")? < timeout && timeout <= heartbeat
         }
-        "A message takes {latency} or longer. With an election timeout of at most {timeout}, a candidate never gets its votes in time. Use a longer timeout: set election-timeout {range}." =>
+        "A message takes {latency} or longer. With an election timeout of at most {timeout}, a candidate never gets its votes in time. Use a longer timeout: {statement}." =>
         {
             let links = voters.iter().flat_map(|from| voters.iter().map(move |to| (*from, *to)));
             let fastest =

@@ -3,11 +3,11 @@
 use std::mem::discriminant;
 use std::ops::Range;
 
-use raft_core::{Note, Time};
+use raft_core::{Note, ServerId, Time};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Change, text};
+use raft_sim_scenario::{Change, Scope, Set, text};
 
 use super::history::{History, ListedRecord};
 use crate::text::setting_text;
@@ -115,10 +115,9 @@ fn describe_servers(what: &What, moment: &[ListedRecord]) -> Option<Text> {
 
 /// Names all links that get the same setting at one moment, because each direction has a record of its own.
 fn describe_links(what: &What, moment: &[ListedRecord]) -> Option<Text> {
-    let LinkSetting { setting, .. } = link_setting(what)?;
-    let changes = moment.iter().filter_map(|item| link_setting(&item.record.what));
-    let equal_changes = changes.filter(|change| change.setting == setting);
-    let directions: Vec<_> = equal_changes.map(|change| (change.from, change.to)).collect();
+    let (change, _) = link_change(what)?;
+    let changes = moment.iter().filter_map(|item| link_change(&item.record.what));
+    let directions: Vec<_> = changes.filter(|(other, _)| *other == change).map(|(_, link)| link).collect();
 
     // The two directions of a link share one name.
     let mut links = Vec::new();
@@ -134,34 +133,21 @@ fn describe_links(what: &What, moment: &[ListedRecord]) -> Option<Text> {
         ..=MAX_NAMED_LINKS => Text::verbatim(links.join(", ")),
         count => text!("{count} links", count),
     };
-    let (_, change) = describe_setting(setting)?;
-    Some(change_in(links, change))
+    Some(change_in(links, setting_text::change(&change)))
 }
 
-/// The parts of a change such as `set latency 40ms on S1->S2`.
-struct LinkSetting<'text> {
-    setting: &'text str,
-    from: &'text str,
-    to: &'text str,
-}
-
-fn link_setting(what: &What) -> Option<LinkSetting<'_>> {
-    let What::Changed(action) = what else { return None };
-    let (setting, link) = action.strip_prefix("set ")?.rsplit_once(" on ")?;
-    let (from, to) = link.split_once("->")?;
-    Some(LinkSetting { setting, from, to })
+/// Returns the change and the link of a record such as `set latency 40ms on S1->S2`.
+fn link_change(what: &What) -> Option<(Change, (ServerId, ServerId))> {
+    let What::Changed(statement) = what else { return None };
+    let Set { change, on: Scope::Link { from, to } } = Set::read_recorded(statement)? else { return None };
+    Some((change, (from, to)))
 }
 
 /// Returns the kind and the name of a single change; `None` for a record that gets no mark.
 fn describe(what: &What) -> Option<(MarkKind, Text)> {
     use MarkKind::{Fault, Other};
     Some(match what {
-        // *By hand* takes no time, so it explains nothing in a chart.
-        What::Changed(action) if action.starts_with("set network ") => return None,
-        What::Changed(action) => {
-            let setting = action.strip_prefix("set ").unwrap_or(action);
-            describe_setting(setting).unwrap_or_else(|| (Other, Text::verbatim(setting)))
-        }
+        What::Changed(statement) => describe_setting(&Set::read_recorded(statement)?)?,
         What::Crashed(server, _) => (Fault, text!("{server} crashes", server)),
         What::Paused(server) => (Fault, text!("{server} pauses", server)),
         What::Cut(_) | What::Partitioned(_) => (Fault, text!("links cut")),
@@ -176,16 +162,16 @@ fn describe(what: &What) -> Option<(MarkKind, Text)> {
     })
 }
 
-/// Names a setting as its control does.
-fn describe_setting(words: &str) -> Option<(MarkKind, Text)> {
-    let (change, scope) = setting_text::read_recorded(words)?;
-    if let Change::Load(rate) = change {
-        return Some((MarkKind::Load, text!("{rate} writes/s", rate = grouped(rate.into()))));
-    }
-
-    let change = setting_text::change(&change);
-    Some(match scope {
-        Some(scope) => (MarkKind::Other, change_in(Text::verbatim(scope), change)),
+/// Names a setting as its control does; `None` for one that gets no mark.
+fn describe_setting(set: &Set) -> Option<(MarkKind, Text)> {
+    let change = match &set.change {
+        // *By hand* takes no time, so it explains nothing in a chart.
+        Change::Network(_) => return None,
+        Change::Load(rate) => return Some((MarkKind::Load, text!("{rate} writes/s", rate = grouped((*rate).into())))),
+        change => setting_text::change(change),
+    };
+    Some(match setting_text::scope(set.on) {
+        Some(scope) => (MarkKind::Other, change_in(scope, change)),
         None => (MarkKind::Other, change),
     })
 }

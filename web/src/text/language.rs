@@ -106,12 +106,9 @@ pub fn in_language(text: Text) -> String {
     let has_filler = text.contains(FILLER) && !matches!(text.form(), Form::Words) && !text.contains("\"write ");
 
     // `raftlab` advises a statement for the scenario, but the page has a control for it.
-    let advice = if matches!(text.form(), Form::Words) { None } else { setting_text::advice_for_control(&text) };
+    let text = if text.contains("set ") { text.replacing(&setting_text::with_control) } else { text };
 
-    let mut translation = if IS_TRANSLATED.get() { translated(&text) } else { text.into() };
-    if let Some((statement, for_control)) = advice {
-        translation = translation.replace(&statement, &in_language(for_control));
-    }
+    let translation = if IS_TRANSLATED.get() { translated(&text) } else { text.into() };
     if has_filler { translation.replace(FILLER, &in_language(text!("a write"))) } else { translation }
 }
 

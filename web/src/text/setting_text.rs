@@ -4,22 +4,15 @@ use raft_core::Time;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::settings::{Setting, Takes};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Change, text};
+use raft_sim_scenario::{Change, Scope, Set, text};
 
 /// The names of the replication modes, in the order of the setting's words.
 pub const REPLICATION_MODES: [&str; 3] = ["Stop-and-wait", "Pipelined", "Streaming"];
 
-/// Finds advice in an English text that ends in a statement, as in "Use a shorter interval: set heartbeat 6ms."
-/// Returns this statement, and the same advice for the setting's control.
-pub fn advice_for_control(text: &str) -> Option<(String, Text)> {
-    let advice = text.split(':').skip(1).find(|part| part.split_whitespace().next() == Some("set"))?;
-    let mut words = advice.split_whitespace().skip(1);
-    let setting = Setting::find(words.next()?)?;
-    let value = words.next()?.strip_suffix('.')?;
-
-    let statement = ["set", setting.name, value].join(" ");
-    let for_control = text!("set “{control}” to {value}", control = label(setting), value = Text::verbatim(value));
-    Some((statement, for_control))
+/// Returns the advice for a setting's control in place of the statement that `raftlab` advises; `None` for other texts.
+pub fn with_control(part: &Text) -> Option<Text> {
+    let (setting, value) = part.as_advised_setting()?;
+    Some(text!("set “{control}” to {value}", control = label(setting), value))
 }
 
 /// Returns the label of a setting's control.
@@ -76,22 +69,21 @@ pub fn change(change: &Change) -> Text {
     }
 }
 
-/// Reads the words in the record of a changed setting, such as `fsync 2ms on S1`. Returns the change and its scope.
-pub fn read_recorded(words: &str) -> Option<(Change, Option<&str>)> {
-    let (name, rest) = words.split_once(' ')?;
-    let (value, scope) = match rest.split_once(" on ") {
-        Some((value, scope)) => (value, Some(scope)),
-        None => (rest, None),
-    };
-    Some((Setting::find(name)?.read(value).ok()?, scope))
+/// Returns the link or the server of a change; `None` if it applies to all.
+pub fn scope(on: Scope) -> Option<Text> {
+    match on {
+        Scope::All => None,
+        Scope::Link { from, to } => Some(Text::verbatim(format!("{from}->{to}"))),
+        Scope::Server(server) => Some(server.into()),
+    }
 }
 
 /// Returns the line of the event list for the statement `set …`, in the words of the setting's control.
 pub fn event_line(statement: &str) -> Option<Text> {
-    let (changed, scope) = read_recorded(statement.strip_prefix("set ")?)?;
-    let setting = change(&changed);
-    Some(match scope {
-        Some(scope) => text!("Setting changed for {scope}: {setting}.", scope = Text::verbatim(scope), setting),
+    let set = Set::read_recorded(statement)?;
+    let setting = change(&set.change);
+    Some(match scope(set.on) {
+        Some(scope) => text!("Setting changed for {scope}: {setting}.", scope, setting),
         None => text!("Setting changed: {setting}.", setting),
     })
 }
@@ -131,19 +123,23 @@ fn milliseconds(time: Time) -> String {
 
 #[cfg(test)]
 mod tests {
+    use raft_sim_engine::checks::stability::Unstable;
+    use raft_sim_explain::narration::stalls::unstable;
+
     use super::*;
 
     #[test]
     fn advice_names_the_control_instead_of_the_statement() {
-        let reworded = |text: &str| advice_for_control(text).map(|(statement, words)| text.replace(&statement, &words));
-        assert_eq!(
-            reworded("Use a shorter interval: set heartbeat 6ms.").as_deref(),
-            Some("Use a shorter interval: set “Heartbeat interval” to 6ms.")
-        );
-        assert_eq!(
-            reworded("Use a range: set election-timeout 1s..2s. More.").as_deref(),
-            Some("Use a range: set “Election timeout” to 1s..2s. More.")
-        );
-        assert_eq!(reworded("line 3: set it on a server."), None);
+        let advice = unstable(&Unstable::EqualTimeouts(Time::millis(1_000)));
+        assert!(advice.ends_with("Use a range: set election-timeout 1s..2s."), "{advice}");
+
+        let shown = advice.replacing(&with_control);
+        assert!(shown.ends_with("Use a range: set “Election timeout” to 1s..2s."), "{shown}");
+    }
+
+    #[test]
+    fn a_users_words_that_look_like_advice_stay() {
+        let line = text!("Setting changed: {setting}.", setting = Text::verbatim("set heartbeat 6ms"));
+        assert_eq!(line.replacing(&with_control), "Setting changed: set heartbeat 6ms.");
     }
 }

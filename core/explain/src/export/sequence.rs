@@ -9,8 +9,8 @@ use alloc::vec::Vec;
 use raft_core::Time;
 use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::network::Place;
-use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::characters::in_direction_of;
+use raft_sim_scenario::{Change, MessageKind, Set};
 
 use super::{Excerpt, label};
 use crate::narration::{Weight, line_at};
@@ -147,7 +147,10 @@ fn duplicates(excerpt: &Excerpt) -> BTreeSet<u64> {
         match &record.what {
             What::Duplicated(copy) => _ = duplicates.insert(copy.id),
             What::Arrived(trip) | What::Lost(trip, _) => _ = ended.insert(trip.id, (order, *trip)),
-            What::Changed(line) if line.starts_with("set duplicate") => has_setting_changed = true,
+            What::Changed(statement) => {
+                has_setting_changed |=
+                    matches!(Set::read_recorded(statement), Some(Set { change: Change::Duplicate(_), .. }));
+            }
             _ => {}
         }
     }

@@ -98,10 +98,10 @@ impl Inspector<'_> {
 
 /// Returns the sentence with the setting under which a leader would last.
 pub(super) fn advice(cause: &Unstable) -> Text {
-    let value = stalls::better_value(cause);
+    let statement = stalls::better_setting(cause);
     match cause {
-        Unstable::EqualTimeouts(_) => text!("Use a range: set election-timeout {value}.", value),
-        Unstable::SlowHeartbeat { .. } => text!("Use a shorter interval: set heartbeat {value}.", value),
-        Unstable::SlowNetwork { .. } => text!("Use a longer timeout: set election-timeout {value}.", value),
+        Unstable::EqualTimeouts(_) => text!("Use a range: {statement}.", statement),
+        Unstable::SlowHeartbeat { .. } => text!("Use a shorter interval: {statement}.", statement),
+        Unstable::SlowNetwork { .. } => text!("Use a longer timeout: {statement}.", statement),
     }
 }

@@ -42,36 +42,38 @@ pub fn warning(warning: &Warning, now: Time) -> Text {
 /// Returns the reason why no leader lasts, with a better setting.
 pub fn unstable(cause: &Unstable) -> Text {
     let time = |time: Time| Text::verbatim(time);
+    let statement = better_setting(cause);
     match cause {
         Unstable::EqualTimeouts(timeout) => text!(
-            "All servers have the same election timeout ({timeout}). They start elections at the same time and split the votes. Use a range: set election-timeout {range}.",
+            "All servers have the same election timeout ({timeout}). They start elections at the same time and split the votes. Use a range: {statement}.",
             timeout = time(*timeout),
-            range = better_value(cause),
+            statement,
         ),
         Unstable::SlowHeartbeat { heartbeat, timeout } => text!(
-            "Followers start an election after {timeout} without a heartbeat, but a leader sends a heartbeat only every {heartbeat}. Use a shorter interval: set heartbeat {shorter}.",
+            "Followers start an election after {timeout} without a heartbeat, but a leader sends a heartbeat only every {heartbeat}. Use a shorter interval: {statement}.",
             timeout = time(timeout.start),
             heartbeat = time(*heartbeat),
-            shorter = better_value(cause),
+            statement,
         ),
         Unstable::SlowNetwork { latency, timeout } => text!(
-            "A message takes {latency} or longer. With an election timeout of at most {timeout}, a candidate never gets its votes in time. Use a longer timeout: set election-timeout {range}.",
+            "A message takes {latency} or longer. With an election timeout of at most {timeout}, a candidate never gets its votes in time. Use a longer timeout: {statement}.",
             latency = time(latency.start),
             timeout = time(whole_millis(timeout.end)),
-            range = better_value(cause),
+            statement,
         ),
     }
 }
 
-/// Returns a value for the heartbeat interval if that is too long, and otherwise for the election timeout.
-pub(crate) fn better_value(cause: &Unstable) -> Text {
+/// Returns the statement that sets a heartbeat interval or an election timeout under which a leader would last.
+pub(crate) fn better_setting(cause: &Unstable) -> Text {
     match cause {
-        Unstable::EqualTimeouts(timeout) => timeout_range(*timeout),
+        Unstable::EqualTimeouts(timeout) => timeouts_from(*timeout),
         Unstable::SlowHeartbeat { timeout, .. } => {
-            Text::verbatim(whole_millis(Time(timeout.start.0 / HEARTBEATS_PER_TIMEOUT)))
+            let interval = whole_millis(Time(timeout.start.0 / HEARTBEATS_PER_TIMEOUT));
+            Text::advised_setting("heartbeat", Text::verbatim(interval))
         }
         Unstable::SlowNetwork { latency, .. } => {
-            timeout_range(Time(whole_millis(latency.end).0 * LATENCIES_PER_TIMEOUT))
+            timeouts_from(Time(whole_millis(latency.end).0 * LATENCIES_PER_TIMEOUT))
         }
     }
 }
@@ -81,9 +83,9 @@ fn whole_millis(time: Time) -> Time {
     Time((time.0 / 1_000).max(1) * 1_000)
 }
 
-/// Returns a range of election timeouts, as the scenario language writes it: `1s..2s`.
-fn timeout_range(from: Time) -> Text {
-    Text::verbatim(format!("{from}..{}", Time(from.0 * 2)))
+/// Returns the statement for a range of election timeouts, such as `1s..2s`.
+fn timeouts_from(shortest: Time) -> Text {
+    Text::advised_setting("election-timeout", Text::verbatim(format!("{shortest}..{}", Time(shortest.0 * 2))))
 }
 
 /// Returns the reason why a leader refuses a load.
