@@ -12,9 +12,6 @@ use raft_sim_scenario::{Reads, Scenario, Settings};
 const RULES_OF_CHANGES: [&str; 6] =
     ["needs-joint", "joint-majority", "may-change-in-term", "may-change-again", "election-config", "changes-by-log"];
 
-/// The rules whose bugs make a read outdated only with leases.
-const RULES_OF_LEASES: [&str; 2] = ["lease-ends", "ignores-candidates"];
-
 /// Returns a sentence for each bug or rule of a search that cannot violate safety in it.
 pub fn of(start: &Start, budget: &Budget) -> Vec<String> {
     let (bugs, moment) = match start {
@@ -45,7 +42,7 @@ fn missing_setting(bug: Bug, scenario: &Scenario, settings: &Settings) -> Option
     let needs = |lines: &str| Some(format!("it needs {lines} in the scenario of --from"));
     match bug.row().breaks? {
         SafetyProperty::ExactlyOnce if !settings.sessions => needs("\"set sessions on\""),
-        SafetyProperty::ReadFreshness if RULES_OF_LEASES.contains(&rule_of(bug)?.rule.name()) => {
+        SafetyProperty::ReadFreshness if rule_of(bug)?.rule.protects_leases() => {
             let has_leases = settings.reads == Reads::Lease && settings.check_quorum;
             if has_leases { None } else { needs("\"set reads lease\" and \"set check-quorum on\"") }
         }

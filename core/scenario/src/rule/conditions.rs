@@ -53,10 +53,17 @@ impl Rule {
         self.condition().map(|condition| condition.sentence)
     }
 
-    /// Says that only leases make this rule a matter of safety; `None` for other rules.
+    /// Returns true if a mistake in this rule can make a read outdated, but only with leases.
+    #[doc(hidden)]
+    pub fn protects_leases(self) -> bool {
+        matches!(self.name(), "lease-ends" | "resets-timer" | "ignores-candidates")
+    }
+
+    /// Says that only leases make this rule a matter of safety; `None` for other rules, and for one that the simulator
+    /// applies only with leases anyway.
     pub(super) fn when_unsafe(self) -> Option<Text> {
-        let protects_leases = matches!(self.name(), "resets-timer" | "ignores-candidates");
-        protects_leases.then(|| {
+        let is_always_about_leases = self.name() == "lease-ends";
+        (self.protects_leases() && !is_always_about_leases).then(|| {
             text!("Safety depends on this rule only with leases (\"set reads lease\"): a read can then be outdated.")
         })
     }
