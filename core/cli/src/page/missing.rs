@@ -3,6 +3,8 @@
 use std::path::Path;
 use std::{env, fs};
 
+use crate::suite::shell_word;
+
 /// The command for a program that was built in a clone.
 const BUILD: &str = "cargo build --release --package raftlab";
 
@@ -19,7 +21,7 @@ pub fn message() -> String {
 fn explain(reason: &str, toolchain: Option<&str>, again: &str) -> String {
     let why = match reason {
         "target" => {
-            let toolchain = toolchain.map(|name| format!(" --toolchain {}", quoted(name))).unwrap_or_default();
+            let toolchain = toolchain.map(|name| format!(" --toolchain {}", shell_word(name))).unwrap_or_default();
             let add = format!("rustup target add wasm32-unknown-unknown{toolchain}");
             format!("its compiler had no target for WebAssembly\nto get the page, type\n  {add}\n  {again}")
         }
@@ -39,7 +41,7 @@ fn install_command(root: &Path) -> Option<String> {
 
     let cargo_home = env::var_os("CARGO_HOME").map(Into::into).or_else(|| Some(env::home_dir()?.join(".cargo")));
     let is_cargo_home = cargo_home.is_some_and(|cargo_home| cargo_home.canonicalize().ok() == root.canonicalize().ok());
-    let root = if is_cargo_home { String::new() } else { format!(" --root {}", quoted(&root.to_string_lossy())) };
+    let root = if is_cargo_home { String::new() } else { format!(" --root {}", shell_word(root)) };
     Some(format!("cargo install --locked --force{root} {source}"))
 }
 
@@ -50,19 +52,14 @@ fn source_in(list: &str) -> Option<String> {
     let (_, rest) = line.split_once(" (")?;
     let (source, _) = rest.rsplit_once(")\"")?;
     if source.starts_with("path+") {
-        return Some(format!("--path {}", quoted(env!("CARGO_MANIFEST_DIR"))));
+        return Some(format!("--path {}", shell_word(env!("CARGO_MANIFEST_DIR"))));
     }
 
     let (url, _commit) = source.strip_prefix("git+")?.rsplit_once('#')?;
     // The query is `branch=…`, `tag=…` or `rev=…`.
     let (url, query) = url.split_once('?').unwrap_or((url, ""));
     let reference = query.split_once('=').map(|(kind, name)| format!(" --{kind} {}", name.replace("%2F", "/")));
-    Some(format!("--git {}{} raftlab", quoted(url), reference.unwrap_or_default()))
-}
-
-/// Returns a path or a URL as one word of a command line.
-fn quoted(word: &str) -> String {
-    if word.contains(char::is_whitespace) { format!("\"{word}\"") } else { word.into() }
+    Some(format!("--git {}{} raftlab", shell_word(url), reference.unwrap_or_default()))
 }
 
 #[cfg(test)]
@@ -81,7 +78,7 @@ mod tests {
         check("git+https://example.org/raft#9cbdee1", Some("--git https://example.org/raft raftlab"));
         check("git+file:///raft?tag=v1#9cbdee1", Some("--git file:///raft --tag v1 raftlab"));
         check("git+file:///raft?branch=a%2Fb#9cbdee1", Some("--git file:///raft --branch a/b raftlab"));
-        check("path+file:///raft/core/cli", Some(&format!("--path {}", quoted(env!("CARGO_MANIFEST_DIR")))));
+        check("path+file:///raft/core/cli", Some(&format!("--path {}", shell_word(env!("CARGO_MANIFEST_DIR")))));
         check("registry+https://example.org/index", None);
     }
 
