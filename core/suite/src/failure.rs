@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
+use raft_sim_scenario::programs::contract::Fault;
 use raft_sim_scenario::{Action, Predicate, Scenario, Step, Trigger};
 use serde_json::json;
 
@@ -21,10 +22,6 @@ const MAX_RUNS: usize = 400;
 
 /// The most characters that are shown of each of two answers that differ.
 const MAX_SHOWN_ANSWER: usize = 600;
-
-/// The kinds of problems whose runs take long, and show nothing new when they are repeated. These texts must match
-/// [`Problem::kind`] and the faults in `core/cli/src/suite/process.rs`.
-const SLOW_KINDS: [&str; 5] = ["no answer", "too much memory", "too much output", "no rest", "too many inputs"];
 
 /// A run that is over, with the lines of all answers.
 #[derive(Clone, Debug)]
@@ -89,7 +86,7 @@ impl Answered {
         let played = Played { scenario: scenario.clone(), ..self.played.clone() };
         let run = Answered { played, answers: self.answers.clone() };
         let mut best = Failure { run, problem: problem.clone(), difference: None };
-        if SLOW_KINDS.contains(&problem.kind()) {
+        if is_slow(problem) {
             return best;
         }
 
@@ -115,6 +112,16 @@ impl Answered {
         // The shorter run may fail earlier, so it is cut again.
         let cut = play(&until_failure(&best.run.played));
         similar_failure(cut, problem).unwrap_or(best)
+    }
+}
+
+/// Returns true if the runs with this problem take long, and show nothing new when they are repeated.
+fn is_slow(problem: &Problem) -> bool {
+    match problem {
+        Problem::Program { fault, .. } => {
+            matches!(fault.kind, Fault::LATE | Fault::TOO_MUCH_MEMORY | Fault::TOO_MUCH_OUTPUT)
+        }
+        _ => matches!(problem, Problem::Storm(_) | Problem::Endless { .. }),
     }
 }
 

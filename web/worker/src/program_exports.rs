@@ -29,7 +29,7 @@ extern "C" {
 }
 
 /// The values of `kind` with which `interpreter.js` throws. Any other error counts as "ended".
-const FAULT_KINDS: [&str; 4] = ["no answer", "too much memory", "too much output", "second answer"];
+const FAULT_KINDS: [&str; 4] = [Fault::LATE, Fault::TOO_MUCH_MEMORY, Fault::TOO_MUCH_OUTPUT, Fault::SECOND_ANSWER];
 
 impl Connection for Cluster {
     fn ask(&self, server: ServerId, line: &str, starts: bool) -> Result<String, Fault> {

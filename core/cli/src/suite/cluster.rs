@@ -10,7 +10,7 @@ use raft_sim_scenario::characters::without_escape_codes;
 use raft_sim_scenario::programs::extensions::{ExtendedAnswer, ExtendedReply, InputContext};
 use raft_sim_suite::{Answer, Fault, Feature, Input, Programs, protocol};
 
-use super::process::{DOES_NOT_START, ENDED, LATE, Limits, ProgramProcess};
+use super::process::{DOES_NOT_START, ENDED, Limits, ProgramProcess};
 
 /// The time that a program has to start, at least. Some programs compile themselves first.
 const MIN_START_TIME: Duration = Duration::from_secs(30);
@@ -131,11 +131,11 @@ impl Programs for Cluster<'_> {
 /// Prepares a fault for the report. If the program has ended or is late, adds its input and its last output.
 fn explain(fault: Fault, input: &str, program: &mut ProgramProcess, stack_reader: Option<StackReader>) -> Fault {
     let Fault { kind, mut text } = fault;
-    if kind == LATE && stack_reader.is_none() {
+    if kind == Fault::LATE && stack_reader.is_none() {
         text.push_str(" It must write one line for each input, and flush its output.");
     }
 
-    if kind == ENDED || kind == LATE {
+    if kind == ENDED || kind == Fault::LATE {
         let output = match stack_reader.and_then(|read| read(&program.stacks())) {
             Some(calls) => format!("\n{calls}"),
             None => program.errors.last_lines(),

@@ -9,17 +9,18 @@ use std::{fs, io};
 use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::{Scenario, format};
+use raft_sim_suite::Fault;
 use raft_sim_suite::expected::expected;
 use raft_sim_suite::failure::{Answered, Failure as ShortenedRun};
 use raft_sim_suite::run::Until;
 use raft_sim_suite::runner::Test;
 
+use super::TestSuite;
 use super::events::events;
 use super::lab::diagnosis::Diagnosis;
 use super::recording::recording;
 use super::report::Failure;
 use super::story::story;
-use super::{TestSuite, process};
 use crate::output::files::{refuse_foreign, write_file};
 use crate::output::note;
 
@@ -93,7 +94,7 @@ impl TestSuite {
     /// Repeats the failed run of a lab, and records the fields of its Raft. Returns `None` if the problem changes, and
     /// for a hang, whose repetition would wait for the time limit again.
     fn inspected(&self, run: &Answered, problem: &Problem) -> Option<Answered> {
-        if self.program.lab.is_none() || problem.kind() == process::LATE {
+        if self.program.lab.is_none() || problem.kind() == Fault::LATE {
             return None;
         }
 

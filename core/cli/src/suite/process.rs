@@ -25,9 +25,6 @@ pub const DOES_NOT_START: &str = "does not start";
 /// The kind of fault of a program that ended by itself.
 pub const ENDED: &str = "ended";
 
-/// The kind of fault of a program that does not answer in time.
-pub const LATE: &str = "no answer";
-
 /// The limits of one program.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
@@ -67,8 +64,6 @@ impl ProgramProcess {
     }
 
     /// Gives an input to the program and waits for the answer.
-    ///
-    /// `SLOW_KINDS` in `core/suite/src/failure.rs` repeats the kinds of the faults for time, memory and output.
     pub fn ask(&mut self, line: &str, limits: Limits) -> Result<String, Fault> {
         self.input_count += 1;
         if self.input_count.is_multiple_of(INPUTS_PER_MEMORY_CHECK) {
@@ -86,12 +81,12 @@ impl ProgramProcess {
                          and messages for yourself to standard error.\n    second line: {}",
                         protocol::shown(&text, MAX_SHOWN)
                     );
-                    return Err(Fault { kind: "second answer", text });
+                    return Err(Fault { kind: Fault::SECOND_ANSWER, text });
                 }
                 Some(OutputLine::TooLong) => {
                     let text =
                         format!("The program wrote more than {LONGEST_ANSWER} bytes without an end of the line.");
-                    return Err(Fault { kind: "too much output", text });
+                    return Err(Fault { kind: Fault::TOO_MUCH_OUTPUT, text });
                 }
                 Some(OutputLine::End) => return Err(self.ended()),
                 None => self.check_memory(limits)?,
@@ -99,7 +94,7 @@ impl ProgramProcess {
 
             if began.elapsed() > limits.answer {
                 let text = format!("The program did not answer within {:?}.", limits.answer);
-                return Err(Fault { kind: LATE, text });
+                return Err(Fault { kind: Fault::LATE, text });
             }
         }
     }
@@ -109,7 +104,7 @@ impl ProgramProcess {
             return Ok(());
         }
         let text = format!("The program uses more than {} MiB of memory.", limits.memory / (1024 * 1024));
-        Err(Fault { kind: "too much memory", text })
+        Err(Fault { kind: Fault::TOO_MUCH_MEMORY, text })
     }
 
     /// Describes a program that ended by itself.

@@ -236,6 +236,15 @@ pub struct Fault {
     pub text: String,
 }
 
+/// The kinds of the faults of a program that exceeds a limit. `web/program/interpreter.js` throws the same words.
+#[doc(hidden)]
+impl Fault {
+    pub const LATE: &str = "no answer";
+    pub const TOO_MUCH_MEMORY: &str = "too much memory";
+    pub const TOO_MUCH_OUTPUT: &str = "too much output";
+    pub const SECOND_ANSWER: &str = "second answer";
+}
+
 /// The programs of a cluster, one for each running server.
 pub trait Programs {
     /// Gives an input to a server's program and returns the answer. [`Input::Start`] starts a new program.
