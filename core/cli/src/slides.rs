@@ -8,6 +8,7 @@ use raft_library::recognition::has_library_captions;
 use raft_sim_classroom::slides::{Deck, MOST_SLIDES};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, encode};
+use raft_sim_explain::storyboard::MAX_STORY_EVENTS;
 use raft_sim_scenario::document::DocumentKind;
 
 use crate::input::{Input, Loaded};
@@ -36,7 +37,9 @@ pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, 
     deck.set_library_story(has_library_captions(&loaded.labelled.scenario));
     deck.add_story(&loaded.labelled, until, &link);
     if deck.is_cut() {
-        note(format!("the slides end before the run does: the limit is {MOST_SLIDES} slides, or 100,000 events"));
+        note(format!(
+            "the slides end before the run does: the limit is {MOST_SLIDES} slides, or {MAX_STORY_EVENTS} events"
+        ));
     }
     Ok(deck)
 }

@@ -1,6 +1,8 @@
 //! The texts around slides.
 
 use raft_sim_classroom::slides::MOST_SLIDES;
+use raft_sim_explain::storyboard::MAX_STORY_EVENTS;
+use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -37,5 +39,9 @@ pub fn failed(why: &str) -> Text {
 
 /// Returns the message that the end of a run has no slides.
 pub fn cut() -> Text {
-    text!("The slides end before the run does: the limit is {n} slides, or 100,000 events.", n = MOST_SLIDES)
+    text!(
+        "The slides end before the run does: the limit is {n} slides, or {events} events.",
+        n = MOST_SLIDES,
+        events = Text::verbatim(grouped(MAX_STORY_EVENTS))
+    )
 }
