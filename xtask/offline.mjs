@@ -45,7 +45,7 @@ function manifest() {
       name: "Raft Playground",
       short_name: "Raft",
       description: "A real Raft in your browser: watch servers elect a leader, crash it, step back in time.",
-      id: "./",
+      // No `id`: it is resolved against the origin, so two playgrounds on one site would install as one app.
       start_url: "./",
       scope: "./",
       display: "standalone",
