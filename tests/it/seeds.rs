@@ -134,12 +134,6 @@ fn no_further_seed_breaks_a_promise_of_raft() {
     break_no_promise(QUICK..seeds(), chaos::scenario);
 }
 
-/// In this schedule, a learner wins during joint consensus, and no write follows its first commit. There is no no-op.
-#[test]
-fn a_learner_that_leads_ends_joint_consensus() {
-    break_no_promise(6594..6595, chaos::scenario);
-}
-
 #[test]
 fn no_seed_with_a_first_value_and_snapshots_breaks_a_promise() {
     break_no_promise(0..effort::runs(QUICK / 4), chaos::with_first_value);

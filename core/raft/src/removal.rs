@@ -59,7 +59,8 @@ impl Node {
     /// 2. S2 wins with S3's vote, sends its first entry only to S4, and fails.
     /// 3. S3 needs the vote of S1, and S1 that of S4, but each has the older log.
     ///
-    /// S4 then leads like a leader that has removed itself: until its first commit.
+    /// S4 then leads like a leader that has removed itself: until its first commit or, if it ends joint consensus, its
+    /// second.
     pub(crate) fn stand_in_if_blocking(&mut self, refusal: VoteRefusal, out: &mut impl Sink) {
         let VoteRefusal::LogBehind { theirs, .. } = refusal else { return };
 

@@ -366,3 +366,29 @@ fn a_learner_that_wins_during_joint_consensus_leads_until_its_first_commit() {
     assert_eq!((bench.commit(4), bench.role(4)), (4, RoleName::Follower));
     assert!(bench.node(4).members().is_joint());
 }
+
+/// Without a no-op, its successor could not end joint consensus before the next write.
+#[test]
+fn a_learner_that_wins_ends_joint_consensus_before_it_steps_down() {
+    let mut bench = led(4, &[]);
+    bench.configure(|config| config.no_op = false);
+    let without_s4 = |way| Change::Become { voters: ids(&[1, 2, 3]), learners: ids(&[4]), way };
+    bench.change(1, without_s4(Way::Shortest));
+    talk(&mut bench, &[1, 2, 3, 4]);
+
+    // S1 fails before it hears that the others have the joint configuration.
+    bench.change(1, without_s4(Way::Joint));
+    let appends = bench.take(|envelope| envelope.from == s(1));
+    bench.deliver(appends);
+    bench.lose_all();
+    (1..=4).for_each(|id| bench.restart(id));
+
+    bench.time_out(4);
+    bench.settle();
+    assert_eq!((bench.role(4), bench.node(4).members().is_joint()), (RoleName::Leader, true));
+
+    bench.propose(4, "the only write");
+    bench.settle();
+    assert_eq!((bench.commit(4), bench.role(4)), (5, RoleName::Follower));
+    assert_eq!(bench.members(1), (vec![1, 2, 3], vec![], vec![4]));
+}
