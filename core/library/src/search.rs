@@ -6,7 +6,6 @@
 
 mod complaints;
 mod cues;
-mod situations;
 mod index;
 mod vocabulary;
 mod query;

@@ -14,10 +14,12 @@
 //! The best scenario need not be a good one. Its *coverage*, the share of the question that it contains, decides
 //! whether it *fits* the question, is only *near* it, or is no result. Its answer must fit on its own, and must not be
 //! about a narrower question. `overlap.rs` computes the measures.
+//!
+//! The ranking is final: more wordings did not find more answers to new questions. A new story or answer gets its
+//! symptoms, but add no cue or wording to raise a count.
 
-use super::overlap::{ABOUT_WEIGHT, Line, NOTE_WEIGHT, Overlap, SITUATION_WEIGHT, TITLE_WEIGHT};
+use super::overlap::{ABOUT_WEIGHT, Line, NOTE_WEIGHT, Overlap, TITLE_WEIGHT};
 use super::query::Query;
-use super::situations;
 use super::vocabulary::{Vocabulary, WordId};
 use crate::answers::{Answer, answers};
 use crate::catalogue::{Entry, Kind};
@@ -103,7 +105,7 @@ impl Index {
     /// Reads the texts of the catalogue, in English and as `translate` gives them in the reader's language.
     pub fn new(entries: &[Entry], translate: impl Fn(&str) -> String) -> Index {
         let answers = answers();
-        let mut reader = LineReader { translate: &translate, situations: situations::blocks(), lines: Vec::new() };
+        let mut reader = LineReader { translate: &translate, lines: Vec::new() };
         for (scenario, entry) in entries.iter().enumerate() {
             reader.add_scenario(Source { scenario, answer: None }, entry);
             for (index, answer) in answers.iter().enumerate() {
@@ -221,7 +223,6 @@ fn may_advise(answer: &Answer, question: &str) -> bool {
 /// Splits the texts of the catalogue into lines.
 struct LineReader<'a> {
     translate: &'a dyn Fn(&str) -> String,
-    situations: Vec<(&'static str, &'static str)>,
     lines: Vec<RawLine>,
 }
 
@@ -240,7 +241,6 @@ impl LineReader<'_> {
         for symptom in &entry.symptoms {
             self.add_text(source, TITLE_WEIGHT, symptom);
         }
-        self.add_situations(source, "story ", entry.shipped.name);
         for text in entry.about.split(". ").chain([entry.topic, entry.shipped.name]) {
             self.add_text(source, ABOUT_WEIGHT, text);
         }
@@ -258,7 +258,6 @@ impl LineReader<'_> {
 
     fn add_answer(&mut self, source: Source, answer: &Answer) {
         self.add_text(source, TITLE_WEIGHT, answer.question);
-        self.add_situations(source, "answer ", answer.name);
         for sentence in answer.text.split(". ") {
             self.add_text(source, ABOUT_WEIGHT, sentence);
         }
@@ -269,21 +268,9 @@ impl LineReader<'_> {
         let translation = (self.translate)(english);
         let versions: &[&str] = if translation == english { &[english] } else { &[english, &translation] };
         for part in versions.iter().flat_map(|text| text.split(", ")) {
-            self.add_line(source, weight, part);
+            let question_words = question_words(part);
+            self.lines.push(RawLine { source, weight, words: words(part), question_words, denies: denies(part) });
         }
-    }
-
-    /// Adds the situations of a story or an answer. A part of one would describe many others, so each stays whole.
-    fn add_situations(&mut self, source: Source, kind: &str, name: &str) {
-        let block = self.situations.iter().find(|(heading, _)| heading.strip_prefix(kind) == Some(name));
-        for situation in block.map_or("", |(_, lines)| lines).lines() {
-            self.add_line(source, SITUATION_WEIGHT, situation.trim());
-        }
-    }
-
-    fn add_line(&mut self, source: Source, weight: f32, text: &str) {
-        let question_words = question_words(text);
-        self.lines.push(RawLine { source, weight, words: words(text), question_words, denies: denies(text) });
     }
 
     /// Builds the vocabulary, and replaces the words of each line by their ids.

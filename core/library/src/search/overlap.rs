@@ -16,9 +16,6 @@ use super::vocabulary::WordId;
 /// The weight of a title, a symptom or a question.
 pub(super) const TITLE_WEIGHT: f32 = 1.0;
 
-/// The weight of a situation, which only paraphrases a title or a question.
-pub(super) const SITUATION_WEIGHT: f32 = 0.9;
-
 /// The weight of a description or an answer.
 pub(super) const ABOUT_WEIGHT: f32 = 0.6;
 

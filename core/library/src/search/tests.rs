@@ -185,21 +185,6 @@ fn each_row_of_cues_names_an_answer() {
 }
 
 #[test]
-fn each_situation_belongs_to_a_story_or_an_answer() {
-    let library = Library::new();
-    let blocks = situations::blocks();
-    assert!(blocks.len() > 200);
-    for (heading, lines) in blocks {
-        let is_known = match heading.split_once(' ') {
-            Some(("story", name)) => library.entries.iter().any(|entry| entry.shipped.name == name),
-            Some(("answer", name)) => library.answer(name).is_some(),
-            _ => false,
-        };
-        assert!(is_known && lines.lines().all(|line| line.starts_with("  ")), "{heading}");
-    }
-}
-
-#[test]
 fn the_scenario_of_each_known_problem_is_in_the_library() {
     let library = Library::new();
     for problem in raft_sim_traces::problems::all() {
