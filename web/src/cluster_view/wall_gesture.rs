@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, PointerEvent};
 use raft_core::ServerId;
 use raft_sim_picture::Arrangement;
+use raft_sim_picture::geometry::bounded;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who};
 
@@ -220,7 +221,7 @@ fn draw_hint(painter: &mut Painter, width: f64, hint: String, line_end: Option<P
         overlay("text", ".picture", ID);
     }
     let Point { x, y } = line_end.unwrap_or_default();
-    painter.write(ID, "x", tenths(x.clamp(SIDE_MARGIN, (width - SIDE_MARGIN).max(SIDE_MARGIN))));
+    painter.write(ID, "x", tenths(bounded(x, SIDE_MARGIN, width - SIDE_MARGIN)));
     painter.write(ID, "y", tenths((y - ABOVE_LINE).max(TOP_MARGIN)));
     painter.say(ID, Text::verbatim(hint));
 }

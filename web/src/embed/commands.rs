@@ -5,6 +5,7 @@
 //! browser.
 
 use raft_core::Time;
+use raft_sim_picture::geometry::bounded;
 use raft_sim_scenario::MAX_BYTES;
 
 use crate::state::activity::stop_position;
@@ -92,7 +93,7 @@ pub fn read(kind: &str, field: &dyn Fn(&str) -> Field) -> Result<Request, String
             Field::Missing => Ok(Request::Step(1)),
             n => {
                 let n = integer(&n).ok_or("step: n must be a whole number")?;
-                Ok(Request::Step(n.clamp(-MAX_STEPS, MAX_STEPS) as i64))
+                Ok(Request::Step(bounded(n, -MAX_STEPS, MAX_STEPS) as i64))
             }
         },
         "seek" => {

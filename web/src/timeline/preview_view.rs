@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_picture::Picture;
+use raft_sim_picture::geometry::bounded;
 
 use super::preview::{self, Preview};
 use crate::dom::flow::Anew;
@@ -30,7 +31,7 @@ pub struct Spot {
 impl Spot {
     /// Returns the left edge of a card that is centred above this spot, but stays within the bar.
     fn card_left(&self) -> f64 {
-        (self.x - CARD_WIDTH / 2.0).clamp(0.0, (self.bar_width - CARD_WIDTH).max(0.0))
+        bounded(self.x - CARD_WIDTH / 2.0, 0.0, self.bar_width - CARD_WIDTH)
     }
 }
 

@@ -9,6 +9,7 @@ use leptos::html;
 use leptos::prelude::*;
 use leptos::web_sys::{FocusEvent, KeyboardEvent, PointerEvent};
 use raft_core::Time;
+use raft_sim_picture::geometry::bounded;
 
 use super::landmarks::{LandmarkSigns, Landmarks, NAME_Y};
 use super::leader_name::LeaderName;
@@ -269,7 +270,7 @@ fn spot_under(page: Page, bar: Placement, event: &PointerEvent) -> Spot {
     // This is the inverse of `axis`.
     let margin = margin(page);
     let share = (x - margin) / (bar_width - 2.0 * margin).max(1.0);
-    Spot { at: Time((span.0 as f64 * share.clamp(0.0, 1.0)) as u64), x, bar_width }
+    Spot { at: Time((span.0 as f64 * bounded(share, 0.0, 1.0)) as u64), x, bar_width }
 }
 
 /// Goes to a time, and removes the poster of an embed.

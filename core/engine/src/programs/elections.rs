@@ -89,7 +89,7 @@ impl Elections {
     fn is_vote_request(&self, from: ServerId, term: Term, body: &str) -> bool {
         self.last_campaigns.get(&from) == Some(&term)
             && MessageKind::like(&kind(body)) == MessageKind::Vote
-            && !body.to_lowercase().contains("pre")
+            && !body.to_ascii_lowercase().contains("pre")
             && !self.have_pre_vote
     }
 }

@@ -12,6 +12,7 @@ use alloc::vec::Vec;
 use raft_core::{Effect, Envelope, Input, Kind, Node, Outbox, Token};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
+use raft_sim_scenario::rule::WatchedRules;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, Network};
 
@@ -137,7 +138,8 @@ fn replies_of_step(server: &mut Node, input: Input, world: &World) -> Vec<Envelo
         [Kind::PreVoteReply, Kind::VoteReply, Kind::AppendReply, Kind::HeartbeatReply, Kind::SnapshotReply];
 
     let mut outbox = Outbox::without_notes();
-    server.step(input, &world.in_force().rules, &mut outbox);
+    // `step` is compiled once for each type of rules, and `figure_2.rs` brings this type into the page anyway.
+    server.step(input, &WatchedRules::new(&world.in_force().rules), &mut outbox);
     let replies = outbox.drain().filter_map(|effect| match effect {
         Effect::Send(envelope) if REPLIES.contains(&envelope.message.kind()) => Some(envelope),
         _ => None,

@@ -6,6 +6,7 @@ use core::ops::Range;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::Place;
+use raft_sim_picture::geometry::bounded;
 
 use crate::drawing::geometry::scrub::MARGIN;
 
@@ -54,7 +55,7 @@ impl Frame {
     pub fn time(&self, x: f64) -> Time {
         let share = (x - self.across.start) / (self.across.end - self.across.start).max(1.0);
         let span = self.window.end.since(self.window.start).0 as f64;
-        self.window.start + Time((share.clamp(0.0, 1.0) * span) as u64)
+        self.window.start + Time((bounded(share, 0.0, 1.0) * span) as u64)
     }
 
     /// Returns the vertical position of the line of a server or client, if it has one.

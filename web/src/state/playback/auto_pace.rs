@@ -19,6 +19,7 @@ use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_engine::world::run::Run;
+use raft_sim_picture::geometry::bounded;
 use raft_sim_scenario::{MessageKind, Scenario};
 
 use super::seeking::is_listed;
@@ -98,7 +99,7 @@ impl AutoPace {
         let latency = &world.settings().all().latency;
         let mean_latency = (latency.start.0 + latency.end.0) as f64 / 2.0;
         // At this pace, a message of mean latency is on the screen for `FLIGHT_MICROS`.
-        let flight_pace = (mean_latency / FLIGHT_MICROS).clamp(MIN_PACE, IDLE_PACE);
+        let flight_pace = bounded(mean_latency / FLIGHT_MICROS, MIN_PACE, IDLE_PACE);
 
         if let Some(pace) = pace_of_news(world, flight_pace) {
             self.wait = None;

@@ -1,6 +1,7 @@
 //! The fixed speeds that the user or a scenario can choose. Without one, `auto_pace.rs` decides.
 
 use raft_core::Time;
+use raft_sim_picture::geometry::bounded;
 use raft_sim_scenario::{Change, Scenario, Speed};
 
 /// The speed of simulated time, as a fraction of real time.
@@ -72,7 +73,7 @@ impl Pace {
             return None;
         }
 
-        let thousandths = (value.clamp(0.001, 100.0) * 1_000.0).round() as u64;
+        let thousandths = (bounded(value, 0.001, 100.0) * 1_000.0).round() as u64;
         // Prefer the reduced fraction of the list, so that 0.05 is shown as 1/20 and not as 50/1000.
         let listed = Pace::ALL.iter().find(|pace| pace.simulated * 1_000 == thousandths * pace.real);
         Some(listed.copied().unwrap_or(Pace { simulated: thousandths, real: 1_000 }))
