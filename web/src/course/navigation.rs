@@ -14,6 +14,7 @@ use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::labels::Labelled;
 
+use super::chunks::COURSE;
 use super::{lesson_link, text as course_text};
 use crate::dom::browser;
 use crate::dom::signal::react;
@@ -251,7 +252,14 @@ fn watch_scenario(page: Page, name: &'static str) {
     let mut is_done = false;
 
     react(move || {
-        if !is_done && page.watch(|playback| watch.check(playback.run())) {
+        // The grader comes with the card of an exercise, and so after a link that opens already solved.
+        let grader = COURSE.track();
+        let is_completed = |playback: &Playback| {
+            let run = playback.run();
+            watch.is_played(run) || grader.is_some_and(|grader| (grader.is_solved)(&mut watch, run))
+        };
+
+        if !is_done && page.watch(is_completed) {
             is_done = true;
             progress::add(&progress::story_key(name));
         }

@@ -129,6 +129,12 @@ impl<T: Sync> Lazy<T> {
         self.table.get().copied()
     }
 
+    /// Does the same as [`Lazy::get`], and runs the present effect or view again when the chunk arrives.
+    pub fn track(&self) -> Option<&'static T> {
+        self.arrival.get_or_init(ArcTrigger::new).track();
+        self.get()
+    }
+
     /// Calls a function with the table: at once if possible, and never if the user gives up on the download.
     pub fn with(&'static self, run: impl FnOnce(&'static T) + 'static) {
         match self.get() {
@@ -168,10 +174,7 @@ impl<T: Sync> Lazy<T> {
             return untrack(|| view(table));
         }
 
-        let content = move || {
-            self.arrival.get_or_init(ArcTrigger::new).track();
-            self.get().map(|table| untrack(|| view(table)))
-        };
+        let content = move || self.track().map(|table| untrack(|| view(table)));
         view! { <Anew view=content /> }.into_any()
     }
 

@@ -1,12 +1,15 @@
 //! The split points of this feature: the code that it loads on demand.
 
 use leptos::prelude::*;
+use raft_sim_engine::programs::checks::Problem;
+use raft_sim_scenario::text::Text;
 
 use super::counterfactual::{self, SearchStage};
 use super::view::AttemptCard;
 use crate::dom::loading::split_points;
 use crate::state::app_state::Page;
-use crate::state::quiz::Counterfactual;
+use crate::state::quiz::{Counterfactual, ProgramHalt};
+use crate::state::quiz_text;
 
 split_points! {
     /// The card of an exercise.
@@ -16,8 +19,9 @@ split_points! {
 }
 
 split_points! {
-    /// The search for a run in which a wrong answer is correct.
+    /// The search for a run in which a wrong answer is correct, and the words about a user's program.
     pub(super) static TOOLS: ExerciseTools in Tools {
         start_search: fn(Page, RwSignal<SearchStage>, Counterfactual, u64) = counterfactual::start_search;
+        program_halt: fn(&ProgramHalt, Option<&Problem>) -> Text = quiz_text::program_halt;
     }
 }

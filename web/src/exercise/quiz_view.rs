@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
+use super::chunks::TOOLS;
 use super::counterfactual::CounterfactualOffer;
 use super::text as exercise_text;
 use super::writing_view::WrittenAnswer;
@@ -13,7 +14,7 @@ use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
-use crate::state::quiz::{Asked, Halt, Mark};
+use crate::state::quiz::{Asked, Halt, Mark, ProgramHalt};
 use crate::state::quiz_text as texts;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
@@ -90,8 +91,16 @@ fn halt_text(page: Page) -> String {
     page.halt.with(|halt| match halt {
         Some(Halt::Said(text)) => text.clone(),
         Some(Halt::Asked(asked)) => asked.quiz.question.clone(),
+        Some(Halt::Program(halt)) => program_text(page, halt),
         Some(Halt::Violated) | None => String::new(),
     })
+}
+
+/// Returns the reason why a run with a program waits. The tools have opened that run, so they are usually here.
+fn program_text(page: Page, halt: &ProgramHalt) -> String {
+    TOOLS.with(|_| ());
+    let Some(tools) = TOOLS.track() else { return String::new() };
+    page.read(|playback| (tools.program_halt)(halt, playback.world().problem())).into()
 }
 
 /// Returns true after the last step of an exercise. The reader has to act then, and merely going on can miss the goal.

@@ -7,6 +7,8 @@
 use raft_core::compact;
 use raft_core::{ServerId, Time};
 use raft_sim_classroom::prediction::Prediction;
+use raft_sim_engine::world::event_log::Failure;
+use raft_sim_scenario::programs::answers::Question;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answer, Answers, Predicate, Quiz, Scenario, State, Who};
 
@@ -26,6 +28,18 @@ pub enum Halt {
     Violated,
     /// A question of the scenario.
     Asked(Asked),
+    /// A problem with the user's program.
+    Program(ProgramHalt),
+}
+
+/// The reason why a run with the user's program cannot go on. Its words come with the tools, because they need a copy
+/// of Raft.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum ProgramHalt {
+    /// The program has made a mistake, or has missed an expectation.
+    Failed(Box<Failure>),
+    /// The recording has no answer to this input, and no program runs that could give one.
+    Unanswered(Question),
 }
 
 /// A question with the state of its answer.

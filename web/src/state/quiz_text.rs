@@ -8,7 +8,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, format_predicate, text};
 use raft_sim_suite::expected::expected;
 
-use super::quiz::Mark;
+use super::quiz::{Mark, ProgramHalt};
 use crate::text::common::{moment, with_commas};
 
 /// The positive answer to a question about the run.
@@ -36,8 +36,16 @@ pub const HOW: &str = "Show how this could happen";
 pub const UNSCRIPTED: &str =
     "This happens only because of the next steps of the scenario. Without these steps, it does not happen.";
 
+/// Returns the reason why a run with a program waits. `problem` is the one that the run has found.
+pub fn program_halt(halt: &ProgramHalt, problem: Option<&Problem>) -> Text {
+    match halt {
+        ProgramHalt::Failed(failure) => mistake(failure, problem),
+        ProgramHalt::Unanswered(question) => no_answer(question),
+    }
+}
+
 /// Returns the mistake of a program, and what Raft does instead.
-pub fn mistake(failure: &Failure, problem: Option<&Problem>) -> Text {
+fn mistake(failure: &Failure, problem: Option<&Problem>) -> Text {
     let mistake = problem.map_or_else(|| failure.text.clone(), Text::verbatim);
     let mut sentences = vec![mistake];
     if let Some(what) = problem.and_then(expected) {
@@ -47,7 +55,7 @@ pub fn mistake(failure: &Failure, problem: Option<&Problem>) -> Text {
 }
 
 /// Returns the sentence about an input that only the program could answer.
-pub fn no_answer(question: &Question) -> Text {
+fn no_answer(question: &Question) -> Text {
     text!(
         "Only {server}'s program knows how the run goes on from here: the recording has no answer to {input}.",
         server = question.server,

@@ -109,7 +109,7 @@ fn waits_at_text(page: Page) -> bool {
     page.halt.with_some(|halt| match halt {
         Halt::Violated => false,
         Halt::Said(said) => !(page.shows_story_editor() && is_caption(said)),
-        Halt::Asked(_) => true,
+        Halt::Asked(_) | Halt::Program(_) => true,
     })
 }
 

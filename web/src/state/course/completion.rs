@@ -26,9 +26,14 @@ impl Watch {
         Watch { scenario, exercise, reached: 0, graded_steps: 0, graded_rules: Vec::new() }
     }
 
-    /// Checks the current run. Returns true if the scenario is now completed.
-    pub fn check(&mut self, run: &Run) -> bool {
-        let Some(exercise) = &self.exercise else { return run.is_over() && **run.scenario() == self.scenario };
+    /// Returns true if the scenario is no exercise, and the run has played it to its end.
+    pub fn is_played(&self, run: &Run) -> bool {
+        self.exercise.is_none() && run.is_over() && **run.scenario() == self.scenario
+    }
+
+    /// Follows the current run. Returns true if the scenario is an exercise, and the run now solves it.
+    pub fn is_solved(&mut self, run: &Run) -> bool {
+        let Some(exercise) = &self.exercise else { return false };
 
         while let Some(goal) = exercise.scenario().goals.get(self.reached) {
             if !run.world().holds(&goal.predicate) {

@@ -367,14 +367,14 @@ fn shipped(name: &str) -> Scenario {
 
 #[test]
 fn a_scenario_is_done_when_its_end_is_reached_without_an_action_of_the_reader() {
-    let mut watch = Watch::of(shipped("figure-8"));
+    let watch = Watch::of(shipped("figure-8"));
     let mut playback = Playback::plain(shipped("figure-8"));
-    assert!(!watch.check(playback.run()));
+    assert!(!watch.is_played(playback.run()));
     playback.seek(Time::seconds(2));
-    assert!(watch.check(playback.run()));
+    assert!(watch.is_played(playback.run()));
     playback.seek(Time::millis(1));
     playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
-    assert!(playback.run().is_over() && !watch.check(playback.run()), "the rest of the scenario never came");
+    assert!(playback.run().is_over() && !watch.is_played(playback.run()), "the rest of the scenario never came");
 }
 
 #[test]
@@ -383,7 +383,7 @@ fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
         let mut watch = Watch::of(shipped("one-term-two-leaders"));
         let mut playback = Playback::plain(shipped("one-term-two-leaders"));
         playback.seek(Time::millis(2));
-        assert!(!watch.check(playback.run()));
+        assert!(!watch.is_solved(playback.run()));
         if crash {
             playback.act(Action::Crash(Who::Server(ServerId(3)))).expect("an action");
             playback.act(Action::Restart(Who::Server(ServerId(3)))).expect("an action");
@@ -392,7 +392,7 @@ fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
             playback.act(Action::Timeout(Who::Server(ServerId(id)))).expect("an action");
         }
         playback.seek(Time::millis(100));
-        watch.check(playback.run())
+        watch.is_solved(playback.run())
     };
     assert!(play(false));
     assert!(!play(true), "no crash is allowed there");

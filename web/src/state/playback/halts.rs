@@ -10,8 +10,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_scenario::Trigger;
 
 use super::{MAX_EVENTS_PER_SEEK, Playback};
-use crate::state::quiz::{Asked, Halt};
-use crate::state::quiz_text;
+use crate::state::quiz::{Asked, Halt, ProgramHalt};
 
 /// The halt on the screen, and those that are known to follow it.
 #[derive(Default)]
@@ -151,7 +150,7 @@ impl Playback {
             return;
         }
         if let Some(question) = self.run().world().question() {
-            self.halt_with(Halt::Said(quiz_text::no_answer(question).to_string()));
+            self.halt_with(Halt::Program(ProgramHalt::Unanswered(question.clone())));
         }
     }
 
@@ -174,7 +173,7 @@ impl Playback {
                 is_first.then_some(Halt::Violated)
             }
             What::Fails(failure) if self.scenario().programs.are_needed() => {
-                Some(Halt::Said(quiz_text::mistake(failure, self.world().problem()).to_string()))
+                Some(Halt::Program(ProgramHalt::Failed(failure.clone())))
             }
             _ => self.scripted_halt(record),
         }

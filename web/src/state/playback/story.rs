@@ -374,7 +374,8 @@ fn is_of_another_stop(halt: &Halt, stop: &StopText) -> bool {
     match halt {
         Halt::Said(text) => !text.is_empty() && !stop.texts.contains(text),
         Halt::Asked(asked) => stop.question.as_ref() != Some(&*asked.quiz),
-        _ => false,
+        Halt::Program(_) => true,
+        Halt::Violated => false,
     }
 }
 
