@@ -30,8 +30,9 @@ struct Version {
 const DOCUMENTS: &[&str] = &["www/course/lessons", "core/library/levels"];
 const WITH_TRIALS: &[&str] = &["www/course/lessons", "core/library/levels", "core/library/trials"];
 
-const VERSIONS: [Version; 12] = [
-    // The programs of these nine use `#[doc(hidden)]` items.
+const VERSIONS: [Version; 13] = [
+    // The programs of these ten use `#[doc(hidden)]` items.
+    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.12", "e98d6a7e") },
     Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.11", "13e3a7c3") },
     Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.10", "3761196c") },
     Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.9", "f5b9abb7") },

@@ -9,6 +9,7 @@ mod v0_1_5;
 mod v0_1_6;
 mod v0_1_7;
 mod v0_1_11;
+mod v0_1_12;
 
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
