@@ -316,6 +316,8 @@ impl Marks {
 pub(crate) struct Recorder {
     silent: bool,
     records: Vec<Record>,
+    /// The number of records that a load has hidden.
+    skipped: usize,
 }
 
 impl Trace {
@@ -328,7 +330,7 @@ impl Trace {
     pub fn silent() -> Trace {
         Trace {
             outbox: Outbox::without_notes(),
-            recorder: Recorder { silent: true, records: Vec::new() },
+            recorder: Recorder { silent: true, ..Recorder::default() },
             ..Trace::default()
         }
     }
@@ -346,6 +348,12 @@ impl Trace {
         }
     }
 
+    /// Returns the number of records so far that are missing, because they concern single entries under a load.
+    #[doc(hidden)]
+    pub fn skipped(&self) -> usize {
+        self.recorder.skipped
+    }
+
     /// Removes and returns the events since the last call.
     pub fn drain(&mut self) -> impl Iterator<Item = Record> + '_ {
         self.recorder.records.drain(..)
@@ -358,10 +366,12 @@ impl Recorder {
     }
 
     pub(crate) fn record(&mut self, at: Time, event: u64, what: impl FnOnce() -> Option<What>) {
-        if !self.silent
-            && let Some(what) = what()
-        {
-            self.records.push(Record { at, event, what });
+        if self.silent {
+            return;
+        }
+        match what() {
+            Some(what) => self.records.push(Record { at, event, what }),
+            None => self.skipped = self.skipped.saturating_add(1),
         }
     }
 }

@@ -22,7 +22,7 @@ use crate::storyboard::Move;
 const MAX_LOOK_BACK: usize = 200;
 
 /// A message of the story.
-pub(super) struct Sent {
+pub(in crate::export) struct Sent {
     pub trip: Trip,
     /// `None` if it is still in flight when the story ends.
     pub end: Option<SentEnd>,
@@ -34,7 +34,7 @@ pub(super) struct Sent {
 
 /// The arrival or the loss of a message.
 #[derive(Clone, Copy)]
-pub(super) struct SentEnd {
+pub(in crate::export) struct SentEnd {
     /// The index of its move.
     pub step: usize,
     pub at: Time,
@@ -42,7 +42,7 @@ pub(super) struct SentEnd {
 }
 
 /// Returns the messages in the order of their ends, and then those that stay in flight.
-pub(super) fn of(moves: &[Move], in_flight: Vec<Trip>, causes: &[&Cause]) -> Vec<Sent> {
+pub(in crate::export) fn of(moves: &[Move], in_flight: Vec<Trip>, causes: &[&Cause]) -> Vec<Sent> {
     let mut all: Vec<Sent> = Vec::new();
     for (index, step) in moves.iter().enumerate() {
         for (&trip, is_lost) in step.records.iter().filter_map(|record| record.what.ended_trip()) {
