@@ -12,7 +12,7 @@ const SPLITTER: (&str, &str) = ("wasm_split_cli_support", "0.2.4");
 /// The stem of the first chunk and of its script.
 const STEM: &str = "playground";
 
-const WASM_OPT: [&str; 10] = [
+const WASM_OPT: [&str; 12] = [
     "-Oz",
     // The features that `www/boot.js` checks.
     "--enable-bulk-memory",
@@ -25,6 +25,9 @@ const WASM_OPT: [&str; 10] = [
     // Similar functions compress best if they stay whole and lie side by side.
     "--one-caller-inline-max-function-size=15",
     "--reorder-functions-by-name",
+    // These passes remove repetitions that gzip removes better.
+    "--skip-pass=merge-similar-functions",
+    "--skip-pass=local-cse",
 ];
 
 /// Returns the path of the splitter, and compiles it if it is missing.
@@ -48,7 +51,8 @@ pub fn split(linked: &Path, bindgen: &Path) -> Outcome<PathBuf> {
     run(command(splitter()?).arg(linked).arg(&folder).args(["--out-name", STEM]))?;
 
     let first_chunk = folder.join(format!("{STEM}.wasm"));
-    let options = ["--target", "web", "--no-typescript", "--keep-lld-exports", "--no-demangle", "--out-dir"];
+    // It demangles the names, so that sorting by name puts related functions side by side.
+    let options = ["--target", "web", "--no-typescript", "--keep-lld-exports", "--out-dir"];
     run(command(bindgen).arg(&first_chunk).args(options).arg(&folder))?;
     // wasm-bindgen has written this chunk again, as `playground_bg.wasm`.
     std::fs::remove_file(&first_chunk).map_err(files::at(&first_chunk))?;
