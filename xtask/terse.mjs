@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { transformSync } from "esbuild";
 
 /** The oldest browsers of the page, as in `www/boot.js`. */
-const target = ["chrome111", "firefox121", "safari16.2"];
+const target = ["chrome111", "firefox121", "safari16.4"];
 
 const folder = process.argv[2];
 

@@ -1,10 +1,11 @@
 // The chunks of a release: who loads which one, and who waits.
 
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
+import { readModule } from "../../xtask/built-page/server.mjs";
 import { pages } from "./lib/browser.mjs";
 import { sample } from "./lib/effort.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
@@ -84,7 +85,8 @@ describe("the first chunk", { skip: DRAFT }, () => {
   });
 
   test("has no scenario", () => {
-    const first = readFileSync(join(DIST, readdirSync(DIST).find((name) => name.startsWith("playground-")), "playground_bg.wasm"));
+    const first = Buffer.from(readModule(join(DIST, readdirSync(DIST).find((name) => name.startsWith("playground-")), "playground_bg.wasm")));
+    assert.ok(first.includes("leader-crash"), "the texts of the module are readable");
     const found = [...shippedScenarios()].filter(([, text]) => first.includes(text));
     assert.deepEqual(found.map(([name]) => name), []);
   });

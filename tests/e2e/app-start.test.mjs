@@ -73,6 +73,13 @@ describe("when it cannot start it says why", () => {
         }),
     },
     {
+      name: "a browser that cannot unpack gzip, as Safari before 16.4",
+      state: "refused",
+      says: /too old.*Safari 16\.4/,
+      allow: /too old/,
+      prepare: (page) => page.addInitScript(() => delete globalThis.DecompressionStream),
+    },
+    {
       name: "a policy that forbids WebAssembly",
       state: "refused",
       says: /wasm-unsafe-eval/,

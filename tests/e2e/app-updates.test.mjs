@@ -5,6 +5,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
+import { readModule } from "../../xtask/built-page/server.mjs";
 import { pages } from "./lib/browser.mjs";
 import { button, state } from "./lib/play.mjs";
 import { copyRelease, figureOf, named, versionOf, WITH_WORKER, writeRelease } from "./lib/releases.mjs";
@@ -26,7 +27,7 @@ const controlled = (page) => page.waitForFunction(() => navigator.serviceWorker.
 /** Gives the story another name in the code, so that this release does not know it. */
 function forgetStory(folder) {
   const file = join(folder, "playground_bg.wasm");
-  const code = readFileSync(file, "latin1");
+  const code = Buffer.from(readModule(file)).toString("latin1");
   assert.ok(code.includes(NEW_STORY));
   writeFileSync(file, code.replaceAll(NEW_STORY, "wiped-disc"), "latin1");
 }

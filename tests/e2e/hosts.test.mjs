@@ -29,6 +29,7 @@ const HOSTS = [
     server: { missing: (path) => path.endsWith(".wasm") },
     allow: /404|HTTP status/,
   },
+  { name: "a server that compresses everything", server: { compressesAll: true } },
   { name: "a static server with the strictest policy", server: {} },
   { name: "Cloudflare Pages", server: { clean: true } },
 ];

@@ -21,8 +21,11 @@ async function inspect(page) {
   await page.locator("#inspect-reason").waitFor();
 }
 
-/** The limit of a link, an embed and the home page. The other sizes are only reported. */
-const OF_LINK = 1_055_000;
+/**
+ * The limit of a link, an embed and the home page. It stays: a new feature goes into a later chunk. The other sizes are
+ * only reported.
+ */
+const OF_LINK = 1_000_000;
 
 // An embed is measured on another site, in the code that the Share dialog writes for it.
 const browser = await launch();

@@ -1,7 +1,7 @@
 // Restores a module whose code is sorted into columns: all instructions, all numbers of variables, all offsets, and so on.
-// Like stands beside like, so the host's compression makes the file smaller. `xtask/split/columns.mjs` writes it.
+// Like stands beside like, so gzip makes the file smaller. `xtask/split/columns.mjs` writes it.
 //
-// The file is a module with one custom section, so hosts treat it as WebAssembly. From the byte `COLUMNS_AT` on, it has
+// The file is a module with one custom section, so the browser can validate it. From the byte `COLUMNS_AT` on, it has
 // numbers of 32 bits: the length of the restored module, and the place of each column. The columns follow.
 
 /**
@@ -68,7 +68,7 @@ function numbersAfter(code) {
  * @param {Uint8Array} file a whole buffer
  * @returns {{ length: number, places: number[] } | null}
  */
-export function headOfColumns(file) {
+function headOfColumns(file) {
   if (file[8] !== 0 || !WebAssembly.validate(file)) return null;
   const [length, ...places] = new Int32Array(file.buffer, COLUMNS_AT, AFTER + 2);
   return { length, places };

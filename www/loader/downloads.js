@@ -1,6 +1,6 @@
 // Downloads the WebAssembly files of a release: each one once, and again after a failure.
 
-import { fromColumns } from "./columns.mjs";
+import { unpackModule } from "./packing.mjs";
 
 /** @typedef {(file: string, options: RequestInit) => Promise<Response>} Load */
 
@@ -43,10 +43,7 @@ export async function download(load, file) {
 export function downloadModule(load, file) {
   const known = modules.get(file);
   if (known) return known;
-  const module = download(load, file).then((buffer) => {
-    if (!WebAssembly.validate(buffer)) throw new Error(`${file} is not a WebAssembly module`);
-    return fromColumns(buffer);
-  });
+  const module = download(load, file).then((packed) => unpackModule(packed, file));
   modules.set(file, module);
   module.catch(() => modules.get(file) === module && modules.delete(file));
   return module;

@@ -3,8 +3,10 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join, resolve } from "node:path";
+import { gunzipSync } from "node:zlib";
 
 import { fromColumns } from "../../www/loader/columns.mjs";
+import { isGzip } from "../../www/loader/packing.mjs";
 
 /**
  * @typedef {{ origin: string, close: () => Promise<unknown> }} Listener
@@ -70,9 +72,19 @@ const modules = new Map();
  * @returns {Uint8Array}
  */
 export function restored(file) {
-  const module = modules.get(file) ?? fromColumns(new Uint8Array(readFileSync(file)).buffer);
+  const module = modules.get(file) ?? readModule(file);
   modules.set(file, module);
   return module;
+}
+
+/**
+ * Reads the module in a file, which may be packed.
+ * @param {string} file
+ * @returns {Uint8Array}
+ */
+export function readModule(file) {
+  const bytes = readFileSync(file);
+  return fromColumns(new Uint8Array(isGzip(bytes) ? gunzipSync(bytes) : bytes).buffer);
 }
 
 /**

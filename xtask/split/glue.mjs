@@ -18,7 +18,7 @@ export function glueOf(folder) {
   const [bindings, linker] = ["playground.js", "__wasm_split.js"].map((name) => join(folder, name));
   const short = "$& const short = shortText(getUint8ArrayMemory0(), ptr, len); if (short !== null) return short;";
   edit(bindings, `import { shortText } from ${inLoader("short-texts.js")};`, /function decodeText\(ptr, len\) \{/, short);
-  // The loader downloads the files, because their code is in columns.
+  // The loader downloads the files, because they are packed.
   const fetches = /fetch\(new URL\("\.\/(.*?)", import\.meta\.url\)\)/g;
   edit(linker, `import { moduleResponse } from ${inLoader("downloads.js")};`, fetches, 'moduleResponse("$1")');
   const contents = `
@@ -32,13 +32,13 @@ export function glueOf(folder) {
 }
 
 /**
- * Returns the script of the workers' module, which restores the module from its columns.
+ * Returns the script of the workers' module, which unpacks the module.
  * @param {string} bindings the path of the script that wasm-bindgen wrote
  * @returns {string}
  */
 export function simulatorScript(bindings) {
-  const restoring = "$&.then((response) => response.arrayBuffer()).then(fromColumns)";
-  edit(bindings, `import { fromColumns } from ${inLoader("columns.mjs")};`, /fetch\(module_or_path\)/, restoring);
+  const unpacking = '$&.then((response) => response.arrayBuffer()).then((file) => unpackModule(file, "simulator_bg.wasm"))';
+  edit(bindings, `import { unpackModule } from ${inLoader("packing.mjs")};`, /fetch\(module_or_path\)/, unpacking);
   return buildSync({ entryPoints: [bindings], bundle: true, format: "esm", minify: true, write: false }).outputFiles[0].text;
 }
 

@@ -49,6 +49,7 @@ pub fn dist() -> Outcome {
 
     let linked = target_dir().join(PAGE_TARGET).join(PROFILE).join("playground.wasm");
     run(add_chunks.arg(split::split(&linked, &bindgen)?))?;
+    one_file::compress(&own_modules(&folder))?;
 
     // Minify first, so that the copies which `packed.mjs` makes for hosts without CORS are minified too. `still.mjs`
     // then records the static HTML that is shown while the page loads.
@@ -66,6 +67,12 @@ pub fn dist() -> Outcome {
 
     println!("Done. Upload the whole folder {} to your host.", folder.display());
     Ok(())
+}
+
+/// Returns the chunks and the workers' module, which `www/loader/packing.mjs` unpacks. QuickJS loads its own module.
+fn own_modules(page: &Path) -> Vec<PathBuf> {
+    let is_own_module = |path: &PathBuf| files::has_extension(path, "wasm") && !path.ends_with("quickjs.wasm");
+    files::below(page).into_iter().filter(is_own_module).collect()
 }
 
 /// A Node.js command that runs a script on the folder `dist`. The first lines of each script say what it does.

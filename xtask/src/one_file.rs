@@ -25,6 +25,11 @@ pub fn write(page: &Path, file: &Path) -> Outcome {
     run(command(compile_packer()?).arg(page).arg(file).arg(url))
 }
 
+/// Compresses files in place, better than a host would.
+pub fn compress(files: &[PathBuf]) -> Outcome {
+    run(command(compile_packer()?).arg("--gzip").args(files))
+}
+
 fn compile_packer() -> Outcome<PathBuf> {
     tools::compile_own("one-file")
 }

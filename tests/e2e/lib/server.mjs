@@ -4,6 +4,7 @@
 import { createReadStream, existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 
 import { listen, restored, STRICT_POLICY, TYPES } from "../../../xtask/built-page/server.mjs";
 
@@ -25,7 +26,8 @@ const RELOAD = /<script>(?:(?!<\/script>)[^])*__TRUNK_ADDRESS__[^]*?<\/script>/;
  * - `plain`: the answers have a type and no other header, as those of `python3 -m http.server`;
  * - `cached`: browsers keep each file for ten minutes, as on GitHub Pages;
  * - `brotli`: false for a host that sends only gzip, as GitHub Pages does;
- * - `unpacked`: no compression, and modules without their columns, which saves each load the work of restoring them;
+ * - `compressesAll`: sends each file with gzip, even one that is compressed already;
+ * - `unpacked`: no compression, and plain modules, which saves each load the work of restoring them;
  * - `stills`: sends the stills of stories. By default they are empty, so that no test mistakes one for the page;
  * - `types`: other types by the ending of a file, `null` for none;
  * - `clean`: addresses without `.html`. The others redirect to them, as on Cloudflare Pages;
@@ -40,6 +42,7 @@ export async function servePage({
   plain = false,
   cached = false,
   brotli = true,
+  compressesAll = false,
   unpacked = false,
   stills = false,
   types = {},
@@ -82,6 +85,7 @@ export async function servePage({
     const type = { ...TYPES, ...types }[extname(file)];
     if (type !== null) response.setHeader("Content-Type", type ?? "application/octet-stream");
     if (!stills && path.includes("/stills/")) return void response.writeHead(200).end();
+    if (compressesAll) return void response.writeHead(200, { "Content-Encoding": "gzip" }).end(gzipSync(readFileSync(file)));
     const packed = plain || unpacked ? undefined : encoding(request, file, brotli);
     if (packed) response.setHeader("Content-Encoding", packed.name);
     response.writeHead(200);

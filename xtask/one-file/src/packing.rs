@@ -13,15 +13,27 @@ const PAIR_BITS: u32 = 13;
 /// The number of bits that a single digit holds, because 2^6 < 91.
 const DIGIT_BITS: u32 = 6;
 
+/// The first bytes of a gzip file.
+const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
+
 /// Returns the element that holds a compressed file.
 pub fn element(name: &str, media_type: &str, content: &[u8]) -> String {
-    // The best level of this library is a twentieth smaller than that of zlib, and browsers read both.
-    let mut gzip = Compressor::new(CompressionLvl::best());
-    let mut compressed = vec![0; gzip.gzip_compress_bound(content.len())];
-    let length = gzip.gzip_compress(content, &mut compressed).expect("the bound is large enough");
-
-    let text = base91(&compressed[..length]);
+    let text = base91(&gzip(content));
     format!("<script type=\"application/gzip\" data-file=\"{name}\" data-type=\"{media_type}\">{text}</script>\n")
+}
+
+/// Compresses a file, unless it is compressed already, as the modules of a release are.
+pub fn gzip(content: &[u8]) -> Vec<u8> {
+    if content.starts_with(&GZIP_MAGIC) {
+        return content.to_vec();
+    }
+
+    // The best level of this library is a twentieth smaller than that of zlib, and browsers read both.
+    let mut compressor = Compressor::new(CompressionLvl::best());
+    let mut compressed = vec![0; compressor.gzip_compress_bound(content.len())];
+    let length = compressor.gzip_compress(content, &mut compressed).expect("the bound is large enough");
+    compressed.truncate(length);
+    compressed
 }
 
 /// Writes each group of [`PAIR_BITS`] bits as two digits. The low bits and the low digit come first.

@@ -74,6 +74,8 @@ const run = (address, dataset = {}) =>
   });
 
 try {
+  // `boot.js` checks the browser, but an older one cannot even unpack that script.
+  if (!globalThis.DecompressionStream) throw new Error("this browser is too old. The page needs Chrome or Edge 111, Firefox 121, or Safari 16.4, or a later version.");
   keepSource();
   openRun();
   await Promise.all([...document.querySelectorAll("script[data-file]")].map(unpack));
