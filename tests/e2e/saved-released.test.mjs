@@ -3,19 +3,26 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { fileURLToPath } from "node:url";
 
 import { pages } from "./lib/browser.mjs";
 import { settled } from "./lib/place.mjs";
-import { button, scenario, state } from "./lib/play.mjs";
+import { button, scenario, state, until } from "./lib/play.mjs";
+import { dialog, names, openSaved } from "./lib/saved.mjs";
+import { chooseForm } from "./lib/share.mjs";
 import { says } from "./lib/viewer.mjs";
 import { Author, captionField } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
 
-async function continueFrom(t, release) {
+function openWithStorageOf(t, release, hash = "") {
   const stored = JSON.parse(readFileSync(new URL(`storage-${release}.json`, import.meta.url), "utf8"));
   const prepare = (page) => page.addInitScript((all) => void Object.assign(localStorage, all), stored);
-  const page = await openPage(t, { reducedMotion: "reduce", prepare });
+  return openPage(t, { reducedMotion: "reduce", prepare, hash });
+}
+
+async function continueFrom(t, release) {
+  const page = await openWithStorageOf(t, release);
   await page.locator(".resume").click();
   await settled(page);
   return page;
@@ -53,3 +60,42 @@ for (const [release, caption, draft, ending] of [
     assert.deepEqual([time, digest], ending);
   });
 }
+
+test("a boxed embed of 0.1.12 is found by its story's title, and keeps its id", async (t) => {
+  const edited = "raft 1\ntitle The first leader\nservers 5\nat 0ms timeout S2\nat 200ms stop S2 leads.\n";
+  const page = await openWithStorageOf(t, "0.1.12", `#text=${encodeURIComponent(edited)}`);
+  await chooseForm(page, "Component");
+  const inline = page.getByRole("checkbox", { name: "Inline in my text" });
+  assert.equal(await inline.isChecked(), false);
+
+  await inline.check();
+  assert.equal(await page.getByRole("textbox", { name: "Id for your links" }).inputValue(), "raft-first");
+});
+
+/** Checks the two runs of 0.1.12, of which that version could open only the first. */
+async function checkRunsOf0112(page) {
+  assert.deepEqual(await names(page), ["A crash", "From a later version"]);
+  await dialog(page).getByText("Needs a newer version").waitFor();
+
+  await dialog(page).locator(".kept-open").first().click();
+  await until(page, "the saved moment", (now) => now.t === 1_000_000 && now.digest === "ca585fdc169ac793");
+}
+
+test("the runs that 0.1.12 has stored under a spare key open", async (t) => {
+  const page = await openWithStorageOf(t, "0.1.12", "#tools");
+  await openSaved(page);
+  await checkRunsOf0112(page);
+});
+
+test("the chapter that 0.1.12 has stored under a spare key continues at its stop", async (t) => {
+  const page = await openWithStorageOf(t, "0.1.12", "#library=course");
+  await page.locator('a[href$="#lesson=old-leader&stop=2"]').first().waitFor();
+});
+
+test("work that 0.1.12 has exported is imported with its unread run", async (t) => {
+  const page = await openPage(t, { hash: "#tools", reducedMotion: "reduce" });
+  await openSaved(page);
+  await page.getByLabel("Import a file").setInputFiles(fileURLToPath(new URL("export-0.1.12.json", import.meta.url)));
+  await page.getByText("New runs: 2.").waitFor();
+  await checkRunsOf0112(page);
+});

@@ -59,6 +59,12 @@ fn a_folder_of_0_1_11_opens_whole() {
     assert!(open("0.1.11").check_trace() >= 18);
 }
 
+/// Each file of this folder has a head without a snapshot, and each lock says so.
+#[test]
+fn a_folder_of_0_1_12_opens_whole() {
+    assert!(open("0.1.12").check_trace() >= 7);
+}
+
 /// Postcard has no names, so another order of the core's fields or variants would silently change the format.
 #[test]
 fn the_records_of_0_1_11_keep_their_meaning_and_their_bytes() {
