@@ -1,7 +1,7 @@
 // The chunks of a release: who loads which one, and who waits.
 
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
@@ -82,6 +82,18 @@ describe("the first chunk", { skip: DRAFT }, () => {
     await figure.locator("iframe").contentFrame().getByRole("button", { name: "Start →" }).click();
     await figure.evaluate((figure) => figure.seek(2_000_000).then(() => figure.step(5)));
     assert.deepEqual(fetched.sort(), ["leader-crash"]);
+  });
+
+  test("marks an exercise whose link opens already solved, once the grader arrives", async (t) => {
+    const [solution] = readFileSync(new URL("../exercises/two-leaders.txt", import.meta.url), "utf8").split("\n");
+    const hash = `${solution}&at=465ms&of=two-leaders&in=tools`;
+    const { page, bring } = await openCounting(t, { hash, held: ["course"], reducedMotion: "reduce" });
+    const isMarked = () => localStorage["raft-playground.done"]?.includes("two-leaders") ?? false;
+    const { t: time, playing } = await state(page);
+    assert.deepEqual([time, playing, await page.evaluate(isMarked)], [465_000, false, false]);
+
+    bring("course");
+    await page.waitForFunction(isMarked);
   });
 
   test("has no scenario", () => {
