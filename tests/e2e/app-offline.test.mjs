@@ -119,12 +119,11 @@ describe("without a network", { skip: DRAFT }, () => {
     const { page, close } = await open(browser, server);
     t.after(close);
     const session = await page.context().newCDPSession(page);
-    const { errors, data } = await session.send("Page.getAppManifest");
+    const { errors, data, manifest } = await session.send("Page.getAppManifest");
     assert.deepEqual(errors, []);
     const { name, display, icons, start_url: start } = JSON.parse(data);
     assert.deepEqual([name, display, start], ["Raft Playground", "standalone", "./"]);
-    const { appId } = await session.send("Page.getAppId");
-    assert.equal(appId, server.url(), "another playground on this site is another app");
+    assert.equal(manifest.id, server.url(), "another playground on this site is another app");
     for (const { src, sizes } of icons) {
       const file = readFileSync(join(folder, src));
       assert.equal(`${file.readUInt32BE(16)}x${file.readUInt32BE(20)}`, sizes);
