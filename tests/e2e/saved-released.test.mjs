@@ -75,7 +75,9 @@ test("a boxed embed of 0.1.12 is found by its story's title, and keeps its id", 
 /** Checks the two runs of 0.1.12, of which that version could open only the first. */
 async function checkRunsOf0112(page) {
   assert.deepEqual(await names(page), ["A crash", "From a later version"]);
-  await dialog(page).getByText(/^Needs a newer version/).waitFor();
+  await dialog(page)
+    .getByText(/^Needs a newer version/)
+    .waitFor();
 
   await dialog(page).locator(".kept-open").first().click();
   await until(page, "the saved moment", (now) => now.t === 1_000_000 && now.digest === "ca585fdc169ac793");
