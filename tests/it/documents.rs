@@ -1,6 +1,7 @@
 //! Scenarios, lessons and levels have one parser, one formatter, and the same help for their authors.
 
-use raft_sim::scenario::document::{Document, DocumentKind, PICTURE_PARTS};
+use raft_sim::formats::share_link::route::{Place, Route};
+use raft_sim::scenario::document::{Document, DocumentKind, PICTURE_PARTS, formatted};
 use raft_sim::scenario::{self, Class, tokens};
 
 use crate::language::{Chance, any_scenario, any_text, mangled};
@@ -101,6 +102,57 @@ fn any_document_reads_back() {
     }
 }
 
+/// Returns a text that begins like something else: a comparison, a quotation, a comment or a statement.
+fn any_misleading_text(chance: &mut Chance) -> String {
+    const STARTS: [&str; 30] = [
+        "<", ">", "=", "!=", ">=", "<-", "==", "≥", "+", "|", "(", "{", ":", "\"", "\"a\"", "“a”", "'", "`", "#", "#2",
+        "and", "or", "not", "is", "within", "at 1s", "only 1", "level", "stop", "2",
+    ];
+    [*chance.pick(&STARTS), *chance.pick(&["", " 3", "3", " leader", " Who leads?"])].concat()
+}
+
+/// Gives a document such texts, and more steps whose only action is one.
+fn with_misleading_texts(text: &str, chance: &mut Chance) -> String {
+    const CONDITIONS: [&str; 6] = ["leader", "not leader", "S1 is leader", "S1 log = 1", "S1 vote = leader", "quiet"];
+    let mut changed = String::new();
+    for line in text.lines() {
+        if line.starts_with("at ") && chance.one_in(3) {
+            let (condition, action) = (chance.pick(&CONDITIONS), chance.pick(&["stop", "note", "mark"]));
+            changed += &format!("when {condition}\n  {action} {}\n", any_misleading_text(chance));
+        }
+        let line = line.replace("A leader falls", &any_misleading_text(chance));
+        changed += &(line.replace("S1 & S2 = 100%?", &any_misleading_text(chance)) + "\n");
+    }
+    changed
+}
+
+/// Returns the document that the link to a text opens.
+fn through_link(place: Place) -> Document {
+    let text = match Route::parse(&Route::from(place).to_string()).expect("a link").place {
+        Place::Text(text) => text,
+        Place::Scenario(run) => run.format(),
+        other => panic!("{other:?}"),
+    };
+    Document::parse(&text).expect("a document")
+}
+
+#[test]
+fn formatting_and_linking_keep_the_meaning_of_a_document() {
+    for seed in 0..effort::runs(2_000) {
+        let chance = &mut Chance::new(seed);
+        let any_document = [any_scenario, any_lesson, any_level][seed as usize % 3];
+        let text = with_misleading_texts(&any_document(chance), chance);
+
+        let document = check_reads_back(&text);
+        assert!(through_link(Place::Text(document.format())) == document, "seed {seed}\n{text}");
+        let tidy = formatted(&format!("{text}\n# mine\n")).unwrap();
+        assert!(tidy.ends_with("# mine\n") && Document::parse(&tidy).unwrap() == document, "seed {seed}\n{tidy}");
+        if document.kind() == DocumentKind::Scenario {
+            assert!(through_link(Place::Scenario(document.first_run().labelled())) == document, "seed {seed}\n{text}");
+        }
+    }
+}
+
 #[test]
 fn shipped_lessons_and_levels_read_back_and_survive_a_mail() {
     for (path, text) in ["www/course", "core/library/levels"].iter().flat_map(|folder| files(folder, &[".raft"])) {
@@ -193,6 +245,9 @@ fn the_editor_completes_and_colours_every_statement() {
         ("only 1 at 5ms stop No # here", &[Statement, Number, Statement, Number, Statement, Text][..]),
         ("option deputy: Crash #1.", &[Statement, Class::Value, Sign, Text]),
         ("show logs # why", &[Statement, Name, Comment]),
+        ("point S1->S2 vote #1", &[Statement, Server, Class::Word, Number]),
+        ("point S1 #1 leads", &[Statement, Server, Comment]),
+        ("drop all #2 is late", &[Statement, Class::Word, Comment]),
         ("hint Drop #2", &[Statement, Text]),
         ("guide crash S1: Crash #1.", &[Statement, Statement, Server, Sign, Text]),
     ] {

@@ -7,6 +7,7 @@ use std::process::ExitCode;
 use clap::Args;
 use raft_core::Time;
 use raft_sim_engine::timeline::Timeline;
+use raft_sim_scenario::document::formatted;
 
 use crate::arguments::time;
 use crate::check::MAX_EVENTS;
@@ -46,9 +47,10 @@ pub struct Text {
 }
 
 impl Format {
-    /// Prints the text.
+    /// Prints the text. Comments stay, because the output can replace the file.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let text = self.input.open()?.document.format();
+        let document = self.input.open()?.document;
+        let text = formatted(document.source()).expect("the document was read from this text");
         out.write_all(text.as_bytes())?;
         Ok(ExitCode::SUCCESS)
     }

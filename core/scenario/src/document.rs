@@ -6,7 +6,7 @@
 //!
 //! - `statements`: the table of the further statements
 //! - `parse`: the lines of each run, `only` and `detour`
-//! - `format`: the canonical text
+//! - `format`: the canonical text, and `comments`: a tidy text that keeps its comments
 //!
 //! ```
 //! use raft_sim_scenario::document::{Document, DocumentKind};
@@ -19,11 +19,14 @@
 pub(crate) mod statements;
 pub(crate) mod parse;
 mod format;
+mod comments;
 mod used_names;
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
+#[doc(hidden)]
+pub use self::comments::{formatted, has_comments};
 #[doc(hidden)]
 pub use self::parse::lines_of_runs;
 use self::statements::STATEMENTS;

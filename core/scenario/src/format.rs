@@ -173,7 +173,7 @@ fn step(step: &Step, sites: &[Site], pointer: Option<&Pointer>) -> String {
     actions.extend(pointer.map(Pointer::to_string));
 
     if let [action] = actions.as_slice()
-        && !continues_condition(&step.trigger, action)
+        && !continues_condition(&out, action)
     {
         push_line(&mut out, format_args!(" {action}"));
         return out;
@@ -188,9 +188,9 @@ fn step(step: &Step, sites: &[Site], pointer: Option<&Pointer>) -> String {
 
 /// Returns true if the parser may take an action on the line of a trigger for a part of its condition, as in
 /// `when leader note = elected`.
-fn continues_condition(trigger: &Trigger, action: &str) -> bool {
+pub(crate) fn continues_condition(trigger: &str, action: &str) -> bool {
     let text = action.split_once(' ').map_or("", |(_, text)| text);
-    matches!(trigger, Trigger::When { .. }) && COMPARISONS.iter().any(|(_, sign, ..)| text.starts_with(sign))
+    trigger.starts_with("when ") && COMPARISONS.iter().any(|(_, sign, ..)| text.starts_with(sign))
 }
 
 /// Returns a time, in microseconds if it needs their last digit: `1234567us` is shorter than `1234.567ms`, and a

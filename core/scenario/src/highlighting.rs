@@ -69,9 +69,10 @@ pub(crate) fn takes_text(statement: &str) -> bool {
         || action.is_some_and(|row| matches!(row.parse, ParseAction::Text(..) | ParseAction::TextOrEmpty(..)))
 }
 
-/// Returns true if the statement selects messages. `#2` is then not a comment.
+/// Returns true if the statement can select messages.
 pub(crate) fn picks_messages(statement: &str) -> bool {
-    ACTIONS.iter().any(|row| row.word == statement && matches!(row.parse, ParseAction::Select(_)))
+    statement == "point"
+        || ACTIONS.iter().any(|row| row.word == statement && matches!(row.parse, ParseAction::Select(_)))
 }
 
 /// Returns the words of a line in order. White space separates them.
@@ -108,7 +109,7 @@ struct Highlighter<'a> {
 impl<'a> Highlighter<'a> {
     /// Takes one or more tokens, starting at the next word.
     fn take_next(&mut self, word: Word<'a>) {
-        let is_comment = word.text.starts_with('#') && !(picks_messages(self.statement) && is_number(word.text));
+        let is_comment = word.text.starts_with('#') && !(is_number(word.text) && self.expects_position());
         let brackets: &[char] = if self.statement == "ask" { &['(', ')', '{', '}'] } else { &['(', ')'] };
 
         if is_comment {
@@ -126,6 +127,13 @@ impl<'a> Highlighter<'a> {
         } else {
             self.take_word(word);
         }
+    }
+
+    /// Returns true after the link of a message, as in `drop S1->S2 vote`. Only there is `#2` not a comment.
+    fn expects_position(&self) -> bool {
+        let arguments = self.tokens.iter().rev().take_while(|token| token.class != Class::Statement);
+        let mut words = arguments.map(|token| &self.line.whole()[token.at.clone()]);
+        picks_messages(self.statement) && !self.previous.starts_with('#') && words.any(|word| word.contains("->"))
     }
 
     /// Takes a word, and the text after it if it introduces one.

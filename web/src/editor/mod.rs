@@ -1,6 +1,6 @@
 //! The editor for the scenario text of the open run. Typing changes the run, and actions on the page change the text.
 //!
-//! `draft` decides how the text follows the run, and `view` connects both to the panel.
+//! `draft` decides how the text follows the run, `merge` changes its lines, and `view` connects both to the panel.
 
 mod draft;
 mod comments;
@@ -18,10 +18,11 @@ pub(crate) mod completion;
 #[cfg(target_arch = "wasm32")]
 mod controls;
 
-pub use comments::{formatted, fragment_with_comments, has_comments};
+pub use comments::fragment_with_comments;
 pub use draft::Draft;
 pub use highlighting::{Piece, pieces, unchanged_lines};
 pub use offsets::{bytes_before, correction, error_offset, line_and_column, units_before};
+pub use raft_sim_scenario::document::{formatted, has_comments};
 pub use step_lines::{current_line, step_of_line, time_of_step};
 
 #[cfg(test)]

@@ -16,7 +16,8 @@ fn printed(arguments: &[&str], input: &str) -> String {
 #[test]
 fn each_kind_is_the_same_from_each_source() {
     for file in ["core/library/scenarios/leader-crash.raft", LESSON, "core/library/levels/half.raft"] {
-        let [text, link] = ["format", "link"].map(|command| printed(&[command, file], ""));
+        let link = printed(&["link", file], "");
+        let text = printed(&["format", link.trim()], "");
         let story = printed(&["export", file, "--as", "transcript"], "");
         let url = format!("https://example.org/raft/{}", link.trim());
         for (source, input) in [("-", &*text), ("-", &*url), (&*url, "")] {
@@ -26,6 +27,16 @@ fn each_kind_is_the_same_from_each_source() {
             assert_eq!(printed(&["export", source, "--as", "transcript"], input), story);
         }
     }
+}
+
+#[test]
+fn formatting_keeps_comments_and_a_caption_that_begins_with_a_sign() {
+    let commented = printed(&["format", "-"], "raft 1\n  # Why.\nat 0ms\ntimeout S1 # first\n");
+    assert_eq!(commented, "raft 1\n# Why.\nat 0ms\n  timeout S1 # first\n");
+
+    let text = "raft 1\nwhen leader\n  stop > Who leads now?\n";
+    assert_eq!(printed(&["format", "-"], text), text);
+    assert_eq!(printed(&["text", printed(&["link", "-"], text).trim()], ""), text);
 }
 
 #[test]

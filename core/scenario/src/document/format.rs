@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 
 use super::statements::{LOST_WRITE, STATEMENTS};
 use super::{DocumentRun, Extras, OnLine};
-use crate::format::{header, trigger};
+use crate::format::{continues_condition, header, trigger};
 use crate::{Action, format_action, sites};
 
 /// The statement for the button that ends a run.
@@ -41,8 +41,7 @@ fn section(runs: &[DocumentRun]) -> String {
     for line in &shared_lines(runs) {
         out += &line.with_only(runs.len());
         match &line.below[..] {
-            // A single action goes on the line of its trigger, unless it needs its own `only`.
-            [action] if action.runs == line.runs && !action.is_extra() => out.extend([" ", &action.text]),
+            [action] if action.fits_beside(line) => out.extend([" ", &action.text]),
             actions => {
                 for action in actions {
                     out.extend(["\n  ", &action.with_only(line.runs.len())]);
@@ -183,8 +182,10 @@ impl SharedLine {
         self.text.split_once(' ').is_some_and(|(word, _)| word == SWITCH)
     }
 
-    /// Returns true for a statement that is no action, and so cannot stand on the line of a trigger.
-    fn is_extra(&self) -> bool {
-        STATEMENTS.iter().any(|row| self.text.split(' ').next() == Some(row.word))
+    /// Returns true if it can stand on the line of its trigger: it is an action, needs no `only` of its own, and cannot
+    /// be taken for a part of the condition.
+    fn fits_beside(&self, trigger: &SharedLine) -> bool {
+        let is_action = STATEMENTS.iter().all(|row| self.text.split(' ').next() != Some(row.word));
+        is_action && self.runs == trigger.runs && !continues_condition(&trigger.text, &self.text)
     }
 }
