@@ -251,6 +251,15 @@ fn a_win_leaves_the_moves_of_a_newer_release_in_the_link() {
 }
 
 #[test]
+fn the_leftover_is_won_with_either_write_and_stays_won() {
+    // Up to release 0.1.12, C1 also had to hear “saved”, so a stored win can go on after the violation.
+    for moves in ["w11c1t2s23w22s23t2s23r1t3s13", "w12c1t2s23w21s23t2s23r1t3s13", "w11t2s23w22s23t2s23t3s13s23"] {
+        let game = Game::read(levels::all()[12].clone(), moves).unwrap();
+        assert!(game.is_won() && Move::write_all(&game.made()) == moves, "{moves}");
+    }
+}
+
+#[test]
 fn a_link_keeps_the_shortest_win_and_a_cut_link_says_so() {
     let level = &levels::all()[6];
     let mut solutions = Solutions::default();

@@ -136,6 +136,15 @@ impl Game {
         true
     }
 
+    /// Lets further moves follow the goal. A stored win can have them, if its release asked for more than this one.
+    fn continue_after_goal(&mut self) {
+        if let Some(turn) = self.turns.last_mut().and_then(Arc::get_mut)
+            && turn.made != Some(Move::GiveUp)
+        {
+            turn.is_won = false;
+        }
+    }
+
     /// Returns the game after its first moves.
     #[must_use]
     pub fn until(&self, moves: usize) -> Game {

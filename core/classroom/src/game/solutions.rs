@@ -97,7 +97,14 @@ impl Solutions {
 impl Game {
     /// Returns the game after the moves in a link.
     pub fn read(level: Arc<Level>, moves: &str) -> Result<Game, Text> {
-        Game::after(level, &Move::read_all(moves)?).map_err(|n| text!("move {n} is not possible in this level", n))
+        let mut game = Game::new(level);
+        for (next, n) in Move::read_all(moves)?.into_iter().zip(1_usize..) {
+            game.continue_after_goal();
+            if !game.play(next) {
+                return Err(text!("move {n} is not possible in this level", n));
+            }
+        }
+        Ok(game)
     }
 }
 
