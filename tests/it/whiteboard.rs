@@ -1,6 +1,7 @@
 //! The card of a message agrees with what its receiver does, and an author's words stay text.
 
 mod editor;
+mod laws;
 mod proposal;
 mod setup;
 

@@ -5,6 +5,7 @@
 //! - [`Setup`]: the start that an author draws. `prelude` elects its leader, because a `start` line cannot name one.
 //! - [`WaitingPile`]: the messages that wait at a server. The game shows the same piles.
 //! - [`Strip`]: the stops of a story. [`proposed_caption`]: the changes since the previous one.
+//! - `writes`: the client of each write, which an edit can change.
 //! - [`Wait`]: the things that no move can do, because they need time.
 
 mod as_scenario;
@@ -18,6 +19,7 @@ mod setup;
 mod stored;
 mod strip;
 mod waiting;
+mod writes;
 
 pub use as_scenario::TEMPLATES;
 pub use drawing::{Cursor, Drawing};

@@ -18,6 +18,7 @@ use raft_library::variant::Variant;
 use raft_sim_classroom::game::Game;
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_classroom::mistake::LineMistake;
+use raft_sim_classroom::possible_logs::start_lines;
 use raft_sim_engine::checks::linearizability;
 use raft_sim_engine::world::event_log::Failure;
 use raft_sim_engine::world::run::{Late, Run};
@@ -327,6 +328,11 @@ fn warnings_of_run(run: &Run, lines: &Lines) -> Vec<Warning> {
     }
 
     let world = run.world();
+    if !world.checker().violations().is_empty()
+        && let Some(cause) = start_lines::missing_votes(run.scenario())
+    {
+        warnings.push(Warning { line: None, text: cause.into() });
+    }
     if let Some(cause) = world.unstable() {
         warnings.push(Warning { line: None, text: stalls::unstable(&cause).into() });
     }

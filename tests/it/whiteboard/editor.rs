@@ -10,6 +10,7 @@ use raft_sim::formats::slides::Deck;
 use raft_sim::scenario::document::Document;
 use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::pointer::Pointer;
+use raft_sim::scenario::text::Text;
 use raft_sim::scenario::{Action, Scenario, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::broken_rules::Bug;
@@ -18,20 +19,20 @@ use raft_sim_classroom::whiteboard::{
     Cursor, Editor, MAX_FIRST_INDEX, Setup, SetupRole, StoredStory, has_bare_terms, proposed_caption, with_caption,
 };
 
-fn read(text: &str) -> Labelled {
+pub fn read(text: &str) -> Labelled {
     Document::parse(text).unwrap_or_else(|mistakes| panic!("{}\n{text}", mistakes[0])).first_run().labelled()
 }
 
 /// An author, who uses the timeline and the editor as the page does.
-struct Author(Editor);
+pub struct Author(pub Editor);
 
 impl Author {
-    fn new() -> Author {
+    pub fn new() -> Author {
         let (setup, scenario) = Setup::template("").unwrap();
         Author(Editor::new(Labelled::new(scenario, setup.labels), Cursor::default(), String::from))
     }
 
-    fn look(&mut self, steps: usize) -> Timeline {
+    pub fn look(&mut self, steps: usize) -> Timeline {
         let scenario = Scenario::clone(&self.0.story().scenario);
         let end = self.0.strip().impossible.as_ref().map_or(scenario.steps.len(), |(step, _)| *step);
         let steps = steps.max(Setup::steps_in(&scenario)).min(end);
@@ -41,12 +42,12 @@ impl Author {
         timeline
     }
 
-    fn here(&mut self) -> Timeline {
+    pub fn here(&mut self) -> Timeline {
         self.look(self.0.cursor().steps)
     }
 
-    fn act(&mut self, words: &str) -> bool {
-        let actions = parse(&format!("raft 1\nat 0ms {words}")).unwrap().scenario.steps.remove(0).actions;
+    pub fn act(&mut self, words: &str) -> bool {
+        let actions = parse(&format!("raft 1\nclients 8\nat 0ms {words}")).unwrap().scenario.steps.remove(0).actions;
         let mut timeline = self.here();
         timeline.act_here(actions).is_ok()
             && self.0.insert_move(timeline.scenario(), Cursor::of(timeline.run())).is_ok()
@@ -65,22 +66,22 @@ impl Author {
         );
     }
 
-    fn say(&mut self, caption: &str, pointer: Option<Pointer>) {
+    pub fn say(&mut self, caption: &str, pointer: Option<Pointer>) {
         self.0.type_caption(None, Some(caption.into()));
         self.keep(pointer);
     }
 
-    fn change_start(&mut self, change: impl FnOnce(&mut Setup)) {
+    pub fn change_start(&mut self, change: impl FnOnce(&mut Setup)) {
         let mut start = self.0.start().unwrap();
         change(&mut start);
         self.0.set_start(start);
     }
 
-    fn reopen(&mut self) {
+    pub fn reopen(&mut self) {
         self.0 = Editor::reopen(&self.0.stored(), String::from).unwrap();
     }
 
-    fn text(&self) -> String {
+    pub fn text(&self) -> String {
         self.0.drawing().as_file()
     }
 
@@ -218,9 +219,9 @@ fn proposed_captions_follow_a_change_and_typed_ones_are_flagged() {
     author.reopen();
     assert!(before[1].contains("term 1"), "{before:?}");
     assert_eq!(author.captions(), ["Quiet.", &before[1].replace("term 1", "term 2"), "!S1 calls."]);
-    assert!(author.0.caption_warning().unwrap().as_str().ends_with("Stops to check: 3."));
+    assert!(author.0.share_warning().unwrap().as_str().ends_with("Stops to check: 3."));
     author.0.remove_move(1).unwrap();
-    assert_eq!(author.0.caption_warning(), None);
+    assert_eq!(author.0.share_warning(), None);
     assert_eq!(author.captions(), before);
 
     // A link has no draft.
@@ -238,6 +239,7 @@ fn an_impossible_move_stays_until_the_author_repairs_the_story() {
     assert!(author.act("crash S1"));
     let (step, says) = author.0.strip().impossible.clone().unwrap();
     assert!(step == 5 && says.starts_with("The move “Heartbeat: S1” is impossible now"), "{says}");
+    assert_eq!(author.0.share_warning(), Some(Text::sentences([says])));
     assert!(["restart S1", "timeout S1", "settle"].iter().all(|words| author.act(words)));
     assert_eq!((author.0.strip().impossible.clone(), &*author.captions()[2]), (None, "!S1 calls."));
     assert_eq!(author.0.with_other_ending("Other".into()).strip().stops.len(), 2);

@@ -142,3 +142,29 @@ fn the_board_tells_how_to_get_a_log_repair_and_which_terms_follow() {
     assert!(setup.advice().unwrap().as_str().contains("S3 in term 7."));
     check_is_reached(&setup, &setup.applied_to(&empty()).unwrap());
 }
+
+#[test]
+fn a_follower_can_have_entries_beyond_its_commit_index() {
+    for (table, commits) in [
+        ("S1: 1 1 1 leader; S2: 1 1 1; S3: 1 1 1", [None, Some(1), None]),
+        ("S1: 1 1 1 leader; S2: 1 1 1; S3: 1 1 1", [Some(3), Some(0), Some(2)]),
+        ("S1: 1 1 2 2 leader; S2: 1 1 2 2; S3: 1 1 2", [Some(4), Some(1), None]),
+    ] {
+        let mut setup = drawn(table);
+        for (row, commit) in setup.rows.iter_mut().zip(commits) {
+            row.commit = commit.map(Index);
+        }
+        let scenario = setup.applied_to(&empty()).unwrap_or_else(|why| panic!("{table}, {commits:?}: {why}"));
+        check_is_reached(&setup, &scenario);
+
+        let read = Setup::of_scenario(&scenario, &setup.labels).expect("it was drawn");
+        check_is_reached(&setup, &read.applied_to(&empty()).expect("the same start"));
+    }
+}
+
+#[test]
+fn the_typed_term_of_a_leader_reads_back_as_the_leaders() {
+    let setup = drawn("S1: 1 1 term 3 leader; S2: 1; S3: 1 1");
+    let read = Setup::of_scenario(&setup.applied_to(&empty()).unwrap(), &setup.labels).unwrap();
+    assert_eq!(read.rows.iter().map(|row| row.term).collect::<Vec<_>>(), [Some(Term(3)), None, None]);
+}

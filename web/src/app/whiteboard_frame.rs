@@ -28,7 +28,7 @@ use crate::timeline::transport::PlaygroundLink;
 use crate::whiteboard::session::StoryStore;
 use crate::whiteboard::strip_view::{StoryCaption, StoryStrip, StoryTab};
 use crate::whiteboard::view::{SavedWorkButton, StoryTitle, Whiteboard};
-use crate::whiteboard::{sandbox, story};
+use crate::whiteboard::{draft, sandbox, story};
 
 /// The store of all stories, also of those from the sandbox.
 const STORE: StoryStore = StoryStore { load: store::load_story, save: store::save_story };
@@ -86,7 +86,9 @@ fn WhiteboardHeader() -> impl IntoView {
                 <When holds=move || offers_saved_work(page)>
                     <SavedWorkButton />
                 </When>
-                {(!page.embed_options.exam).then(|| view! { <SafetySign has_chip=false /> })}
+                <When holds=move || !page.embed_options.exam && !draft::hides_answer(page)>
+                    <SafetySign has_chip=false />
+                </When>
                 <div class="pops">
                     <When holds=offers_rules>
                         <RulesButton />

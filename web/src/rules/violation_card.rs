@@ -2,7 +2,7 @@
 //! embeds have them, too.
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::Logs;
+use raft_sim_classroom::possible_logs::{Logs, start_lines};
 use raft_sim_engine::checks::liveness::Stall;
 use raft_sim_engine::checks::stability::Unstable;
 use raft_sim_engine::world::node_host::Server;
@@ -111,20 +111,33 @@ pub fn UnstableCard() -> impl IntoView {
     view! { <Anew view=move || cause.with(|cause| cause.as_ref().map(card)) /> }
 }
 
-/// The card about initial logs that Raft never produces.
+/// The card about initial logs that Raft never produces, or about missing votes that have allowed a violation.
 #[component]
 pub fn ImpossibleStartCard() -> impl IntoView {
     let page = use_page();
     let logs = watch_finding(page, |playback| Logs::of_start(playback.scenario()));
+    // The link to the logs has only their terms, so it would not show these faults.
+    let other_fault = watch_finding(page, |playback| match start_lines::conflicting_commands(playback.scenario()) {
+        Some(conflict) => Some(conflict.at_start()),
+        None if playback.world().checker().violations().is_empty() => None,
+        None => start_lines::missing_votes(playback.scenario()),
+    });
 
     let card = move || {
-        let logs = logs.get()?;
-        let reason = logs.objection()?;
-        let show = move |_| _ = page.dispatch(Task::OpenLink(logs.link()));
+        let objection = logs.get().and_then(|logs| Some((logs.objection()?, logs.link())));
+        let (reason, link) = match objection {
+            Some((reason, link)) => (reason.at_start(), (!page.is_embed).then_some(link)),
+            None => (other_fault.get()?, None),
+        };
+        let button = link.map(|link| {
+            let show = move |_| _ = page.dispatch(Task::OpenLink(link.clone()));
+            view! { <button on:click=show>{t(common::POSSIBLE_LOGS)}</button> }
+        });
+
         Some(view! {
             <div class="run-warning" role="note">
-                <span>{t(reason.at_start())}</span>
-                {(!page.is_embed).then(|| view! { <button on:click=show>{t(common::POSSIBLE_LOGS)}</button> })}
+                <span>{t(reason)}</span>
+                {button}
             </div>
         })
     };

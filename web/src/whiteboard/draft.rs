@@ -70,6 +70,12 @@ pub fn linked_logs(page: Page, link: &str) -> Option<Labelled> {
     Some(run)
 }
 
+/// Returns true while the table asks a question, so that nothing may tell whether its start is possible. Subscribes to
+/// this.
+pub fn hides_answer(page: Page) -> bool {
+    draft(page).is_asked.get() && draft(page).is_open.get()
+}
+
 /// Returns true if the story has moves, and subscribes to this.
 pub(super) fn has_moves(page: Page) -> bool {
     page.watch(|playback| steps_before_moves(playback.scenario()) < playback.scenario().steps.len())

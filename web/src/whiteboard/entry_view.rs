@@ -11,7 +11,7 @@ use raft_sim_classroom::whiteboard::{SetupRow, read_write};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_picture::marks::hue_of_eight;
 
-use super::draft::{draft, edit, parse_number, set_start, with_row};
+use super::draft::{draft, edit, hides_answer, parse_number, set_start, with_row};
 use super::text as texts;
 use super::verdict_view::clashes;
 use crate::dom::events::select_all;
@@ -42,7 +42,9 @@ fn focus(page: Page, (row, index): SelectedEntry) {
 /// Returns the commit index of a row, and subscribes to it: the typed one, or that which the start leads to.
 fn commit_index(page: Page, row: usize) -> u64 {
     let of_run = |id| page.watch(|playback| playback.world().server(id).map(|server| server.commit()));
-    with_row(page, row, |_, row| row.commit.or_else(|| of_run(row.id))).unwrap_or_default().0
+    // A question asks which entries are committed.
+    let shown_of_run = |id| if hides_answer(page) { None } else { of_run(id) };
+    with_row(page, row, |_, row| row.commit.or_else(|| shown_of_run(row.id))).unwrap_or_default().0
 }
 
 /// Marks the log as committed up to an entry, or takes that back.

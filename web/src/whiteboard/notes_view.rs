@@ -1,6 +1,9 @@
 //! The lines above the caption that wait for a decision of the author.
 
 use leptos::prelude::*;
+use raft_sim_classroom::possible_logs::start_lines;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::story::{self, steps_done};
 use super::{draft, sandbox, session};
@@ -18,6 +21,7 @@ pub(super) fn StoryNotes() -> impl IntoView {
     view! {
         {unsaved_note(page)}
         {failed_move_note(page)}
+        {start_note(page)}
         {changed_picture_note(page)}
         {played_copy_note(page)}
     }
@@ -79,6 +83,32 @@ fn failed_move_note(page: Page) -> impl IntoView {
                 <button hidden=page.embed_options.readonly on:click=move |_| story::remove_move(page, step)>
                     {t("Remove this move")}
                 </button>
+            </p>
+        })
+    };
+    view! { <Anew view=note /> }
+}
+
+/// Returns the note that names the start as the cause of a violation. The table and the sandbox have their own.
+fn start_note(page: Page) -> impl IntoView {
+    let cause = Memo::new(move |_| {
+        let is_violated = page.cluster.with(|cluster| !cluster.broken.is_empty());
+        if !is_violated || sandbox::is_open(page) || draft::draft(page).is_open.get() || page.embed_options.exam {
+            return None;
+        }
+
+        page.version.track();
+        let scenario = page.scenario();
+        let Some(objection) = start_lines::objection(&scenario) else { return start_lines::missing_votes(&scenario) };
+        let blame = text!("The start can be the cause of this violation, because Raft never produces its logs.");
+        Some(Text::sentences([blame, objection.text]))
+    });
+
+    let note = move || {
+        let cause = cause.get()?;
+        Some(view! {
+            <p class="board-note" role="status">
+                <span>{t(cause)}</span>
             </p>
         })
     };

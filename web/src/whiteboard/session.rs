@@ -446,7 +446,7 @@ fn branch_off(page: Page, old: &Session) -> Session {
 
 /// Keeps the session in step with the run and with the store, while the current owner exists.
 pub(super) fn follow(page: Page) {
-    page.state::<ByHand>().caption_warning.set(Some(|page| read(page, |session| session.editor.caption_warning())));
+    page.state::<ByHand>().caption_warning.set(Some(|page| read(page, |session| session.editor.share_warning())));
 
     react(move || {
         page.version.track();

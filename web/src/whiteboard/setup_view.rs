@@ -161,7 +161,8 @@ pub(super) fn SetupTable() -> impl IntoView {
         field_count(longest, first_index.get())
     });
     let rows = move || draft(page).setup.with(|setup| setup.rows.len());
-    let error = move || t(draft(page).refusal.get().or_else(|| draft(page).problem.get()).unwrap_or_default());
+    let problem = move || if draft::hides_answer(page) { None } else { draft(page).problem.get() };
+    let error = move || t(draft(page).refusal.get().or_else(problem).unwrap_or_default());
 
     view! {
         <div
@@ -297,7 +298,8 @@ fn term_field(page: Page, row: usize, id: RowServer) -> impl IntoView {
 
 /// Returns the buttons that make a first move with the server, and the one that removes it.
 fn row_buttons(page: Page, row: usize, id: RowServer) -> impl IntoView {
-    let can_move = Memo::new(move |_| draft(page).problem.with(Option::is_none));
+    // During a question, buttons that only a possible start has would give the answer away.
+    let can_move = Memo::new(move |_| draft(page).problem.with(Option::is_none) && !draft::hides_answer(page));
     let move_buttons = move || {
         let id = id.get()?;
         can_move.get().then(|| view! { <ServerButtons id has_menu=false /> })
@@ -336,10 +338,13 @@ fn SetupControls() -> impl IntoView {
         });
     };
 
-    let is_blocked = move || draft(page).problem.with(Option::is_some);
+    let is_blocked = move || draft(page).problem.with(Option::is_some) && !draft::hides_answer(page);
     let finish = move |_| {
-        if !untrack(is_blocked) {
+        if draft(page).problem.with_untracked(Option::is_none) {
             story::show_end(page);
+        } else {
+            // The reason why there are no moves is the answer.
+            draft(page).is_asked.set(false);
         }
     };
 

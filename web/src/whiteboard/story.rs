@@ -85,6 +85,7 @@ pub fn follow(page: Page, store: StoryStore) {
             && let Some(why) = draft::draft(page).problem.get_untracked()
         {
             page.dialog.set(None);
+            draft::draft(page).is_asked.set_if_new(false);
             page.inform(text!("Correct the start before you share it."), why);
         }
     });

@@ -6,6 +6,7 @@ use raft_sim_classroom::possible_logs::exam::{MOST_OWN_QUESTIONS, OwnQuestion, Q
 use raft_sim_classroom::possible_logs::{
     Candidate, Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, MOST_ENTRIES, QUESTION,
 };
+use raft_sim_classroom::whiteboard::Setup;
 use raft_sim_engine::share_link::View;
 use raft_sim_scenario::text::Text;
 
@@ -42,8 +43,9 @@ struct Verdict {
 pub(super) fn LogsVerdict() -> impl IntoView {
     let page = use_page();
     let is_hidden = draft(page).is_asked;
-    let table = checkable_table(page);
-    let answer: Memo<Result<LogAnswer, Contradiction>> = Memo::new(move |_| table.with(LogTable::answer));
+    let setup = checkable_setup(page);
+    let table = Memo::new(move |_| setup.with(Setup::table));
+    let answer: Memo<Result<LogAnswer, Contradiction>> = Memo::new(move |_| setup.with(Setup::answer));
     let old_leader = move || table.with(LogTable::old_leader);
     let is_impossible = move || !is_hidden.get() && answer.with(Result::is_err) && old_leader().is_none();
 
@@ -101,11 +103,11 @@ pub(super) fn LogsVerdict() -> impl IntoView {
 
 /// Returns the latest drawn logs that are short enough for the check. [`LogsVerdict`] can run once more with longer
 /// logs, before [`UncheckedLogs`] replaces it.
-fn checkable_table(page: Page) -> Memo<LogTable> {
-    Memo::new(move |previous: Option<&LogTable>| {
+fn checkable_setup(page: Page) -> Memo<Setup> {
+    Memo::new(move |previous: Option<&Setup>| {
         draft(page).setup.with(|setup| match previous {
             Some(previous) if !setup.can_be_checked() => previous.clone(),
-            _ => setup.table(),
+            _ => setup.clone(),
         })
     })
 }

@@ -11,6 +11,7 @@
 //! - [`contradiction`]: the reason why no run has these logs.
 //! - [`outlook`]: who can win the next election, which entries are committed, and which ones can be lost.
 //! - [`run`]: the run as a scenario.
+//! - [`start_lines`]: the faults of a scenario's start, which has commands, terms and votes too.
 //! - [`exam`]: exam questions with a key.
 //!
 //! ```
@@ -62,6 +63,8 @@ mod run;
 mod table;
 mod log;
 mod history;
+#[doc(hidden)]
+pub mod start_lines;
 mod backwards;
 
 #[cfg(test)]

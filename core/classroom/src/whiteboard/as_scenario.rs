@@ -16,6 +16,7 @@ use raft_sim_scenario::{Change, Network, Protocol, Scenario, Scope, Scoped, Set,
 
 use super::prelude;
 use super::setup::{MAX_FIRST_INDEX, Setup, SetupRole, SetupRow};
+use crate::possible_logs::start_lines::add_votes;
 use crate::possible_logs::{LogTable, MOST_ENTRIES, MOST_SERVERS, MOST_TERMS};
 
 /// The templates: the name in a link, the title, and the logs. The one without a name is the empty board.
@@ -85,6 +86,7 @@ impl Setup {
         let mut setup = Setup { rows, labels: labels.clone(), has_no_op: Scoped::new(&scenario.settings).no_op() };
 
         setup.clear_implied_votes();
+        setup.clear_added_votes(scenario);
         setup.clear_implied_commits(scenario);
         setup.clear_implied_terms();
         Some(setup)
@@ -95,6 +97,22 @@ impl Setup {
         let Some(&SetupRow { id: leader, term, .. }) = self.leader() else { return };
         for row in &mut self.rows {
             if row.vote == Some(leader) && row.term == term {
+                row.vote = None;
+            }
+        }
+    }
+
+    /// Clears the votes that the next edit adds again, so that they follow the logs.
+    fn clear_added_votes(&mut self, scenario: &Scenario) {
+        let mut again = prelude::alone(scenario);
+        let newest = self.rows.iter().map(SetupRow::last_term).max();
+        for start in again.starts.iter_mut().filter(|start| Some(start.term) == newest) {
+            start.vote = None;
+        }
+
+        add_votes(&mut again);
+        if self.leader().is_none() && again.starts == scenario.starts {
+            for row in self.rows.iter_mut().filter(|row| row.term == newest) {
                 row.vote = None;
             }
         }
@@ -116,7 +134,9 @@ impl Setup {
 
     /// Clears each term that a server would have anyway. A vote needs its term, so the votes must be cleared first.
     fn clear_implied_terms(&mut self) {
-        for index in 0..self.rows.len() {
+        // The others' terms follow from the leader's, so the leader comes last, and keeps the term that they share.
+        let leader = self.rows.iter().position(|row| row.role == SetupRole::Leader);
+        for index in (0..self.rows.len()).filter(|index| Some(*index) != leader).chain(leader) {
             let typed = self.rows[index].term.take();
             let implied = self.term_of(&self.rows[index]);
             if typed != Some(implied) || self.rows[index].vote.is_some() {

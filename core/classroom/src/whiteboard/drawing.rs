@@ -17,6 +17,8 @@ use raft_sim_scenario::{Action, End, Scenario, Step, Who};
 
 use super::setup::Setup;
 use super::strip::{Strip, StripStop, with_caption};
+use super::writes::choose_clients;
+use crate::possible_logs::start_lines::add_votes;
 
 /// The moment at which the author works.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -140,6 +142,24 @@ impl Drawing {
         self.typed_notes.retain(|(digest, _)| digests.contains(digest));
         // Forget an emptied caption field, so that it shows the next proposal.
         self.typed.take_if(|typed| typed.is_empty());
+    }
+
+    /// Completes a story whose start or moves the author has changed since `before`: its start gets the votes that its
+    /// logs imply, and each write an idle client. A story that is only opened or reworded must keep its run.
+    pub(super) fn complete_edit(&mut self, before: &Scenario) {
+        let mut scenario = self.story.scenario.clone();
+        let is_move = |action: &&Action| !action.is_remark();
+        let has_other_start = scenario.starts != before.starts || scenario.servers != before.servers;
+        let has_other_moves = !scenario.actions().filter(is_move).eq(before.actions().filter(is_move));
+        let is_drawn = self.story.is_drawn() && scenario.goals.is_empty();
+
+        if has_other_start || (is_drawn && has_other_moves) {
+            add_votes(Arc::make_mut(&mut scenario));
+            if is_drawn {
+                choose_clients(&mut scenario);
+            }
+            self.story = self.story.with_scenario(scenario);
+        }
     }
 
     /// Plays the story, and rewrites the proposed captions that no longer fit.

@@ -78,8 +78,14 @@ impl Editor {
         &self.strip
     }
 
-    /// Returns the warning for an author who shares captions whose pictures have changed.
-    pub fn caption_warning(&self) -> Option<Text> {
+    /// Returns the warning for an author who shares an impossible move, or captions whose pictures have changed.
+    pub fn share_warning(&self) -> Option<Text> {
+        let impossible = self.strip.impossible.iter().map(|(_, why)| why.clone());
+        let sentences: Vec<Text> = impossible.chain(self.caption_warning()).collect();
+        (!sentences.is_empty()).then(|| Text::sentences(sentences))
+    }
+
+    fn caption_warning(&self) -> Option<Text> {
         let flagged = (1_usize..).zip(&self.strip.stops).filter(|(_, stop)| self.drawing.is_flagged(stop));
         let numbers: Vec<String> = flagged.map(|(number, _)| number.to_string()).collect();
         (!numbers.is_empty()).then(|| {
@@ -118,7 +124,7 @@ impl Editor {
 
     /// Takes a story that was changed as a whole, such as by another rule or title.
     pub fn record(&mut self, story: Labelled, cursor: Cursor) {
-        self.edit(cursor, |drawing| drawing.set_story(story, None));
+        self.edit_run(cursor, |drawing| drawing.set_story(story, None));
 
         // A refused start gets another try, because the old rules can have been the reason.
         if self.drawing.refusal.is_some()
@@ -188,7 +194,7 @@ impl Editor {
     pub fn insert_move(&mut self, moved: &Scenario, cursor: Cursor) -> Result<(), Text> {
         let story = self.story().with_scenario(followed_by(moved, self.later_steps(), self.cursor.now)?);
         let step = self.cursor.steps;
-        self.edit(cursor, |drawing| drawing.set_story(story, Some(step)));
+        self.edit_run(cursor, |drawing| drawing.set_story(story, Some(step)));
         Ok(())
     }
 
@@ -218,7 +224,7 @@ impl Editor {
         }
 
         let story = self.story().with_scenario(scenario);
-        self.edit(cursor, |drawing| drawing.set_story(story, Some(step)));
+        self.edit_run(cursor, |drawing| drawing.set_story(story, Some(step)));
     }
 
     /// Stores the half-typed caption of the stop in a step, or of a new stop if `stop` is `None`. If `typed` is `None`,
@@ -321,7 +327,7 @@ impl Editor {
         };
 
         let steps = steps_before_moves(&scenario);
-        self.edit(Cursor { steps, now: Time::ZERO, event: steps as u64 }, |drawing| {
+        self.edit_run(Cursor { steps, now: Time::ZERO, event: steps as u64 }, |drawing| {
             drawing.set_story(Labelled::new(scenario, setup.labels.clone()), Some(0));
             drawing.start = Some(setup);
             drawing.refusal = refusal;
@@ -368,6 +374,15 @@ impl Editor {
         self.strip = Strip::of(&drawing.story);
         self.is_typing = false;
         (core::mem::replace(&mut self.drawing, drawing), core::mem::replace(&mut self.cursor, cursor))
+    }
+
+    /// Applies a change that can concern the start or the moves.
+    fn edit_run(&mut self, cursor: Cursor, change: impl FnOnce(&mut Drawing)) {
+        self.edit(cursor, |drawing| {
+            let before = drawing.story.scenario.clone();
+            change(drawing);
+            drawing.complete_edit(&before);
+        });
     }
 
     /// Applies a change, updates the strip and the proposed captions, saves the old version, and goes to `cursor`.

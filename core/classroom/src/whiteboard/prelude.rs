@@ -4,6 +4,8 @@
 //! 2. The leader wins its election.
 //! 3. Clients write the entries of this term, and each reaches the servers that should have it.
 //! 4. All other messages are dropped, and the servers that should be down crash.
+//!
+//! Stored links contain only the drawing, so the prelude of a start that once had one must not change.
 
 use alloc::vec::Vec;
 
@@ -44,13 +46,12 @@ pub(super) fn write(setup: &Setup, scenario: &mut Scenario) -> Result<(), Text> 
         check_election(setup, leader)?;
     }
 
-    let is_needed = |start: &Start| start.term > Term(0) || start.vote.is_some();
-    scenario.starts = setup.rows.iter().map(|row| start_of(setup, row)).filter(is_needed).collect();
+    let mut prelude = Prelude::begin(setup, scenario, Commits::AtOnce);
+    if let Err(why) = prelude.play() {
+        prelude = Prelude::begin(setup, scenario, Commits::Delayed);
+        prelude.play().map_err(|_| why)?;
+    }
 
-    // The prelude can use any client, and the scenario gets as many as were needed.
-    let world = World::new(&Scenario { clients: MAX_CLIENTS, ..scenario.clone() }, &mut Trace::silent());
-    let mut prelude = Prelude { setup, world, actions: Vec::new() };
-    prelude.play()?;
     for action in &prelude.actions {
         if let Action::Request { by: Some(client), .. } = action {
             scenario.clients = scenario.clients.max(client.0);
@@ -61,6 +62,15 @@ pub(super) fn write(setup: &Setup, scenario: &mut Scenario) -> Result<(), Text> 
         scenario.steps.push(Step { trigger: Trigger::At(Time::ZERO), actions: prelude.actions });
     }
     Ok(())
+}
+
+/// The time at which the leader commits the entries of its term.
+#[derive(Clone, Copy, PartialEq)]
+enum Commits {
+    /// Before it writes the next one.
+    AtOnce,
+    /// Only after the followers with a lower typed commit index have their entries, which would tell them of it.
+    Delayed,
 }
 
 /// Returns true if a server is in the leader's term, and has not voted for another one. This includes the leader.
@@ -92,6 +102,13 @@ fn start_of(setup: &Setup, row: &SetupRow) -> Start {
     let commit = row.commit.unwrap_or_default().min(Index(count as u64));
     let (term, vote) = if follows_leader(setup, row) { (Term(term.0 - 1), None) } else { (term, row.vote) };
     Start { server: row.id, term, vote, log: row.log[..count].into(), commit }
+}
+
+/// Returns the highest commit index that the leader may have while it still has to send entries after `index`.
+fn commit_limit(setup: &Setup, leader: &SetupRow, index: usize) -> Index {
+    let limits =
+        |row: &&SetupRow| row.id == leader.id || (follows_leader(setup, row) && row.common_entries(leader) > index);
+    setup.rows.iter().filter(limits).filter_map(|row| row.commit).min().unwrap_or(Index(u64::MAX))
 }
 
 /// Fails if the leader could not win its term, or if another server has entries of this term that the leader lacks.
@@ -161,11 +178,29 @@ fn vote_refusal(setup: &Setup, term: Term, leader_end: Position, row: &SetupRow)
 /// A prelude in the making, with the world that it has led to.
 struct Prelude<'a> {
     setup: &'a Setup,
+    commits: Commits,
     world: World,
     actions: Vec<Action>,
 }
 
-impl Prelude<'_> {
+impl<'a> Prelude<'a> {
+    /// Writes the `start` lines, and begins with their world.
+    fn begin(setup: &'a Setup, scenario: &mut Scenario, commits: Commits) -> Prelude<'a> {
+        let start_line = |row: &SetupRow| {
+            let mut start = start_of(setup, row);
+            if commits == Commits::Delayed && row.role == SetupRole::Leader {
+                start.commit = start.commit.min(commit_limit(setup, row, start.log.len()));
+            }
+            start
+        };
+        let is_needed = |start: &Start| start.term > Term(0) || start.vote.is_some();
+        scenario.starts = setup.rows.iter().map(start_line).filter(is_needed).collect();
+
+        // The prelude can use any client, and the scenario gets as many as were needed.
+        let world = World::new(&Scenario { clients: MAX_CLIENTS, ..scenario.clone() }, &mut Trace::silent());
+        Prelude { setup, commits, world, actions: Vec::new() }
+    }
+
     /// Adds all actions. [`prelude_of`] recognises a prelude by its end: `drop all`, then only crashes and settings.
     fn play(&mut self) -> Result<(), Text> {
         let setup = self.setup;
@@ -238,7 +273,7 @@ impl Prelude<'_> {
     /// reaches only the followers for which it does neither.
     fn elect(&mut self, leader: &SetupRow) {
         let end = end_before_election(self.setup, leader);
-        let commit = start_of(self.setup, leader).commit;
+        let commit = commit_of(&self.world, leader.id);
         let may_get_heartbeat = |row: &SetupRow| {
             let matches_end = end.index == Index(0) || row.has_entry(end);
             matches_end && row.commit.is_none_or(|typed| typed >= commit)
@@ -268,7 +303,12 @@ impl Prelude<'_> {
             let by = (client.id.0 > 1).then_some(client.id);
             let operation = write.clone().unwrap_or_else(Operation::filler);
             self.act(Action::Request { operation, to: Some(Who::Server(leader.id)), by });
-            self.replicate(leader, Position { term, index: Index(index) });
+
+            let entry = Position { term, index: Index(index) };
+            match self.commits {
+                Commits::AtOnce => self.replicate(leader, entry),
+                Commits::Delayed => self.replicate_with_late_replies(leader, entry),
+            }
         }
         Ok(())
     }
@@ -299,6 +339,44 @@ impl Prelude<'_> {
         }
     }
 
+    /// Does the same, but lets the replies wait for as long as they would raise the leader's commit index too far.
+    fn replicate_with_late_replies(&mut self, leader: &SetupRow, entry: Position) {
+        let holders = self.followers(leader, |row| row.has_entry(entry));
+        self.send_heartbeat(leader.id, &holders);
+
+        // The replies arrive in their order, so the commit index passes each value that a follower should learn.
+        let limit = commit_limit(self.setup, leader, entry.index.0 as usize);
+        while let Some(reply) = self.next_reply(leader.id, limit) {
+            let before = commit_of(&self.world, leader.id);
+            self.act(reply);
+
+            let commit = commit_of(&self.world, leader.id);
+            if commit > before {
+                let learners = self.followers(leader, |row| row.has_entry(entry) && row.commit == Some(commit));
+                self.send_heartbeat(leader.id, &learners);
+            }
+        }
+    }
+
+    /// Returns the delivery of the oldest reply after which the leader's commit index is still within a limit.
+    fn next_reply(&self, leader: ServerId, limit: Index) -> Option<Action> {
+        let replies = self.world.flights().into_iter().filter(|flight| flight.to.server() == Some(leader));
+        replies.filter_map(|flight| self.world.select(flight.id)).map(Action::Deliver).find(|delivery| {
+            let mut trial = self.world.clone();
+            trial.act(delivery, &mut Trace::silent()).is_ok() && commit_of(&trial, leader) <= limit
+        })
+    }
+
+    /// Lets some followers get all that the leader has for them. Their replies wait.
+    fn send_heartbeat(&mut self, leader: ServerId, followers: &[ServerId]) {
+        if !followers.is_empty() {
+            self.act(Action::Heartbeat(Who::Server(leader)));
+        }
+        for follower in followers {
+            self.deliver(leader, *follower, None, Which::All);
+        }
+    }
+
     fn copy_without_replies(&mut self, leader: ServerId, holders: &[ServerId]) {
         self.act(DROP_ALL);
         self.act(Action::Heartbeat(Who::Server(leader)));
@@ -321,12 +399,16 @@ impl Prelude<'_> {
 
         match row.commit.filter(|typed| *typed != server.commit()) {
             Some(typed) => Err(text!(
-                "{server} cannot have the commit index {typed}: on the way to these logs, it gets {real}.",
-                server = row.id,
+                "The whiteboard cannot start with the commit index {typed} for {server}: on its way to these logs, the server gets {real}.",
                 typed,
+                server = row.id,
                 real = server.commit()
             )),
             None => Ok(()),
         }
     }
+}
+
+fn commit_of(world: &World, id: ServerId) -> Index {
+    world.server(id).expect("the scenario has each drawn server").commit()
 }

@@ -11,7 +11,10 @@ use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
-use crate::possible_logs::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, MOST_TERMS, PastedQuestion, ServerLog};
+use crate::possible_logs::start_lines::{WrittenLog, different_commands};
+use crate::possible_logs::{
+    Contradiction, LogAnswer, LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, MOST_TERMS, PastedQuestion, ServerLog,
+};
 
 /// The highest index at which drawn logs can begin.
 pub const MAX_FIRST_INDEX: u64 = 1_000;
@@ -234,6 +237,7 @@ impl Setup {
         // Fill the gap from the first log that is long enough, so that the logs agree in the hidden columns.
         let model = self.rows.iter().map(|row| &row.log).find(|log| log.len() >= index).cloned().unwrap_or_default();
         let log = &mut self.rows[row_index].log;
+        let old_length = log.len();
         while log.len() + 1 < index {
             log.push(model.get(log.len()).cloned().unwrap_or((Term(1), None)));
         }
@@ -242,7 +246,20 @@ impl Setup {
             log.push((Term(term), None));
         }
         log[index - 1].0 = Term(term);
+
+        for new_index in (old_length + 1).min(index)..=index {
+            self.take_write_of_equal_entry(row_index, new_index);
+        }
         Ok(())
+    }
+
+    /// Gives an entry the write that it has in another log: one index and one term are one entry (§5.3).
+    fn take_write_of_equal_entry(&mut self, row_index: usize, index: usize) {
+        let own = &self.rows[row_index];
+        let entry = Position { term: own.log[index - 1].0, index: Index(index as u64) };
+        if let Some(other) = self.rows.iter().find(|row| row.id != own.id && row.has_entry(entry)) {
+            self.rows[row_index].log[index - 1] = other.log[index - 1].clone();
+        }
     }
 
     /// Renumbers the logs, so that their first column has this index. The entries before it have term 1.
@@ -285,6 +302,14 @@ impl Setup {
                 entry_write.clone_from(&write);
             }
         }
+    }
+
+    /// Returns the past and the future of these logs, or the reason why Raft cannot reach them.
+    pub fn answer(&self) -> Result<LogAnswer, Contradiction> {
+        // The table has only terms. No edit gives equal entries different writes, but a stored story can have them.
+        let logs: Vec<WrittenLog<'_>> = self.rows.iter().map(|row| (row.id, &row.log[..])).collect();
+        let answer = self.table().answer()?;
+        different_commands(&logs).map_or(Ok(answer), Err)
     }
 
     /// Returns the question whether Raft can reach these logs.

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Failure, Record};
+use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_explain::storyboard::{Ending, Walk};
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labelled;
@@ -16,6 +17,7 @@ use raft_sim_scenario::{Action, Scenario, Trigger};
 
 use super::moves::move_in_words;
 use super::proposal::{proposal_without_rounds, proposals_of_last_move, proposed_caption};
+use super::writes::StuckWrite;
 
 /// The number of indexes in a thumbnail.
 const THUMBNAIL_COLUMNS: u64 = 12;
@@ -149,7 +151,12 @@ impl Strip {
 
         let is_fatal = |failure: &&Failure| walk.ending() == Some(Ending::Halted) && failure.step == walk.steps_done();
         let failure = walk.failures().last().filter(is_fatal);
-        Strip { stops, impossible: failure.map(|failure| (failure.step, why_impossible(story, failure))) }
+        let failed = failure.map(|failure| (failure.step, why_it_fails(story, failure)));
+
+        // The run goes on after a stuck write, and has none after a failure.
+        let stuck = if story.is_drawn() { StuckWrite::first(&story.scenario) } else { None };
+        let stuck = stuck.map(|write| (write.line.step, why_impossible(story, write.line, &write.reason())));
+        Strip { stops, impossible: stuck.or(failed) }
     }
 }
 
@@ -189,12 +196,16 @@ fn picture_digest(walk: &Walk, caption: &str) -> u64 {
     Digest::of(&parts)
 }
 
-fn why_impossible(story: &Labelled, failure: &Failure) -> Text {
-    let step = &story.scenario.steps[failure.step];
-    match failure.action.map(|index| move_in_words(&step.actions[index], &story.labels)) {
-        Some(action) => text!("The move “{action}” is impossible now: {reason}.", action, reason = &failure.found),
+fn why_it_fails(story: &Labelled, failure: &Failure) -> Text {
+    match failure.action {
+        Some(action) => why_impossible(story, Line::new(failure.step, action), &failure.found),
         None => text!("The scenario fails: {reason}.", reason = &failure.text),
     }
+}
+
+fn why_impossible(story: &Labelled, line: Line, reason: &Text) -> Text {
+    let action = move_in_words(&story.scenario.steps[line.step].actions[line.action], &story.labels);
+    text!("The move “{action}” is impossible now: {reason}.", action, reason)
 }
 
 /// Returns the scenario in which the first `stop` of a step has another caption, or is removed.

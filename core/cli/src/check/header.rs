@@ -1,7 +1,7 @@
 //! The warnings about a header that is valid, and probably not what its author meant.
 
 use raft_core::ServerId;
-use raft_sim_classroom::possible_logs::Logs;
+use raft_sim_classroom::possible_logs::start_lines;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, MAX_SERVER_NUMBER};
@@ -24,7 +24,7 @@ pub fn warnings(document: &Document, run: &Labelled) -> Vec<Warning> {
         }
     }
 
-    if let Some(reason) = Logs::of_start(&run.scenario).and_then(|logs| logs.objection()) {
+    if let Some(reason) = start_lines::objection(&run.scenario) {
         warnings.push(Warning { line: None, text: reason.at_start().into() });
     }
     warnings

@@ -64,6 +64,7 @@ fn a_verdict_says_when_the_simulator_applies_the_rule() {
 fn run_warns_of_the_same_headers_as_check() {
     for (lines, expected) in [
         ("start S1 log 1 3\nstart S2 log 2 3", "Raft never produces the logs of the \"start\" lines"),
+        ("start S1 log 1:x=1\nstart S2 log 1", "S1 and S2 have different commands in entry 1 of term 1"),
         ("name S4 Dee", "3: \"Dee\" names S4, which is never in this run"),
         ("name S1 S2", "3: S1 and S2 both appear as \"S2\""),
     ] {
@@ -71,6 +72,17 @@ fn run_warns_of_the_same_headers_as_check() {
         let run = raftlab(&["run", "--state", "-"], &format!("raft 1\nservers 3\n{lines}\n"));
         assert!(run.code == 0 && run.out.starts_with('{') && run.err.contains(expected), "{lines}: {}", run.err);
     }
+}
+
+#[test]
+fn a_violation_that_missing_votes_allow_is_blamed_on_the_start() {
+    let start = "set no-op off\nstart S1 term 2 log 1 2\nstart S2 term 2 log 1\nstart S3 term 1 log 1\n";
+    let moves = "at 0ms timeout S3\nat 50ms write x=1 to S3\nat 100ms stop Look.\n";
+    let checked = |lines: String| raftlab(&["check", "-"], &format!("raft 1\nservers 3\n{lines}")).out;
+
+    assert!(checked([start, moves].concat()).contains("but S2 and S3 can still vote in it"));
+    assert!(!checked(start.into()).contains("warning"));
+    assert!(!checked(start.replace("term 2", "term 2 vote S1") + moves).contains("elect"));
 }
 
 #[test]
