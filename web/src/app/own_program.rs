@@ -35,6 +35,7 @@ use crate::rules::text::first_difference;
 use crate::state::app_state::{Notice, Page};
 use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
+use crate::state::scenarios::is_default_title;
 use crate::text::common::moment;
 
 /// The time that the program plays ahead of the user.
@@ -167,7 +168,8 @@ pub fn run(page: Page) {
     } else {
         current
     };
-    let scenario = Scenario { title: texts::FIRST_RUN.into(), ..scenario };
+    let has_own_title = !scenario.title.is_empty() && !is_default_title(&scenario.title);
+    let scenario = if has_own_title { scenario } else { Scenario { title: texts::FIRST_RUN.into(), ..scenario } };
 
     play(page, format(&scenario), LOOKAHEAD, move |page, played| match refusal {
         Some(refusal) => begin_instead(page, played, &refusal.reason),

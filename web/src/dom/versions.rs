@@ -53,6 +53,19 @@ impl Versions {
         self.own.set_if_new(version.to_owned());
     }
 
+    /// Notes that the page shows a text that the user has not typed. If it lacks lines of this tab's version, that
+    /// version stays, and its card offers it.
+    pub fn follow(self, text: &str) {
+        let lines: BTreeSet<&str> = text.lines().map(str::trim).collect();
+        let is_kept = |line: &str| line.is_empty() || lines.contains(line);
+
+        if self.has(text) {
+            self.edit(text);
+        } else if !self.own.with_untracked(|own| own.lines().map(str::trim).all(is_kept)) {
+            self.edit("");
+        }
+    }
+
     /// Replaces the version of this tab.
     pub fn write(self, text: &str) {
         let own = self.own.get_untracked();

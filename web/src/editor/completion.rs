@@ -88,13 +88,16 @@ pub fn update(editor: Editor, list: RwSignal<Completions>, text: &str, cause: Ca
     }
 
     // Enter inserts the selected word, so none is selected where Enter probably means a new line.
-    let may_end_line = is_word_complete || (cause == Cause::Typing && typed.is_empty());
-    let active = if help.offers.is_empty() || may_end_line { None } else { Some(0) };
+    // In a valid line, `150ms` is what the user means, and not the beginning of `150ms..300ms`.
+    let (line, column) = line_and_column(text, help.word.start);
+    let is_line_valid =
+        || Document::read(text).err().is_none_or(|errors| errors.iter().all(|error| error.line != line));
+    let may_end_line = || is_word_complete || (cause == Cause::Typing && (typed.is_empty() || is_line_valid()));
+    let active = if help.offers.is_empty() || may_end_line() { None } else { Some(0) };
 
     if !typed.is_empty() {
         help.hint = None;
     }
-    let (line, column) = line_and_column(text, help.word.start);
     list.set(Completions { help, active, typed, line, column });
 }
 

@@ -17,6 +17,7 @@ use crate::dom::browser;
 use crate::dom::copy_and_save::{copy, save_file};
 use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
+use crate::dom::signal::react;
 use crate::state::app_state::use_page;
 use crate::state::link_base;
 use crate::state::playback::Playback;
@@ -99,7 +100,7 @@ fn open_file(editor: Editor, file: File) {
             _ if editor.is_closed() => {}
             Some(text) => {
                 editor.message.set("");
-                editor.replace_all(&Document::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
+                editor.begin_text(&Document::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
             }
             None => editor.message.set(texts::NO_FILE),
         }
@@ -227,31 +228,45 @@ fn ErrorItem(editor: Editor, error: ParseError) -> impl IntoView {
     }
 }
 
-/// The link to a text, with a note about the parts that the link leaves out.
+/// The link to the text, with a note about the parts that the link leaves out. While the run has not caught up with an
+/// edit, there is no link to copy.
 #[component]
-pub fn TextLinkCard(text: String) -> impl IntoView {
+pub fn TextLinkCard(editor: Editor) -> impl IntoView {
     let page = use_page();
-    let view = page.read(Playback::link_view);
-    let commented_fragment = fragment_with_comments(&text, &view);
-    let note = match &commented_fragment {
-        Some(_) => texts::LINK_WITH,
-        None if has_comments(&text) => texts::LINK_TOO_LONG,
-        None => texts::LINK_PLAIN,
-    };
-
-    let link = Memo::new(move |_| match &commented_fragment {
-        Some(fragment) => link_base::get() + fragment,
-        None => page.link(),
-    });
     let message = RwSignal::new("");
+    let is_pending = move || editor.has_pending_edits.get();
+
+    let link_and_note = Memo::new(move |previous: Option<&(String, &'static str)>| {
+        page.version.track();
+        editor.followed.track();
+        if is_pending() {
+            return (String::new(), previous.map_or("", |(_, note)| note));
+        }
+
+        let text = editor.field.text();
+        match fragment_with_comments(&text, &page.read(Playback::link_view)) {
+            Some(fragment) => (link_base::get() + &fragment, texts::LINK_WITH),
+            None if has_comments(&text) => (page.link(), texts::LINK_TOO_LONG),
+            None => (page.link(), texts::LINK_PLAIN),
+        }
+    });
+    let link = Memo::new(move |_| link_and_note.get().0);
+
+    // "Copied" was about the earlier link.
+    react(move || {
+        link.track();
+        message.set("");
+    });
 
     view! {
         <div class="editor-card">
             <div class="with">
-                <input type="text" id="editor-link" readonly value=move || link.get() aria-label=t(texts::LINK) />
-                <button on:click=move |_| copy("editor-link", link.get(), message)>{t(texts::COPY_LINK)}</button>
+                <input type="text" id="editor-link" readonly prop:value=move || link.get() aria-label=t(texts::LINK) />
+                <button disabled=is_pending on:click=move |_| copy("editor-link", link.get(), message)>
+                    {t(texts::COPY_LINK)}
+                </button>
             </div>
-            <small>{t(note)}</small>
+            <small>{move || t(link_and_note.get().1)}</small>
             <LinkNotice file=move || OneFile {
                 title: page.shared_title(""),
                 link: link.get(),

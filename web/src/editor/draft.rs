@@ -1,16 +1,16 @@
 //! The text in the editor, and how it follows a run that changes.
 //!
-//! A run has only a [`Scenario`], without comments or layout. To keep both, the editor starts from the run's *source*,
+//! A run has only a [`Scenario`] and its labels, without comments or layout. To keep both, the editor starts from the run's *source*,
 //! the text from which it was opened, and merges later changes of the run into that text.
 
 use std::sync::Arc;
 
 use raft_sim_explain::warnings::{self, LineWarning};
-use raft_sim_scenario as scenario;
 use raft_sim_scenario::document::{Document, DocumentKind};
-use raft_sim_scenario::labels::Labels;
-use raft_sim_scenario::{ParseError, Parsed, Scenario, format_step};
+use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_scenario::{ParseError, Parsed, Scenario};
 
+use super::merge::{describes, merged};
 use crate::state::scenarios;
 
 /// The number of events that are played to find warnings. The page waits for them after each edit.
@@ -23,7 +23,7 @@ pub struct Draft {
     pub text: String,
     content: Content,
     /// The run that the draft has seen last.
-    run: Arc<Scenario>,
+    run: Labelled,
     /// True if the run has changed while the text had errors or edits that were not run yet. [`Draft::follow`] sets it,
     /// and clears it when a new run matches the text. Typing a lesson or a level clears it too.
     pub outdated: bool,
@@ -31,7 +31,7 @@ pub struct Draft {
 
 /// The result of parsing a text.
 #[derive(Clone, Debug)]
-pub(super) enum Content {
+enum Content {
     /// A scenario, which the run follows.
     Run(Box<Parsed>),
     /// A lesson or a level. It has a screen of its own, so the run and the text leave each other alone.
@@ -41,14 +41,14 @@ pub(super) enum Content {
 
 impl Draft {
     /// Creates a draft that describes a run.
-    pub fn of(run: &Arc<Scenario>, source: Option<&str>) -> Draft {
+    pub fn of(run: &Labelled, source: Option<&str>) -> Draft {
         let text = text_of(run, source);
-        Draft { content: parse_for(run, &text), text, run: run.clone(), outdated: false }
+        Draft { content: parse_for(&run.scenario, &text), text, run: run.clone(), outdated: false }
     }
 
     /// Replaces the text after typing.
     pub fn write(&mut self, text: String) {
-        self.content = parse_for(&self.run, &text);
+        self.content = parse_for(&self.run.scenario, &text);
         self.text = text;
         if self.standalone_kind().is_some() {
             self.outdated = false;
@@ -85,49 +85,45 @@ impl Draft {
     /// Returns the scenario in the text, if it differs from the run.
     pub fn pending_scenario(&self) -> Option<&Scenario> {
         let scenario = &self.parsed()?.scenario;
-        (*scenario != *self.run).then_some(scenario)
+        (*scenario != *self.run.scenario).then_some(scenario)
     }
 
     /// Updates the text for a changed run. If the text described the old run, it then describes the new one. Returns
     /// true if the text has changed.
-    pub fn follow(&mut self, new_run: &Arc<Scenario>, source: Option<&str>) -> bool {
-        if Arc::ptr_eq(&self.run, new_run) {
+    pub fn follow(&mut self, new_run: &Labelled, source: Option<&str>) -> bool {
+        if Arc::ptr_eq(&self.run.scenario, &new_run.scenario) && self.run.labels == new_run.labels {
             return false;
         }
 
         let old_run = std::mem::replace(&mut self.run, new_run.clone());
-        let described_old_run = self.parsed().is_some_and(|parsed| parsed.scenario == *old_run);
         // The parsed scenario has the `programs` of the old run (see `parse_for`), so it could never equal the new one.
-        if old_run.programs != new_run.programs {
-            self.content = parse_for(new_run, &self.text);
+        if old_run.scenario.programs != new_run.scenario.programs {
+            self.content = parse_for(&new_run.scenario, &self.text);
         }
 
-        match &self.content {
+        let is_text_of = |run: &Labelled| self.parsed().is_some() && describes(&self.text, run);
+        if is_text_of(new_run) {
             // The run has caught up with the text.
-            Content::Run(parsed) if parsed.scenario == **new_run => {
-                self.outdated = false;
-                false
-            }
-            Content::Run(parsed) if described_old_run => {
-                // A run with another title or its own source does not inherit the old comments.
-                let is_unrelated =
-                    parsed.scenario.title != new_run.title || source.is_some_and(|text| describes(text, new_run));
-                let text = if is_unrelated { text_of(new_run, source) } else { merged(&self.text, parsed, new_run) };
-                self.write(text);
-                true
-            }
-            // Unfinished edits are never overwritten.
-            Content::Run(_) | Content::Errors(_) => {
-                self.outdated |= *old_run != **new_run;
-                false
-            }
-            Content::Standalone(_) => false,
+            self.outdated = false;
+            return false;
         }
+        if !is_text_of(&old_run) {
+            // Unfinished edits are never overwritten.
+            self.outdated |= self.standalone_kind().is_none() && old_run.scenario != new_run.scenario;
+            return false;
+        }
+
+        // A run with its own source, or with another title and other steps, does not inherit the old comments.
+        let (old, new) = (&old_run.scenario, &new_run.scenario);
+        let is_other_story = old.title != new.title && (old.steps != new.steps || old.servers != new.servers);
+        let is_unrelated = is_other_story || source.is_some_and(|text| describes(text, new_run));
+        self.write(if is_unrelated { text_of(new_run, source) } else { merged(&self.text, new_run) });
+        true
     }
 }
 
 /// Parses the text of a run. A text cannot express `Scenario::programs`, so that field is copied from the run.
-pub(super) fn parse_for(run: &Scenario, text: &str) -> Content {
+fn parse_for(run: &Scenario, text: &str) -> Content {
     let document = match Document::read(text) {
         Ok(document) => document,
         Err(errors) => return Content::Errors(errors),
@@ -138,13 +134,8 @@ pub(super) fn parse_for(run: &Scenario, text: &str) -> Content {
     Content::Run(Box::new(parsed))
 }
 
-fn describes(text: &str, run: &Scenario) -> bool {
-    let parsed = Document::parse(text).ok().and_then(|document| document.labelled());
-    parsed.is_some_and(|(parsed, _)| Scenario { programs: run.programs.clone(), ..parsed.scenario } == *run)
-}
-
 /// Returns the first of these that describes a run: its source, a text of the library, or the canonical text.
-pub(super) fn text_of(run: &Scenario, source: Option<&str>) -> String {
+pub(super) fn text_of(run: &Labelled, source: Option<&str>) -> String {
     if let Some(source) = source
         && describes(source, run)
     {
@@ -152,7 +143,7 @@ pub(super) fn text_of(run: &Scenario, source: Option<&str>) -> String {
     }
 
     // Only texts with the run's title are worth parsing.
-    let title_line = ["title ", &run.title].concat();
+    let title_line = ["title ", &run.scenario.title].concat();
     for shipped in scenarios::SHIPPED.iter().chain(scenarios::BROKEN).chain(scenarios::EXERCISES) {
         let has_title = shipped.text.lines().any(|line| line == title_line);
         if has_title && describes(shipped.text, run) {
@@ -160,37 +151,5 @@ pub(super) fn text_of(run: &Scenario, source: Option<&str>) -> String {
         }
     }
 
-    scenario::format(run)
-}
-
-/// Returns a text for `new` that keeps the lines and comments of `old_text` up to the first step that differs.
-pub(super) fn merged(old_text: &str, old: &Parsed, new: &Scenario) -> String {
-    let lines: Vec<&str> = old_text.lines().collect();
-    let start_of_step = |step: usize| match old.lines.trigger(step) {
-        0 => lines.len(), // There is no such step.
-        number => number as usize - 1,
-    };
-
-    // The header is everything before the first step. It is kept or replaced as a whole.
-    let header_of = |scenario: &Scenario| Scenario { steps: Vec::new(), ..scenario.clone() };
-    let new_header = header_of(new);
-    let mut text = if header_of(&old.scenario) == new_header {
-        join_lines(&lines[..start_of_step(0)])
-    } else {
-        scenario::format(&new_header)
-    };
-
-    let common_steps = old.scenario.steps.iter().zip(&new.steps).take_while(|(old, new)| old == new).count();
-    text.push_str(&join_lines(&lines[start_of_step(0)..start_of_step(common_steps)]));
-    text.extend(new.steps[common_steps..].iter().map(format_step));
-
-    // If the merged text does not describe `new`, the canonical text replaces it, and the comments are lost.
-    match parse_for(new, &text) {
-        Content::Run(parsed) if parsed.scenario == *new => text,
-        _ => scenario::format(new),
-    }
-}
-
-fn join_lines(lines: &[&str]) -> String {
-    lines.iter().flat_map(|line| [line, "\n"]).collect()
+    run.format()
 }

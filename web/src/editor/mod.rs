@@ -3,6 +3,7 @@
 //! `draft` decides how the text follows the run, `merge` changes its lines, and `view` connects both to the panel.
 
 mod draft;
+mod merge;
 mod comments;
 mod step_lines;
 mod highlighting;

@@ -1,13 +1,14 @@
 //! Tests of the text beside a run: comments, the current line, positions of characters.
 
-use std::sync::Arc;
-
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::document::Document;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Parsed, Scenario, Who, parse};
 
-use super::draft::{Content, merged, parse_for, text_of};
+use super::draft::text_of;
+use super::merge::merged;
 use super::*;
 use crate::state::playback::Playback;
 use crate::state::scenarios;
@@ -18,39 +19,53 @@ fn read(text: &str) -> Parsed {
     parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
+fn run_of(text: &str) -> Labelled {
+    Document::parse(text).expect(text).first_run().labelled()
+}
+
 #[test]
 fn an_action_on_the_page_adds_a_line_to_the_text() {
     let parsed = read(TEXT);
     let mut playback = Playback::plain(parsed.scenario.clone());
     playback.seek(Time::seconds(1));
     playback.act(Action::Restart(Who::Server(raft_core::ServerId(1)))).expect("it is down");
-    let text = merged(TEXT, &parsed, playback.scenario());
+    let text = merged(TEXT, &playback.labelled());
     assert_eq!(text, [TEXT, "at 1s restart S1\n"].concat());
     // A change in the past removes the later steps. Comments before it stay.
     playback.seek(Time::millis(1));
     playback.act(Action::Pause(Who::Server(raft_core::ServerId(2)))).expect("it runs");
-    let text = merged(&text, &read(&text), playback.scenario());
+    let text = merged(&text, &playback.labelled());
     assert_eq!(text, "raft 1\n# Mine.\nservers 3\n\nat 0ms timeout S1 # go\nat 1ms pause S2\n");
 }
 
 #[test]
 fn the_text_keeps_its_comments_while_programs_are_the_servers() {
     let run = Scenario { programs: raft_sim_scenario::programs::answers::Answers::none(), ..read(TEXT).scenario };
-    assert_eq!(text_of(&run, Some(TEXT)), TEXT);
+    assert_eq!(text_of(&Labelled::plain(run.clone()), Some(TEXT)), TEXT);
     let longer = [TEXT, "at 1s restart S1\n"].concat();
     let now = Scenario { steps: read(&longer).scenario.steps, ..run.clone() };
-    let Content::Run(parsed) = parse_for(&run, TEXT) else { panic!("the text is a scenario") };
-    assert_eq!(merged(TEXT, &parsed, &now), longer);
+    assert_eq!(merged(TEXT, &Labelled::plain(now)), longer);
 }
 
 #[test]
-fn another_header_leaves_the_steps_as_they_were_written() {
-    let parsed = read(TEXT);
-    let now = Scenario { seed: 9, ..parsed.scenario.clone() };
-    let text = merged(TEXT, &parsed, &now);
-    assert!(text.starts_with("raft 1\nservers 3\nseed 9\n") && text.contains("  # later\n"), "{text}");
-    let other = read("raft 1\nservers 5\nat 3ms crash S4\n").scenario;
-    assert_eq!(merged(TEXT, &parsed, &other), scenario::format(&other));
+fn a_change_of_the_run_leaves_the_other_lines_as_they_were_written() {
+    let typed = "raft 1\n# Mine.\nbug double-vote\nname S1 Alice\nservers 3 # few\n\n# Go.\nat 0ms stop Look.\npoint S1 # her\n";
+    for (old, new) in [
+        ("bug double-vote\n", ""),
+        ("# few\n", "# few\nseed 9\n"),
+        ("# few\n", "# few\ntitle Your Raft\n"),
+        ("# few\n", "# few\nname S2 Bob\n"),
+        ("# her\n", "# her\nat 1s write x=1\n"),
+    ] {
+        let changed = typed.replace(old, new);
+        let mut draft = Draft::of(&run_of(typed), Some(typed));
+        assert!(draft.follow(&run_of(&changed), Some(typed)));
+        assert_eq!(draft.text, changed);
+    }
+
+    // A line that is not in its canonical form cannot be found, so the header is written anew.
+    let text = merged(&TEXT.replace("servers 3", "servers  3"), &run_of(&TEXT.replace("servers 3", "servers 4")));
+    assert!(text.starts_with("raft 1\nservers 4\nat") && text.contains("  # later\n"), "{text}");
 }
 
 #[test]
@@ -70,10 +85,10 @@ fn formatting_keeps_comments_and_the_meaning() {
 #[test]
 fn a_scenario_of_the_page_keeps_its_text() {
     for shipped in scenarios::SHIPPED.iter().chain(scenarios::EXERCISES) {
-        assert_eq!(text_of(&read(shipped.text).scenario, None), shipped.text, "{}", shipped.name);
+        assert_eq!(text_of(&run_of(shipped.text), None), shipped.text, "{}", shipped.name);
     }
     let other = Scenario { seed: 77, ..read(scenarios::SHIPPED[0].text).scenario };
-    assert_eq!(text_of(&other, None), scenario::format(&other));
+    assert_eq!(text_of(&Labelled::plain(other.clone()), None), scenario::format(&other));
 }
 
 #[test]
@@ -155,23 +170,23 @@ fn positions_are_converted_between_bytes_letters_and_utf_16() {
 fn a_draft_follows_the_run_and_unfinished_text_stays() {
     let parsed = read(TEXT);
     let mut playback = Playback::plain(parsed.scenario.clone());
-    let mut draft = Draft::of(playback.scenario(), None);
+    let mut draft = Draft::of(&playback.labelled(), None);
     draft.write(TEXT.to_owned());
-    assert!(draft.pending_scenario().is_none() && !draft.follow(&playback.scenario().clone(), None));
+    assert!(draft.pending_scenario().is_none() && !draft.follow(&playback.labelled(), None));
     playback.seek(Time::seconds(1));
     playback.act(Action::Restart(Who::Server(raft_core::ServerId(1)))).expect("it is down");
-    assert!(draft.follow(playback.scenario(), None));
+    assert!(draft.follow(&playback.labelled(), None));
     assert_eq!(draft.text, [TEXT, "at 1s restart S1\n"].concat());
 
     let half = [&draft.text, "at 2s cra"].concat();
     draft.write(half.clone());
     playback.act(Action::Pause(Who::Server(raft_core::ServerId(2)))).expect("it runs");
-    assert!(!draft.follow(playback.scenario(), None) && draft.outdated);
+    assert!(!draft.follow(&playback.labelled(), None) && draft.outdated);
     assert_eq!(draft.text, half);
     draft.write([&half, "sh S1"].concat());
     let pending_scenario = draft.pending_scenario().expect("another run").clone();
     playback.replace(pending_scenario);
-    assert!(!draft.follow(playback.scenario(), None) && !draft.outdated);
+    assert!(!draft.follow(&playback.labelled(), None) && !draft.outdated);
     assert_eq!(playback.now(), Time::seconds(1));
 }
 
@@ -185,22 +200,22 @@ fn a_run_plays_on_when_its_title_is_edited() {
 
 #[test]
 fn comments_belong_to_the_text_and_to_its_link() {
-    let run = Arc::new(read(TEXT).scenario);
-    assert!(has_comments(TEXT) && !has_comments(&scenario::format(&run)));
+    let run = run_of(TEXT);
+    assert!(has_comments(TEXT) && !has_comments(&run.format()));
     let mut draft = Draft::of(&run, Some(TEXT));
     assert_eq!(draft.text, TEXT);
     // The other run has its own text, even with the same title.
     let other = "raft 1\nservers 4 # as many\n";
-    assert!(draft.follow(&Arc::new(read(other).scenario), Some(other)));
+    assert!(draft.follow(&run_of(other), Some(other)));
     assert_eq!(draft.text, other);
-    assert_eq!(text_of(&run, Some(other)), scenario::format(&run), "it came as another one");
+    assert_eq!(text_of(&run, Some(other)), run.format(), "it came as another one");
 
     let view = View { at: Some(Time::millis(3)), ..View::default() };
     let fragment = fragment_with_comments(TEXT, &view).expect("there are comments");
     let link = raft_sim_engine::share_link::decode(&fragment).expect("it is a link");
     assert_eq!(link.view.at, view.at);
-    assert!(matches!(link.source, raft_sim_engine::share_link::Source::Scenario(says, _) if *says == *run));
-    assert_eq!(fragment_with_comments(&scenario::format(&run), &view), None);
+    assert!(matches!(link.source, raft_sim_engine::share_link::Source::Scenario(says, _) if *says == *run.scenario));
+    assert_eq!(fragment_with_comments(&run.format(), &view), None);
     let long = [TEXT, &"# and so on\n".repeat(2_000)].concat();
     assert_eq!(fragment_with_comments(&long, &view), None);
 }

@@ -62,7 +62,7 @@ pub const OUTDATED: &str =
 /// The button that replaces the text by that of the run.
 pub const TAKE_RUN: &str = "Replace with the run’s text";
 /// The note about a stored text that this tab does not edit.
-pub const STORED: &str = "This browser has a text from another tab or from an earlier visit:";
+pub const STORED: &str = "This browser has another version of your text:";
 /// The error for a file that is not a text.
 pub const NO_FILE: &str = "This file cannot be opened: choose a text file, such as a .raft file.";
 

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_sim_explain::warnings::LineWarning;
-use raft_sim_scenario::document::{Document, DocumentKind};
+use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{ParseError, text};
@@ -54,43 +54,22 @@ impl Default for EditorTexts {
 
 impl EditorTexts {
     fn draft_of(&self, run: &Labelled) -> Draft {
-        Draft::of(&run.scenario, self.source(run).as_deref())
+        Draft::of(run, self.opened_text.borrow().as_deref())
     }
 
     /// Returns true if the text of the draft has changed.
     fn follow_run(&self, draft: &mut Draft, run: &Labelled) -> bool {
-        draft.follow(&run.scenario, self.source(run).as_deref())
-    }
-
-    /// Returns the text from which a draft starts, which is normally the text that the run was opened from.
-    ///
-    /// A draft compares only scenarios, so it would miss a change of the labels, such as a server's name. If there are
-    /// labels and the opened text no longer matches the run, the source is the run formatted with its labels.
-    fn source(&self, run: &Labelled) -> Option<String> {
-        let opened_text = self.opened_text.borrow().clone();
-        let involves_labels = !run.labels.is_empty() || opened_text.as_deref().is_some_and(has_labels);
-        if !involves_labels {
-            return opened_text;
+        let has_changed = draft.follow(run, self.opened_text.borrow().as_deref());
+        if has_changed {
+            self.stored.follow(&draft.text);
         }
-
-        if let Some(text) = opened_text {
-            // A draft keeps its source only if that describes the scenario.
-            let draft = Draft::of(&run.scenario, Some(&text));
-            if draft.text == text && draft.labels().as_ref() == Some(&*run.labels) {
-                return Some(text);
-            }
-        }
-        Some(run.format())
+        has_changed
     }
 
     /// Reads or changes the text in the editor, if it has been open.
     fn with_draft<T>(&self, act: impl FnOnce(&mut Draft) -> T) -> Option<T> {
         self.draft.borrow_mut().as_mut().map(act)
     }
-}
-
-fn has_labels(text: &str) -> bool {
-    Document::parse(text).is_ok_and(|document| !document.first_run().extras.labels.is_empty())
 }
 
 fn editor_texts(page: Page) -> &'static EditorTexts {
@@ -148,6 +127,8 @@ pub struct Editor {
     pub(super) standalone_kind: RwSignal<Option<DocumentKind>>,
     /// True if the link to the text is visible.
     pub(super) shows_link: RwSignal<bool>,
+    /// Fires when the page has changed the text.
+    pub(super) followed: Trigger,
     /// The message beside the buttons.
     pub(super) message: RwSignal<&'static str>,
     /// Counts the changes of the text, so that an older timer has no effect.
@@ -208,8 +189,8 @@ fn EditorPanel() -> impl IntoView {
                 <OutdatedCard editor />
             </When>
             <EditorBar editor />
-            <When holds=move || editor.shows_link.get() && !editor.is_standalone()>
-                <TextLinkCard text=editor.field.text() />
+            <When holds=move || editor.shows_link.get() && !editor.is_standalone() && !editor.has_errors()>
+                <TextLinkCard editor />
             </When>
             <EditorFrame editor />
             <EditorStatus editor />
@@ -224,17 +205,9 @@ impl Editor {
         let texts = editor_texts(page);
         let run = page.labelled();
         let mut draft = texts.draft.borrow_mut();
-
-        // The whiteboard can rename servers and leave the scenario as it is. A draft with the old names is dropped.
-        let has_old_labels = |draft: &Draft| draft.labels().is_some_and(|labels| labels != *page.labels());
-        draft.take_if(|draft| draft.pending_scenario().is_none() && has_old_labels(draft));
         let draft = draft.get_or_insert_with(|| texts.draft_of(&run));
         texts.follow_run(draft, &run);
-
-        // Further typing replaces this stored version.
-        if texts.stored.has(&draft.text) {
-            texts.stored.edit(&draft.text);
-        }
+        texts.stored.follow(&draft.text);
 
         Editor {
             page,
@@ -246,6 +219,7 @@ impl Editor {
             outdated: RwSignal::new(draft.outdated),
             standalone_kind: RwSignal::new(draft.standalone_kind()),
             shows_link: RwSignal::new(false),
+            followed: Trigger::new(),
             message: RwSignal::new(""),
             edit_count: RwSignal::new(0),
         }
@@ -298,6 +272,7 @@ impl Editor {
             self.field.draw(&text, &[]);
             self.errors.set(Vec::new());
             self.update_warnings();
+            self.followed.notify();
         }
 
         self.outdated.set_if_new(status.is_outdated);
@@ -383,10 +358,16 @@ impl Editor {
         self.replace(0..self.field.text().len(), text);
     }
 
+    /// Replaces the text by an unrelated one. The typed text stays among the stored versions.
+    pub(super) fn begin_text(self, text: &str) {
+        editor_texts(self.page).stored.add(text);
+        self.replace_all(text);
+    }
+
     /// Replaces the text by that of the run.
     pub(super) fn reset_to_run(self) {
         let draft = editor_texts(self.page).draft_of(&self.page.labelled());
-        self.replace_all(&draft.text);
+        self.begin_text(&draft.text);
         editor_texts(self.page).draft.replace(Some(draft));
         self.apply();
     }

@@ -250,7 +250,7 @@ pub(super) fn open(page: Page, file: File) {
     spawn_local(async move {
         let code = if file.size() < MAX_FILE_BYTES { browser::read_file(&file).await } else { None };
         match code {
-            Some(code) => replace(page, Some(code)),
+            Some(code) => stored::begin_code(page, Some(code)),
             None => say(page, texts::NO_FILE),
         }
     });

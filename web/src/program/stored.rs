@@ -26,6 +26,8 @@ struct StoredCode {
     awaits_editor: RwSignal<bool>,
     /// The code of this tab before it followed another tab.
     own_code: RwSignal<Option<String>>,
+    /// True from [`begin_code`] until the editor reports the new code.
+    is_replaced: RwSignal<bool>,
 }
 
 impl Default for StoredCode {
@@ -35,6 +37,7 @@ impl Default for StoredCode {
             shown: RwSignal::new(None),
             awaits_editor: RwSignal::new(true),
             own_code: RwSignal::new(None),
+            is_replaced: RwSignal::new(false),
         }
     }
 }
@@ -53,10 +56,21 @@ pub fn initial_code(page: Page) -> Option<String> {
     if code.trim().is_empty() { None } else { Some(code) }
 }
 
+/// Replaces the code by an unrelated one; `None` stands for the template. The old code stays among the versions.
+pub fn begin_code(page: Page, code: Option<String>) {
+    page.state::<StoredCode>().is_replaced.set(true);
+    script::replace(page, code);
+}
+
 /// Stores a changed code. Call it before [`set_shown`], which clears `awaits_editor`.
 pub fn save(page: Page, code: &str) {
-    let &StoredCode { versions, awaits_editor, own_code, .. } = page.state();
-    versions.write(code);
+    let &StoredCode { versions, awaits_editor, own_code, is_replaced, .. } = page.state();
+    if is_replaced.get_untracked() {
+        is_replaced.set(false);
+        versions.add(code);
+    } else {
+        versions.write(code);
+    }
 
     // A user who edits the other tab's code has accepted it.
     if !awaits_editor.get_untracked() {
@@ -73,7 +87,7 @@ pub fn set_shown(page: Page, code: &str) {
 
 /// Puts the changes of other tabs into the editor while the current owner exists.
 fn follow_other_tabs(page: Page) {
-    let &StoredCode { versions, shown, awaits_editor, own_code } = page.state();
+    let &StoredCode { versions, shown, awaits_editor, own_code, .. } = page.state();
     on_cleanup(move || awaits_editor.set(true));
 
     // A hidden tab follows later: each change would end its tests, and play its run again.

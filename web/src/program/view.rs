@@ -185,7 +185,7 @@ fn ProgramBar() -> impl IntoView {
                 <input type="file" on:change=on_file(move |file| script::open(page, file)) />
                 {t(texts::OPEN)}
             </label>
-            <button on:click=move |_| script::replace(page, None)>{t(texts::USE_TEMPLATE)}</button>
+            <button on:click=move |_| super::stored::begin_code(page, None)>{t(texts::USE_TEMPLATE)}</button>
         </fieldset>
     }
 }

@@ -1,0 +1,79 @@
+//! Writes the changes of a run into a typed text, and keeps as many of its lines and comments as possible.
+
+use raft_sim_scenario::document::Document;
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::{Class, Scenario, tokens};
+
+/// Returns true if a text means this run. A text cannot express `Scenario::programs`.
+pub(super) fn describes(text: &str, run: &Labelled) -> bool {
+    let Some((parsed, labels)) = Document::read(text).ok().and_then(|document| document.labelled()) else {
+        return false;
+    };
+    let scenario = Scenario { programs: run.scenario.programs.clone(), ..parsed.scenario };
+    // A run keeps the pointers of stops that are gone, and its text does not.
+    scenario == *run.scenario && (labels == *run.labels || labels.format(&scenario) == run.format())
+}
+
+/// Returns a text for `new`. It keeps the header of `typed` apart from the statements that differ, and its steps up to
+/// the first one that differs.
+pub(super) fn merged(typed: &str, new: &Labelled) -> String {
+    let new_text = new.format();
+    let Ok(document) = Document::read(typed) else { return new_text };
+    let old_text = document.format();
+
+    let typed = Sections::of(typed, &document);
+    let [old, new_sections] = [&old_text, &new_text].map(|text| Sections::of_canonical(text));
+    let common_steps = old.steps.iter().zip(&new_sections.steps).take_while(|(old, new)| old == new).count();
+    let steps = [&typed.steps[..common_steps], &new_sections.steps[common_steps..]].concat().concat();
+
+    // The order of settings can matter, and a typed line can differ from its canonical form. So the edited header is
+    // only an attempt, and the canonical one comes next.
+    let headers = [edited_header(&typed.header, &old.header, &new_sections.header), new_sections.header];
+    let texts = headers.map(|header| header.iter().chain(&steps).flat_map(|line| [line, "\n"]).collect::<String>());
+    texts.into_iter().find(|text| describes(text, new)).unwrap_or(new_text)
+}
+
+/// The lines of a text: those before its first step, and those of each step.
+struct Sections<'a> {
+    header: Vec<&'a str>,
+    steps: Vec<Vec<&'a str>>,
+}
+
+impl<'a> Sections<'a> {
+    fn of(text: &'a str, document: &Document) -> Sections<'a> {
+        let lines = &document.first_run().lines;
+        Sections::split(text, &|number, _, step| lines.trigger(step) == number)
+    }
+
+    fn of_canonical(text: &'a str) -> Sections<'a> {
+        Sections::split(text, &|_, line, _| matches!(line.split(' ').next(), Some("at" | "after" | "when")))
+    }
+
+    /// `begins_step` gets the number of a line, the line, and the index of the next step.
+    fn split(text: &'a str, begins_step: &dyn Fn(u32, &str, usize) -> bool) -> Sections<'a> {
+        let mut sections = Sections { header: Vec::new(), steps: Vec::new() };
+        for (line, number) in text.lines().zip(1..) {
+            if begins_step(number, line, sections.steps.len()) {
+                sections.steps.push(Vec::new());
+            }
+            sections.steps.last_mut().unwrap_or(&mut sections.header).push(line);
+        }
+        sections
+    }
+}
+
+/// Applies the difference between two canonical headers to a typed one. New statements follow its last one.
+fn edited_header<'a>(typed: &[&'a str], old: &[&str], new: &[&'a str]) -> Vec<&'a str> {
+    let is_removed = |line: &str| old.contains(&statement(line)) && !new.contains(&statement(line));
+    let mut header: Vec<&str> = typed.iter().copied().filter(|line| !is_removed(line)).collect();
+
+    let end = header.iter().rposition(|line| !statement(line).is_empty()).map_or(0, |last| last + 1);
+    header.splice(end..end, new.iter().copied().filter(|line| !old.contains(line)));
+    header
+}
+
+/// Returns a line without its comment.
+fn statement(line: &str) -> &str {
+    let comment = tokens(line).into_iter().find(|token| token.class == Class::Comment);
+    line[..comment.map_or(line.len(), |comment| comment.at.start)].trim()
+}
