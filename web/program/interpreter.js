@@ -36,7 +36,25 @@ const SURROUNDINGS = `
     try { return JSON.stringify(value, listed) ?? String(value); } catch { return String(value); }
   };
   const print = (...values) => { if (printed.length < ${MOST_PRINTED}) printed += values.map(shown).join(" ") + "\\n"; };
-  globalThis.console = { log: print, info: print, debug: print, warn: print, error: print, trace: print };
+  globalThis.console = { assert: (holds, ...values) => { if (!holds) print("Assertion failed" + (values.length ? ":" : ""), ...values); } };
+  for (const name of ["log", "info", "debug", "warn", "error", "trace", "dir", "table", "group", "groupCollapsed"]) console[name] = print;
+  for (const name of ["groupEnd", "count", "countReset", "time", "timeLog", "timeEnd", "clear"]) console[name] = () => {};
+  const cloned = (value, copies) => {
+    if (typeof value === "function" || typeof value === "symbol") throw new TypeError("structuredClone cannot copy a " + typeof value);
+    if (typeof value !== "object" || value === null) return value;
+    if (copies.has(value)) return copies.get(value);
+    const kept = (copy) => (copies.set(value, copy), copy);
+    if (value instanceof Date || value instanceof RegExp) return kept(new value.constructor(value));
+    if (value instanceof ArrayBuffer || ArrayBuffer.isView(value)) return kept(value.slice(0));
+    if (value instanceof Error) return kept(Object.assign(new Error(value.message), { name: value.name }));
+    const copy = kept(value instanceof Map ? new Map() : value instanceof Set ? new Set() : Array.isArray(value) ? new Array(value.length) : {});
+    if (value instanceof Map) for (const [key, item] of value) copy.set(cloned(key, copies), cloned(item, copies));
+    else if (value instanceof Set) for (const item of value) copy.add(cloned(item, copies));
+    else for (const key of Object.keys(value)) copy[key] = cloned(value[key], copies);
+    return copy;
+  };
+  globalThis.structuredClone = (value) => cloned(value, new Map());
+  globalThis.queueMicrotask = (task) => { Promise.resolve().then(task); };
   const refused = (name) => () => {
     throw new Error(name + ' would make each run different. Use a timer with a range: setTimer("election", [150, 300])');
   };
