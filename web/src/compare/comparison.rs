@@ -106,7 +106,7 @@ impl Side {
 pub struct Comparison {
     /// The choice that has led to them.
     pub pairing: Pairing,
-    /// The warning about two branches that differ in more than the one change in their name.
+    /// The warning about runs that differ from the open one in more than their names say.
     pub further_changes: Option<Text>,
     /// The runs.
     pub sides: Vec<Side>,
@@ -114,7 +114,7 @@ pub struct Comparison {
     pub labels: Arc<Labels>,
     /// The common clock.
     pub at: Time,
-    /// The time up to which the runs are to be measured. `play` extends it when the common clock passes it.
+    /// The time up to which the runs are to be measured. `play` extends it, unless a run has a program.
     pub end: Time,
     /// The time up to which the runs are measured; `None` until they first reach their end.
     pub measured: Option<Time>,
@@ -197,8 +197,16 @@ impl Comparison {
     pub fn play(&mut self, step: Time) {
         if self.has_arrived {
             self.at = self.at + step;
+            if has_program(&self.sides) {
+                self.at = self.at.min(self.end);
+            }
             self.end = self.end.max(self.at);
         }
+    }
+
+    /// Returns true if the common clock cannot advance any more.
+    pub fn is_over(&self) -> bool {
+        has_program(&self.sides) && self.at >= self.end
     }
 
     /// Returns the time of the first difference, as far as it is known.
@@ -287,12 +295,20 @@ fn measured_period(playback: &Playback, pairing: &Pairing, sides: &[Side], playe
         }
     };
 
-    // A program has answered only up to the end of its run, so that run cannot be made longer.
-    let has_program = sides.iter().any(|side| side.timeline.scenario().programs.are_needed());
-    if has_program { start..end } else { start..end.max(start + MIN_MEASURED) }
+    if has_program(sides) { start..end } else { start..end.max(start + MIN_MEASURED) }
+}
+
+/// A program has answered only up to the end of its run, so that run cannot be made longer.
+fn has_program(sides: &[Side]) -> bool {
+    sides.iter().any(|side| side.timeline.scenario().programs.are_needed())
 }
 
 fn further_changes(playback: &Playback, pairing: &Pairing) -> Option<Text> {
+    // A program has answers only for its own run.
+    if matches!(pairing, Pairing::Contrast(_) | Pairing::Modes(_)) && playback.scenario().programs.are_needed() {
+        return Some(texts::WITHOUT_PROGRAM.into());
+    }
+
     let Pairing::Branch(index) = pairing else { return None };
     let other = &playback.branches()[*index];
 

@@ -63,8 +63,11 @@ impl Player {
         self.start_work();
     }
 
-    /// Starts the common clock, or stops it.
+    /// Starts the common clock, or stops it. Runs that are over start again.
     pub fn toggle(self) {
+        if !self.is_playing.get_untracked() && self.peek(Comparison::is_over) {
+            self.comparison.update_value(|comparison| comparison.at = Time::ZERO);
+        }
         self.is_playing.update(|is_playing| *is_playing = !*is_playing);
         // The texts lag while the clock runs, and must not catch up after it has stopped.
         self.changed.notify();
@@ -97,6 +100,9 @@ impl Player {
                 let Pace { simulated, real } = self.pace.get_untracked();
                 let elapsed = (now - last_frame).min(MAX_FRAME_MICROS);
                 comparison.play(Time(elapsed * simulated / real));
+                if comparison.is_over() {
+                    self.is_playing.set(false);
+                }
             }
             last_frame = now;
             // `work` repeats while its predicate holds and the frame has time. Returning true ends the job.

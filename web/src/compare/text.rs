@@ -121,7 +121,10 @@ pub fn about(comparison: &Comparison) -> Text {
     Text::sentences([text!("These runs use a prepared cluster, not yours."), Setup::of(workload).about.into()])
 }
 
-/// Returns the further changes between two branches, or the steps that a protocol cannot follow as they are written.
+/// The warning about a comparison of settings while a program acts as the servers.
+pub const WITHOUT_PROGRAM: &str = "These clusters run the built-in servers, not your program.";
+
+/// Returns the further changes of the runs, or the steps that a protocol cannot follow as they are written.
 pub fn caveats(comparison: &Comparison) -> Text {
     let mut sentences = Vec::from_iter(comparison.further_changes.clone());
     if !comparison.pairing.varies(Knob::PROTOCOL) {
