@@ -44,6 +44,8 @@ pub enum Stage {
     NotFound,
     /// The reader has ended it.
     Cancelled,
+    /// The reader has ended it after it found a violation.
+    CancelledShortening,
     /// This file of the search did not load.
     NotLoaded(String),
     /// The search failed.
@@ -95,6 +97,13 @@ impl Search {
         matches!(self.stage, Stage::Starting | Stage::Searching | Stage::Shortening)
     }
 
+    /// Ends the search, if it runs.
+    pub fn cancel(&mut self) {
+        if self.is_running() {
+            self.stage = if self.stage == Stage::Shortening { Stage::CancelledShortening } else { Stage::Cancelled };
+        }
+    }
+
     /// Returns the text about the search.
     pub fn status(&self) -> Text {
         let tried = texts::tried(&self.tally);
@@ -106,6 +115,7 @@ impl Search {
             Stage::Found(found) => texts::found(found, tried),
             Stage::NotFound => texts::not_found(tried),
             Stage::Cancelled => texts::cancelled(tried),
+            Stage::CancelledShortening => texts::CANCELLED.into(),
             Stage::Failed(why) => texts::failed(why),
         }
     }
@@ -125,5 +135,14 @@ mod tests {
         assert_eq!(Budget::parse(BUDGET), Ok(Budget::default()));
         assert!(budget_error("2 cats").is_some_and(|why| why.contains("cats")));
         assert_eq!(budget_error(""), None);
+    }
+
+    #[test]
+    fn a_cancelled_search_does_not_deny_what_it_has_found() {
+        for (stage, denies) in [(Stage::Searching, true), (Stage::Shortening, false)] {
+            let mut search = Search { stage, ..Search::default() };
+            search.cancel();
+            assert_eq!((search.is_running(), search.status().as_str().contains("No violation")), (false, denies));
+        }
     }
 }

@@ -4,6 +4,7 @@
 //! returns a function that stops it.
 
 use std::cell::RefCell;
+use std::sync::Arc;
 
 use js_sys::Function;
 use leptos::prelude::*;
@@ -12,6 +13,7 @@ use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::rule::EditedRule;
 
@@ -39,6 +41,8 @@ struct SearchState {
     labels: RefCell<Labels>,
     /// The switched-off and the edited rules that the result is about.
     rules: RefCell<(Vec<Bug>, Vec<EditedRule>)>,
+    /// The scenario of the open run when a search began from its present moment.
+    continued: RefCell<Option<Arc<Scenario>>>,
     stop: RefCell<Option<Function>>,
     /// Kept because JavaScript cannot call a dropped closure.
     handler: RefCell<Option<MessageHandler>>,
@@ -61,6 +65,8 @@ pub fn current_search(page: Page) -> RwSignal<Search> {
 /// Starts a search with the rules of the open run. `budget` lists the faults per run.
 pub fn find_violation(page: Page, from: StartFrom, budget: String, milliseconds: u64) {
     let continues_run = from == StartFrom::PresentMoment;
+    state(page).continued.replace(continues_run.then(|| page.scenario()));
+
     let has_violation = page.world(|world| !world.checker().violations().is_empty());
     if continues_run && has_violation {
         let stage = Stage::Failed(texts::ALREADY_VIOLATED.into());
@@ -101,24 +107,37 @@ pub fn retry(page: Page, target: Target) {
 
 pub fn cancel(page: Page) {
     stop_script(page);
-    current_search(page).update(|search| {
-        if search.is_running() {
-            search.stage = Stage::Cancelled;
+    current_search(page).update(Search::cancel);
+}
+
+/// Ends the search for a violation and removes its result when it no longer belongs to the open run: after a change of
+/// the rules, or of the scenario that it continues.
+pub fn reset_when_run_changes(page: Page) {
+    let SearchState { search, rules, continued, .. } = state(page);
+    react(move || {
+        let new_rules = page.cluster.with(|cluster| (cluster.bugs.clone(), cluster.rules.clone()));
+        let has_other_rules = rules.replace(new_rules.clone()) != new_rules;
+
+        page.version.track();
+        let scenario = page.scenario();
+        let has_other_scenario = continued.borrow().as_ref().is_some_and(|continued| *continued != scenario);
+
+        let is_outdated = |search: &Search| {
+            search.target == Target::Violation
+                && (has_other_rules || (has_other_scenario && !has_found(search, &scenario)))
+        };
+        if search.with_untracked(is_outdated) {
+            stop_script(page);
+            continued.take();
+            search.set(Search::default());
         }
     });
 }
 
-/// Ends the search for a violation and removes its result when the rules change: it says nothing about the new ones.
-pub fn reset_when_rules_change(page: Page) {
-    let SearchState { search, rules, .. } = state(page);
-    react(move || {
-        let new_rules = page.cluster.with(|cluster| (cluster.bugs.clone(), cluster.rules.clone()));
-        let old_rules = rules.replace(new_rules.clone());
-        if old_rules != new_rules && search.with_untracked(|search| search.target == Target::Violation) {
-            stop_script(page);
-            search.set(Search::default());
-        }
-    });
+/// Returns true if a scenario is the result of a search.
+fn has_found(search: &Search, scenario: &Scenario) -> bool {
+    let Stage::Found(found) = &search.stage else { return false };
+    scenario::parse(&found.scenario).is_ok_and(|parsed| parsed.scenario == *scenario)
 }
 
 /// Returns the found scenario with the labels of the run from which the search began.

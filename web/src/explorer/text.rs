@@ -29,6 +29,8 @@ pub const CANCEL: &str = "Cancel";
 pub const OPEN: &str = "Open it";
 /// The message before the first progress.
 pub const BEGINS: &str = "The search starts.";
+/// The message after the shortening of a found run was cancelled.
+pub const CANCELLED: &str = "Cancelled.";
 /// The error for a run that already has a violation.
 pub const ALREADY_VIOLATED: &str =
     "A safety property was violated before this time. Step back to an earlier time, or search from any small cluster.";

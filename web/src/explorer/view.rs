@@ -26,7 +26,7 @@ const DEFAULT_TIME_LIMIT: u64 = 60;
 #[component]
 pub fn ViolationSearch(beside: AnyView) -> impl IntoView {
     let page = use_page();
-    script::reset_when_rules_change(page);
+    script::reset_when_run_changes(page);
 
     let starts_anywhere = RwSignal::new(true);
     let budget = RwSignal::new(String::from(BUDGET));
