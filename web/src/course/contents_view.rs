@@ -45,7 +45,8 @@ pub fn CourseContents() -> impl IntoView {
     }
 }
 
-/// The links to some chapters. The last visited chapter is highlighted, and opens where the reader left it.
+/// The links to some chapters. The last visited chapter is highlighted. It and the unfinished one open where the
+/// reader left them.
 #[component]
 fn ChapterList(indexes: Range<usize>) -> impl IntoView {
     let page = use_page();
@@ -54,13 +55,13 @@ fn ChapterList(indexes: Range<usize>) -> impl IntoView {
 
     // The lesson or level from which the reader came takes priority over the position that the browser has stored.
     let came_from: Option<Route> = untrack(|| page.activity()).way_back().map(|back| *back);
-    let last_visited = came_from.or_else(chapter_link::unfinished);
+    let positions: Vec<Route> = came_from.into_iter().chain(chapter_link::unfinished()).collect();
 
     let item = |index: usize| {
         let chapter = &course.chapters[index];
         let place = Place::Lesson(chapter.scenario.clone());
-        let resumed = last_visited.clone().filter(|route| route.place == place);
-        let is_current = resumed.is_some();
+        let resumed = positions.iter().find(|route| route.place == place).cloned();
+        let is_current = positions.first().is_some_and(|route| route.place == place);
         let number = if chapter.is_extra { "+".into() } else { (index + 1).to_string() };
         let title = authored(&chapter.title);
         let is_done = chapter.is_done(&done);

@@ -12,7 +12,7 @@ use crate::dom::signal::{SetIfNew as _, WithSome as _, react};
 use crate::state::app_state::use_page;
 use crate::state::course::Course;
 use crate::state::open_lesson::OpenLesson;
-use crate::state::{chapter_link, lesson_text as texts};
+use crate::state::{chapter_link, lesson_text as texts, progress};
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{authored, t};
 
@@ -65,22 +65,33 @@ fn chosen_rule(lesson: &OpenLesson, number: usize) -> Option<String> {
     Some(Course::first().chapter(number)?.rule.clone())
 }
 
-/// Lists the rules of the part's earlier chapters, and then the chosen one.
+/// Lists the chosen rule among the known ones of its part. Part one builds on its earlier chapters, but later chapters
+/// can be taken in any order, so only the completed ones count there.
 fn rule_list(ChapterProgress { number, chosen_rule }: ChapterProgress) -> Option<impl IntoView> {
     let course = Course::first();
-    let part_start = course.part_of(number)?.chapters.start;
-    let earlier = &course.chapters[part_start..number - 1];
-    let is_empty = earlier.is_empty() && chosen_rule.is_none();
+    let part = course.part_of(number)?.chapters.clone();
+    let done = progress::done();
 
-    let earlier_items = earlier.iter().map(|chapter| view! { <li>{authored(&chapter.rule)}</li> }).collect_view();
-    let chosen_item = chosen_rule.map(|rule| view! { <li class="new">{authored(rule)}</li> });
+    let item = |index: usize| {
+        let chapter = &course.chapters[index];
+        let is_open = index + 1 == number;
+        let is_known = if part.start == 0 { index < number } else { chapter.is_done(&done) };
+        let rule = if is_open { chosen_rule.as_ref()? } else { is_known.then_some(&chapter.rule)? };
+        Some(view! {
+            <li class:new=is_open value=(index + 1).to_string()>
+                {authored(rule)}
+            </li>
+        })
+    };
+    let items: Vec<_> = part.clone().filter_map(item).collect();
+    let is_empty = items.is_empty();
 
     Some(view! {
         <RulesButton />
         <section class="found-rules" tabindex="0" aria-labelledby="found-rules">
             <h2 id="found-rules">{t(texts::RULES)}</h2>
             {is_empty.then(|| view! { <p>{t(texts::NO_RULES)}</p> })}
-            <ol start=(part_start + 1).to_string()>{earlier_items} {chosen_item}</ol>
+            <ol>{items}</ol>
         </section>
     })
 }

@@ -12,7 +12,7 @@ use raft_sim_scenario::text::Text;
 
 use super::essay_view::{ChapterEssay, EssayButton};
 use super::motion_view::MotionButton;
-use super::navigation::{advance, go_back, try_rule, watch_control_run};
+use super::navigation::{advance, asks, go_back, try_rule, watch_control_run};
 use super::text as course_text;
 use crate::components::place_link::PlaceLink;
 use crate::components::sentence::lead_while;
@@ -52,7 +52,7 @@ pub fn LessonStrip() -> impl IntoView {
         let stop = page.lesson.with_some(|lesson| Some(lesson.stop().clone()))?;
         (!page.is_between_stops.get()).then_some(stop)
     });
-    let is_asking = Memo::new(move |_| stop.with_some(|stop| stop.question.is_some() || !stop.options.is_empty()));
+    let is_asking = Memo::new(move |_| stop.with_some(asks));
 
     react(move || {
         page.lesson.track();

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_classroom::lesson::LessonScript;
+use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario as scenario;
@@ -209,8 +209,28 @@ pub fn go_back(page: Page) {
     } else if let Some(choice) = lesson.at_choice() {
         show(page, choice, Motion::Jump);
     } else if let Some(number @ 2..) = lesson.number {
-        go(page, number - 1);
+        match end_of_completed(number - 1) {
+            Some(end) => _ = page.go(end),
+            None => go(page, number - 1),
+        }
     }
+}
+
+/// Returns the route to the stop from which a chapter leads on to the next one, if the reader has completed it.
+fn end_of_completed(number: usize) -> Option<Route> {
+    let course = Course::first();
+    if !course.chapter(number)?.is_done(&progress::done()) {
+        return None;
+    }
+
+    let lesson = of_course(&course, number).ok()?;
+    let stop_count = lesson.stops().len() + usize::from(course.ends_part(number));
+    Some(lesson.at(stop_count - 1, None).route())
+}
+
+/// Returns true for a stop with a question, or with a choice of rules.
+pub(super) fn asks(stop: &LessonStop) -> bool {
+    stop.question.is_some() || !stop.options.is_empty()
 }
 
 /// Executes the command of a key in a lesson. Returns `Some(true)` if the lesson has handled it, `Some(false)` if the
@@ -220,6 +240,7 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
     let lesson = page.lesson.get_untracked()?;
     let is_at_end = lesson.is_at_end() && !page.read(Playback::is_between_stops);
     let is_at_start = lesson.stop_index == 0 && lesson.detour.is_none();
+    let awaits_answer = asks(lesson.stop()) && !page.read(Playback::is_between_stops);
 
     match command {
         // At either end of an embedded chapter, these keys are left to the surrounding slides.
@@ -228,6 +249,8 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
         Command::Play if page.read(|playback| playback.is_between_stops() && !playback.is_playing()) => {
             toggle_motion(page)
         }
+        // Going on would choose for the reader. Only a clicker may do that, because it has no other keys.
+        Command::Play | Command::StepForward if awaits_answer => {}
         Command::Play | Command::StepForward | Command::NextSection => advance(page, None),
         Command::StepBack | Command::PreviousSection => go_back(page),
         Close | FullScreen | Help | Present | SavedWork | Scenarios | Share => return None,

@@ -16,9 +16,9 @@ pub struct Work {
     pub draft: Option<String>,
     /// The number of the last shown hint, from 1; 0 before the first one.
     pub hints: usize,
-    /// The answer of the page, or the last hint.
+    /// The answer of the page to the last checked rule.
     pub says: Text,
-    /// True if the last checked rule is right. Typing resets this and `guess`.
+    /// True if the last checked rule is right. Typing resets this, `says` and `guess`.
     pub is_right: bool,
     /// The run that the reader expects to fail with a rule that is nearly right.
     pub guess: Option<String>,

@@ -76,6 +76,7 @@ fn type_rule(page: Page, draft: Option<String>) {
     if work(page).with_untracked(|work| work.draft != draft) {
         work(page).update(|work| {
             work.draft = draft;
+            work.says = Text::default();
             work.is_right = false;
             work.guess = None;
         });
@@ -130,6 +131,7 @@ pub(super) fn RuleStep() -> impl IntoView {
         let is_last = number == course.chapters.len();
         let given_rules = given.rules.clone();
         let Chapter { hints, nearly, .. } = course.chapters[number - 1].clone();
+        let shown_hints = hints.clone();
         Some(view! {
             <section class="lesson" id="rule-step" aria-labelledby="rule-step-name">
                 <RuleStepHead course number />
@@ -140,6 +142,7 @@ pub(super) fn RuleStep() -> impl IntoView {
                     <RuleHintButton hints />
                 </RuleField>
                 <RuleVerdict rule is_last />
+                <RuleHint hints=shown_hints />
                 <NearlyRightQuestion scenario_name rule nearly />
                 // The text describes the run with the given rule.
                 <When holds=move || page.watch(|playback| playback.scenario().rules == given_rules)>
@@ -393,14 +396,23 @@ fn RuleHintButton(hints: Vec<String>) -> impl IntoView {
         let index = untrack(next);
         if let Some(hint) = hints.get(index) {
             page.announcement.set(hint.clone().into());
-            work(page).update(|work| {
-                work.says = hint.clone().into();
-                work.hints = index + 1;
-            });
+            work(page).update(|work| work.hints = index + 1);
         }
     };
 
     view! { <button on:click=show>{move || t(texts::hint(next() + 1, count))}</button> }
+}
+
+/// The last hint that the reader has asked for. It stays while they type.
+#[component]
+fn RuleHint(hints: Vec<String>) -> impl IntoView {
+    let work = work(use_page());
+    let number = Memo::new(move |_| work.with(|work| work.hints));
+    let hint = move || {
+        let hint = hints.get(number.get().checked_sub(1)?)?;
+        Some(view! { <p id="rule-hint">{authored(hint)}</p> })
+    };
+    view! { <Anew view=hint /> }
 }
 
 /// Shows that a rule is right, or a run in which it fails.
@@ -415,8 +427,10 @@ pub(super) fn check(page: Page, scenario_name: &'static str, given: Scenario, ed
 
     let difference = comparison.text(edited.rule);
     announce(page, Feedback::Wrong(texts::SEARCHING.into()));
+    let checked = work(page).with_untracked(|work| work.draft.clone());
     rule_failure::find(page, vec![edited], move |failure| {
-        if !is_still_open(page, scenario_name) {
+        // The answer must not appear under a rule that the reader has typed since.
+        if !is_still_open(page, scenario_name) || work(page).with_untracked(|work| work.draft != checked) {
             return;
         }
 
@@ -453,6 +467,9 @@ fn announce(page: Page, feedback: Feedback) {
     work(page).update(|work| {
         work.says = says;
         work.is_right = is_right;
+        if is_right {
+            work.hints = 0;
+        }
         work.shows_other = false;
     });
 }

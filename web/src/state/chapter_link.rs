@@ -18,10 +18,14 @@ const UNFINISHED: &str = "chapter";
 /// The name under which it stores the reader's latest stop, if that is in the middle of a finished chapter.
 const REREAD: &str = "chapter.reread";
 
-/// Opens a chapter of the course at its beginning. The first chapter has the number 1.
+/// Opens a chapter of the course where the reader has left it unfinished, or else at its beginning. The first chapter
+/// has the number 1.
 pub fn go(page: Page, number: usize) {
-    // An embed can take a route without a stop for a link to an earlier course: see `lesson_link::former_scenario`.
-    page.go(Route { stop: Some("1".into()), ..route_to(number) });
+    match unfinished() {
+        Some(stop) if number_of(&stop) == Some(number) && !page.is_embed => page.go(stop),
+        // An embed can take a route without a stop for a link to an earlier course: see `lesson_link::former_scenario`.
+        _ => page.go(Route { stop: Some("1".into()), ..route_to(number) }),
+    };
 }
 
 /// Returns the route that starts the course, or continues it. After the last chapter, the contents offer what is left.
