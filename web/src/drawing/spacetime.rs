@@ -359,6 +359,7 @@ mod tests {
     use super::arrows::SAMPLE_PER_STROKE;
     use super::*;
     use crate::state::playback::Playback;
+    use raft_sim_engine::world::event_log::What;
     use raft_sim_scenario::parse;
 
     fn drawn(text: &str, at: Time) -> (Frame, Drawing) {
@@ -387,6 +388,26 @@ mod tests {
         assert!(messages.len() > 80);
         frame.thin_out(&mut messages);
         assert!((6..=14).contains(&messages.len()), "{}", messages.len());
+    }
+
+    #[test]
+    fn a_message_that_waits_at_its_receiver_has_one_arrow() {
+        let header = "raft 1\nservers 3\nset latency 10ms\nset election-timeout 2s\nat 0ms timeout S1\n";
+        for steps in [
+            "at 100ms pause S2\nat 105ms write x=1 to S1\nat 190ms resume S2\nat 190ms pause S2\nat 240ms resume S2\n",
+            "at 90ms set disk-blocks on\nset fsync 120ms on S2\nwrite x=1 to S1\n",
+            "at 90ms set disk-blocks on\nset fsync 120ms on S2\nwrite x=1 to S1\nat 200ms crash S2\n",
+        ] {
+            let mut playback = Playback::plain(parse(&[header, steps].concat()).expect("a scenario").scenario);
+            while !playback.seek(Time::millis(300)) {}
+            let (world, records) = (playback.world(), playback.records());
+            assert!(records.iter().any(|record| matches!(record.what, What::Waits(_) | What::WaitsForDisk(_))));
+
+            let frame = Frame::new(Time::ZERO..Time::millis(300), &Vec::from_iter(world.ids()), &[], 1_018.0, 120.0);
+            let mut drawn: Vec<u64> = frame.traffic(world, records).messages.iter().map(|it| it.trip.id).collect();
+            drawn.sort_unstable();
+            assert_eq!(drawn, Vec::from_iter(1..=world.flights_sent()), "{steps}");
+        }
     }
 
     const SCENARIO: &str =

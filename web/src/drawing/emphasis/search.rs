@@ -174,7 +174,9 @@ impl Search<'_> {
             }
             Fact::Message(_) | Fact::Entry(_) | Fact::Client(_) | Fact::Server(_) => self.is_related_message(trip),
         };
-        if is_related && self.has_happened(record) {
+        // A message that has waited at its receiver ends a second time, but has one arrow.
+        let is_found = || self.found.ended_messages.iter().rev().take(MAX_RESULTS).any(|it| it.trip.id == trip.id);
+        if is_related && self.has_happened(record) && !is_found() {
             let lost = matches!(record.what, What::Lost(..));
             self.found.ended_messages.push(EndedMessage { trip: *trip, at: record.at, lost });
             self.add_message_details(trip);

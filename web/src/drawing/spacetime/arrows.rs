@@ -3,6 +3,7 @@
 use core::ops::Range;
 
 use raft_core::Time;
+use raft_core::compact::SortedSet;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::Flight;
@@ -67,6 +68,29 @@ impl DrawnMessage {
     }
 }
 
+/// The messages that have reached a receiver that is paused or blocked. Each gets another record when its wait is over.
+#[derive(Default)]
+struct WaitingMessages(SortedSet<u64>);
+
+impl WaitingMessages {
+    /// Reads the next event. Returns the message whose way it ends, unless that has ended before.
+    fn end_of_way<'w>(&mut self, what: &'w What) -> Option<(&'w Trip, Progress)> {
+        let (trip, progress) = match what {
+            What::Arrived(trip) | What::Waits(trip) | What::WaitsForDisk(trip) => (trip, Progress::Arrived),
+            What::Lost(trip, _) => (trip, Progress::Lost),
+            _ => return None,
+        };
+        if self.0.contains(&trip.id) {
+            return None;
+        }
+
+        if what.ended_trip().is_none() {
+            self.0.insert(trip.id);
+        }
+        Some((trip, progress))
+    }
+}
+
 impl Frame {
     /// Returns the messages to draw.
     pub fn traffic(&self, world: &World, records: &[Record]) -> Traffic {
@@ -114,12 +138,9 @@ impl Frame {
         let lead_in = builder.as_ref().map_or(Time::ZERO, |builder| builder.max_gap);
         let first = records.partition_point(|record| record.at < start.since(lead_in));
 
+        let mut waiting = WaitingMessages::default();
         for record in &records[first..] {
-            let (trip, progress) = match &record.what {
-                What::Arrived(trip) | What::Waits(trip) | What::WaitsForDisk(trip) => (trip, Progress::Arrived),
-                What::Lost(trip, _) => (trip, Progress::Lost),
-                _ => continue,
-            };
+            let Some((trip, progress)) = waiting.end_of_way(&record.what) else { continue };
             if trip.sent > end {
                 continue;
             }
