@@ -65,6 +65,7 @@ use crate::wording::Wording;
 
 pub(crate) use entries::plate;
 pub(crate) use messages::{Flight, Pose, name_of_message};
+pub(crate) use names::name_among;
 pub(crate) use pointer::ring;
 pub(crate) use removed::struck_out;
 pub use samples::samples;

@@ -9,14 +9,17 @@ use crate::moment::ServerState;
 
 /// Returns the name of a server, or a short form of it that fits into a width.
 pub fn within(sheet: &Sheet<'_>, server: &ServerState<'_>, font: Font, room: f64) -> String {
-    let name = sheet.view.name_of(server);
-    if font.width(&name) <= room {
-        return name;
-    }
-
     let others = sheet.moment.servers.iter().filter(|other| other.id != server.id);
-    let others: Vec<_> = others.map(|other| sheet.view.name_of(other)).collect();
-    shortened(&name, &others, font, room).unwrap_or_else(|| server.id.to_string())
+    let mut others = others.map(|other| sheet.view.name_of(other));
+    name_among(sheet.view.name_of(server), &mut others, font, room).unwrap_or_else(|| server.id.to_string())
+}
+
+/// Returns a name, or a short form of it that fits into a width; `None` if each such form could mean another name.
+pub fn name_among(name: String, others: &mut dyn Iterator<Item = String>, font: Font, room: f64) -> Option<String> {
+    if font.width(&name) <= room {
+        return Some(name);
+    }
+    shortened(&name, &others.collect::<Vec<_>>(), font, room)
 }
 
 /// Returns a short form of a name that fits into a width, and that none of the other names gets.

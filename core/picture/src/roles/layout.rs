@@ -173,7 +173,8 @@ impl<'a> Layout<'a> {
         ground.extend(self.draw_hint());
 
         let tokens = roles.tokens.iter().zip(places).map(|(token, &(at, scale))| {
-            Group { scale, ..Group::new(Subject::Server(token.server.id), at, self.form.draw(token, view)) }.into()
+            Group { scale, ..Group::new(Subject::Server(token.server.id), at, self.form.draw(token, roles, view)) }
+                .into()
         });
         Vec::from([Group::part("ground", ground).into(), Group::part("servers", tokens.collect()).into()])
     }

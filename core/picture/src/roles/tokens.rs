@@ -1,6 +1,6 @@
 //! The tokens of the servers, and their places in a box.
 
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_sim_engine::world::node_host::Condition;
@@ -10,7 +10,7 @@ use crate::geometry::{Point, Rect, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Label, Mark, Shape};
 use crate::parts::glyphs::PAUSE;
-use crate::parts::{Look, body};
+use crate::parts::{Look, body, name_among};
 use crate::view::View;
 use crate::{basic_text, text};
 
@@ -76,7 +76,7 @@ impl Form {
     }
 
     /// Draws a token around the origin, with the body that the server has in the picture of the cluster.
-    pub fn draw(self, token: &Token<'_>, view: &View<'_>) -> Vec<Mark> {
+    pub fn draw(self, token: &Token<'_>, roles: &Roles<'_>, view: &View<'_>) -> Vec<Mark> {
         let server = token.server;
         let look = Look { is_voteless: token.role == Role::NonVoter, is_lit: true };
         let mut marks = body(server, view.hue(server.term), self.half, look);
@@ -88,7 +88,7 @@ impl Form {
             _ => (Colour::Ink, view.colour_of(server.term)),
         };
         let size = view.smallest();
-        let name = Label::new("name", Point::default(), name(token, view), Font::bold(size), ink);
+        let name = Label::new("name", Point::default(), name(token, roles, view), Font::bold(size), ink);
         let term = Label::new("term", Point::default(), term(token, self.is_disc, view), Font::regular(size), term_ink);
         if self.is_disc {
             marks.extend([name.into(), Label { at: point(0.0, self.half.y + 11.0), ..term }.into()]);
@@ -107,8 +107,11 @@ impl Form {
     }
 }
 
-fn name(token: &Token<'_>, view: &View<'_>) -> String {
-    Font::bold(view.smallest()).fit(view.name_of(token.server), MAX_NAME_WIDTH)
+fn name(token: &Token<'_>, roles: &Roles<'_>, view: &View<'_>) -> String {
+    let id = token.server.id;
+    let mut others = roles.tokens.iter().filter(|other| other.server.id != id).map(|other| view.name_of(other.server));
+    let name = name_among(view.name_of(token.server), &mut others, Font::bold(view.smallest()), MAX_NAME_WIDTH);
+    name.unwrap_or_else(|| id.to_string())
 }
 
 fn term(token: &Token<'_>, is_long: bool, view: &View<'_>) -> String {
@@ -117,7 +120,7 @@ fn term(token: &Token<'_>, is_long: bool, view: &View<'_>) -> String {
 }
 
 fn widest_name(roles: &Roles<'_>, view: &View<'_>) -> f64 {
-    widest(roles, Font::bold(view.smallest()), &|token| name(token, view))
+    widest(roles, Font::bold(view.smallest()), &|token| name(token, roles, view))
 }
 
 fn widest(roles: &Roles<'_>, font: Font, words: &dyn Fn(&Token<'_>) -> String) -> f64 {

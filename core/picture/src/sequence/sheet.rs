@@ -1,6 +1,6 @@
 //! The coordinates of a sequence diagram, its lines, and the room that its words have taken.
 
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_sim_engine::world::network::Place;
@@ -10,6 +10,7 @@ use crate::arrow_labels::FONT;
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Label, Mark, Pen, Shape};
+use crate::parts::name_among;
 use crate::view::View;
 
 /// The font of the lines' names, and the width beyond which one is cut.
@@ -62,7 +63,7 @@ impl<'a> Sheet<'a> {
         let line_distance = (free_height / gaps.max(1.0)).min(MAX_LINE_DISTANCE);
         let top = WORDS_HEIGHT + (free_height - gaps * line_distance) / 2.0;
 
-        let name_widths = content.lines.iter().map(|line| NAME_FONT.width(&line_name(*line, view)));
+        let name_widths = content.lines.iter().map(|line| NAME_FONT.width(&line_name(*line, &content.lines, view)));
         let left = name_widths.fold(0.0, f64::max) + MARGIN;
         let lines = Rect::new(left, top, (view.width - MARGIN).max(left + 1.0), top + gaps * line_distance);
 
@@ -115,7 +116,8 @@ impl<'a> Sheet<'a> {
 
         for &line in &self.content.lines {
             let y = self.y(line).unwrap_or_default();
-            let name = Label::new("lane-name", point(2.0, y), line_name(line, self.view), NAME_FONT, Colour::Ink);
+            let name = line_name(line, &self.content.lines, self.view);
+            let name = Label::new("lane-name", point(2.0, y), name, NAME_FONT, Colour::Ink);
             marks.push(level(self.lines.left, self.lines.right, y, Pen::new(Colour::Line, 1.4)));
             marks.push(name.anchored(Anchor::Start).into());
             self.taken.push(Rect::new(0.0, y - 3.0, self.view.width, y + 3.0));
@@ -152,6 +154,7 @@ pub fn cross(at: Point) -> Mark {
     Shape::path(lines).lined(Pen::new(Colour::Fault, 2.0)).into()
 }
 
-fn line_name(line: Place, view: &View<'_>) -> String {
-    NAME_FONT.fit(view.say(line), MAX_NAME_WIDTH)
+fn line_name(line: Place, all: &[Place], view: &View<'_>) -> String {
+    let mut others = all.iter().filter(|other| **other != line).map(|other| view.say(*other));
+    name_among(view.say(line), &mut others, NAME_FONT, MAX_NAME_WIDTH).unwrap_or_else(|| line.to_string())
 }
