@@ -72,6 +72,8 @@ struct Passage {
     exchange: AxisPosition,
     /// The end of its reply, or else its own. A reply would be a riddle if its request had faded.
     matters_until: AxisPosition,
+    /// The index of its request among all passages.
+    request: Option<usize>,
 }
 
 /// The way to a stop.
@@ -111,6 +113,27 @@ impl Scene {
         // The arrival of a message can begin an exchange, as a refusal begins the retry.
         let explains_subject = self.exchanges.contains(&passage.exchange) || self.exchanges.contains(&passage.ends);
         if is_past && !explains_subject { Rank::Past } else { Rank::Present }
+    }
+
+    /// Returns the rank of each passage at a position. A request is not past while its reply is not.
+    fn ranks(&self, passages: &[Passage], now: AxisPosition) -> Vec<Rank> {
+        // On the way to a stop, the leftovers of the previous one fade only when they end.
+        let own_rank = |passage: &Passage| {
+            let rank = self.rank(passage);
+            if passage.ends > now { rank.min(Rank::Present) } else { rank }
+        };
+        let mut ranks: Vec<Rank> = passages.iter().map(own_rank).collect();
+
+        for (index, reply) in passages.iter().enumerate() {
+            let needs_request = ranks[index] != Rank::Past && Stroke::of(reply.trip.kind) != Stroke::Client;
+            if needs_request
+                && reply.leaves < now
+                && let Some(request) = reply.request
+            {
+                ranks[request] = ranks[request].min(Rank::Present);
+            }
+        }
+        ranks
     }
 }
 
@@ -212,8 +235,9 @@ impl Chronicle {
         let changes = stretches.flat_map(|(from, to)| [Some(from), to]).flatten().filter(|at| *at > scene.past_until);
         let mut focus = changes.fold(scene.position, AxisPosition::min)..scene.rest + margin;
 
-        for passage in self.passages.iter().filter(|passage| passage.leaves < scene.rest) {
-            match scene.rank(passage) {
+        let ranks = scene.ranks(&self.passages, self.length() + flight);
+        for (passage, rank) in self.passages.iter().zip(ranks).filter(|(passage, _)| passage.leaves < scene.rest) {
+            match rank {
                 Rank::Subject => focus.start = focus.start.min(passage.leaves),
                 Rank::Present => focus.start = focus.start.min(passage.leaves.max(earliest)),
                 Rank::Past => continue,
@@ -264,13 +288,19 @@ impl Chronicle {
     }
 
     fn messages(&self, scene: &Scene, now: AxisPosition) -> Vec<Message> {
+        let ranks = scene.ranks(&self.passages, now);
+
+        // A sample keeps a request together with its replies.
         let keeps_one_in = self.passages.len().div_ceil(MAX_ARROWS);
+        let first_of_pair = |index: usize| self.passages[index].request.unwrap_or(index);
+        let subjects = (0..ranks.len()).filter(|index| ranks[*index] == Rank::Subject);
+        let pairs_of_subjects: Vec<usize> = subjects.map(first_of_pair).collect();
+        let is_kept = |first: usize| first.is_multiple_of(keeps_one_in) || pairs_of_subjects.contains(&first);
+
         let mut messages = Vec::new();
-        for (index, passage) in self.passages.iter().enumerate() {
+        for (index, (passage, rank)) in self.passages.iter().zip(ranks).enumerate() {
             let Passage { trip, leaves, ends, is_lost, .. } = *passage;
-            // On the way to a stop, the leftovers of the previous one fade only when they end.
-            let rank = if ends > now { scene.rank(passage).min(Rank::Present) } else { scene.rank(passage) };
-            if leaves >= now || (rank != Rank::Subject && !index.is_multiple_of(keeps_one_in)) {
+            if leaves >= now || !is_kept(first_of_pair(index)) {
                 continue;
             }
 
@@ -338,6 +368,7 @@ impl Chronicle {
 
 /// Returns the ways of the shown messages. `loads` has the words for their contents, sorted by their numbers.
 fn passages(sent: &[Sent], loads: &[(u64, Text)], moves: &[Move], axis: &Axis) -> Vec<Passage> {
+    let shown: Vec<usize> = (0..sent.len()).filter(|index| sent[*index].is_shown).collect();
     let end_of = |message: &Sent| message.end.map(|end| axis.steps[end.step + 1].position);
     let passage = |message: &Sent| {
         let request = message.request.map_or(message, |request| &sent[request]);
@@ -352,7 +383,8 @@ fn passages(sent: &[Sent], loads: &[(u64, Text)], moves: &[Move], axis: &Axis) -
             exchange: axis.departure(request.trip.id),
             is_lost: message.end.is_some_and(|end| end.is_lost),
             matters_until: message.reply.and_then(|reply| end_of(&sent[reply])).unwrap_or(ends),
+            request: message.request.and_then(|request| shown.binary_search(&request).ok()),
         }
     };
-    sent.iter().filter(|message| message.is_shown).map(passage).collect()
+    shown.iter().map(|index| passage(&sent[*index])).collect()
 }

@@ -5,7 +5,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{AppendRefusal, Note, Time, VoteRefusal};
+use raft_core::{AppendRefusal, Note, Term, Time, VoteRefusal, compact};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
@@ -26,7 +26,7 @@ pub(in crate::export) struct Sent {
     pub trip: Trip,
     /// `None` if it is still in flight when the story ends.
     pub end: Option<SentEnd>,
-    /// The index of its request among all messages, and the same for its reply.
+    /// The index of its request among all messages, and the same for its first reply.
     pub request: Option<usize>,
     pub reply: Option<usize>,
     pub is_shown: bool,
@@ -73,27 +73,74 @@ pub(in crate::export) fn of(moves: &[Move], in_flight: Vec<Trip>, causes: &[&Cau
     all
 }
 
-/// Gives each reply to the latest request that can have caused it, and shows both if it shows one.
+/// Joins each reply with its request, and shows all messages of a request if it shows one.
 fn join_replies(all: &mut [Sent], moves: &[Move]) {
-    for index in 0..all.len() {
-        let reply = all[index].trip;
-        let sending_step = moves.partition_point(|step| step.sent.end <= reply.id);
-        let ended_count = all.partition_point(|other| other.end.is_some_and(|end| end.step <= sending_step));
+    // A server answers in the order of the requests, but the network can reorder its replies.
+    let mut in_sending_order: Vec<usize> = (0..all.len()).collect();
+    compact::sort_by_key(&mut in_sending_order, |index| all[*index].trip.id);
 
-        let is_its_request = |other: &usize| {
-            let Sent { trip, end, reply: earlier_reply, .. } = &all[*other];
-            let has_arrived = end.is_some_and(|end| !end.is_lost);
-            let is_on_link = trip.from == reply.to && trip.to == reply.from;
-            has_arrived && is_on_link && earlier_reply.is_none() && answers(reply.kind, trip.kind)
-        };
-        if let Some(request) = (0..ended_count).rev().take(MAX_LOOK_BACK).find(is_its_request) {
-            let is_shown = all[request].is_shown || all[index].is_shown;
-            all[request].reply = Some(index);
-            all[index].request = Some(request);
-            all[request].is_shown = is_shown;
-            all[index].is_shown = is_shown;
-        }
+    for (number, &index) in in_sending_order.iter().enumerate() {
+        let Some(request) = find_request(&all[index].trip, &in_sending_order[..number], all, moves) else { continue };
+        all[index].request = Some(request);
+        all[request].reply.get_or_insert(index);
+        all[request].is_shown |= all[index].is_shown;
     }
+
+    for index in 0..all.len() {
+        all[index].is_shown |= all[index].request.is_some_and(|request| all[request].is_shown);
+    }
+}
+
+/// Returns the index of the request that a message answers. `earlier` has those of the messages sent before it.
+fn find_request(reply: &Trip, earlier: &[usize], all: &[Sent], moves: &[Move]) -> Option<usize> {
+    let sending_step = moves.partition_point(|step| step.sent.end <= reply.id);
+
+    // A duplicate answers the same request as its original.
+    let is_in_flight = |other: &&Sent| other.end.is_none_or(|end| end.step > sending_step);
+    let mut in_flight = earlier.iter().map(|index| &all[*index]).filter(is_in_flight);
+    if let Some(original) = find_original(reply, &moves.get(sending_step)?.records, &mut in_flight) {
+        return original.request;
+    }
+
+    let ended_count = all.partition_point(|other| other.end.is_some_and(|end| end.step <= sending_step));
+    let is_possible = |index: &usize| {
+        let Sent { trip, end, .. } = &all[*index];
+        let has_arrived = end.is_some_and(|end| !end.is_lost);
+        has_arrived && trip.from == reply.to && trip.to == reply.from && answers(reply.kind, trip.kind)
+    };
+    let possible = (ended_count.saturating_sub(MAX_LOOK_BACK)..ended_count).filter(is_possible);
+
+    // Most replies leave when their request arrives.
+    let latest = possible.clone().next_back()?;
+    if all[latest].end?.step == sending_step {
+        return Some(latest);
+    }
+
+    // The others wait, as acknowledgements do for the disk, and leave in their order.
+    let mut unanswered = possible.filter(|index| all[*index].reply.is_none());
+    let is_acknowledged = |index: &usize| {
+        let request = all[*index].trip.gist;
+        let is_of_server = request.term() > Term(0);
+        is_of_server && request.term() == reply.gist.term() && request.last().index == reply.gist.last().index
+    };
+    unanswered.clone().find(is_acknowledged).or(unanswered.next_back())
+}
+
+/// Returns the original of a message, if the records of its sending say that it is a duplicate.
+fn find_original<'a>(
+    message: &Trip,
+    records: &[Record],
+    in_flight: &mut dyn Iterator<Item = &'a Sent>,
+) -> Option<&'a Sent> {
+    let copy = records.iter().find_map(|record| match record.what {
+        What::Duplicated(copy) if copy.id == message.id => Some(copy),
+        _ => None,
+    })?;
+
+    // The record has the time at which the original was sent, which a later release can shift.
+    let look = |trip: &Trip| (trip.from, trip.to, trip.kind, trip.gist);
+    let equal = in_flight.filter(|other| look(&other.trip) == look(&copy));
+    equal.min_by_key(|other| other.trip.sent.0.abs_diff(copy.sent.0))
 }
 
 fn answers(reply: MessageKind, request: MessageKind) -> bool {
