@@ -7,13 +7,14 @@ use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::{Note, RoleName, ServerId, Term, Time};
+use raft_core::{Note, ServerId, Term, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::links_between;
-use raft_sim_engine::world::node_host::Condition;
+use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_picture::roles::{Role, role_after};
 use raft_sim_picture::sequence::{AxisPosition, Bar, BarKind};
 
 /// The maximum length of each list.
@@ -41,6 +42,18 @@ pub enum State {
     Down,
     /// The server was paused.
     Paused,
+}
+
+impl State {
+    /// Returns the state of a running or crashed server; `None` for a follower.
+    fn of(role: Role) -> Option<State> {
+        match role {
+            Role::Leader => Some(State::Leads),
+            Role::Candidate | Role::PreCandidate => Some(State::Stands),
+            Role::Crashed => Some(State::Down),
+            _ => None,
+        }
+    }
 }
 
 /// The outcome of a client's request.
@@ -90,13 +103,7 @@ impl Intervals {
         intervals.update_partition(at);
 
         for server in world.servers() {
-            let state = match server.view().map(|view| view.role) {
-                _ if !server.is_up() => Some(State::Down),
-                Some(RoleName::Leader) => Some(State::Leads),
-                Some(RoleName::Candidate | RoleName::PreCandidate) => Some(State::Stands),
-                _ => None,
-            };
-            intervals.set_state(server.id, state, at);
+            intervals.set_state(server.id, State::of(Role::of(server)), at);
             if server.condition() == Condition::Paused {
                 push(&mut intervals.states, (server.id, State::Paused), at);
             }
@@ -107,15 +114,11 @@ impl Intervals {
     /// Updates the intervals with a record.
     pub fn read(&mut self, record: &Record) {
         let at = record.at;
+        if let Some((server, role, _)) = role_after(&record.what) {
+            return self.set_state(server, State::of(role), at);
+        }
+
         match &record.what {
-            What::Decided(id, Note::Leads { .. }) => self.set_state(*id, Some(State::Leads), at),
-            What::Decided(id, Note::Campaigns { .. } | Note::AsksFirst { .. }) => {
-                self.set_state(*id, Some(State::Stands), at);
-            }
-            What::Decided(id, Note::StepsDown { .. } | Note::Follows { .. } | Note::GrantsVote { .. })
-            | What::GivesUp(id)
-            | What::Restarted(id) => self.set_state(*id, None, at),
-            What::Crashed(id, _) => self.set_state(*id, Some(State::Down), at),
             What::Paused(id) => push(&mut self.states, (*id, State::Paused), at),
             What::Resumed(id) => self.end_states(*id, at, |state| state == State::Paused),
             What::Asks { client, operation, tries: 1, .. } => {
@@ -251,9 +254,15 @@ impl TermStart {
 
     /// Returns the terms of the candidates and leaders in a world whose earlier records are not read.
     pub(crate) fn all_in(world: &World, at: Time) -> Vec<TermStart> {
-        let has_term = |role: RoleName| matches!(role, RoleName::Candidate | RoleName::Leader);
-        let servers = world.servers().iter().filter(|server| server.view().is_some_and(|view| has_term(view.role)));
-        servers.map(|server| TermStart { at, server: server.id, term: server.term() }).collect()
+        let start = |server: &Server| {
+            let term = match Role::of(server) {
+                Role::Candidate | Role::Leader => server.term(),
+                Role::PreCandidate => Term(0),
+                _ => return None,
+            };
+            Some(TermStart { at, server: server.id, term })
+        };
+        world.servers().iter().filter_map(start).collect()
     }
 }
 

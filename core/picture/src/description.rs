@@ -105,8 +105,10 @@ pub fn message_name(moment: &Moment<'_>, message: &MessageState<'_>) -> Text {
 pub fn message_in_words(name: Text, state: &MessageState<'_>) -> Text {
     let message =
         text!("{message}, from {from} to {to}", message = name.ascii_capital(), from = state.from, to = state.to);
-    if state.is_lost {
+    if state.was_lost() {
         text!("{message}, lost", message)
+    } else if state.meets_cut() {
+        text!("{message}, on a cut link", message)
     } else if state.is_held {
         text!("{message}, held", message)
     } else if state.has_ended {

@@ -41,6 +41,7 @@
 //!   its harm, always with a sign or a word.
 //! - **A row shows what its server knows**: the value that it has applied, and as filled entries those that it knows to
 //!   be committed. Facts of the cluster stand under the logs. "Committed" never follows from a count of copies.
+//! - **A still does not look ahead.** A cross is a recorded loss or a link that is cut now, and only the first is "lost".
 //! - **A mechanism has its room for the whole run**, and is left out whole where there is none. A row has one remark.
 //! - **An entry that a stop names can be read.** The ring, the clients' column and the words beside the servers give
 //!   way to it, once for the whole story.

@@ -24,7 +24,7 @@ use raft_sim_scenario::text::Text;
 
 pub use layout::Layout;
 pub use slides::Slides;
-pub use transitions::{Cause, Transition, Transitions};
+pub use transitions::{Cause, Transition, Transitions, role_after};
 
 use crate::moment::{Moment, ServerState};
 
@@ -48,7 +48,7 @@ pub enum Role {
 
 impl Role {
     /// Returns the role of a server, whether it votes or not.
-    fn of(server: &Server) -> Role {
+    pub fn of(server: &Server) -> Role {
         match server.view().map(|view| view.role) {
             _ if !server.is_up() => Role::Crashed,
             Some(RoleName::Leader) => Role::Leader,
@@ -135,8 +135,7 @@ impl<'a> Roles<'a> {
             let is_true = |transition: &Transition| transition.to == role && !world.has_programs();
             let arrival = transitions.of(server.id).filter(is_true);
 
-            let has_no_vote = moment.members_for(server).is_some_and(|members| !members.votes(server.id));
-            let role = if role == Role::Follower && has_no_vote { Role::NonVoter } else { role };
+            let role = if role == Role::Follower && moment.is_voteless(server) { Role::NonVoter } else { role };
             roles.tokens.push(Token { server, role, arrival });
         }
 

@@ -41,7 +41,8 @@ impl Node {
     }
 
     /// Returns true if a configuration that may be in force gives this server a vote.
-    pub(crate) fn may_be_voter(&self) -> bool {
+    #[doc(hidden)]
+    pub fn may_be_voter(&self) -> bool {
         // `removed_at` is a committed position at which this server is no voter, as another server has reported. The
         // configurations of a log that is less up to date no longer count.
         if self.log().last() < self.removed_at {

@@ -2,17 +2,21 @@
 //!
 //! A [`Candidate`] is such a message, and not a server in an election. A choice starts with all that match the author's
 //! words, narrows them down with [`prefer`], and keeps one for each pair of *asker* (the sender of a request) and
-//! receiver. A *routine* message is a heartbeat, or a reply without news.
+//! receiver.
+//!
+//! A *routine* message is a heartbeat, or the reply that accepts one. That decides its name, but not its importance: a
+//! message is *news* unless it is a heartbeat, or an acknowledgement of what its leader knows already.
 
 use alloc::vec::Vec;
 
 use raft_core::Position;
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::Record;
 use raft_sim_scenario::{Fate, MessageChoice, MessageKind};
 
 use super::past::{PastMessages, Period};
 use super::{Cause, EndedMessage};
-use crate::moment::{MessageState, ShownParts, message_state, request_of};
+use crate::moment::{MessageState, ShownParts, message_state, read_request, request_of};
 
 /// The most messages of one link that a cause has.
 const MAX_QUEUE: usize = 32;
@@ -30,20 +34,33 @@ pub struct Candidates<'a> {
 pub(super) struct Candidate<'a> {
     pub message: MessageState<'a>,
     pub period: Period,
+    pub is_news: bool,
     pub ended: Option<&'a EndedMessage>,
 }
 
 impl<'a> Candidates<'a> {
-    /// Collects the messages that a picture with these parts can show.
-    pub fn new(past: &'a PastMessages, world: &'a World, parts: ShownParts) -> Candidates<'a> {
+    /// Collects the messages that a picture with these parts can show. `recent` has the latest records of the story.
+    pub fn new(past: &'a PastMessages, world: &'a World, recent: &[Record], parts: ShownParts) -> Candidates<'a> {
         let mut all = Vec::new();
         for (ended, period) in &past.ended {
-            all.push(Candidate { message: ended.state(world), period: *period, ended: Some(ended) });
+            let message = ended.state(world);
+            // A duplicate that a step has just delivered is what its stop is about.
+            let is_news = ended.is_news || (!message.is_routine && past.is_trigger(&message, world.now()));
+            all.push(Candidate { message, period: *period, is_news, ended: Some(ended) });
         }
         for flight in world.flights().into_iter().filter(|flight| !past.is_repetition(flight)) {
-            all.push(Candidate { message: message_state(world, flight), period: past.period_of(flight), ended: None });
+            let mut message = message_state(world, flight);
+            let is_news = !message.is_routine;
+            read_request(&mut message, flight, recent);
+            all.push(Candidate { message, period: past.period_of(flight), is_news, ended: None });
         }
-        all.retain(|candidate| parts.has_message(&candidate.message));
+
+        // The reply to a heartbeat can be news, which only a reader who knows acknowledgements understands.
+        let as_news = |Candidate { message, is_news, .. }: &Candidate<'a>| MessageState {
+            is_routine: message.is_routine && !is_news,
+            ..*message
+        };
+        all.retain(|candidate| parts.has_message(&candidate.message) && parts.has_message(&as_news(candidate)));
         Candidates { past, world, all, parts }
     }
 
@@ -57,13 +74,17 @@ impl<'a> Candidates<'a> {
             self.all.iter().filter(|candidate| is_chosen(&candidate.message, choice)).collect();
         // Each preference chooses among what the earlier ones have left, so the first one matters most.
         prefer(&mut chosen, &|candidate| candidate.period > Period::BeforeStop);
-        prefer(&mut chosen, &|candidate| !candidate.message.is_routine);
+        prefer(&mut chosen, &|candidate| candidate.is_news);
+        prefer(&mut chosen, &|candidate| candidate.is_news || !candidate.message.is_routine);
         if choice.is_first {
             prefer(&mut chosen, &|candidate| candidate.message.has_ended);
             // `add_last_of_each_pair` takes the last message, which is the earliest in the reversed list.
             chosen.reverse();
         } else {
-            prefer(&mut chosen, &|candidate| !self.past.is_outdated(&candidate.message));
+            // A late message is no less the subject if its arrival has led to the stop.
+            prefer(&mut chosen, &|Candidate { message, .. }| {
+                !self.past.is_outdated(message) || self.past.is_trigger(message, self.world.now())
+            });
         }
 
         self.add_last_of_each_pair(&chosen, cause);

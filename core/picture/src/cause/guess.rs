@@ -80,10 +80,10 @@ impl Candidates<'_> {
         cause
     }
 
-    /// Returns the messages that are not routine, and would neither mislead the reader nor answer a question.
+    /// Returns the messages that are news, and would neither mislead the reader nor answer a question.
     fn showable(&self, has_question: bool) -> Vec<&Candidate<'_>> {
         let mut showable = Vec::new();
-        for candidate in self.all.iter().filter(|candidate| !candidate.message.is_routine) {
+        for candidate in self.all.iter().filter(|candidate| candidate.is_news) {
             let message = &candidate.message;
             let has_arrived = message.has_ended && !message.is_lost;
             // The arrow of a message that arrived before its link was cut would suggest that the link still works.

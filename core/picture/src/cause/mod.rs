@@ -11,13 +11,14 @@ mod guess;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Position, ServerId};
+use raft_core::{Note, Position, ServerId};
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
-use crate::moment::{MessageState, Moment, Pointed, message_state, request_of};
+use crate::moment::{MessageState, Moment, Pointed, message_state, read_request, request_of};
 pub use choice::Candidates;
 pub use past::PastMessages;
 
@@ -39,11 +40,34 @@ struct EndedMessage {
     flight: Arc<Flight>,
     is_lost: bool,
     is_refusal: bool,
-    /// True if it told its receiver nothing new.
+    /// True for a heartbeat, and for the reply that accepts one.
     is_routine: bool,
+    /// See [`choice`].
+    is_news: bool,
 }
 
 impl EndedMessage {
+    /// Describes a message that has just ended. `records` are those of its move, and `recent` the latest of the story.
+    fn new(world: &World, flight: &Arc<Flight>, is_lost: bool, records: &[Record], recent: &[Record]) -> EndedMessage {
+        let mut state = message_state(world, flight);
+        // The leader has processed a reply by now, so any acknowledgement seems to be known.
+        let seems_known = state.is_routine;
+        let has_progress = records.iter().any(|record| matches!(record.what, What::Decided(_, Note::Matches { .. })));
+
+        read_request(&mut state, flight, recent);
+        let is_routine = state.is_routine && !state.has_unknown_request;
+        let receiver = flight.to.server().and_then(|id| world.server(id));
+        let is_too_late = !is_routine && !receiver.is_some_and(|leader| leader.leads() && leader.term() == state.term);
+
+        EndedMessage {
+            flight: flight.clone(),
+            is_lost,
+            is_refusal: state.agrees == Some(false),
+            is_routine,
+            is_news: !seems_known || has_progress || is_too_late,
+        }
+    }
+
     fn state(&self, world: &World) -> MessageState<'_> {
         MessageState {
             share: 1.0,
@@ -51,6 +75,7 @@ impl EndedMessage {
             is_held: false,
             is_lost: self.is_lost,
             is_routine: self.is_routine,
+            has_unknown_request: false,
             cut_at: None,
             ..message_state(world, &self.flight)
         }
@@ -86,6 +111,8 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn show_cause(&mut self, world: &World, cause: &'a Cause) {
         self.tuck_away(&|message| !cause.has(message.id));
+        // A message that has waited at a paused server is in flight again when that resumes.
+        self.messages.retain(|message| cause.ended_flight(message.id).is_none());
         for message in &cause.ended {
             self.insert_message(message.state(world));
         }
@@ -172,7 +199,7 @@ impl<'a> Moment<'a> {
         }
 
         arrows.retain(|message| {
-            message.is_subject() && !message.is_lost && request_of(message.kind) != MessageKind::Request
+            message.is_subject() && !message.is_stopped() && request_of(message.kind) != MessageKind::Request
         });
 
         let group_of = |message: &MessageState<'_>| (message.kind, message.agrees, message.asker());

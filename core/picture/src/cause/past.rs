@@ -10,7 +10,7 @@ use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::MessageKind;
 
 use super::EndedMessage;
-use crate::moment::{MessageState, message_state, request_of};
+use crate::moment::{MessageState, request_of};
 
 /// The part of a story in which a message travelled.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -48,11 +48,16 @@ pub struct PastMessages {
 }
 
 impl PastMessages {
-    /// Adds a move that has led to this world. `first_sent` is the number of its first new message, and `flights` has
-    /// the messages that its records name.
-    pub fn add(&mut self, world: &World, records: &[Record], flights: &[Arc<Flight>], first_sent: u64) {
-        let has_progress = records.iter().any(|record| matches!(record.what, What::Decided(_, Note::Matches { .. })));
-
+    /// Adds a move that has led to this world. `first_sent` is the number of its first new message, `flights` has the
+    /// messages that its records name, and `recent` the latest records of the story.
+    pub fn add(
+        &mut self,
+        world: &World,
+        records: &[Record],
+        flights: &[Arc<Flight>],
+        first_sent: u64,
+        recent: &[Record],
+    ) {
         for Record { what, at, .. } in records {
             if let What::Arrived(trip) = what {
                 self.last_arrival = Some((*trip, *at));
@@ -61,14 +66,8 @@ impl PastMessages {
             match what {
                 What::Arrived(trip) | What::Waits(trip) | What::Lost(trip, _) => {
                     let Some(flight) = flights.iter().find(|flight| flight.id == trip.id) else { continue };
-                    let state = message_state(world, flight);
-                    self.keep(EndedMessage {
-                        flight: flight.clone(),
-                        is_lost: matches!(what, What::Lost(..)),
-                        is_refusal: state.agrees == Some(false),
-                        // The leader has processed the reply by now, so only the records tell whether it was news.
-                        is_routine: state.is_routine && !has_progress,
-                    });
+                    let is_lost = matches!(what, What::Lost(..));
+                    self.keep(EndedMessage::new(world, flight, is_lost, records, recent));
                 }
                 What::Decided(id, note @ (Note::Campaigns { .. } | Note::AsksFirst { .. })) => {
                     let is_pre_vote = matches!(note, Note::AsksFirst { .. });
@@ -176,4 +175,5 @@ fn is_same_sort(one: &EndedMessage, other: &EndedMessage) -> bool {
         && one.is_lost == other.is_lost
         && one.is_refusal == other.is_refusal
         && one.is_routine == other.is_routine
+        && one.is_news == other.is_news
 }

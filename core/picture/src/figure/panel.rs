@@ -403,7 +403,7 @@ impl Painter<'_> {
         let colour = self.grid.view.colour_of(server.term);
         let pen = Pen::new(colour, 1.6);
 
-        let is_voteless = self.panel.moment.members_for(server).is_some_and(|members| !members.votes(server.id));
+        let is_voteless = self.panel.moment.is_voteless(server);
         let (fill, pen, sign) = match server.role {
             _ if server.condition == Condition::Down => {
                 (Colour::FaultTint, Pen::new(Colour::Fault, 1.6).dashed(3.0, 4.0), Some(Sign::Crashed))

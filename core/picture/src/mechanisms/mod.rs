@@ -90,7 +90,7 @@ impl Mechanisms {
             mechanisms.next_indexes = replication::next_indexes(world, set, remarks);
         }
 
-        mechanisms.quorum = quorums::read(world, set);
+        mechanisms.quorum = quorums::read(world, records, set);
         mechanisms.calls = requests::calls(world, set, mechanisms.retry.as_ref());
         mechanisms.leases = set.has(Mechanism::Leases).then(|| leases::read(world));
         mechanisms

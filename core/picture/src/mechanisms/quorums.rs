@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Index, RuleSet, ServerId, Term};
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::Record;
 use raft_sim_scenario::text::Text;
 
 use super::remark::{about, joined};
@@ -84,8 +85,8 @@ impl Quorum {
 }
 
 /// Returns the quorum that matters most: two configurations, a waiting read, an isolated leader, or else the voters.
-pub fn read(world: &World, set: MechanismSet) -> Option<Quorum> {
-    let voters = if set.has(Mechanism::Voters) { configurations::read(world) } else { None };
+pub fn read(world: &World, records: &[Record], set: MechanismSet) -> Option<Quorum> {
+    let voters = if set.has(Mechanism::Voters) { configurations::read(world, records) } else { None };
     if voters.as_ref().is_some_and(|quorum| quorum.rails.len() > 1) {
         return voters;
     }

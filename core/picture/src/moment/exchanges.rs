@@ -50,8 +50,7 @@ impl Moment<'_> {
 fn add_recorded_facts(message: &mut MessageState<'_>, world: &World, flight: &Flight, records: &[Record]) {
     let since_sent = records_since(records, flight.sent);
 
-    let is_on_wire = flight.lost.is_none() && flight.held.is_none() && !flight.waited;
-    if is_on_wire && world.network().is_cut(flight.from, flight.to) {
+    if message.is_on_cut_link && !message.is_lost && !message.is_held {
         message.cut_at = Some(share_at_cut(flight, since_sent));
     }
     if was_held_halfway(flight, since_sent) {
@@ -64,10 +63,16 @@ fn add_recorded_facts(message: &mut MessageState<'_>, world: &World, flight: &Fl
     let receiver = flight.to.server().and_then(|id| world.server(id));
     message.is_routine |= message.is_repeat && receiver.is_some_and(|server| !server.is_up());
 
+    read_request(message, flight, records);
+}
+
+/// Lets an acknowledgement be routine if it answers a heartbeat, as far as the records tell.
+pub(crate) fn read_request(message: &mut MessageState<'_>, flight: &Flight, records: &[Record]) {
     if let Some(index) = message.acknowledged
-        && let Some(is_routine) = answers_heartbeat(world, flight, index, records)
+        && let Some(is_routine) = answers_heartbeat(flight, index, records)
     {
         message.is_routine = is_routine;
+        message.has_unknown_request = false;
     }
 }
 
@@ -147,32 +152,42 @@ fn after_waiting(share: f64) -> f64 {
     mix(WAITING_SHARE, 1.0, (2.0 * share - 1.0).max(0.0))
 }
 
-/// Returns whether a reply that confirms an index answers a heartbeat; `None` if its request is not in the records.
-fn answers_heartbeat(world: &World, reply: &Flight, index: Index, records: &[Record]) -> Option<bool> {
+/// Returns whether a reply that confirms an index answers a heartbeat; `None` if the records do not tell.
+///
+/// A reply leaves when its request arrives, or else when a disk write ends. Releasing or duplicating it shifts its
+/// `sent`, so an earlier heartbeat proves nothing.
+fn answers_heartbeat(reply: &Flight, index: Index, records: &[Record]) -> Option<bool> {
     let earlier = &records[..records.partition_point(|record| record.at <= reply.sent)];
-    // A reply can wait for the disk write in progress and then for its own, so a heartbeat can arrive in between.
-    let disk_wait = Time(2 * world.settings().fsync(reply.from.server()?).0);
 
     let mut has_heartbeat = false;
     for record in earlier.iter().rev().take(EXCHANGE_RECORDS) {
-        if has_heartbeat && reply.sent.since(record.at) > disk_wait {
+        let is_at_departure = record.at == reply.sent;
+        if has_heartbeat && !is_at_departure {
             break;
         }
 
-        let What::Arrived(trip) = &record.what else { continue };
-        let is_on_link = trip.from == reply.to && trip.to == reply.from;
-        let can_be_request = is_on_link && trip.id <= reply.id && trip.gist.last().index == index;
-        if !can_be_request {
-            continue;
-        }
-
-        if is_heartbeat(trip) {
-            has_heartbeat = true;
-        } else if matches!(trip.kind, MessageKind::Append | MessageKind::Stream | MessageKind::Snapshot) {
-            return Some(false);
+        match &record.what {
+            What::Synced(server) if is_at_departure && reply.from == Place::Server(*server) => return Some(false),
+            What::Arrived(request) if can_be_request(request, reply, index) => {
+                if !is_heartbeat(request) {
+                    return Some(false);
+                }
+                if !is_at_departure {
+                    return None;
+                }
+                has_heartbeat = true;
+            }
+            _ => {}
         }
     }
     has_heartbeat.then_some(true)
+}
+
+fn can_be_request(request: &Trip, reply: &Flight, index: Index) -> bool {
+    use MessageKind::{Append, Heartbeat, Snapshot, Stream};
+    let is_on_link = request.from == reply.to && request.to == reply.from;
+    let is_replication = matches!(request.kind, Append | Heartbeat | Snapshot | Stream);
+    is_on_link && is_replication && request.id < reply.id && request.gist.last().index == index
 }
 
 fn is_heartbeat(trip: &Trip) -> bool {

@@ -65,7 +65,7 @@ impl<'a> Moment<'a> {
             members_at_start: Some(world.members_at_start()),
             rules: Some(&world.in_force().rules),
             history: Some(world.checker()),
-            past_logs: Some(world.checker()),
+            world: Some(world),
             given_term: world.given_term(),
             is_streaming: settings.all().replication == raft_sim_scenario::Replication::Streaming,
             is_pipelined: settings.all().replication != raft_sim_scenario::Replication::StopAndWait,
@@ -238,18 +238,23 @@ fn key_of(entry: &Entry) -> Option<&str> {
 
 fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'_>>) -> ServerState<'a> {
     let view = server.view();
-    let longest_timeout = world.settings().all().election_timeout.end;
     let progress = leader.and_then(|leader| leader.followers.iter().find(|progress| progress.server == server.id));
     let reports_log = server.log().last_index() > Index(0) || !world.hides_log(server.id);
+
+    // A server can have a longer timeout of its own, or a slow clock.
+    let timer = server.election_timer();
+    let timer_span = timer.map(|(start, due)| due.since(start).max(world.settings().all().election_timeout.end));
 
     ServerState {
         role: view.as_ref().map_or(RoleName::Follower, |view| view.role),
         condition: server.condition(),
         term: server.term(),
         store: server.store(),
-        timer: server.election_timer().map(|(_, due)| share(due.since(world.now()), longest_timeout)),
+        timer: timer.zip(timer_span).map(|((_, due), span)| share(due.since(world.now()), span)),
+        timer_span,
         votes: view.as_ref().and_then(|view| counted_votes(world, server, view.role)),
         members: view.as_ref().map(|view| view.members),
+        has_heard_of_removal: has_heard_of_removal(server),
         pace: (server.pace() != Pace::TRUE).then(|| server.pace().to_string()),
         has_slow_disk: has_slow_disk(world, server.id),
         log: reports_log.then(|| server.log()),
@@ -259,6 +264,11 @@ fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'
         progress: progress.map(|progress| (progress.next, progress.matched)),
         ..ServerState::new(server.id)
     }
+}
+
+fn has_heard_of_removal(server: &Server) -> bool {
+    let node = server.process().and_then(|process| process.node.raft());
+    node.is_some_and(|node| !node.may_be_voter() && node.view().members.votes(server.id))
 }
 
 /// Returns the votes of a server that campaigns.
@@ -329,6 +339,7 @@ pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageSta
 
     state.is_held = flight.held.is_some();
     state.is_lost = flight.lost.is_some();
+    state.is_on_cut_link = !flight.waited && world.network().is_cut(flight.from, flight.to);
     state.agrees = flight.parcel.agrees();
 
     match &flight.parcel {
@@ -373,9 +384,10 @@ fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, world: &Worl
             let known = followers.iter().find(|progress| state.from.server() == Some(progress.server));
 
             state.acknowledged = Some(*matched);
-            // Guess that a reply without news answers a heartbeat. `add_exchanges` corrects this from the records.
+            // Guess that a reply without news answers a heartbeat. `read_request` corrects this from the records.
             let is_known = known.is_none_or(|progress| progress.matched >= *matched);
             state.is_routine = is_known && world.settings().all().load == 0;
+            state.has_unknown_request = true;
         }
         _ => {}
     }

@@ -1,7 +1,6 @@
 //! The one number that sums up a log under heavy load.
 
 use raft_core::Index;
-use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
 use super::{Moment, ServerState};
@@ -53,28 +52,7 @@ impl Moment<'_> {
 
     /// Returns the index up to which two logs agree. An old leader has entries after it that count for nothing.
     fn last_shared(&self, one: &ServerState<'_>, other: &ServerState<'_>) -> u64 {
-        let mut high = one.last().index.0.min(other.last().index.0);
-        // In Multi-Paxos, the copies of an entry can have different terms.
-        if self.protocol != Protocol::Raft {
-            return high;
-        }
-
-        let term = |server: &ServerState<'_>, index| {
-            let in_snapshot = || Some(self.history?.committed_entry(index)?.term);
-            server.log?.term(index).or_else(in_snapshot)
-        };
-
-        // A binary search, in which an unknown term counts as agreement.
-        let mut low = 0;
-        while low < high {
-            let middle = high - (high - low) / 2;
-            let terms = term(one, Index(middle)).zip(term(other, Index(middle)));
-            if terms.is_some_and(|(own, theirs)| own != theirs) {
-                high = middle - 1;
-            } else {
-                low = middle;
-            }
-        }
-        low
+        let shorter_end = one.last().index.min(other.last().index);
+        self.conflict_between(one, other).map_or(shorter_end, Index::previous).0
     }
 }

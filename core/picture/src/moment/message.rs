@@ -41,10 +41,14 @@ pub struct MessageState<'a> {
     pub is_routine: bool,
     /// True for a heartbeat that repeats unacknowledged entries.
     pub(crate) is_repeat: bool,
+    /// True for an acknowledgement whose request is not in the records, so that `is_routine` is only a guess.
+    pub(crate) has_unknown_request: bool,
     /// True if it is held.
     pub is_held: bool,
-    /// True if it will be lost.
+    /// True if it will be lost, or has been.
     pub is_lost: bool,
+    /// True if its link is cut now.
+    pub(crate) is_on_cut_link: bool,
     /// True if it plays no part in the story, so that it is only a sign without words.
     #[doc(hidden)]
     pub is_aside: bool,
@@ -90,8 +94,10 @@ impl MessageState<'_> {
             read: None,
             is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
             is_repeat: false,
+            has_unknown_request: false,
             is_held: false,
             is_lost: false,
+            is_on_cut_link: false,
             is_aside: false,
             is_followed: false,
             is_muted: false,
@@ -122,7 +128,22 @@ impl MessageState<'_> {
         if self.asker() == self.from { self.to } else { self.from }
     }
 
-    /// Returns true if it is lost, or its link was cut while it flew.
+    /// Returns true if its loss is on record.
+    pub(crate) fn was_lost(&self) -> bool {
+        self.is_lost && self.has_ended
+    }
+
+    /// Returns true if it flies on a link that is cut now. It can still arrive if the link heals in time.
+    pub(crate) fn meets_cut(&self) -> bool {
+        !self.has_ended && (self.cut_at.is_some() || (self.is_lost && self.is_on_cut_link))
+    }
+
+    /// Returns true if it ends at a cross in a still, which does not look ahead.
+    pub(crate) fn is_stopped(&self) -> bool {
+        self.was_lost() || self.meets_cut()
+    }
+
+    /// Returns true if it is lost or will be, unless its link heals.
     pub(crate) fn never_arrives(&self) -> bool {
         self.is_lost || self.cut_at.is_some()
     }

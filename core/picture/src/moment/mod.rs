@@ -23,6 +23,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Entry, Index, Log, Membership, Payload, Position, RoleName, ServerId, Tally, Term, Time};
 use raft_sim_engine::checks::safety::Checker;
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Store};
 use raft_sim_engine::world::node_host::Condition;
@@ -38,6 +39,7 @@ use crate::mechanisms::{Mechanism, Mechanisms};
 use crate::setup::is_request_of_setup;
 #[doc(hidden)]
 pub use conflicts::first_conflict;
+pub(crate) use exchanges::read_request;
 #[doc(hidden)]
 pub use exchanges::{EXCHANGE_RECORDS, is_repeat};
 pub use from_world::members;
@@ -105,8 +107,8 @@ pub struct Moment<'a> {
     pub rules: Option<&'a RuleTable>,
     /// The history of the run, which knows the committed entries. Without it, the picture states no such fact.
     pub history: Option<&'a Checker>,
-    /// The same checker, for looking up removed entries. It stays set where a lesson clears `history`.
-    pub(crate) past_logs: Option<&'a Checker>,
+    /// The simulated world, for looking up removed and compacted entries. It stays set where a lesson clears `history`.
+    pub(crate) world: Option<&'a World>,
     /// Returns the text of an entry in a log of another implementation; `None` for the entries of the simulator.
     pub caption: Option<fn(&Payload) -> String>,
     /// The highest term of the entries that the scenario puts on the disks before the run; 0 if there are none.
@@ -148,12 +150,17 @@ pub struct ServerState<'a> {
     pub vote: Option<Option<ServerId>>,
     /// Its state machine, if it is known.
     pub store: Option<&'a Store>,
-    /// The remaining time of its election timer, as a share of the longest timeout.
+    /// The remaining time of its election timer, as a share of the longest timeout, or of the timer's own length if that
+    /// is longer.
     pub timer: Option<f64>,
+    /// The time in which its timer would run down from 1, if that is known.
+    pub(crate) timer_span: Option<Time>,
     /// The votes that it has counted as a candidate.
     pub votes: Option<Tally>,
     /// Its own configuration, if it is known.
     pub members: Option<&'a Membership>,
+    /// True if another server has told it that it is no voter, by a configuration that its own log lacks.
+    pub(crate) has_heard_of_removal: bool,
     /// The speed of its clock, unless that is 1.
     pub pace: Option<String>,
     /// True if its disk is much slower than that of another server.
@@ -189,8 +196,10 @@ impl ServerState<'_> {
             vote: None,
             store: None,
             timer: None,
+            timer_span: None,
             votes: None,
             members: None,
+            has_heard_of_removal: false,
             pace: None,
             has_slow_disk: false,
             write_time: None,
@@ -279,6 +288,11 @@ impl<'a> Moment<'a> {
     /// Returns the configuration that says if a server votes: its own, or that of the cluster while it has none.
     pub fn members_for(&self, server: &ServerState<'a>) -> Option<&'a Membership> {
         server.members.filter(|own| !own.voters.is_empty()).or(self.members)
+    }
+
+    /// Returns true if a server has no vote, as far as it knows.
+    pub(crate) fn is_voteless(&self, server: &ServerState<'a>) -> bool {
+        server.has_heard_of_removal || self.members_for(server).is_some_and(|members| !members.votes(server.id))
     }
 
     /// Adds what only the scenario knows: its sites, and whether its story is about values at all.

@@ -1,9 +1,10 @@
-//! The past of a log: the entries that a server has removed, and the configuration that an entry has replaced.
+//! The past of a log: the entries that a server has removed or compacted, and the configuration that an entry has
+//! replaced.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Log, Membership, Payload};
+use raft_core::{Entry, Index, Log, Membership, Payload, Term};
 
 use super::{Moment, ServerState};
 
@@ -19,13 +20,24 @@ impl ServerState<'_> {
 }
 
 impl Moment<'_> {
+    /// Returns the term of a server's entry, also if its snapshot has replaced it; `None` if it has none at this index,
+    /// or if that is not known.
+    pub(crate) fn term_at(&self, server: &ServerState<'_>, index: Index) -> Option<Term> {
+        let log = server.log?;
+        if index >= log.base().index {
+            return log.term(index);
+        }
+        let world = self.world?;
+        world.term_of_entry(world.server(server.id)?, index)
+    }
+
     /// Returns the entries that a server has removed a moment ago, in order; none unless all of them are known.
     pub(crate) fn removed_entries(&self, server: &ServerState<'_>) -> Vec<(Index, Entry)> {
-        let Some((replaced, history)) = server.replaced.zip(self.past_logs) else { return Vec::new() };
+        let Some((replaced, world)) = server.replaced.zip(self.world) else { return Vec::new() };
 
         // The history lists the old log backwards, from its last entry.
         let mut removed = Vec::new();
-        for (at, payload) in history.overwritten_log(server.id) {
+        for (at, payload) in world.checker().overwritten_log(server.id) {
             if at.index < replaced.at.index {
                 break;
             }

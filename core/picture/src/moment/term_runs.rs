@@ -45,8 +45,8 @@ impl Moment<'_> {
         (is_uniform && self.has_matching_logs()).then_some(term)
     }
 
-    /// Returns the term that all entries at an index have. It is `None` if there are none, if they differ, if they are
-    /// holes of Multi-Paxos, or if a server has just removed its entry there.
+    /// Returns the term that all entries at an index have, also in snapshots. It is `None` if no log has one, if they
+    /// differ, if they are holes of Multi-Paxos, or if a server has just removed its entry there.
     fn agreed_term(&self, index: u64) -> Option<Term> {
         let mut replaced = self.servers.iter().filter_map(|server| server.replaced);
         if replaced.any(|removed| (removed.at.index.0..removed.at.index.0 + removed.count).contains(&index)) {
@@ -58,7 +58,9 @@ impl Moment<'_> {
         // By Log Matching, the term tells the content, which can be large.
         let term_implies_content = self.has_matching_logs();
         let agrees = entries.all(|other| other.term == first.term && (term_implies_content || other == first));
+        let mut all_terms = self.servers.iter().filter_map(|server| self.term_at(server, Index(index)));
+        let snapshots_agree = all_terms.all(|term| term == first.term);
         let is_hole = first.term == Term(0);
-        (agrees && !is_hole).then_some(first.term)
+        (agrees && snapshots_agree && !is_hole).then_some(first.term)
     }
 }

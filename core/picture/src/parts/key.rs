@@ -74,7 +74,10 @@ pub struct MessageSigns {
     /// A tick or cross without words.
     pub answer: bool,
     pub held: bool,
+    /// The cross of a lost message.
     pub lost: bool,
+    /// The cross of a message that is still in flight on a cut link.
+    pub cut: bool,
     /// The number in "(3×)", on one of the shapes that stand for several messages.
     pub queued: Option<usize>,
     /// The index on one of the replies that have no room for the word "entry".
@@ -118,9 +121,9 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
 
 /// Returns true if the messages or links have a sign that the key of a moving picture does not explain.
 fn has_unusual_signs(sheet: &Sheet<'_>, signs: MessageSigns) -> bool {
-    let MessageSigns { heartbeat: _, reply: _, request, answer, held, lost, queued, short_index } = signs;
+    let MessageSigns { heartbeat: _, reply: _, request, answer, held, lost, cut, queued, short_index } = signs;
     let has_shortened_token = request || answer || queued.is_some() || short_index.is_some();
-    has_shortened_token || held || lost || sheet.has_shape(Layer::Links, "cut")
+    has_shortened_token || held || lost || cut || sheet.has_shape(Layer::Links, "cut")
 }
 
 /// Returns true if the key shares its line with the times of leases, where the sign of an entry would pass for a bar.
@@ -240,7 +243,7 @@ fn message_items(sheet: &Sheet<'_>, signs: MessageSigns) -> Vec<Item> {
         items.push(item(Sign::Held, if sheet.view.is_whiteboard { text!("waiting") } else { text!("delayed") }));
     }
 
-    match (signs.lost, sheet.has_shape(Layer::Links, "cut")) {
+    match (signs.lost, signs.cut || sheet.has_shape(Layer::Links, "cut")) {
         (true, true) => items.push(item(Sign::Lost, text!("lost, or cut"))),
         (true, false) => items.push(item(Sign::Lost, text!("lost"))),
         (false, true) => items.push(item(Sign::Lost, text!("cut link"))),

@@ -67,7 +67,11 @@ pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
     sheet.spots = all.iter().flat_map(|placed| placed.spots(sheet)).collect();
 
     draw_arrows(sheet, &all);
-    signs.lost = all.iter().any(|placed| placed.way.ends_at_cross());
+    for placed in all.iter().filter(|placed| placed.way.ends_at_cross()) {
+        let meets_cut = placed.queue.first().meets_cut();
+        signs.cut |= meets_cut;
+        signs.lost |= !meets_cut;
+    }
 
     // A message that has ended in a cross, or has merged into a neighbour, has an arrow but no token.
     all.retain(|placed| !placed.is_only_a_cross(sheet) && !placed.is_merged);

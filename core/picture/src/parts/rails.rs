@@ -68,7 +68,7 @@ fn counted(sheet: &Sheet<'_>) -> Option<Quorum> {
     let at = named.iter().find(|held| held.at.index > column && log.holds(held.at))?.at;
     let stores = |id| {
         let Some(server) = moment.server(id) else { return false };
-        server.durable >= at.index && server.log.is_some_and(|log| log.holds(at))
+        server.durable >= at.index && moment.term_at(server, at.index) == Some(at.term)
     };
     quorum.recount(at.index, &stores);
     Some(quorum)

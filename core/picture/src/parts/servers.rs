@@ -39,7 +39,7 @@ fn draw_server(sheet: &mut Sheet<'_>, server: &ServerState<'_>, seat: &Seat) {
     let Sheet { moment, view, seating, .. } = *sheet;
     let is_lit = sheet.subjects.stresses_server(server);
     let membership = moment.members_for(server).and_then(|members| text::seat(server.id, members));
-    let is_voteless = membership.is_some_and(server_words::is_voteless);
+    let is_voteless = moment.is_voteless(server);
     let mut marks = body(server, view.hue(server.term), seating.half, Look { is_voteless, is_lit });
 
     let mut lines = Vec::new();

@@ -86,16 +86,7 @@ impl Transitions {
             self.at = record.at;
         }
 
-        let (server, (to, cause)) = match &record.what {
-            What::Crashed(server, _) => (*server, (Role::Crashed, Cause::Crash)),
-            What::Restarted(server) => (*server, (Role::Follower, Cause::Restart)),
-            What::Decided(server, note) => match destination(note) {
-                Some(destination) => (*server, destination),
-                None => return,
-            },
-            _ => return,
-        };
-
+        let Some((server, to, cause)) = role_after(&record.what) else { return };
         let from = self.role_of(server);
         // A follower makes some of these decisions too, and stays what it is.
         if (from, to) == (Role::Follower, Role::Follower) {
@@ -119,6 +110,19 @@ impl Transitions {
         let first_role = self.first_roles.iter().find(|(id, _)| *id == server).map(|(_, role)| *role);
         self.of(server).map(|latest| latest.to).or(first_role).unwrap_or(Role::Follower)
     }
+}
+
+/// Returns the server whose role an event decides, with this role and the reason. All diagrams of roles use this table.
+pub fn role_after(what: &What) -> Option<(ServerId, Role, Cause)> {
+    let (server, (role, cause)) = match what {
+        What::Crashed(server, _) => (server, (Role::Crashed, Cause::Crash)),
+        What::Restarted(server) => (server, (Role::Follower, Cause::Restart)),
+        // A program does not say why. This is the likely reason, and no diagram names the reasons of programs.
+        What::GivesUp(server) => (server, (Role::Follower, Cause::LostQuorum)),
+        What::Decided(server, note) => (server, destination(note)?),
+        _ => return None,
+    };
+    Some((*server, role, cause))
 }
 
 /// Returns the role that a decision leads to, with the reason.

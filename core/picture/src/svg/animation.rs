@@ -16,7 +16,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 
-use raft_core::Time;
+use raft_core::{ServerId, Time};
 use raft_sim_scenario::labels::Labels;
 
 use super::caption::{self, caption_elements};
@@ -25,7 +25,7 @@ use super::flights::{Keyframe, Leg};
 use super::stylesheet::{OPEN, Stylesheet, TICKS, percent};
 use super::{attributes, light};
 use crate::geometry::path;
-use crate::marks::{Mark, Pen, Shape};
+use crate::marks::{Mark, Pen, Shape, Subject};
 use crate::moment::{MessageState, Moment};
 use crate::motion::Motion;
 use crate::parts::Layer;
@@ -183,11 +183,12 @@ impl Animation {
             leaves.add(layer, "", mark);
         }
 
-        let timeout_ticks = timeout.0.max(1) as f64 * f64::from(TICKS) / self.length() as f64;
         for leaf in &leaves.all {
             let Some((dash, gap)) = leaf.timer_dashes else { continue };
-            // `parts/servers.rs` makes the gap twice as long as the rim. A full rim runs out in the longest timeout.
-            let timer = Timer { since: tick, dash, gap, speed: gap / 2.0 / timeout_ticks };
+            let span = leaf.server.and_then(|id| scene.server(id)?.timer_span).unwrap_or(timeout);
+            let span_ticks = span.0.max(1) as f64 * f64::from(TICKS) / self.length() as f64;
+            // `parts/servers.rs` makes the gap twice as long as the rim.
+            let timer = Timer { since: tick, dash, gap, speed: gap / 2.0 / span_ticks };
             self.bytes += self.pieces.entry(leaf.key.clone()).or_default().set_timer(timer);
         }
 
@@ -374,6 +375,8 @@ struct Leaf {
     key: Key,
     /// The dash and the gap of a timer. They are not in its element, so that it stays the same piece as it runs out.
     timer_dashes: Option<(f64, f64)>,
+    /// The server that it is a part of.
+    server: Option<ServerId>,
 }
 
 impl Leaves {
@@ -387,8 +390,13 @@ impl Leaves {
                         inner.push_str(&shortened(value));
                     }
                 });
+
+                let first = self.all.len();
                 for child in &group.marks {
                     self.add(layer, &inner, child);
+                }
+                if let Subject::Server(id) = group.subject {
+                    self.all[first..].iter_mut().for_each(|leaf| leaf.server = Some(id));
                 }
                 return;
             }
@@ -402,7 +410,7 @@ impl Leaves {
         let nth = self.counts.entry((layer, transform.into())).or_default();
         *nth += 1;
         let key = Key { layer, transform: transform.into(), nth: *nth, element };
-        self.all.push(Leaf { key, timer_dashes });
+        self.all.push(Leaf { key, timer_dashes, server: None });
     }
 }
 

@@ -8,8 +8,9 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Membership, Position, RoleName, RuleSet, ServerId, Term, View};
+use raft_core::{Index, Membership, Note, Position, RoleName, RuleSet, ServerId, Term, View};
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
@@ -32,9 +33,10 @@ fn rank(view: &View<'_>) -> Rank {
 }
 
 /// Returns the voters of the most important server, beside those of a server that disagrees.
-pub fn read(world: &World) -> Option<Quorum> {
+pub fn read(world: &World, records: &[Record]) -> Option<Quorum> {
     let views = world.servers().iter().filter_map(|server| electoral_view(world, server));
     let views: Vec<_> = views.filter(|view| !view.members.voters.is_empty()).collect();
+    let views: Vec<_> = views.into_iter().map(|view| with_winning_votes(view, records)).collect();
     let main = views.iter().max_by_key(|view| rank(view))?;
 
     let dissenter = dissenter(world, &views, main);
@@ -47,6 +49,19 @@ pub fn read(world: &World) -> Option<Quorum> {
         return Some(if is_other_older { rivals(world, other, main) } else { rivals(world, main, other) });
     }
     Some(own_sets(world, main, dissenter))
+}
+
+/// Gives a leader the votes that have elected it, which only the records remember. It has none if they have forgotten.
+fn with_winning_votes<'v>(view: View<'v>, records: &'v [Record]) -> View<'v> {
+    if view.role != RoleName::Leader {
+        return view;
+    }
+
+    let votes = records.iter().rev().find_map(|record| match &record.what {
+        What::Decided(id, Note::Leads { term, votes }) if (*id, *term) == (view.id, view.term) => Some(&votes[..]),
+        _ => None,
+    });
+    View { votes: votes.unwrap_or_default(), ..view }
 }
 
 /// Returns the most important server whose voters differ from those of the main one.
@@ -67,13 +82,20 @@ fn dissenter<'v>(world: &World, views: &'v [View<'v>], main: &View<'_>) -> Optio
 
 /// Counts for a server in a set: the copies of its entry in a column, or else its votes.
 fn count(world: &World, view: &View<'_>, title: Text, voters: &[ServerId], column: Option<Index>) -> Rail {
-    let entry = column.and_then(|index| world.server(view.id)?.log().position(index));
-    let agrees = |server: &Server| match entry {
-        Some(entry) => server.disk().log.holds(entry) || server.disk().log.base().index > entry.index,
-        None if view.role == RoleName::Leader => (server.term(), server.voted_for()) == (view.term, Some(view.id)),
-        None => view.votes.contains(&server.id),
+    let Some(index) = column else { return rail(world, title, voters, view.term, &|id| view.votes.contains(&id)) };
+
+    let term = term_at(world, view, index);
+    let has_copy = |server: &Server| {
+        let stored = &server.disk().log;
+        let is_compacted = index < stored.base().index;
+        term == if is_compacted { world.term_of_entry(server, index) } else { stored.term(index) }
     };
-    rail(world, title, voters, view.term, &|id| world.server(id).is_some_and(agrees))
+    rail(world, title, voters, view.term, &|id| world.server(id).is_some_and(has_copy))
+}
+
+/// Returns the term of a server's entry, also if its snapshot has replaced it.
+fn term_at(world: &World, view: &View<'_>, index: Index) -> Option<Term> {
+    world.term_of_entry(world.server(view.id)?, index)
 }
 
 fn basis(view: &View<'_>, column: Option<Index>) -> Text {
@@ -96,8 +118,9 @@ fn rival_column(world: &World, view: &View<'_>) -> Option<Index> {
         return Some(index);
     }
 
-    // A leader whose votes are no majority of its present voters shows the copies of an entry instead.
-    let lacks_votes = count(world, view, Text::default(), &view.members.voters, None).lack() > 0;
+    // A leader shows the copies of an entry instead, unless a majority of its voters has elected it and kept its term.
+    let still_agrees = |id| view.votes.contains(&id) && world.server(id).is_some_and(|it| it.term() == view.term);
+    let lacks_votes = rail(world, Text::default(), &view.members.voters, view.term, &still_agrees).lack() > 0;
     let latest = view.commit.next().min(view.last.index);
     (view.role == RoleName::Leader && lacks_votes && latest > Index(0)).then_some(latest)
 }
@@ -106,8 +129,7 @@ fn rival_column(world: &World, view: &View<'_>) -> Option<Index> {
 /// their rails have the names of their servers instead of "old" and "new".
 fn have_diverged(world: &World, one: &View<'_>, other: &View<'_>) -> bool {
     let index = one.members_index.min(other.members_index);
-    let term = |view: &View<'_>| world.server(view.id)?.log().term(index);
-    term(one).zip(term(other)).is_some_and(|(one, other)| one != other)
+    term_at(world, one, index).zip(term_at(world, other, index)).is_some_and(|(one, other)| one != other)
 }
 
 fn rival_basis(view: &View<'_>, column: Option<Index>) -> Wording {
@@ -145,7 +167,8 @@ fn rivals(world: &World, old: &View<'_>, new: &View<'_>) -> Quorum {
 /// Returns the index whose copies count for a server without a rival; `None` if its votes count.
 fn own_column(world: &World, view: &View<'_>) -> Option<Index> {
     // A new leader shows its votes until it knows a `matchIndex`, all of which start at 0.
-    let has_just_won = !view.followers.is_empty()
+    let has_just_won = !view.votes.is_empty()
+        && !view.followers.is_empty()
         && view.followers.iter().all(|follower| follower.matched == Index(0))
         && own_change(world, view).is_none();
     let counts_copies = view.role == RoleName::Follower || (view.role == RoleName::Leader && !has_just_won);
@@ -174,8 +197,9 @@ fn own_sets(world: &World, view: &View<'_>, dissenter: Option<&View<'_>>) -> Quo
         None => [counted(text!("voters"), voters)].into(),
     };
 
-    // A follower decides nothing, so it needs no majority and has no verdict.
-    if view.role == RoleName::Follower {
+    // A follower decides nothing, so it needs no majority and has no verdict. Nor has a leader with nothing to count.
+    let has_unknown_votes = view.role == RoleName::Leader && column.is_none() && view.votes.is_empty();
+    if view.role == RoleName::Follower || has_unknown_votes {
         for rail in &mut rails {
             rail.need = None;
         }

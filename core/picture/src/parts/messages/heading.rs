@@ -193,15 +193,17 @@ fn naming_both_ends(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Option
     }
 }
 
-/// Adds that the messages of a still are lost or delayed, or that only some have arrived.
+/// Adds that the messages of a still are lost, cut off or delayed, or that only some have arrived.
 fn with_fate(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], ends: &Text) -> Option<Text> {
     if sheet.view.is_moving {
         return None;
     }
 
     let flying = exchange.iter().filter(|message| !message.has_ended).count();
-    if exchange.iter().all(|message| message.never_arrives()) {
+    if exchange.iter().all(|message| message.was_lost()) {
         Some(text!("{message}, lost", message = ends))
+    } else if exchange.iter().all(|message| message.meets_cut()) {
+        Some(text!("{message}, on a cut link", message = ends))
     } else if !sheet.view.is_whiteboard && exchange.iter().all(|message| message.is_held) {
         Some(text!("{message}, delayed", message = ends))
     } else if 0 < flying && flying < exchange.len() {

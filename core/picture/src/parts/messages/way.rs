@@ -82,7 +82,9 @@ impl Way {
             returns_to_asker,
             has_branch: !sheet.seating.is_on_ring || message.asker().server().is_none(),
         };
-        if message.never_arrives() { whole.cut_short(sheet, message, earlier) } else { whole }
+        // A moving token needs to know where it will end, but a still does not look ahead.
+        let ends_early = if sheet.view.is_moving { message.never_arrives() } else { message.is_stopped() };
+        if ends_early { whole.cut_short(sheet, message, earlier) } else { whole }
     }
 
     /// Turns a whole way into that of a lost message, which ends at a cross or fades where it is.
@@ -93,11 +95,14 @@ impl Way {
         let spot_at_cut = message.cut_at.map(|cut_at| Spot { flown: cut_at, share: cut_at, ..Spot::START });
         let spot_past_loss = earlier.or(spot_at_cut).filter(|spot| spot.share > reach + 0.001);
 
-        // A message that is past the place of its loss does not go back there, unless the user has just put a wall in
-        // its way: it would then seem to have crossed this wall.
+        // A moving message that is past the place of its loss does not go back there, unless the user has just put a
+        // wall in its way: it would then seem to have crossed this wall. In a still, any such message would.
         let meets_new_wall =
             (sheet.view.is_sandbox || message.is_as_in_sandbox) && wall_ahead(sheet, message).is_some();
-        if !meets_new_wall && let Some(spot) = spot_past_loss {
+        if sheet.view.is_moving
+            && !meets_new_wall
+            && let Some(spot) = spot_past_loss
+        {
             let opacity = spot.opacity - (message.share - spot.flown) / FADING;
             return Way { fades: true, opacity, last_time: spot.flown, ..self };
         }

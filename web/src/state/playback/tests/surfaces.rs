@@ -158,7 +158,7 @@ fn only_a_story_of_the_library_loses_its_logs_because_of_its_captions() {
 }
 
 #[test]
-fn a_reply_that_a_new_wall_has_stopped_is_lost_at_that_wall_for_the_reader_too() {
+fn a_reply_that_a_new_wall_has_stopped_ends_at_that_wall_for_the_reader_too() {
     let mut author = Playback::new(parsed("raft 1\nseed 3\nat 270ms partition S1 S3 | S2 S4 S5\n"));
     author.seek(Time::millis(270));
     author.add_stop("A wall.").expect("a short text");
@@ -171,6 +171,6 @@ fn a_reply_that_a_new_wall_has_stopped_is_lost_at_that_wall_for_the_reader_too()
     for drawn in [picture(&moment, &in_sandbox), draw(&reader, Surface::Viewer, Arrangement::Rows)] {
         let words: Vec<&str> = drawn.labels().into_iter().map(|(label, _)| &*label.words).collect();
         let has_reply = drawn.labels().iter().any(|(label, _)| label.name == "kind" && label.words == "entry 1");
-        assert!(words.contains(&"lost") && !has_reply, "{words:?}");
+        assert!(words.contains(&"cut link") && !has_reply, "{words:?}");
     }
 }
