@@ -1,6 +1,7 @@
 //! The picture of random moments: it is legible, it is true, and its messages move smoothly.
 
 pub mod runs;
+mod random_stories;
 pub mod views;
 mod reading;
 mod layout;

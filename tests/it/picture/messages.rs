@@ -157,7 +157,7 @@ fn check_key(findings: &mut Findings, drawn: &Picture) {
         ("a dot", count(Layer::Messages, "token") > hollow_dots, &["heartbeat", "request"]),
         ("a hollow dot", hollow_dots > 0, &["reply"]),
         ("a held message", count(Layer::Messages, "held") > 0, &["delayed"]),
-        ("a lost message", count(Layer::Links, "untravelled") > 0, &["lost"]),
+        ("a lost message", count(Layer::Links, "untravelled") > 0, &["lost", "cut"]),
         ("a queue", drawn.labels().iter().any(|(label, _)| label.name == "queued"), &["×"]),
         ("a stream", count(Layer::Links, "stream") > 0, &["stream"]),
         ("a slow link", count(Layer::Links, "slow-link") > 0, &["slow link"]),

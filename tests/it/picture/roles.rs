@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use raft_core::{Cause, Note, RoleName, ServerId, StepDown, Time, VoteRefusal};
+use raft_sim::explain::storyboard::Walk;
 use raft_sim::scenario::{Protocol, Scenario, parse};
 use raft_sim::world::World;
 use raft_sim::world::event_log::{Record, Trace, What};
@@ -127,6 +128,7 @@ fn is_shared(lit_words: &str, cause: &str) -> bool {
 struct Watched {
     run: Run,
     trace: Trace,
+    records: Vec<Record>,
     transitions: Transitions,
     extra_boxes: ExtraBoxes,
 }
@@ -135,7 +137,13 @@ impl Watched {
     fn new(scenario: Scenario) -> Watched {
         let mut trace = Trace::new();
         let run = Run::new(Arc::new(scenario), &mut trace);
-        Watched { run, trace, transitions: Transitions::default(), extra_boxes: ExtraBoxes::default() }
+        Watched {
+            run,
+            trace,
+            records: Vec::new(),
+            transitions: Transitions::default(),
+            extra_boxes: ExtraBoxes::default(),
+        }
     }
 
     /// Runs one event, and returns its records.
@@ -146,6 +154,7 @@ impl Watched {
             self.transitions.read(record);
             self.extra_boxes.read(record);
         }
+        self.records.extend_from_slice(&records);
         Some(records)
     }
 
@@ -158,7 +167,30 @@ impl Watched {
     }
 }
 
-fn check_tokens(findings: &mut Findings, reading: &Reading, world: &World) {
+/// Checks the tokens at a stop of a story.
+pub fn check_stop(findings: &mut Findings, stop: &Walk, records: &[Record]) {
+    let mut transitions = Transitions::default();
+    records.iter().for_each(|record| transitions.read(record));
+
+    let moment = stop.moment();
+    let roles = Roles::of(&moment, stop.world(), &transitions, ExtraBoxes::for_records(&mut records.iter()));
+    let view = View::new(SIZES[0].0, SIZES[0].1, Arrangement::Ring);
+    check_tokens(findings, &Reading::of(&Layout::new(&roles, &view).marks()), stop.world(), records);
+}
+
+/// Returns true if a server has heard, since its latest start, that an entry beyond its log has taken its vote.
+fn has_heard_of_removal(world: &World, records: &[Record], id: ServerId) -> bool {
+    let last = world.server(id).unwrap().log().last();
+    let mut since_start = records.iter().rev().take_while(|record| record.what != What::Restarted(id));
+    since_start.any(|record| match record.what {
+        What::Decided(own, Note::HearsRefusal { reason: VoteRefusal::Removed { committed }, .. }) => {
+            own == id && last < committed
+        }
+        _ => false,
+    })
+}
+
+fn check_tokens(findings: &mut Findings, reading: &Reading, world: &World, records: &[Record]) {
     findings.check("each server has a token", reading.tokens.len() == world.servers().len(), reading);
     for &(id, at) in &reading.tokens {
         let (shown, role) = (reading.box_at(at), role_of(world, id));
@@ -167,7 +199,10 @@ fn check_tokens(findings: &mut Findings, reading: &Reading, world: &World) {
         // A server that waits to join has no configuration of its own.
         let own = world.server(id).unwrap().view().map(|view| view.members).filter(|own| !own.voters.is_empty());
         let is_right = match own {
-            Some(own) if role == "Follower" => shown == if own.votes(id) { "Follower" } else { "Non-voter" },
+            Some(own) if role == "Follower" => {
+                let is_voter = own.votes(id) && !has_heard_of_removal(world, records, id);
+                shown == if is_voter { "Follower" } else { "Non-voter" }
+            }
             _ => shown == role || (role, shown) == ("Follower", "Non-voter"),
         };
         findings.check("each token is in the box of its role", is_right, &(id, shown, role));
@@ -232,7 +267,7 @@ fn each_token_is_in_its_role_and_the_lit_arrow_names_the_recorded_cause() {
             let size = SIZES[world.events() as usize % SIZES.len()];
             let reading = watched.draw(size, &mut |layout| layout.marks());
             findings.place = format!("seed {seed}, event {}, {size:?}", world.events());
-            check_tokens(&mut findings, &reading, world);
+            check_tokens(&mut findings, &reading, world, &watched.records);
             check_room(&mut findings, &reading, size);
 
             // An event with one cause has one transition, unless the role stays and no election begins.

@@ -7,6 +7,13 @@ mod facts;
 mod clients;
 mod messages;
 pub mod mechanisms;
+mod rails;
+mod past;
+mod fates;
+mod diagrams;
+mod at_stops;
+
+use std::sync::LazyLock;
 
 use raft_core::{Entry, Index, Log, Membership, Payload, RuleSet, ServerId, Term};
 use raft_library::scenarios::{BROKEN, SHIPPED};
@@ -21,6 +28,7 @@ use raft_sim_picture::geometry::Point;
 use raft_sim_picture::marks::{Group, Subject};
 use raft_sim_picture::{Arrangement, Picture, picture};
 
+use self::past::Past;
 use super::Findings;
 use super::reading::{self, Pips};
 use super::runs::{self, Played};
@@ -68,11 +76,10 @@ fn check_moment(findings: &mut Findings, chance: &mut Chance, name: &str, played
     let moment = played.moment();
     for size in [SIZES[0], *chance.pick(&SIZES[1..])] {
         let choices = Choices::random(chance, &moment, size);
-        let view = choices.view();
+        let view = choices.view().with_eight_hues();
         let drawn = picture(&moment, &view);
         findings.place = format!("{name} at {}, {}", played.world().now(), views::describe(&view));
-        let case =
-            Case { world: played.world(), records: &played.records, groups: reading::groups(&drawn), drawn: &drawn };
+        let case = Case::new(played.world(), &played.records, &drawn);
         servers::check(findings, &case);
         clients::check(findings, &case);
         messages::check(findings, &case);
@@ -90,11 +97,18 @@ fn check_moment(findings: &mut Findings, chance: &mut Chance, name: &str, played
 struct Case<'c> {
     world: &'c World,
     records: &'c [Record],
+    past: &'c Past,
     drawn: &'c Picture,
     groups: Vec<(&'c Group, Point)>,
 }
 
 impl<'c> Case<'c> {
+    /// Creates a case whose past is known only from the records.
+    fn new(world: &'c World, records: &'c [Record], drawn: &'c Picture) -> Case<'c> {
+        static UNKNOWN: LazyLock<Past> = LazyLock::new(Past::default);
+        Case { world, records, past: &UNKNOWN, drawn, groups: reading::groups(drawn) }
+    }
+
     /// Returns each drawn server, by the name on it.
     fn servers(&self) -> impl Iterator<Item = (&'c Server, &'c Group, Point)> {
         self.groups.iter().filter(|(group, _)| matches!(group.subject, Subject::Server(_))).map(|(group, at)| {
@@ -175,5 +189,5 @@ fn is_term(words: &str, term: Term) -> bool {
 
 /// Returns the number of a term's colour.
 fn hue(term: Term) -> u8 {
-    if term == Term(0) { 0 } else { [6, 1, 2, 3, 4, 5][term.0 as usize % 6] }
+    if term == Term(0) { 0 } else { [8, 1, 2, 3, 4, 5, 6, 7][term.0 as usize % 8] }
 }

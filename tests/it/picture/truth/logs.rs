@@ -60,6 +60,25 @@ pub fn check(findings: &mut Findings, case: &Case<'_>) -> Ruler {
     ruler
 }
 
+/// Checks that each server has the term above a column at this index, also if a snapshot has replaced its entry.
+pub fn check_terms_above(findings: &mut Findings, case: &Case<'_>) {
+    // The past relies on Log Matching, which a bug can break.
+    if !case.world.bugs().is_empty() {
+        return;
+    }
+
+    for (cell, _) in &case.groups {
+        let Subject::Entry(at, state) = cell.subject else { continue };
+        if state != EntryState::InSnapshot
+            && let Some(words) = reading::term_above(case.drawn, cell.at.x)
+        {
+            let mut terms = case.world.servers().iter().filter_map(|it| case.past.term_in(it.log(), at.index));
+            let is_right = terms.all(|term| is_term(words, term) || term == Term(0));
+            findings.check("a term above a column is that of all logs", is_right, &(at, words));
+        }
+    }
+}
+
 fn subgroups(group: &Group) -> impl Iterator<Item = &Group> {
     group.marks.iter().filter_map(|mark| if let Mark::Group(group) = mark { Some(group) } else { None })
 }

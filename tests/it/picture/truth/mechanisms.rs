@@ -1,16 +1,15 @@
 //! The marks of each mechanism agree with the world and with its events.
 
-use raft_core::{Index, Note, RoleName, ServerId, State, Time, Timer};
+use raft_core::{Index, Note, ServerId, State, Time, Timer};
 use raft_sim::world::World;
 use raft_sim::world::event_log::{Record, What};
 use raft_sim::world::kv_store::{Request, Store};
-use raft_sim::world::network::Place;
 use raft_sim::world::node_host::Server;
 use raft_sim_picture::Picture;
 use raft_sim_picture::geometry::Point;
 use raft_sim_picture::marks::{EntryState, Group, Mark, Subject};
 
-use super::Case;
+use super::{Case, rails};
 use crate::picture::{Findings, reading};
 
 /// The claims that the runs must reach.
@@ -43,7 +42,12 @@ pub const CLAIMS: &[&str] = &[
 ];
 
 pub fn check(findings: &mut Findings, world: &World, records: &[Record], drawn: &Picture) {
-    let case = &Case { world, records, groups: reading::groups(drawn), drawn };
+    check_case(findings, &Case::new(world, records, drawn));
+}
+
+pub(super) fn check_case(findings: &mut Findings, case: &Case<'_>) {
+    let Case { world, drawn, .. } = *case;
+    rails::check(findings, case);
     for (server, group, _) in case.servers() {
         check_words(findings, case, server, group);
     }
@@ -52,7 +56,6 @@ pub fn check(findings: &mut Findings, world: &World, records: &[Record], drawn: 
             Subject::Part("remark") if drawn.columns.count > 0 => {
                 check_remark(findings, case, row(case, origin.y), group)
             }
-            Subject::Part("rail") => check_rail(findings, case, group),
             Subject::Part("disk-tray") => check_tray(findings, case, group),
             Subject::Part("in-window") => check_window(findings, case, group),
             Subject::Part("conflicting-facts") => check_violation(findings, case, group),
@@ -71,7 +74,7 @@ pub fn check(findings: &mut Findings, world: &World, records: &[Record], drawn: 
 }
 
 /// Returns the server whose row is nearest to a height.
-fn row<'c>(case: &Case<'c>, y: f64) -> &'c Server {
+pub(super) fn row<'c>(case: &Case<'c>, y: f64) -> &'c Server {
     case.servers().min_by_key(|(.., at)| (at.y - y).abs() as u32).unwrap().0
 }
 
@@ -86,11 +89,11 @@ fn cells(case: &Case<'_>, y: f64) -> Vec<(Index, Point)> {
     case.groups.iter().filter_map(cell).collect()
 }
 
-fn numbers(words: &str) -> Vec<u64> {
+pub(super) fn numbers(words: &str) -> Vec<u64> {
     words.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse().ok()).collect()
 }
 
-fn named<'w>(world: &'w World, words: &str) -> &'w Server {
+pub(super) fn named<'w>(world: &'w World, words: &str) -> &'w Server {
     world.server(ServerId(numbers(words)[0].try_into().unwrap())).unwrap()
 }
 
@@ -104,7 +107,7 @@ fn vote(candidate: Option<ServerId>) -> String {
 }
 
 /// Returns the decisions of a server, the latest one first.
-fn notes<'c>(case: &Case<'c>, server: ServerId) -> impl Iterator<Item = &'c Note> {
+pub(super) fn notes<'c>(case: &Case<'c>, server: ServerId) -> impl Iterator<Item = &'c Note> {
     case.records.iter().rev().filter_map(move |record| match &record.what {
         What::Decided(id, note) if *id == server => Some(note),
         _ => None,
@@ -202,7 +205,7 @@ fn check_remark(findings: &mut Findings, case: &Case<'_>, server: &Server, group
     findings.check(claim, holds, &(server.id, head, detail));
 }
 
-fn label<'c>(case: &Case<'c>, name: &str) -> Option<&'c str> {
+pub(super) fn label<'c>(case: &Case<'c>, name: &str) -> Option<&'c str> {
     case.drawn.labels().into_iter().find(|(label, _)| label.name == name).map(|(label, _)| label.words.as_str())
 }
 
@@ -222,49 +225,6 @@ fn check_violation(findings: &mut Findings, case: &Case<'_>, group: &Group) {
     if let [(here, one), (there, other)] = frames.filter_map(entry).collect::<Vec<_>>()[..] {
         let conflicts = if here == there { one != other } else { one.payload == other.payload };
         findings.check("two framed entries conflict", conflicts, &(one, other));
-    }
-}
-
-fn check_rail(findings: &mut Findings, case: &Case<'_>, group: &Group) {
-    let mut pips = Vec::new();
-    for shape in reading::shapes(group).filter(|shape| shape.name.ends_with("agreeing")) {
-        pips.extend(reading::starts(reading::path(shape)).map(|at| (row(case, at.y), shape.name == "agreeing")));
-    }
-    pips.sort_by_key(|(server, _)| server.id);
-    let voters: Vec<_> = pips.iter().map(|(server, _)| server.id).collect();
-    let nodes = case.world.servers().iter().filter_map(|server| server.process()?.node.raft());
-    let mut known = nodes.flat_map(|node| [node.view().members, node.electorate(&case.world.in_force().rules)]);
-    findings.check(
-        "a rail has the voters of a server",
-        known.any(|it| it.voters == voters || it.outgoing == voters),
-        &voters,
-    );
-    let Some((title, basis)) = reading::text(group, "rail-title").zip(label(case, "rail-basis")) else { return };
-    let shows = |agrees: &dyn Fn(&Server) -> bool| pips.iter().all(|(server, is_filled)| agrees(server) == *is_filled);
-    if title.ends_with("hears") {
-        let node = named(case.world, title).process().unwrap().node.raft().unwrap();
-        let leader = node.view().id;
-        let is_open =
-            |from, to| !case.world.is_cut(from, to) && !case.world.is_held(Place::Server(from), Place::Server(to));
-        let has_answered = |server: &Server| {
-            node.view().followers.iter().find(|it| it.server == server.id).is_none_or(|it| {
-                match basis.contains("read") {
-                    true => it.answered >= node.oldest_read_round().unwrap(),
-                    false => server.runs() && is_open(leader, server.id) && is_open(server.id, leader),
-                }
-            })
-        };
-        findings.check(
-            "a rail has the answers to its leader",
-            node.role() == RoleName::Leader && shows(&has_answered),
-            &basis,
-        );
-    } else if let Some(index) = basis.strip_prefix("copies of entry ").and_then(|it| it.parse().ok()).map(Index) {
-        let stores = |leader: &Server| {
-            shows(&|it| it.disk().log.term(index) == leader.log().term(index) || it.disk().log.base().index > index)
-        };
-        let is_right = case.world.servers().iter().filter(|it| it.leads() || case.world.leader().is_none()).any(stores);
-        findings.check("a rail has the copies on the disks", is_right, &basis);
     }
 }
 

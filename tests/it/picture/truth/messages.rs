@@ -12,14 +12,18 @@ use super::super::reading::{self, abbreviates};
 use super::{Case, Findings, caption, hue};
 
 pub fn check(findings: &mut Findings, case: &Case<'_>) {
-    let flights = case.world.flights();
+    check_among(findings, case, &case.world.flights());
+}
+
+/// Checks a picture whose messages are among these.
+pub fn check_among(findings: &mut Findings, case: &Case<'_>, flights: &[&Flight]) {
     let flight = |id: u64| *flights.iter().find(|flight| flight.id == id).unwrap();
     for (group, _) in &case.groups {
         let Subject::Message(id) = group.subject else { continue };
         // The messages of a queue share their area.
         let area = case.drawn.messages.iter().find(|(own, _)| *own == id).unwrap().1;
         let queue: Vec<_> = case.drawn.messages.iter().filter(|it| it.1 == area).map(|it| flight(it.0)).collect();
-        check_shape(findings, flight(id), group);
+        check_shape(findings, case, flight(id), group);
         if area.height() > 20.0 {
             check_words(findings, case, &queue, group);
         }
@@ -77,7 +81,7 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
             ("heartbeat", None)
         }
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
-            return (format!("entry {matched}|[{matched}]|stored|yes"), Some(true));
+            return (format!("entry {matched}|[{matched}]|stored|reply|yes"), Some(true));
         }
         Message::AppendRefused { .. } | Message::StreamReset { .. } => ("rejected|no", Some(false)),
         Message::InstallSnapshot { .. } => ("InstallSnapshot", None),
@@ -91,7 +95,7 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
     (words.into(), answer)
 }
 
-fn check_shape(findings: &mut Findings, flight: &Flight, capsule: &Group) {
+fn check_shape(findings: &mut Findings, case: &Case<'_>, flight: &Flight, capsule: &Group) {
     let (_, answer) = words(flight);
     if let Some(sign) = reading::shapes(capsule).nth(1) {
         let is_tick = reading::path(sign).contains("l3 3");
@@ -107,7 +111,9 @@ fn check_shape(findings: &mut Findings, flight: &Flight, capsule: &Group) {
     );
     let colour = if is_hollow { face.pen.unwrap().colour } else { face.fill.unwrap() };
     let term = if let Parcel::Raft(envelope) = &flight.parcel { hue(envelope.term) } else { 0 };
-    findings.check("a message has the colour of its term", colour == Colour::Term(term), flight);
+    // A message that has crossed a link before its cut is grey.
+    let is_faded = colour == Colour::Soft && case.world.network().is_cut(flight.from, flight.to);
+    findings.check("a message has the colour of its term", colour == Colour::Term(term) || is_faded, flight);
 }
 
 fn check_words(findings: &mut Findings, case: &Case<'_>, queue: &[&Flight], capsule: &Group) {

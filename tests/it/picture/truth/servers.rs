@@ -1,24 +1,44 @@
 //! A server shows its own value, role, term, votes and place in the configuration.
 
-use raft_core::{Payload, RoleName, View};
+use raft_core::{Payload, RoleName, Time, View};
 use raft_sim::scenario::operation::FILLER;
+use raft_sim::scenario::parse;
 use raft_sim::world::kv_store::{Request, Store};
 use raft_sim::world::node_host::{Condition, Server};
 use raft_sim_picture::marks::{Colour, Group};
+use raft_sim_picture::svg::Animation;
 use raft_sim_picture::{Arrangement, Moment};
 
 use super::super::reading::{self, abbreviates};
+use super::super::runs::Played;
 use super::{Case, Findings, hue, is_term};
 
 pub fn check(findings: &mut Findings, case: &Case<'_>) {
     for (server, group, _) in case.servers() {
         check_value(findings, case, server, reading::text(group, "value"));
+        let is_follower = server.runs() && server.view().is_some_and(|view| view.role == RoleName::Follower);
+        findings.check(
+            "only a follower can lack its role",
+            is_follower || reading::text(group, "role").is_some(),
+            &server.id,
+        );
+    }
+    check_states(findings, case);
+}
+
+/// Checks all that a story cannot leave out, unlike values and words.
+pub fn check_states(findings: &mut Findings, case: &Case<'_>) {
+    for (server, group, _) in case.servers() {
         check_role(findings, server, group);
+        check_rim(findings, case, server, group);
         if let Some(words) = reading::text(group, "term") {
             findings.check("a server shows its term", is_term(words, server.term()), &(server.id, words));
         }
         if let Some(view) = server.view() {
-            check_votes(findings, case, &view, group);
+            // The pips of a leader are a mechanism.
+            if !server.leads() {
+                check_votes(findings, case, &view, group);
+            }
             check_seat(findings, case, &view, reading::text(group, "seat"));
         }
     }
@@ -70,7 +90,7 @@ fn check_role(findings: &mut Findings, server: &Server, group: &Group) {
         (_, Some(RoleName::Follower)) => "follower",
     };
     let shown = reading::text(group, "role");
-    let is_right = shown.map_or(word == "follower", |shown| shown == word);
+    let is_right = shown.is_none_or(|shown| shown == word);
     findings.check("a server shows its role", is_right, &(server.id, shown, word));
     let is_right = match reading::face(group).fill.unwrap() {
         Colour::Term(colour) => role == Some(RoleName::Leader) && colour == hue(server.term()),
@@ -79,6 +99,37 @@ fn check_role(findings: &mut Findings, server: &Server, group: &Group) {
         _ => role == Some(RoleName::Follower),
     };
     findings.check("the colour of a server is its role and term", is_right, &server.id);
+}
+
+/// Checks that the rim has lost at least the part of the timer that is over.
+fn check_rim(findings: &mut Findings, case: &Case<'_>, server: &Server, group: &Group) {
+    let Some(rim) = reading::shapes(group).find(|shape| shape.name == "timer") else { return };
+    // The gap after the one dash is twice as long as the whole rim.
+    let (dash, gap) = rim.pen.unwrap().dashes.unwrap();
+    let shown = 2.0 * dash / gap;
+
+    let (start, end) = server.election_timer().unwrap();
+    let left = end.since(case.world.now()).0 as f64 / end.since(start).0 as f64;
+    findings.check("a rim shrinks while its timer runs", shown <= left + 0.001, &(server.id, shown, left));
+}
+
+#[test]
+fn the_rim_of_a_long_timeout_shrinks_steadily_in_an_animation() {
+    let text = "raft 1\nservers 3\nset election-timeout 2s on S2\nset election-timeout 1s on S3\nat 0ms timeout S1\n\
+                at 200ms crash S1\n";
+    let mut played = Played::new(parse(text).unwrap().scenario);
+    let view = raft_sim_picture::View::new(640.0, 400.0, Arrangement::Ring);
+    let mut animation = Animation::new(view, Time::millis(300)..Time::millis(900));
+    for now in [300, 500, 700, 900].map(Time::millis) {
+        played.advance(now);
+        animation.add(now, played.moment(), played.world().settings().all().election_timeout.end);
+    }
+
+    let (.., svg) = animation.finish(5_000);
+    let dashes = |keyframes: &str| keyframes.split("{stroke-dasharray:").skip(1).map(reading::number).collect();
+    let rims: Vec<Vec<f64>> = svg.split("@keyframes").map(dashes).filter(|rim: &Vec<f64>| !rim.is_empty()).collect();
+    let shrinks = |rim: &Vec<f64>| rim.is_sorted_by(|one, next| one >= next) && rim.first() > rim.last();
+    assert!(rims.len() == 2 && rims.iter().all(shrinks), "{rims:?}");
 }
 
 fn check_votes(findings: &mut Findings, case: &Case<'_>, view: &View<'_>, group: &Group) {
@@ -90,9 +141,13 @@ fn check_votes(findings: &mut Findings, case: &Case<'_>, view: &View<'_>, group:
     let most = expected.iter().map(lack).max();
     expected
         .retain(|pips| Some(lack(pips)) == most && matches!(view.role, RoleName::Candidate | RoleName::PreCandidate));
+    // A cross takes the place of the pip of a voter that has refused.
+    let refusals = reading::shapes(group).filter(|shape| shape.name == "refusals");
+    let has_refusals = refusals.flat_map(|shape| reading::starts(reading::path(shape))).count() > 0;
     for pips in reading::pips(group) {
         findings.see("votes");
-        findings.check("the pips of a candidate are its votes", expected.contains(&pips), &(pips, &expected));
+        let is_right = expected.iter().any(|own| *own == pips || (has_refusals && own.filled == pips.filled));
+        findings.check("the pips of a candidate are its votes", is_right, &(pips, &expected));
     }
     if let Some(words) = reading::text(group, "votes") {
         findings.see("votes in words");
