@@ -263,30 +263,20 @@ pub(crate) fn head(tail: Point, tip: Point) -> String {
 /// A name stays inside `bounds`, and clear of the areas in `taken`, which include the lines of the servers. It covers
 /// only arrows of which it is true.
 pub fn names(arrows: &[Arrow], bounds: Rect, mut taken: Vec<Rect>, say: &dyn Fn(Text) -> String) -> Vec<Name> {
-    let present = || arrows.iter().filter(|arrow| arrow.rank != Rank::Past);
-    let is_crowded = present().count() > MAX_ARROWS;
-    let wants_name = |arrow: &&Arrow| {
-        let is_steep = arrow.goal().x - arrow.tail.x < MIN_NAMED_WIDTH;
-        arrow.rank == Rank::Subject || !(is_crowded || is_steep || arrow.trip.kind == MessageKind::HeartbeatReply)
-    };
-    let mut queue: Vec<&Arrow> = present().filter(wants_name).collect();
-    // A sign fits almost anywhere, so the words choose before it.
-    let turn = |arrow: &&Arrow| {
-        4 * arrow.rank as u64 + 2 * u64::from(arrow.trip.kind == MessageKind::Heartbeat) + u64::from(arrow.has_sign())
-    };
-    raft_core::compact::sort_by_key(&mut queue, turn);
-    queue.truncate(MAX_NAMES);
+    let present: Vec<&Arrow> = arrows.iter().filter(|arrow| arrow.rank != Rank::Past).collect();
+    taken.extend(present.iter().map(|arrow| arrow.end_area()));
+    let queue = naming_order(present);
 
-    taken.extend(present().map(Arrow::end_area));
     let mut board = Board { arrows, bounds, taken, names: Vec::new() };
     let mut named: Vec<&Arrow> = Vec::new();
     for &arrow in &queue {
-        let is_named = named.iter().any(|earlier| earlier.shares_name_with(arrow));
+        if named.iter().any(|earlier| earlier.shares_name_with(arrow)) {
+            continue;
+        }
+
         // The subject must have its name, even at a place that is nearer to another arrow.
         let is_subject = arrow.rank == Rank::Subject && !arrow.has_sign();
-        if !is_named
-            && (board.add_name(arrow, Board::is_clear) || (is_subject && board.add_name(arrow, |_, _, _, _| true)))
-        {
+        if board.add_name(arrow, Board::is_clear) || (is_subject && board.add_name(arrow, |_, _, _, _| true)) {
             named.push(arrow);
         }
     }
@@ -296,6 +286,23 @@ pub fn names(arrows: &[Arrow], bounds: Rect, mut taken: Vec<Rect>, say: &dyn Fn(
         board.add_loss(arrow, &lost);
     }
     board.names
+}
+
+/// Returns the arrows that look for a place for their names, in their order.
+fn naming_order(mut arrows: Vec<&Arrow>) -> Vec<&Arrow> {
+    let is_crowded = arrows.len() > MAX_ARROWS;
+    arrows.retain(|arrow| {
+        let is_steep = arrow.goal().x - arrow.tail.x < MIN_NAMED_WIDTH;
+        arrow.rank == Rank::Subject || !(is_crowded || is_steep || arrow.trip.kind == MessageKind::HeartbeatReply)
+    });
+
+    // A sign fits almost anywhere, so the words choose before it.
+    let turn = |arrow: &&Arrow| {
+        4 * arrow.rank as u64 + 2 * u64::from(arrow.trip.kind == MessageKind::Heartbeat) + u64::from(arrow.has_sign())
+    };
+    raft_core::compact::sort_by_key(&mut arrows, turn);
+    arrows.truncate(MAX_NAMES);
+    arrows
 }
 
 /// The names so far, and the room for further ones.

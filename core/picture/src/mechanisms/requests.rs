@@ -67,16 +67,21 @@ fn call_progress(world: &World, set: MechanismSet, retry: Option<&Retry>, client
 
     let is_subject = set.is_about(Mechanism::Sessions) && !call.operation.is_read();
     let is_retried = retry.is_some_and(|retry| retry.client == client.id && retry.serial == call.serial);
-    let serial = (world.settings().all().sessions && (is_subject || is_retried)).then_some(call.serial);
-
-    // Once a call has succeeded, its attempts matter only if it may have been carried out twice.
-    let tries = client.waits_for().map_or(call.tries, |attempt| attempt.tries.max(call.tries));
-    let has_succeeded = matches!(call.result, Some((_, Verdict::Ok(_))));
-    let counts_attempts = set.has(Mechanism::Sessions) && (!has_succeeded || is_subject || is_retried);
-    let attempt = (counts_attempts && tries > 1).then_some(tries);
+    let is_about_call = is_subject || is_retried;
+    let serial = (world.settings().all().sessions && is_about_call).then_some(call.serial);
+    let attempt = if set.has(Mechanism::Sessions) { repeated_attempt(client, is_about_call) } else { None };
 
     let is_unusual = serial.is_some() || attempt.is_some() || waited.is_some();
     is_unusual.then_some(CallProgress { client: client.id, serial, attempt, waited, is_stuck })
+}
+
+/// Returns the number of attempts of a client's latest call, if it has needed several. Once the call has succeeded,
+/// they matter only if the picture is about it, because it may have been carried out twice.
+fn repeated_attempt(client: &Client, is_about_call: bool) -> Option<u32> {
+    let call = client.last_call()?;
+    let tries = client.waits_for().map_or(call.tries, |attempt| attempt.tries.max(call.tries));
+    let has_succeeded = matches!(call.result, Some((_, Verdict::Ok(_))));
+    (tries > 1 && (!has_succeeded || is_about_call)).then_some(tries)
 }
 
 /// Returns the time for the usual messages of a call and for two writes to a disk that is not slow.

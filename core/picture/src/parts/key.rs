@@ -323,8 +323,7 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         items.push(item(Sign::Progress, text::progress(leader.id, moment.is_pipelined)));
     }
 
-    let has_next_index = moment.servers.iter().any(|server| moment.mechanisms.next_index(server.id).is_some());
-    if has_next_index && sheet.has_shape(Layer::Logs, "next-index") {
+    if !moment.mechanisms.next_indexes.is_empty() && sheet.has_shape(Layer::Logs, "next-index") {
         let position = if sheet.view.is_moving { items.len() } else { 0 };
         let words = Wording { long: text!("the leader's nextIndex"), short: Text::verbatim("nextIndex") };
         items.insert(position, (Sign::NextIndex, words));

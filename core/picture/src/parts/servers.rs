@@ -294,11 +294,7 @@ fn divide_values<'s>(sheet: &Sheet<'s>, server: &ServerState<'s>, lines: &[Words
         return (Content::NameAndCross, None);
     }
 
-    // The serial numbers of a generated load tell the reader nothing.
-    let is_of_interest = |key: &str| key == sheet.moment.key || (key != FILLER && !sheet.moment.has_load);
-    let stored = || server.store.into_iter().flat_map(|store| store.iter()).filter(|(key, _)| is_of_interest(key));
-    let requested = stored().find(|(key, _)| *key == sheet.moment.key);
-    let key = requested.or_else(|| stored().last()).map_or(sheet.moment.key, |(key, _)| key);
+    let key = shown_key(sheet, server);
     if !shows_value(sheet, server, key) {
         return (Content::Name, None);
     }
@@ -307,23 +303,44 @@ fn divide_values<'s>(sheet: &Sheet<'s>, server: &ServerState<'s>, lines: &[Words
     let room_inside = if seating.has_discs { room_in_disc(seating.half) } else { seating.half.x };
     let has_free_line = !seating.has_one_line() && lines.len() < room_for_lines(sheet);
     let is_beside = |words: &str| has_free_line && (room_inside..=seating.words.x).contains(&font.width(words));
+    let beside = |words| (Content::Name, Some(Words::plain("value", words, Colour::Ink)));
 
-    let pair = |(key, value): (&str, &str)| [key, "=", value].concat();
-    let mut all = stored();
+    // Two values are both shown if they can be: side by side, or one in the body and the other in the log.
+    let mut all = values_of_interest(sheet, server);
     if let (Some(first), Some(second), None) = (all.next(), all.next(), all.next()) {
-        let both = [pair(first), pair(second)].join(" ");
+        let both = [assignment(first), assignment(second)].join(" ");
         if !has_logs(sheet) && is_beside(&both) {
-            return (Content::Name, Some(Words::plain("value", both, Colour::Ink)));
+            return beside(both);
         }
-        if keeps_first_value(sheet) && font.width(&pair(first)) <= room_inside {
+        if keeps_first_value(sheet) && font.width(&assignment(first)) <= room_inside {
             return (Content::NameAndValue(first.0), None);
         }
     }
 
-    match stored().find(|(other, _)| *other == key).map(pair) {
-        Some(words) if is_beside(&words) => (Content::Name, Some(Words::plain("value", words, Colour::Ink))),
+    match server.store.and_then(|store| store.value(key)) {
+        Some(value) if is_beside(&assignment((key, value))) => beside(assignment((key, value))),
         _ => (Content::NameAndValue(key), None),
     }
+}
+
+/// Returns the keys of a server with their values. The serial numbers of a generated load tell the reader nothing.
+fn values_of_interest<'s>(sheet: &Sheet<'s>, server: &ServerState<'s>) -> impl Iterator<Item = (&'s str, &'s str)> {
+    let moment = sheet.moment;
+    let all = server.store.into_iter().flat_map(|store| store.iter());
+    all.filter(|(key, _)| *key == moment.key || (*key != FILLER && !moment.has_load))
+}
+
+/// Returns the key of the latest request, unless the server has only others.
+fn shown_key<'s>(sheet: &Sheet<'s>, server: &ServerState<'s>) -> &'s str {
+    let requested = sheet.moment.key;
+    if server.store.is_some_and(|store| store.value(requested).is_some()) {
+        return requested;
+    }
+    values_of_interest(sheet, server).last().map_or(requested, |(key, _)| key)
+}
+
+fn assignment((key, value): (&str, &str)) -> String {
+    [key, "=", value].concat()
 }
 
 fn has_logs(sheet: &Sheet<'_>) -> bool {

@@ -23,6 +23,9 @@ const GAP: f64 = 3.0;
 /// The free space between the words of two arrows.
 const WORDS_GAP: f64 = 10.0;
 
+/// The most lines of words on an arrow.
+const MAX_LINES: usize = 3;
+
 /// The width that the words of a loop need.
 const MAX_LOOP_WORDS_WIDTH: f64 = 150.0;
 
@@ -59,7 +62,7 @@ const WITH_PRE_VOTE: [Route; 8] = [
 
 /// The arrows that have words.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Worded {
+enum Worded {
     All,
     Lit,
     None,
@@ -90,74 +93,41 @@ pub(super) struct Arrows {
 impl Arrows {
     /// Creates the arrows between a row of boxes, with room for their words. The heights of the boxes do not matter.
     pub fn between(row: &[(Role, Rect)], roles: &Roles<'_>, view: &View<'_>, rise: f64) -> Arrows {
-        let routes = routes(roles);
-        let area = |role| row.iter().find(|(other, _)| *other == role).map(|(_, area)| *area).unwrap_or_default();
-        let x = |(role, share)| mix(area(role).left, area(role).right, share);
-        let has_loop = |role| routes.iter().any(|route| route.from.0 == role && route.to.0 == role);
-        let loop_room = |role| {
-            let half_width = area(role).width().min(MAX_LOOP_WORDS_WIDTH) / 2.0;
-            (area(role).centre().x - half_width, area(role).centre().x + half_width)
-        };
-
-        // The words of a loop come first, and two other arrows share the box between them.
-        let room_above = |from, to| {
-            let left = match from {
-                Follower => area(from).left,
-                _ if has_loop(from) => loop_room(from).1 + WORDS_GAP,
-                _ => area(from).centre().x + WORDS_GAP / 2.0,
-            };
-            let right = match to {
-                Leader => area(to).right,
-                _ if has_loop(to) => loop_room(to).0 - WORDS_GAP,
-                _ => area(to).centre().x - WORDS_GAP / 2.0,
-            };
-            if from == to { loop_room(from) } else { (left, right) }
-        };
-
-        // The words stay inside the next arch, and on their side of a neighbour.
-        let room_below = |route: &Route| {
-            let outer = routes.iter().find(|outer| outer.level > route.level);
-            let inside = |outer: &Route| [FLANK, 1.0 - FLANK].map(|share| mix(x(outer.to), x(outer.from), share));
-            let [left, right] = outer.map_or([area(Follower).left, area(Leader).right], inside);
-            let is_neighbour = |other: &&Route| other.level == route.level && other.from.0 != route.from.0;
-            match routes.iter().find(is_neighbour) {
-                Some(other) if other.to.0 == route.from.0 => (left, x(route.from) + WORDS_GAP),
-                Some(_) => (x(route.to), right),
-                None => (left, right),
-            }
-        };
-
+        let course = Course { row, routes: routes(roles) };
         let arrow = |route: &Route| {
-            let from = route.from.0;
-            let to = route.to.0;
-            let room = if route.level == 0 { room_above(from, to) } else { room_below(route) };
-            let mut arrow =
-                Arrow { from, to, level: route.level, tail_x: x(route.from), tip_x: x(route.to), room, line_count: 0 };
+            let mut arrow = Arrow {
+                from: route.from.0,
+                to: route.to.0,
+                level: route.level,
+                tail_x: course.x(route.from),
+                tip_x: course.x(route.to),
+                room: if route.level == 0 { course.room_above(route) } else { course.room_below(route) },
+                line_count: 0,
+            };
             arrow.line_count = arrow.needed_lines(roles, view);
             arrow
         };
-        Arrows {
-            all: routes.iter().map(arrow).collect(),
-            worded: Worded::All,
-            rise,
-            line_height: view.smallest() + 3.0,
+
+        let all = course.routes.iter().map(arrow).collect();
+        Arrows { all, worded: Worded::All, rise, line_height: view.smallest() + 3.0 }
+    }
+
+    /// Returns true if all arrows keep their words. Otherwise, at most the lit one does, and has the whole width of the
+    /// row.
+    pub fn keep_words_if(&mut self, has_room: bool, roles: &Roles<'_>, (left, right): (f64, f64)) -> bool {
+        if has_room && roles.names_causes && self.all.iter().all(|arrow| arrow.line_count <= MAX_LINES) {
+            return true;
         }
-    }
 
-    /// Returns the greatest number of lines on an arrow.
-    pub fn most_lines(&self) -> usize {
-        self.all.iter().map(|arrow| arrow.line_count).max().unwrap_or(0)
-    }
-
-    /// Takes the words from all arrows, or from all but the lit one, which then has the whole width of the row.
-    pub fn drop_words(&mut self, worded: Worded, roles: &Roles<'_>, (left, right): (f64, f64)) {
-        self.worded = worded;
+        // A remark means that no arrow is lit.
+        self.worded = if roles.names_causes && roles.remark.is_none() { Worded::Lit } else { Worded::None };
         for arrow in &mut self.all {
-            arrow.line_count = usize::from(worded == Worded::Lit && arrow.is_lit(roles));
+            arrow.line_count = usize::from(self.worded == Worded::Lit && arrow.is_lit(roles));
             if arrow.level == 0 {
                 arrow.room = (left, right);
             }
         }
+        false
     }
 
     // Both heights are the same whichever arrow is lit, so that the boxes stay in place.
@@ -279,6 +249,64 @@ impl Arrow {
         let even_width = font.width(words) / longest.len() as f64 + 1.5 * font.size;
         let even = wrapped(words, font, even_width.min(room));
         if even.len() == longest.len() { even } else { longest }
+    }
+}
+
+/// The routes between a row of boxes, from which each arrow gets its ends and the room for its words.
+struct Course<'a> {
+    row: &'a [(Role, Rect)],
+    routes: &'a [Route],
+}
+
+impl Course<'_> {
+    fn area(&self, role: Role) -> Rect {
+        self.row.iter().find(|(other, _)| *other == role).map(|(_, area)| *area).unwrap_or_default()
+    }
+
+    /// Returns the horizontal position of a route's end.
+    fn x(&self, (role, share): (Role, f64)) -> f64 {
+        let area = self.area(role);
+        mix(area.left, area.right, share)
+    }
+
+    /// Returns the limits of the words of a box's loop, if it has one.
+    fn loop_room(&self, role: Role) -> Option<(f64, f64)> {
+        let area = self.area(role);
+        let half_width = area.width().min(MAX_LOOP_WORDS_WIDTH) / 2.0;
+        let has_loop = self.routes.iter().any(|route| route.from.0 == role && route.to.0 == role);
+        has_loop.then_some((area.centre().x - half_width, area.centre().x + half_width))
+    }
+
+    /// The words of a loop come first, and two other arrows share the box between them.
+    fn room_above(&self, route: &Route) -> (f64, f64) {
+        let (from, to) = (route.from.0, route.to.0);
+        let left = match self.loop_room(from) {
+            Some(room) if from == to => return room,
+            Some((_, loop_right)) => loop_right + WORDS_GAP,
+            None if from == Follower => self.area(from).left,
+            None => self.area(from).centre().x + WORDS_GAP / 2.0,
+        };
+        let right = match self.loop_room(to) {
+            Some((loop_left, _)) => loop_left - WORDS_GAP,
+            None if to == Leader => self.area(to).right,
+            None => self.area(to).centre().x - WORDS_GAP / 2.0,
+        };
+        (left, right)
+    }
+
+    /// The words stay inside the next arch, and on their side of a neighbour.
+    fn room_below(&self, route: &Route) -> (f64, f64) {
+        let [left, right] = match self.routes.iter().find(|outer| outer.level > route.level) {
+            Some(outer) => [FLANK, 1.0 - FLANK].map(|share| mix(self.x(outer.to), self.x(outer.from), share)),
+            None => [self.area(Follower).left, self.area(Leader).right],
+        };
+
+        let is_neighbour = |other: &&Route| other.level == route.level && other.from.0 != route.from.0;
+        match self.routes.iter().find(is_neighbour) {
+            Some(other) if other.to.0 == route.from.0 => (left, self.x(route.from) + WORDS_GAP),
+            Some(_) => (self.x(route.to), right),
+            None => (left, right),
+        }
     }
 }
 

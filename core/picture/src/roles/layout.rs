@@ -10,9 +10,9 @@ use alloc::vec::Vec;
 use raft_core::ServerId;
 
 use super::arch::Arch;
-use super::arrows::{Arrows, Worded};
+use super::arrows::Arrows;
 use super::tokens::Form;
-use super::{Role, Roles, Transition, text};
+use super::{ExtraBoxes, Role, Roles, Transition, text};
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::{ARIAL_WIDTH_RATIO, Font, wrapped};
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
@@ -44,9 +44,6 @@ const ASIDE_HEIGHT: f64 = 54.0;
 /// The height to which a box grows if there is room, even if its tokens need less.
 const ROOMY_BOX_HEIGHT: f64 = 112.0;
 
-/// The most lines of words on an arrow.
-const MAX_LINES: usize = 3;
-
 /// The number of tokens whose room counts for more than the words on the arrows.
 const USUAL_SERVERS: usize = 5;
 
@@ -68,51 +65,33 @@ pub struct Layout<'a> {
 impl<'a> Layout<'a> {
     /// Arranges the diagram in the size of a view, whose names, colours and language it has, too.
     pub fn new(roles: &'a Roles<'a>, view: &'a View<'a>) -> Layout<'a> {
-        let extra = roles.extra_boxes;
-        let aside = present([(Role::NonVoter, extra.non_voters), (Role::Crashed, extra.crashed)]);
-        let is_wide = view.width >= MIN_WIDE;
-        let is_low = view.height < MIN_TALL;
-        let is_aside_right = is_wide || is_low;
-        let (gap, aside_width) = if is_wide { (24.0, 104.0) } else { (8.0, 72.0) };
-        let margin = ((view.width - MAX_WIDTH) / 2.0).max(2.0);
-        let (left, right) = (margin, view.width - margin);
-
-        let row_right = if is_aside_right && !aside.is_empty() { right - aside_width - gap } else { right };
-        let mut boxes = row_of_boxes(extra.pre_candidates, left, row_right, gap);
-        let rise = match (is_low, is_wide) {
-            (true, _) => 9.0,
-            (false, false) => 16.0,
-            (false, true) => 22.0,
-        };
-        let mut arrows = Arrows::between(&boxes, roles, view, rise);
+        let frame = Frame::of(roles.extra_boxes, view);
+        let Frame { left, row_right, gap, .. } = frame;
+        let mut boxes = row_of_boxes(roles.extra_boxes.pre_candidates, left, row_right, gap);
+        let mut arrows = Arrows::between(&boxes, roles, view, rise(view));
         let follower_width = boxes[0].1.width();
 
         // The heights, from the top: the arrows, the row, the arrows back, the footnote, and the boxes aside.
-        let aside_height = if is_aside_right || aside.is_empty() { 0.0 } else { ASIDE_HEIGHT + gap };
-        let free_height = |arrows: &Arrows| view.height - arrows.height_above() - arrows.height_below() - aside_height;
+        let has_remark = roles.remark.is_some();
+        let footnote_height = if has_remark { FOOTNOTE_HEIGHT } else { 0.0 };
+        let strip_height = frame.strip_height();
+        let free_height = |arrows: &Arrows| {
+            view.height - arrows.height_above() - arrows.height_below() - strip_height - footnote_height
+        };
+
+        // The arrows keep their words only if the usual tokens still have room.
         let (disc, pill) = (Form::disc(roles, view), Form::pill(roles, view));
-        let box_height = |form: Form, count| TITLE_HEIGHT + form.height_of(count, follower_width);
-
         let count = roles.tokens.len();
-        let footnote_height = if roles.remark.is_some() { FOOTNOTE_HEIGHT } else { 0.0 };
-        let has_words = roles.names_causes
-            && arrows.most_lines() <= MAX_LINES
-            && free_height(&arrows) - footnote_height >= box_height(pill, count.min(USUAL_SERVERS));
-        if !has_words {
-            // A remark means that no arrow is lit.
-            let is_lit_worded = roles.names_causes && roles.remark.is_none();
-            arrows.drop_words(if is_lit_worded { Worded::Lit } else { Worded::None }, roles, (left, row_right));
-        }
+        let usual_height = TITLE_HEIGHT + pill.height_of(count.min(USUAL_SERVERS), follower_width);
+        let has_words = arrows.keep_words_if(free_height(&arrows) >= usual_height, roles, (left, row_right));
 
-        let max_height = (free_height(&arrows) - footnote_height).max(TITLE_HEIGHT + 8.0);
-        let has_discs =
-            aside_height == 0.0 && disc.capacity(Rect::new(0.0, TITLE_HEIGHT, follower_width, max_height)) >= count;
-        let form = if has_discs { disc } else { pill };
-        let height = (box_height(form, count) + 6.0).max(ROOMY_BOX_HEIGHT).min(max_height);
+        let max_height = free_height(&arrows).max(TITLE_HEIGHT + 8.0);
+        let largest_box = Rect::new(0.0, TITLE_HEIGHT, follower_width, max_height);
+        let form = if strip_height == 0.0 && disc.capacity(largest_box) >= count { disc } else { pill };
+        let height = (TITLE_HEIGHT + form.height_of(count, follower_width) + 6.0).max(ROOMY_BOX_HEIGHT).min(max_height);
 
         // The hint takes the last line of the spare height.
-        let has_hint =
-            has_words && roles.remark.is_none() && aside_height == 0.0 && max_height - height >= FOOTNOTE_HEIGHT;
+        let has_hint = has_words && !has_remark && strip_height == 0.0 && max_height - height >= FOOTNOTE_HEIGHT;
         let hint_height = if has_hint { FOOTNOTE_HEIGHT } else { 0.0 };
         let top = (max_height - height - hint_height) / 2.0 + arrows.height_above();
         let row = Rect::new(left, top, row_right, top + height);
@@ -121,19 +100,10 @@ impl<'a> Layout<'a> {
         }
 
         let under_arrows = row.bottom + arrows.height_below();
-        if is_aside_right {
-            // One box is level with the row, and two share the height of the row and its arrows.
-            let (top, bottom) = if aside.len() == 1 { (row.top, row.bottom) } else { (0.0, view.height) };
-            let column = Rect::new(right - aside_width, top, right, bottom);
-            boxes.extend(aside.iter().copied().zip(halves(column, aside.len(), true)));
-        } else {
-            let top = under_arrows + footnote_height + gap;
-            let strip = Rect::new(left, top, right, top + ASIDE_HEIGHT);
-            boxes.extend(aside.iter().copied().zip(halves(strip, aside.len(), false)));
-        }
+        boxes.extend(frame.boxes_aside(row, under_arrows + footnote_height, view));
 
         let last_line = under_arrows + FOOTNOTE_HEIGHT / 2.0;
-        let footnote = roles.remark.is_some().then_some(point(row.centre().x, last_line));
+        let footnote = has_remark.then_some(point(row.centre().x, last_line));
         let hint = has_hint.then_some(point(left, last_line));
         Layout { roles, view, boxes, row, arrows, form, footnote, hint }
     }
@@ -235,6 +205,66 @@ impl<'a> Layout<'a> {
             Label::new("footnote", at, String::from(*line), font, Colour::Soft).into()
         };
         Vec::from([Group::part("ground", lines.iter().enumerate().map(label).collect()).into()])
+    }
+}
+
+/// The division of a view between the row and the boxes aside.
+struct Frame {
+    left: f64,
+    row_right: f64,
+    right: f64,
+    /// The distance between two boxes.
+    gap: f64,
+    aside: Vec<Role>,
+    /// The width of the column of the boxes aside; `None` if they are in a strip under the row.
+    column_width: Option<f64>,
+}
+
+impl Frame {
+    fn of(extra: ExtraBoxes, view: &View<'_>) -> Frame {
+        let aside = present([(Role::NonVoter, extra.non_voters), (Role::Crashed, extra.crashed)]);
+        let is_wide = view.width >= MIN_WIDE;
+        let (gap, aside_width) = if is_wide { (24.0, 104.0) } else { (8.0, 72.0) };
+        let column_width = (is_wide || view.height < MIN_TALL).then_some(aside_width);
+
+        let left = ((view.width - MAX_WIDTH) / 2.0).max(2.0);
+        let right = view.width - left;
+        let row_right = match column_width {
+            Some(width) if !aside.is_empty() => right - width - gap,
+            _ => right,
+        };
+        Frame { left, row_right, right, gap, aside, column_width }
+    }
+
+    /// Returns the height that the boxes aside take under the row.
+    fn strip_height(&self) -> f64 {
+        if self.column_width.is_some() || self.aside.is_empty() { 0.0 } else { ASIDE_HEIGHT + self.gap }
+    }
+
+    /// Returns the boxes aside. `free_from` is the height at which the room under the row begins.
+    fn boxes_aside(&self, row: Rect, free_from: f64, view: &View<'_>) -> impl Iterator<Item = (Role, Rect)> {
+        let count = self.aside.len();
+        let area = match self.column_width {
+            // One box is level with the row, and two share the height of the row and its arrows.
+            Some(width) if count == 1 => Rect::new(self.right - width, row.top, self.right, row.bottom),
+            Some(width) => Rect::new(self.right - width, 0.0, self.right, view.height),
+            None => {
+                let top = free_from + self.gap;
+                Rect::new(self.left, top, self.right, top + ASIDE_HEIGHT)
+            }
+        };
+        self.aside.iter().copied().zip(halves(area, count, self.column_width.is_some()))
+    }
+}
+
+/// Returns the height of an arrow's arch.
+fn rise(view: &View<'_>) -> f64 {
+    if view.height < MIN_TALL {
+        9.0
+    } else if view.width < MIN_WIDE {
+        16.0
+    } else {
+        22.0
     }
 }
 

@@ -2,6 +2,8 @@
 //!
 //! Only a message that has arrived has a solid head. One in flight ends in a dot, from which a faint line leads on to
 //! its receiver, and a lost one ends in a cross just before its receiver's line.
+//!
+//! A *row* is the distance between two neighbouring lines.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -67,17 +69,19 @@ fn arrow(sheet: &Sheet<'_>, message: &Message) -> Option<Arrow> {
     let sender = point(sheet.x(message.leaves), sheet.y(trip.from)?);
     let receiver = point(sheet.x(message.ends).min(sheet.lines.right), sheet.y(trip.to)?);
     let rows = (receiver.y - sender.y).abs() / sheet.line_distance;
+    let y_after = |rows_crossed: f64| sender.towards(receiver, rows_crossed / rows.max(1.0)).y;
 
     let (tip, end) = match progress {
         Progress::Arrived => (receiver, End::Arrived),
         Progress::Lost => {
-            let share = 1.0 - f64::from(LOST_TENTHS_BEFORE_LINE) / 10.0 / rows.max(1.0);
-            (point(receiver.x, sender.towards(receiver, share).y), End::Lost)
+            let rows_short = f64::from(LOST_TENTHS_BEFORE_LINE) / 10.0;
+            (point(receiver.x, y_after(rows - rows_short)), End::Lost)
         }
         Progress::InFlight => {
             let x = bounded(sheet.x(sheet.content.now), sender.x, receiver.x);
-            let share = between_lines((x - sender.x) / (receiver.x - sender.x).max(1.0), rows, sheet.line_distance);
-            (point(x, sender.towards(receiver, share).y), End::InFlight(receiver))
+            let time_flown = (x - sender.x) / (receiver.x - sender.x).max(1.0);
+            let rows_crossed = between_lines(time_flown * rows, rows, sheet.line_distance);
+            (point(x, y_after(rows_crossed)), End::InFlight(receiver))
         }
     };
     if tip.x < sheet.lines.left {
@@ -85,8 +89,8 @@ fn arrow(sheet: &Sheet<'_>, message: &Message) -> Option<Arrow> {
     }
 
     // The arrow of a message that was sent before the axis begins comes from its edge.
-    let hidden_share = (sheet.lines.left - sender.x).max(0.0) / (tip.x - sender.x).max(0.1);
-    let mut arrow = Arrow::new(trip, sender.towards(tip, hidden_share), tip, end);
+    let part_before_axis = (sheet.lines.left - sender.x).max(0.0) / (tip.x - sender.x).max(0.1);
+    let mut arrow = Arrow::new(trip, sender.towards(tip, part_before_axis), tip, end);
     arrow.rank = rank;
 
     let say = |words| sheet.view.say(words);
@@ -94,12 +98,12 @@ fn arrow(sheet: &Sheet<'_>, message: &Message) -> Option<Arrow> {
     Some(if is_secret { arrow.named_by_kind(&say) } else { arrow.named(message.load.clone(), &say) })
 }
 
-/// Returns the share of a way across some rows that is nearest to a given one, and not on a line.
-fn between_lines(share: f64, rows: f64, line_distance: f64) -> f64 {
+/// Returns the number of crossed rows that is nearest to a given one, and puts a dot on no line.
+fn between_lines(rows_crossed: f64, all_rows: f64, line_distance: f64) -> f64 {
     let clearance = (DOT_CLEARANCE / line_distance).min(0.4);
-    let passed = bounded(share * rows, 0.0, rows - clearance);
-    let whole_rows = f64::from(passed as u32);
-    (whole_rows + bounded(passed - whole_rows, clearance, 1.0 - clearance)) / rows.max(1.0)
+    let rows_crossed = bounded(rows_crossed, 0.0, all_rows - clearance);
+    let whole_rows = f64::from(rows_crossed as u32);
+    whole_rows + bounded(rows_crossed - whole_rows, clearance, 1.0 - clearance)
 }
 
 pub fn draw(arrows: &[Arrow]) -> Vec<Mark> {

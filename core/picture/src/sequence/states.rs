@@ -7,7 +7,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::text::Text;
 
 use super::sheet::{PAST_OPACITY, Sheet, WORDS_HEIGHT, area_from, cross, level};
-use super::{AxisPosition, Bar, BarKind};
+use super::{AxisPosition, Bar, BarKind, Sequence};
 use crate::arrow_labels::{Arrow, FONT, Rank};
 use crate::geometry::{Rect, point};
 use crate::marks::{Colour, Group, Mark, Pen, Shape};
@@ -62,30 +62,45 @@ pub fn draw_bars(sheet: &mut Sheet<'_>, arrows: &[Arrow]) -> Vec<Mark> {
         let Some(y) = sheet.y(Place::Server(bar.server)) else { continue };
         let Some((left, right)) = sheet.span(bar.from, bar.to) else { continue };
         let is_past = is_past(sheet, bar.to);
-        let end = bar.to.filter(|to| *to <= content.now);
-        let drawn_right = if end.is_some() { (right - BAR_GAP).max(left + 1.0) } else { right };
+        let has_ended = bar.to.is_some_and(|to| to <= content.now);
+        let drawn_right = if has_ended { (right - BAR_GAP).max(left + 1.0) } else { right };
         marks.push(faded(draw_bar(sheet, bar, left, drawn_right, y), if is_past { PAST_OPACITY } else { 1.0 }));
-        if is_past {
-            continue;
+
+        if !is_past {
+            // The words can be longer than their bar, but must not reach the next state.
+            let next = next_state(content, index);
+            let limit = next.map_or(sheet.view.width, |next| sheet.x(next.from));
+            let becomes_follower = has_ended && next.is_none_or(|next| Some(next.from) > bar.to);
+            name_bar(sheet, bar, becomes_follower, Room { left, right, limit, y }, arrows);
         }
-
-        // The words can be longer than their bar, but must not reach the next state.
-        let later = content.bars[index + 1..].iter().filter(|other| other.server == bar.server);
-        let mut next_states = later.filter(|other| is_state(other) && other.from <= content.now);
-        let next = next_states.find(|other| bar.to.is_some_and(|to| other.from >= to));
-        let limit = next.map_or(sheet.view.width, |next| sheet.x(next.from));
-
-        let becomes_follower = end.is_some() && next.is_none_or(|next| Some(next.from) > end);
-        if becomes_follower && is_state(bar) && bar.kind != BarKind::Paused {
-            let words = if bar.kind == BarKind::Crashed { text!("restarted") } else { text!("follower") };
-            name(sheet, &[words], Colour::Soft, Room { left: right, right, limit, y }, arrows);
-        }
-
-        let is_cut_short = becomes_follower || !is_state(bar);
-        let room = Room { left, right, limit: if is_cut_short { right } else { limit }, y };
-        name(sheet, &forms(bar), colour(sheet, bar), room, arrows);
     }
     marks
+}
+
+/// Returns the state that has followed the bar with an index on its line, so far.
+fn next_state(content: &Sequence, index: usize) -> Option<&Bar> {
+    let Bar { server, to, .. } = content.bars[index];
+    let between = to?..=content.now;
+    content.bars[index + 1..]
+        .iter()
+        .find(|next| next.server == server && is_state(next) && between.contains(&next.from))
+}
+
+/// Names a bar, and the follower that its server has become after it, which has no bar of its own.
+fn name_bar(sheet: &mut Sheet<'_>, bar: &Bar, becomes_follower: bool, mut room: Room, arrows: &[Arrow]) {
+    let afterwards = match bar.kind {
+        BarKind::Leader | BarKind::Candidate => Some(text!("follower")),
+        BarKind::Crashed => Some(text!("restarted")),
+        BarKind::Paused | BarKind::Heartbeats | BarKind::LostHeartbeats => None,
+    };
+    if becomes_follower && let Some(words) = afterwards {
+        name(sheet, &[words], Colour::Soft, Room { left: room.right, ..room }, arrows);
+    }
+
+    if becomes_follower || !is_state(bar) {
+        room.limit = room.right;
+    }
+    name(sheet, &forms(bar), colour(sheet, bar), room, arrows);
 }
 
 fn is_past(sheet: &Sheet<'_>, end: Option<AxisPosition>) -> bool {

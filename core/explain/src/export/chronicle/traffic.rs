@@ -116,14 +116,18 @@ fn find_request(reply: &Trip, earlier: &[usize], all: &[Sent], moves: &[Move]) -
         return Some(latest);
     }
 
-    // The others wait, as acknowledgements do for the disk, and leave in their order.
-    let mut unanswered = possible.filter(|index| all[*index].reply.is_none());
-    let is_acknowledged = |index: &usize| {
-        let request = all[*index].trip.gist;
+    let unanswered: Vec<usize> = possible.filter(|index| all[*index].reply.is_none()).collect();
+    request_of_late_reply(reply, &unanswered, all)
+}
+
+/// Chooses the request of a reply that has waited. Acknowledgements wait for the disk, and leave in their order.
+fn request_of_late_reply(reply: &Trip, unanswered: &[usize], all: &[Sent]) -> Option<usize> {
+    let is_acknowledged = |index: &&usize| {
+        let request = all[**index].trip.gist;
         let is_of_server = request.term() > Term(0);
         is_of_server && request.term() == reply.gist.term() && request.last().index == reply.gist.last().index
     };
-    unanswered.clone().find(is_acknowledged).or(unanswered.next_back())
+    unanswered.iter().find(is_acknowledged).or(unanswered.last()).copied()
 }
 
 /// Returns the original of a message, if the records of its sending say that it is a duplicate.

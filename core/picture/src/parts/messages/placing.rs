@@ -5,6 +5,8 @@
 
 use alloc::vec::Vec;
 
+use raft_core::{Index, Term};
+use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 
 use super::queue::Queue;
@@ -78,12 +80,6 @@ fn label_equal_replies_once(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
         return;
     }
 
-    let acknowledgement = |placed: &Placed<'_>| {
-        let message = placed.queue.first();
-        let is_plain =
-            message.is_cause && !message.is_held && !message.never_arrives() && placed.queue.messages.len() == 1;
-        if is_plain { Some((message.to, message.term, message.acknowledged?)) } else { None }
-    };
     // The label goes to a reply that has arrived, because the stop is usually about its effect, and far from a client.
     let claim_to_label = |placed: &Placed<'_>| {
         let from_client = client.map_or(0.0, |client| client.distance(placed.way.curve.at(0.0)));
@@ -91,9 +87,9 @@ fn label_equal_replies_once(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
     };
 
     for index in 0..all.len() {
-        let Some(own) = acknowledgement(&all[index]) else { continue };
+        let Some(own) = all[index].plain_acknowledgement() else { continue };
 
-        let equals = (0..all.len()).filter(|other| acknowledgement(&all[*other]) == Some(own));
+        let equals = (0..all.len()).filter(|other| all[*other].plain_acknowledgement() == Some(own));
         let labelled = equals.max_by_key(|other| claim_to_label(&all[*other]));
         all[index].repeats_label = labelled != Some(index);
     }
@@ -149,6 +145,14 @@ impl<'m> Placed<'m> {
             is_merged: false,
             repeats_label: false,
         })
+    }
+
+    /// Returns the receiver, the term and the index of a single acknowledgement that a stop is about, unless something
+    /// keeps it from arriving.
+    fn plain_acknowledgement(&self) -> Option<(Place, Term, Index)> {
+        let [message] = self.queue.messages[..] else { return None };
+        let is_plain = message.is_cause && !message.is_held && !message.is_stopped();
+        is_plain.then_some((message.to, message.term, message.acknowledged?))
     }
 
     /// Returns the share of the flight that the token stands for. The token of an arrived message labels its whole

@@ -232,21 +232,30 @@ fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], index: usize, area: Rec
     // Only the subjects of a stop count, and the messages that are at least as important as this one.
     let least_rank = Rank::of(own).max(Rank::LOST_SUBJECT);
     for other in all.iter().filter(|other| other.rests(sheet) && Rank::of(other) <= least_rank) {
-        // A message in flight ignores one that has arrived on the same link. That one is gone at the next stop, and a
-        // token that had made way for it would then have to go back.
-        let has_arrived_before = other.queue.first().has_ended && !own.queue.first().has_ended;
-        if has_arrived_before && ends == [other.queue.first().from, other.queue.first().to] {
-            continue;
-        }
+        cost += cost_of_covering(sheet, own, area, other);
+    }
+    cost
+}
 
-        if area.overlaps(Rect::around(other.way.curve.end(), ARROWHEAD, ARROWHEAD)) {
-            cost += 2.0 * DETOUR;
-        }
-        // In straight rows, only the line to a client crosses the branches of others.
-        let can_cross = sheet.seating.is_on_ring || (own.repeats_label && other.queue.first().to.server().is_none());
-        if can_cross && !other.queue.shares_line_with(&own.queue) && seems_to_be_on(area, other) {
-            cost += DETOUR;
-        }
+/// Returns the cost of hiding the arrowhead of another message, and of seeming to be on its line.
+fn cost_of_covering(sheet: &Sheet<'_>, own: &Placed<'_>, area: Rect, other: &Placed<'_>) -> f64 {
+    let (message, other_message) = (own.queue.first(), other.queue.first());
+
+    // A message in flight ignores one that has arrived on the same link. That one is gone at the next stop, and a token
+    // that had made way for it would then have to go back.
+    let has_same_link = (message.from, message.to) == (other_message.from, other_message.to);
+    if has_same_link && other_message.has_ended && !message.has_ended {
+        return 0.0;
+    }
+
+    let mut cost = 0.0;
+    if area.overlaps(Rect::around(other.way.curve.end(), ARROWHEAD, ARROWHEAD)) {
+        cost += 2.0 * DETOUR;
+    }
+    // In straight rows, only the line to a client crosses the branches of others.
+    let can_cross = sheet.seating.is_on_ring || (own.repeats_label && other_message.to.server().is_none());
+    if can_cross && !other.queue.shares_line_with(&own.queue) && seems_to_be_on(area, other) {
+        cost += DETOUR;
     }
     cost
 }
