@@ -71,6 +71,8 @@ pub(crate) struct ClusterCheck {
     ignores_entries: bool,
 
     // The signs that lines are missing, out of order, or from several clusters.
+    /// True if a line says that no new cluster begins in the log.
+    is_one_cluster: bool,
     /// The servers that got their name from a prefix or a file, because a line did not name them.
     unnamed: BTreeSet<ServerId>,
     /// The first program that writes as each server, and the line.
@@ -149,6 +151,7 @@ impl ClusterCheck {
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_)
                 if self.ignores_entries => {}
             Event::Campaigns(_) | Event::NoLeader | Event::Led { .. } => {}
+            Event::OneCluster => self.is_one_cluster = true,
             Event::Mentions(term) => {
                 let highest = self.mentions.entry(id).or_default();
                 *highest = (*highest).max((term, line));

@@ -44,6 +44,10 @@ struct Guess {
 
 /// Adds the borders that no line marks to `borders`, and sorts them. Returns the borders that are only possible.
 pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usize> {
+    if facts.iter().any(|fact| fact.event == Event::OneCluster) {
+        return Vec::new();
+    }
+
     borders.extend(all_in_term_zero(facts));
     borders.sort_unstable();
 

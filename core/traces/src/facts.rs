@@ -30,6 +30,8 @@ pub(crate) enum Event {
     Restart,
     /// From here on the log does not contain every entry.
     EntriesHidden,
+    /// All lines are from one cluster, even if its servers return to earlier states.
+    OneCluster,
     /// A line of the server contains this term.
     Mentions(Term),
     /// The server asks for votes or pre-votes in a term.
@@ -126,7 +128,7 @@ impl Fact {
         match self.event {
             Event::Term(_) | Event::Vote(..) | Event::Leads(_) => true,
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_) => true,
-            Event::Crash | Event::Restart | Event::EntriesHidden => false,
+            Event::Crash | Event::Restart | Event::EntriesHidden | Event::OneCluster => false,
             Event::Mentions(_) | Event::Campaigns(_) | Event::Follows | Event::NoLeader | Event::Led { .. } => false,
         }
     }

@@ -102,6 +102,7 @@ impl EventObject<'_, '_> {
             () if is(&["apply", "applied"]) => Event::Apply(self.index()?, self.optional_number(TERM)?.map(Term)),
             () if is(&["crash", "crashed", "stop", "stopped"]) => Event::Crash,
             () if is(&["restart", "restarted", "start", "started"]) => Event::Restart,
+            () if is(&["onecluster"]) => Event::OneCluster,
             () => return Ok(None),
         };
         Ok(Some(event))

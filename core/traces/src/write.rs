@@ -1,54 +1,86 @@
-//! Writes a run of the simulator as a trace. The lines contain the changes of the servers after each event. A step of a
-//! script is one event, so changes that its later actions undo are missing.
+//! Writes a run of the simulator as a trace. The lines contain the changes of the servers after each move: an event of
+//! the queue, an action of a step, or one of its deliveries.
 
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Index, Log, ServerId, Term, Time};
+use raft_core::{Index, Log, Message, Position, ServerId, Term, Time};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::kv_store::caption;
+use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::run::Run;
-use raft_sim_scenario::{Protocol, Scenario};
+use raft_sim_engine::world::run::by_move::RunByMove;
+use raft_sim_scenario::{MessageKind, Protocol, Scenario};
 
 /// The last written state of a server.
 #[derive(Default)]
 struct WrittenState {
     is_down: bool,
+    /// True until the lines after a restart have said which term and vote the disk has kept.
+    is_restarted: bool,
     term: Term,
     vote: Option<ServerId>,
     leads: bool,
     log: Log,
     commit: Index,
+    /// The terms of the votes that are still on their way to the disk.
+    unsaved_votes: Vec<Term>,
 }
 
 /// Returns the trace of a scenario up to a time; without a time, up to its last step. `budget` limits the events.
 pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> String {
     let mut trace = Trace::silent();
-    let mut run = Run::new(scenario, &mut trace);
+    let mut position = RunByMove::new(Run::new(scenario, &mut trace));
     let mut out = String::new();
-    let mut written: Vec<WrittenState> = run.world().servers().iter().map(|_| WrittenState::default()).collect();
+    let mut written: BTreeMap<ServerId, WrittenState> = BTreeMap::new();
 
-    for _ in 0..budget {
-        for (server, written) in run.world().servers().iter().zip(&mut written) {
-            written.write_changes(run.world().now(), run.world().protocol(), server, &mut out);
+    // The start of the run counts as an event.
+    let mut remaining = budget;
+    while remaining > 0 {
+        let world = position.run().world();
+        let ended = trace.ended_flights.replace(Vec::new()).unwrap_or_default();
+        for server in world.servers() {
+            let received = ended.iter().rfind(|flight| flight.to == Place::Server(server.id));
+            written.entry(server.id).or_default().write_changes(world, server, received.map(Arc::as_ref), &mut out);
         }
-        if run.has_reached(until) || !run.step(&mut trace) {
+
+        if !position.is_inside_step() {
+            remaining -= 1;
+            if position.run().has_reached(until) {
+                break;
+            }
+        }
+        if position.advance(&mut trace).is_none() {
             break;
         }
+    }
+
+    // Servers that lose their state look like those of a new cluster, which would explain the violation away.
+    let world = position.run().world();
+    if !world.checker().violations().is_empty()
+        && let Some(first) = world.servers().first()
+    {
+        out += &line(world.now(), first.id, "one-cluster", "");
     }
     out
 }
 
-impl WrittenState {
-    fn write_changes(&mut self, at: Time, protocol: Protocol, server: &Server, out: &mut String) {
-        let mut write_line = |event: &str, fields: &str| {
-            let t = format!("{}.{:03}", at.0 / 1_000, at.0 % 1_000);
-            out.push_str(&format!("{{\"t\":{t},\"server\":\"{}\",\"event\":\"{event}\"{fields}}}\n", server.id));
-        };
+/// Returns a line of the trace. Each of the `fields` starts with a comma.
+fn line(at: Time, server: ServerId, event: &str, fields: &str) -> String {
+    format!("{{\"t\":{}.{:03},\"server\":\"{server}\",\"event\":\"{event}\"{fields}}}\n", at.0 / 1_000, at.0 % 1_000)
+}
 
+impl WrittenState {
+    /// Writes the changes of the last move, in which the server may have received a message.
+    fn write_changes(&mut self, world: &World, server: &Server, received: Option<&Flight>, out: &mut String) {
+        self.mark_lost_votes(world, server, out);
+
+        let mut write_line = |event: &str, fields: &str| out.push_str(&line(world.now(), server.id, event, fields));
         self.write_restarts(server, &mut write_line);
         if !server.is_up() {
             return;
@@ -58,14 +90,32 @@ impl WrittenState {
         self.write_election_changes(server, &mut write_line);
 
         // The reader of a trace judges logs by the rules of Raft.
-        let commit = server.commit();
-        if protocol == Protocol::Raft {
-            self.write_log_changes(server, &mut write_line);
-            if commit != self.commit {
-                write_line("commit", &format!(",\"index\":{commit}"));
+        if world.protocol() == Protocol::Raft {
+            self.write_snapshot(server, received, &mut write_line);
+            self.write_entries(server.log(), &mut write_line);
+            self.write_commit(server.commit(), &mut write_line);
+        }
+        self.commit = server.commit();
+    }
+
+    /// Renames the line of each vote that a crash catches on its way to the disk. Raft has not sent such a vote, so the
+    /// server may vote again, and the reader must not count it.
+    fn mark_lost_votes(&mut self, world: &World, server: &Server, out: &mut String) {
+        let disk = server.disk().state;
+        self.unsaved_votes.retain(|term| *term > disk.term || (*term == disk.term && disk.voted_for.is_none()));
+        if server.is_writing() {
+            return;
+        }
+
+        // A bug can send a vote before it is on the disk, or never write it.
+        let are_unsent = !server.is_up() && world.bugs().is_empty();
+        for term in self.unsaved_votes.drain(..) {
+            let fields = |event: &str| format!("\"server\":\"{}\",\"event\":\"{event}\",\"term\":{term},", server.id);
+            let vote = fields("vote");
+            if are_unsent && let Some(start) = out.rfind(&vote) {
+                out.replace_range(start..start + vote.len(), &fields("unsaved-vote"));
             }
         }
-        self.commit = commit;
     }
 
     fn write_restarts(&mut self, server: &Server, write_line: &mut impl FnMut(&str, &str)) {
@@ -73,20 +123,21 @@ impl WrittenState {
         let event = match (was_up, server.is_up()) {
             (true, false) => "crash",
             (false, true) => "restart",
-            // The server crashed and restarted in one event.
+            // The server crashed and restarted in one move.
             (true, true) if server.commit() < self.commit => "restart",
             _ => return,
         };
 
         write_line(event, "");
         self.is_down = !server.is_up();
+        self.is_restarted = true;
         self.leads = false;
         self.commit = Index(0);
     }
 
     fn write_election_changes(&mut self, server: &Server, write_line: &mut impl FnMut(&str, &str)) {
         let term = server.term();
-        if term != self.term {
+        if core::mem::take(&mut self.is_restarted) || term != self.term {
             write_line("term", &format!(",\"term\":{term}"));
             self.term = term;
             self.vote = None;
@@ -98,41 +149,90 @@ impl WrittenState {
             && let Some(to) = vote
         {
             write_line("vote", &format!(",\"term\":{term},\"for\":\"{to}\""));
+            if server.is_writing() {
+                self.unsaved_votes.push(term);
+            }
         }
         self.vote = vote;
 
         let leads = server.leads();
-        if leads && !self.leads {
-            write_line("leader", &format!(",\"term\":{term}"));
+        if leads != self.leads {
+            write_line(if leads { "leader" } else { "follower" }, &format!(",\"term\":{term}"));
         }
         self.leads = leads;
     }
 
-    fn write_log_changes(&mut self, server: &Server, write_line: &mut impl FnMut(&str, &str)) {
-        let (old, log) = (&self.log, server.log());
-        if old.last() == log.last() && old.base() == log.base() {
+    /// Writes a new snapshot. One move can store entries, commit them and replace them with a snapshot. Their lines
+    /// come first, because the reader could not compare them with the commits of other servers afterwards.
+    fn write_snapshot(&mut self, server: &Server, received: Option<&Flight>, write_line: &mut impl FnMut(&str, &str)) {
+        let base = server.log().base();
+        if base == self.log.base() {
             return;
         }
 
-        if log.base() != old.base() {
-            let base = log.base();
-            write_line("snapshot", &format!(",\"index\":{},\"term\":{}", base.index, base.term));
+        // A disk can lose its snapshot, and then has an older one.
+        let is_older = base.index < self.log.base().index;
+        let replaced = with_received_entries(&self.log, received, base);
+        if replaced.holds(base) {
+            self.write_entries(&replaced, write_line);
+            // A snapshot from the leader says nothing about the server's own entries.
+            if received.is_none_or(|flight| flight.kind() != MessageKind::Snapshot) {
+                self.write_commit(self.commit.max(base.index.min(server.commit())), write_line);
+            }
+            self.log.compact(base);
+        } else {
+            self.log = Log::after(base);
+        }
+
+        write_line("snapshot", &format!(",\"index\":{},\"term\":{}", base.index, base.term));
+        if is_older {
+            write_line("truncate", &format!(",\"index\":{}", base.index.next()));
+        }
+    }
+
+    fn write_commit(&mut self, commit: Index, write_line: &mut impl FnMut(&str, &str)) {
+        if commit != self.commit {
+            write_line("commit", &format!(",\"index\":{commit}"));
+            self.commit = commit;
+        }
+    }
+
+    /// Writes the differences to a log with the same snapshot.
+    fn write_entries(&mut self, log: &Log, write_line: &mut impl FnMut(&str, &str)) {
+        let old = &self.log;
+        if old.last() == log.last() {
+            return;
         }
 
         // The last common entry: the logs are identical up to there (§5.3).
         let mut common = old.last_index().min(log.last_index());
-        while common > log.base().index && common > old.base().index && old.term(common) != log.term(common) {
+        while common > log.base().index && old.term(common) != log.term(common) {
             common = common.previous();
         }
         if old.last_index() > common {
             write_line("truncate", &format!(",\"index\":{}", common.next()));
         }
 
-        for n in common.max(log.base().index).0 + 1..=log.last_index().0 {
+        for n in common.0 + 1..=log.last_index().0 {
             let Some(entry) = log.entry(Index(n)) else { continue };
             let value = caption(&entry.payload).replace(['"', '\\'], "?");
             write_line("append", &format!(",\"index\":{n},\"term\":{},\"value\":\"{value}\"", entry.term));
         }
         self.log = log.clone();
     }
+}
+
+/// Returns a log with the entries of a message, if these extend it to a position that it lacks.
+fn with_received_entries(log: &Log, received: Option<&Flight>, wanted: Position) -> Log {
+    let mut log = log.clone();
+    if let Some(Flight { parcel: Parcel::Raft(envelope), .. }) = received
+        && let Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } =
+            &envelope.message
+        && log.holds(*previous)
+        && !log.holds(wanted)
+    {
+        log.truncate(previous.index.next());
+        log.append_all(entries);
+    }
+    log
 }

@@ -156,8 +156,7 @@ impl Review<'_> {
             .or_else(|| self.mixed_clusters())
             .or_else(|| self.unrelated_leaders())
             .or_else(|| self.border_between_lines())
-            .or_else(|| self.replaced_server())
-            .or_else(|| self.new_cluster_at_end())
+            .or_else(|| self.new_servers())
             .or_else(|| self.incomparable_values());
         if let Some(excuse) = excuse {
             return Certainty::Unclear(excuse);
@@ -261,6 +260,10 @@ impl Review<'_> {
 
         let heading = self.context.headings.iter().find(is_between)?;
         Some(text!("another run with new servers may begin on line {line}", line = self.line_name(*heading)))
+    }
+
+    fn new_servers(&self) -> Option<Text> {
+        if self.check.is_one_cluster { None } else { self.replaced_server().or_else(|| self.new_cluster_at_end()) }
     }
 
     fn replaced_server(&self) -> Option<Text> {

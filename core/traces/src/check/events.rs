@@ -39,7 +39,7 @@ impl ServerAtLine<'_> {
             Event::Restart => self.restart(Change::Restarts),
             Event::EntriesHidden => self.check.ignore_entries(),
             Event::Follows => self.follow(),
-            Event::Mentions(_) | Event::Campaigns(_) | Event::NoLeader | Event::Led { .. } => {}
+            Event::Mentions(_) | Event::Campaigns(_) | Event::NoLeader | Event::Led { .. } | Event::OneCluster => {}
         }
     }
 
