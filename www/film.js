@@ -102,8 +102,8 @@ class Gif {
   bytes = 0;
   frames = 0;
 
-  constructor(width, height, palette, delay) {
-    Object.assign(this, { width, height, palette, delay });
+  constructor(width, height, palette, delays) {
+    Object.assign(this, { width, height, palette, delays });
     this.#add(ascii("GIF89a"), word(width), word(height), [0xf7, 0, 0], palette.bytes());
     this.#add([0x21, 0xff, 11], ascii("NETSCAPE2.0"), [3, 1, 0, 0, 0]); // again and again
   }
@@ -123,7 +123,7 @@ class Gif {
       const from = (top + row) * this.width + left;
       part.set(places.subarray(from, from + width), row * width);
     }
-    this.#add([0x21, 0xf9, 4, 0x04], word(this.delay), [0, 0]); // it stays under the next one
+    this.#add([0x21, 0xf9, 4, 0x04], word(this.delays[this.frames]), [0, 0]); // it stays under the next one
     this.#add([0x2c], word(left), word(top), word(width), word(height), [0], packed(part));
     this.#before = places;
     this.frames += 1;
@@ -197,11 +197,11 @@ function packed(places) {
 }
 
 /** Makes a film of the pictures that `next` gives, as long as it gives some and `goesOn`. */
-async function gif({ next, colours, delay }, tell, goesOn) {
+async function gif({ next, colours, delays }, tell, goesOn) {
   const first = next();
   if (!first) throw new Error("there is nothing to show");
   const { draw, pixels, width, height } = await painter(first, 1);
-  const film = new Gif(width, height, new Palette(colours), delay);
+  const film = new Gif(width, height, new Palette(colours), delays);
   for (let svg = first; svg; svg = next()) {
     await draw(svg);
     film.frame(pixels());

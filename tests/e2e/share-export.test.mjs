@@ -174,13 +174,36 @@ test("a stretch becomes a GIF that the browser plays, with as many pictures as i
   assert.equal(film.differ, 10, "each picture differs from the one before: its clock does");
 });
 
+test("a GIF rests at a stop with one frame that lasts for the reading time", async (t) => {
+  const story = "raft 1\nservers 3\nends-at-stop\nat 0ms timeout S1\nat 8ms stop S1 asks S2\nat 16ms stop It is sent";
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(story)}&at=0ms` });
+  await button(page, "Share").click();
+  await chooseFormat(page, "animated servers, as GIF");
+  await button(page, "Create the GIF").click();
+  await page.getByRole("link", { name: "Save as a file" }).waitFor({ timeout: 60_000 });
+  const film = await decoded(page, (await download(page, "Save as a file")).bytes, "image/gif");
+  assert.deepEqual([film.frameCount, film.durations], [7, [80_000, 2_200_000]]);
+});
+
+test("a failing story is exported with a warning, and a format without a start has no field for it", async (t) => {
+  const story = "raft 1\nservers 3\nat 0ms timeout S1\nnote One.\nwhen S3 is leader within 50ms\nnote Two.";
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(story)}&at=0ms` });
+  await button(page, "Share").click();
+  await chooseFormat(page, "sequence diagram for Mermaid");
+  await page.getByRole("status").getByText("The story fails at 50ms").waitFor();
+  const from = page.getByRole("textbox", { name: "From (ms)" });
+  await from.waitFor();
+  await chooseFormat(page, "metrics until the end, as SVG");
+  await from.waitFor({ state: "hidden" });
+});
+
 test("a long film says how far it is, and is given up at a press", async (t) => {
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
   await between(page, "", "800");
   await chooseFormat(page, "animated servers, as GIF");
   await button(page, "Create the GIF").click();
-  await page.getByText(/^[1-9]\d* of 201 frames$/).waitFor({ timeout: 60_000 });
+  await page.getByText(/^[1-9]\d* of 20\d frames$/).waitFor({ timeout: 60_000 });
   await page.getByRole("progressbar").waitFor();
   await button(page, "Cancel").click();
   await page.getByText("Cancelled.").waitFor();

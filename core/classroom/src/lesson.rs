@@ -448,9 +448,30 @@ impl LessonRun {
 
 /// Splits the text of a stop into its first sentence, which is its heading, and the rest.
 pub fn heading_and_rest(text: &str) -> (&str, &str) {
-    let ends = [". ", "? ", "。", "？"].into_iter().filter_map(|end| Some(text.find(end)? + end.len()));
-    let (heading, rest) = text.split_at(ends.min().unwrap_or(text.len()));
+    let ends = [". ", "? ", "。", "？"].into_iter().flat_map(|sign| text.match_indices(sign));
+    let ends = ends.map(|(start, sign)| start + sign.len());
+    let first_end = ends.filter(|end| !is_inside_sentence(&text[..*end], &text[*end..])).min();
+
+    let (heading, rest) = text.split_at(first_end.unwrap_or(text.len()));
     (heading.trim_end(), rest)
+}
+
+/// Returns true if a text ends with the full stop of an abbreviation or an ordinal number, and `rest` continues it.
+fn is_inside_sentence(text: &str, rest: &str) -> bool {
+    let Some(text) = text.strip_suffix(". ") else { return false };
+    let last_word = text.rsplit([' ', '(']).next().unwrap_or(text);
+    let next_word = rest.split(' ').next().unwrap_or(rest);
+
+    // "i.e.", "e.g."
+    let is_letter = |part: &str| part.len() == 1 && part.as_bytes()[0].is_ascii_alphabetic();
+    let is_abbreviation = last_word == "vs" || (last_word.contains('.') && last_word.split('.').all(is_letter));
+    // "Der 1. Server", "Step 2. S1 wins". Later in a text, a number is usually an index or a term.
+    let is_ordinal = last_word.parse::<u32>().is_ok() && text.matches(' ').count() <= 1;
+
+    // A sentence can also start with `x=1`, `matchIndex` or `etcd`.
+    let is_name = next_word == "etcd" || next_word.contains(|sign: char| sign == '=' || sign.is_ascii_uppercase());
+    let starts_small = next_word.starts_with(|first: char| first.is_lowercase() || first.is_ascii_digit());
+    is_abbreviation || is_ordinal || (starts_small && !is_name)
 }
 
 #[cfg(test)]

@@ -23,10 +23,11 @@ use alloc::vec::Vec;
 
 use raft_core::Note;
 use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::export::{answer, choices};
 use raft_sim_explain::narration::{Line, Weight, line_at};
+use raft_sim_scenario::Quiz;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Answers, Quiz};
 
 use crate::lesson::heading_and_rest;
 pub use of_run::MOST_SLIDES;
@@ -44,15 +45,37 @@ const PLAIN: bool = false;
 pub struct Deck {
     slides: Vec<Slide>,
     is_cut: bool,
+    failure: Option<Text>,
     translate: fn(Text) -> String,
     labels: Arc<Labels>,
     is_of_library: bool,
 }
 
+/// The question of an earlier slide, and its answer with the reason.
+struct Solution {
+    question: Text,
+    answer: Text,
+}
+
+impl Solution {
+    /// Returns `None` for a question without an answer. `outcome` is the answer of the run, if the run decides.
+    fn of(quiz: &Quiz, outcome: Option<bool>, reason: &str) -> Option<Solution> {
+        let answer = answer(quiz, outcome, reason);
+        (!answer.is_empty()).then(|| Solution { question: quiz.question.clone().into(), answer })
+    }
+}
+
 impl Deck {
     /// Creates a deck without slides. `translate` returns a text in the reader's language.
     pub fn new(translate: fn(Text) -> String) -> Deck {
-        Deck { slides: Vec::new(), is_cut: false, translate, labels: Arc::default(), is_of_library: false }
+        Deck {
+            slides: Vec::new(),
+            is_cut: false,
+            failure: None,
+            translate,
+            labels: Arc::default(),
+            is_of_library: false,
+        }
     }
 
     /// Says whether later runs are stories of the library, whose captions can do without the logs.
@@ -69,6 +92,12 @@ impl Deck {
     /// Returns true if a run is too long, so that its end has no slides.
     pub fn is_cut(&self) -> bool {
         self.is_cut
+    }
+
+    /// Returns the warning about a story that fails.
+    #[doc(hidden)]
+    pub fn failure(&self) -> Option<&Text> {
+        self.failure.as_ref()
     }
 
     /// Adds a slide without a picture, such as a cover.
@@ -98,7 +127,7 @@ impl Deck {
 
         if let Some(quiz) = question {
             let question = self.localise(quiz.question.clone());
-            let choices = self.choices(quiz);
+            let choices = choices(quiz, &|text| self.localise(text)).join(" · ");
             if caption.is_empty() {
                 slide.heading = question;
                 slide.add(choices, STRONG);
@@ -109,25 +138,12 @@ impl Deck {
         slide
     }
 
-    /// Returns the answers that a question offers. Their order does not show the right one.
-    fn choices(&self, quiz: &Quiz) -> String {
-        let mut choices: Vec<String> = match &quiz.answers {
-            Answers::Run(_) => [true, false].map(|is_yes| self.localise(yes_or_no(is_yes))).into(),
-            answers => answers.listed().iter().map(|answer| self.localise(answer.text.clone())).collect(),
-        };
-        if matches!(quiz.answers, Answers::Order(_)) {
-            raft_core::compact::sort(&mut choices);
-        }
-        choices.join(" · ")
-    }
-
-    /// Returns the right answer with its reason. `outcome` is the answer of the run, if the run decides.
-    fn answer(&self, quiz: &Quiz, outcome: Option<bool>, reason: &str) -> String {
-        let listed = quiz.answers.listed().iter().filter(|answer| answer.right);
-        let right = listed.map(|answer| Text::from(answer.text.clone())).chain(outcome.map(yes_or_no));
-        let list = right.reduce(|list, next| text!("{list}, {s}", list, s = next));
-        let sentence = list.map(|answer| text!("The answer is: {answer}.", answer)).unwrap_or_default();
-        self.localise(Text::sentences([sentence, String::from(reason).into()]))
+    /// Adds an earlier question and its answer to a slide, after the whole caption and before a new question or rule.
+    fn add_solution(&self, slide: &mut Slide, Solution { question, answer }: &Solution) {
+        let caption_end = slide.paragraphs.iter().take_while(|paragraph| !paragraph.is_strong).count();
+        let later = slide.paragraphs.split_off(caption_end);
+        slide.add(self.localise(text!("Previous question: {question} {answer}", question, answer)), PLAIN);
+        slide.paragraphs.extend(later);
     }
 
     /// Returns the last lines of the event list of some records, each with its reason and its section of the paper.
@@ -181,10 +197,6 @@ fn is_routine(what: &What) -> bool {
 /// Returns true for a text, a question, a mark or a met expectation of the scenario.
 fn is_by_author(what: &What) -> bool {
     matches!(what, What::Says(_) | What::Stops(_) | What::Poses(_) | What::Marks(_) | What::Holds(_))
-}
-
-fn yes_or_no(is_yes: bool) -> Text {
-    if is_yes { text!("Yes") } else { text!("No") }
 }
 
 #[cfg(test)]

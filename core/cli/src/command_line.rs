@@ -64,10 +64,11 @@ fn long_name(arg: &Arg) -> Option<String> {
 ///
 /// This table only causes a note, so it must follow what each command's `run` does.
 fn has_effect(command: &str, id: &str, given: &ArgMatches) -> bool {
-    use export::Format::{Figure, Frames, Json, Mermaid, Plantuml, Slides, Svg, Trace, Transcript};
+    use export::Format::{Figure, Frames, Html, Json, Mermaid, Plantuml, Report, Slides, Svg, Trace, Transcript};
 
     let has = |id| is_given(given, id);
     let exports = |formats: &[export::Format]| given.get_one("format").is_some_and(|format| formats.contains(format));
+    let view_is = |test: fn(export::SvgView) -> bool| given.get_one("view").is_some_and(|view| test(*view));
     match (command, id) {
         ("run", "state" | "all") if has("seeds") => false,
         ("run", "json") if has("seeds") => !has("csv"),
@@ -82,9 +83,12 @@ fn has_effect(command: &str, id: &str, given: &ArgMatches) -> bool {
         ("grade", "json") => !has("csv"),
 
         ("export", "view") => exports(&[Svg]),
-        ("export", "slower") => exports(&[Svg, Frames]),
+        ("export", "slower") if exports(&[Svg]) => view_is(export::SvgView::is_animated),
+        ("export", "slower") => exports(&[Frames]),
         ("export", "all") => exports(&[Mermaid, Plantuml, Transcript]),
-        ("export", "from") => !exports(&[Trace, Slides, Figure]),
+        ("export", "from") if exports(&[Svg]) => view_is(export::SvgView::has_start),
+        ("export", "from") => !exports(&[Trace, Slides, Figure, Report]),
+        ("export", "page") => exports(&[Html]),
         ("export", "to") => !exports(&[Figure]),
         ("export", "stops") => exports(&[Figure]),
         ("export", "url") => exports(&[Svg, Figure, Frames, Slides]),

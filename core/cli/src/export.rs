@@ -1,5 +1,6 @@
 //! `raftlab export`: a part of a run in the formats of other tools.
 
+use std::error::Error;
 use std::io::Write;
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
@@ -11,6 +12,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel, Until};
 use raft_sim_explain::storyboard::Storyboard;
+use raft_sim_scenario::Protocol;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_traces as foreign_traces;
 
@@ -51,7 +53,7 @@ pub struct Export {
     /// Stop at this simulated time [default: the end of the story; for json, trace and shiviz, the last step]
     #[arg(long, aliases = ["at", "until"], value_name = "TIME", value_parser = time)]
     to: Option<Time>,
-    /// Include heartbeats
+    /// Include routine events, such as heartbeats that change nothing
     #[arg(long)]
     all: bool,
     /// Slow an animation down by this factor
@@ -96,7 +98,7 @@ pub enum Format {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum SvgView {
+pub enum SvgView {
     /// Space-time diagram
     Spacetime,
     /// Logs of all servers
@@ -113,6 +115,17 @@ enum SvgView {
     Moving,
     /// Animated rows
     MovingRows,
+}
+
+impl SvgView {
+    pub fn is_animated(self) -> bool {
+        matches!(self, SvgView::Moving | SvgView::MovingRows)
+    }
+
+    /// Returns false for a picture of the end, and for the metrics, which count from the start of the story.
+    pub fn has_start(self) -> bool {
+        self.is_animated() || matches!(self, SvgView::Spacetime | SvgView::History)
+    }
 }
 
 impl Export {
@@ -135,10 +148,11 @@ impl Export {
         let until = chosen_end.unwrap_or(Until::End);
 
         // Formats for readers show the story with its names. Formats for programs get all events, and no names.
-        let story_excerpt = || self.checked(Excerpt::of_story(story, self.from, until, MAX_EVENTS));
-        let from = self.from.unwrap_or_default();
+        let start = if format == Format::Svg && !self.view.has_start() { None } else { self.from };
+        let story_excerpt = || self.checked(Excerpt::of_story(story, start, until, MAX_EVENTS), start);
+        let from = start.unwrap_or_default();
         let raw_end = chosen_end.unwrap_or(Until::LastStep);
-        let raw_excerpt = || self.checked(Excerpt::of_run(story.scenario.clone(), from, raw_end, MAX_EVENTS));
+        let raw_excerpt = || self.checked(Excerpt::of_run(story.scenario.clone(), from, raw_end, MAX_EVENTS), start);
 
         // `has_effect` in command_line.rs lists the options that each format uses.
         let text = match format {
@@ -146,8 +160,18 @@ impl Export {
             Format::Plantuml => export::plantuml(&story_excerpt()?, self.all),
             Format::Transcript => export::transcript(&story_excerpt()?, self.all),
             Format::Shiviz => export::shiviz(&raw_excerpt()?),
-            Format::Json => export::json(&raw_excerpt()?),
+            Format::Json => {
+                let excerpt = raw_excerpt()?;
+                // The other formats say this in their own text.
+                if excerpt.hidden_by_load() > 0 {
+                    note("under a load, the events of single entries are left out, and counted in \"leftOut\"");
+                }
+                export::json(&excerpt)
+            }
             Format::Trace => {
+                if story.scenario.protocol != Protocol::Raft {
+                    note("a trace of Multi-Paxos has no entries and commits, because its checks are those of Raft");
+                }
                 foreign_traces::write(story.scenario.clone(), loaded.time(self.to), until.states_within(MAX_EVENTS))
             }
             Format::Report => export::story_report(story, until, MAX_EVENTS),
@@ -156,9 +180,15 @@ impl Export {
                 let excerpt = story_excerpt()?;
                 export::linked(&self.svg(&excerpt), &self.link(excerpt.route())?)
             }
-            Format::Frames => return self.write_frames(story, &story_excerpt()?, out),
+            Format::Frames => self.write_frames(story, &story_excerpt()?, out)?,
             Format::Slides | Format::Html => unreachable!("these formats have returned above"),
         };
+
+        // A figure has no end of its own.
+        let end = if format == Format::Figure { Until::End } else { until };
+        if let Some(warning) = export::shortfall(story.scenario.clone(), end, MAX_EVENTS) {
+            note_shortfall(&self.input, &warning);
+        }
         out.write_all(text.as_bytes())?;
         Ok(ExitCode::SUCCESS)
     }
@@ -204,11 +234,11 @@ impl Export {
     }
 
     /// Reports a part that is too long, empty or incomplete.
-    fn checked(&self, excerpt: Option<Excerpt>) -> Result<Excerpt, String> {
+    fn checked(&self, excerpt: Option<Excerpt>, from: Option<Time>) -> Result<Excerpt, String> {
         let excerpt =
             excerpt.ok_or_else(|| format!("{}: the run is longer than {MAX_EVENTS} events", self.input.file))?;
 
-        note_late_start(self.from.unwrap_or_default(), excerpt.to);
+        note_late_start(from.unwrap_or_default(), excerpt.to);
         if excerpt.left_out > 0 {
             note(format!("{} later events are left out: choose a part with --from and --to", excerpt.left_out));
         }
@@ -246,14 +276,20 @@ impl Export {
         Ok(ExitCode::SUCCESS)
     }
 
-    /// Writes the pictures of a film to the folder of `--out`, and their number to standard output.
-    fn write_frames(&self, story: &Labelled, excerpt: &Excerpt, out: &mut Output) -> Outcome {
+    /// Writes the pictures of a film to the folder of `--out`, and returns a line with their number.
+    fn write_frames(&self, story: &Labelled, excerpt: &Excerpt, out: &mut Output) -> Result<String, Box<dyn Error>> {
         let folder = out.take_folder().ok_or("--as frames writes files: add --out <FOLDER>")?;
         let mut reel = Reel::of(excerpt, self.slower());
-        if reel.frames == MOST_FRAMES {
+        if reel.is_faster() {
             note(format!(
-                "an animation has at most {MOST_FRAMES} frames, so this one may be faster than --slower {}",
+                "an animation has at most {MOST_FRAMES} frames, so this one is faster than --slower {}",
                 self.slower()
+            ));
+        }
+        if let Some(limit) = reel.rest_limit() {
+            note(format!(
+                "to fit into {MOST_FRAMES} frames, the rests at the stops are shortened to {limit}: \
+                 choose a part with --from and --to, or use --as svg --view moving"
             ));
         }
 
@@ -263,9 +299,13 @@ impl Export {
             Some(export::linked(&svg, &format!("{link}&at={}", reel.moment(number))))
         });
         let count = write_pictures(&folder, 0, frames)?;
-        writeln!(out, "{count} pictures, each to be shown for {} ms", FRAME.0 / 1_000)?;
-        Ok(ExitCode::SUCCESS)
+        Ok(format!("{count} pictures, each to be shown for {} ms\n", FRAME.0 / 1_000))
     }
+}
+
+/// Says that an export does not have the whole story.
+pub fn note_shortfall(input: &Input, warning: &str) {
+    note(format!("{}: {warning} Try \"raftlab check\".", input.file));
 }
 
 /// Reads the number of a stop, or a range of them.

@@ -8,9 +8,10 @@ use raft_library::recognition::has_library_captions;
 use raft_sim_classroom::slides::{Deck, MOST_SLIDES};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, encode};
-use raft_sim_explain::storyboard::MAX_STORY_EVENTS;
+use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, Walk};
 use raft_sim_scenario::document::DocumentKind;
 
+use crate::export::note_shortfall;
 use crate::input::{Input, Loaded};
 use crate::output::files::{picture_name, write_pictures};
 use crate::output::note;
@@ -22,6 +23,9 @@ pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, 
     let open = input.open()?;
 
     if open.document.kind() == DocumentKind::Lesson {
+        if until.is_some() {
+            note("without effect on a lesson: --to");
+        }
         let script = open.lesson()?;
         let title = script.stops()[0].run.scenario().title.clone();
         deck.add_lesson(title.into(), &script, &|_, stop| {
@@ -32,10 +36,17 @@ pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, 
     }
 
     let loaded = Loaded::of_any(&open)?;
+    if until.is_some_and(|until| Walk::new(&loaded.labelled).any(|step| step.at > until)) {
+        note("without effect here: --to can extend the slides, but they always cover the whole story");
+    }
+
     let until = loaded.time(until).unwrap_or_default();
     let link = format!("{base_url}{}", Route::from(Place::of_run(&loaded.labelled)));
     deck.set_library_story(has_library_captions(&loaded.labelled.scenario));
     deck.add_story(&loaded.labelled, until, &link);
+    if let Some(failure) = deck.failure() {
+        note_shortfall(input, failure);
+    }
     if deck.is_cut() {
         note(format!(
             "the slides end before the run does: the limit is {MOST_SLIDES} slides, or {MAX_STORY_EVENTS} events"

@@ -8,22 +8,23 @@ mod figure;
 mod film;
 #[cfg(feature = "serde")]
 mod json;
+mod messages;
 mod one_file;
 mod pace;
+mod quiz;
 mod reel;
 mod report;
 mod sequence;
+mod shortfall;
 mod svg;
 mod transcript;
 
 #[cfg(test)]
 mod tests;
 
-use alloc::format;
-use alloc::string::String;
-
 use raft_sim_engine::world::event_log::Trip;
 use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
 
 #[doc(hidden)]
 pub use chronicle::Chronicle;
@@ -37,29 +38,36 @@ pub use figure::{figure, stop_caption};
 pub use json::{json, to_json};
 #[doc(hidden)]
 pub use one_file::page_with_run;
+#[doc(hidden)]
+pub use quiz::{answer, choices};
 pub use raft_sim_picture::link::{MOST_PICTURE_BYTES, link_in, linked};
 pub use reel::{FRAME, MOST_FRAMES, Reel};
+#[doc(hidden)]
+pub use report::translated_report;
 pub use report::{report, story_report};
 pub use sequence::{mermaid, plantuml};
+#[doc(hidden)]
+pub use shortfall::{failure_warning, shortfall};
 #[doc(hidden)]
 pub use svg::escaped;
 pub use svg::{COLOURS, history, log, metrics, moving, moving_rows, ring, rows, space_time};
 pub use transcript::{millis, transcript, transcript_line, transcript_line_at};
 
-/// Returns the label of a message on an arrow, such as `vote request, term 2`. For a client's message it is the
+/// Returns the label of a message on an arrow, such as `vote reply: yes, term 2`. For a client's message it is the
 /// operation.
-fn label(trip: &Trip, operation: Option<&str>) -> String {
-    let kind = crate::narration::kind(trip.kind);
-    match (trip.kind, operation) {
-        (MessageKind::Request, Some(operation)) => return String::from(operation),
-        (MessageKind::Request | MessageKind::Answer, _) => return String::from(kind),
-        _ => {}
+fn label(trip: &Trip, operation: Option<&str>) -> Text {
+    let kind = Text::from(crate::narration::kind(trip.kind));
+    let name = match (trip.kind, trip.gist.agrees()) {
+        (_, None) | (MessageKind::Answer, Some(true)) => kind,
+        (_, Some(true)) => text!("{message}: yes", message = kind),
+        (_, Some(false)) => text!("{message}: no", message = kind),
+    };
+    if matches!(trip.kind, MessageKind::Request | MessageKind::Answer) {
+        return operation.map_or(name, Text::literal);
     }
 
-    let entries = match trip.gist.first() {
-        Some(first) if first == trip.gist.last().index => format!(", entry {first}"),
-        Some(first) => format!(", entries {first} to {}", trip.gist.last().index),
-        None => String::new(),
-    };
-    format!("{kind}, term {}{entries}", trip.gist.term())
+    let term = trip.gist.term();
+    let Some(first) = trip.gist.first() else { return text!("{message}, term {term}", message = name, term) };
+    let entries = crate::narration::entries(first, trip.gist.last().index);
+    text!("{message}, term {term}, {entries}", message = name, term, entries)
 }

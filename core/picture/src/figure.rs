@@ -82,6 +82,9 @@ pub fn figure(
     let width = per_row as f64 * (panel_width + GAP) - GAP;
     let mut key = Block::default();
     key.add_paragraph("fault", &view.say(warning), 0.0..width, Font::bold(KEY.size), Colour::Fault);
+    for (panel, caption) in panels.iter().zip(&captions).filter(|(panel, _)| !panel.answer.is_empty()) {
+        key.add_paragraph("answer", &format!("{} {}", caption.letter, panel.answer), 0.0..width, KEY, Colour::Ink);
+    }
     let meanings = view.say(Text::sentences(signs.into_iter().map(Sign::meaning)));
     key.add_paragraph("key", &meanings, 0.0..width, KEY, Colour::Soft);
     let area = Rect::new(0.0, 0.0, width + 2.0 * MARGIN, top + key.height);

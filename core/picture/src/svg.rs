@@ -15,7 +15,7 @@ use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Pen, Shape, TERM
 
 pub use animation::Animation;
 #[doc(hidden)]
-pub use caption::{CAPTION_HEIGHT, caption_elements};
+pub use caption::{caption_elements, caption_height};
 pub use export_size::roomy_rows;
 #[doc(hidden)]
 pub use export_size::roomy_rows_from;

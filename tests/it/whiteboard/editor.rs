@@ -290,7 +290,10 @@ fn a_pointer_appears_only_at_its_stop_on_the_slides_and_in_the_figure() {
         deck.add_story(&story, Time::ZERO, "https://example.org/#board");
         let slides = deck.slides().iter().filter(|slide| slide.heading() == "Look.").map(|slide| slide.svg()).collect();
         for pictures in [figures, slides] {
-            let marks: Vec<usize> = pictures.iter().map(|svg| svg.matches('<').count()).collect();
+            // The number of lines in a figure's key depends on its width.
+            let shapes =
+                |svg: &String| svg.split('<').filter(|tag| !tag.trim_start_matches('/').starts_with("text")).count();
+            let marks: Vec<usize> = pictures.iter().map(shapes).collect();
             assert!(marks[1] > marks[0] && marks[2] == marks[0], "{target}: {marks:?}");
             assert_eq!(pictures[1].contains("lastLogIndex"), target.contains("->"));
             assert!(!pictures[1].contains("replies"), "the answer stays open");

@@ -19,7 +19,7 @@ use crate::dom::flow::Anew;
 use crate::state::app_state::{Page, use_page};
 use crate::state::link_base;
 use crate::state::playback::Playback;
-use crate::text::language::t;
+use crate::text::language::{self, t};
 
 /// The maximum number of events for an export on the page, which is that of the viewer. `raftlab` has no such limit.
 pub const MAX_EVENTS: usize = MAX_STORY_EVENTS as usize;
@@ -45,11 +45,17 @@ struct Format {
     label: &'static str,
     file_suffix: &'static str,
     kind: Kind,
+    /// False if the start of the time range has no effect.
+    has_start: bool,
 }
 
 impl Format {
     const fn new(label: &'static str, file_suffix: &'static str, kind: Kind) -> Format {
-        Format { label, file_suffix, kind }
+        Format { label, file_suffix, kind, has_start: true }
+    }
+
+    const fn without_start(self) -> Format {
+        Format { has_start: false, ..self }
     }
 }
 
@@ -58,11 +64,11 @@ const WITH_ROUTINE: bool = false;
 
 const FORMATS: [Format; 16] = [
     Format::new(texts::SPACE_TIME, "-space-time.svg", Kind::Picture(export::space_time)),
-    Format::new(texts::LOGS, "-logs.svg", Kind::Picture(export::log)),
-    Format::new(texts::RING, "-ring.svg", Kind::Picture(export::ring)),
-    Format::new(texts::ROWS, "-rows.svg", Kind::Picture(export::rows)),
+    Format::new(texts::LOGS, "-logs.svg", Kind::Picture(export::log)).without_start(),
+    Format::new(texts::RING, "-ring.svg", Kind::Picture(export::ring)).without_start(),
+    Format::new(texts::ROWS, "-rows.svg", Kind::Picture(export::rows)).without_start(),
     Format::new(texts::HISTORY, "-history.svg", Kind::Picture(export::history)),
-    Format::new(texts::METRICS, "-metrics.svg", Kind::Picture(export::metrics)),
+    Format::new(texts::METRICS, "-metrics.svg", Kind::Picture(export::metrics)).without_start(),
     Format::new(texts::MOVING, "-moving.svg", Kind::Picture(|excerpt| export::moving(excerpt, SLOWDOWN))),
     Format::new(
         texts::MOVING_ROWS,
@@ -81,9 +87,22 @@ const FORMATS: [Format; 16] = [
         Kind::Whole(|story, until, budget| {
             foreign_traces::write(story.scenario.clone(), until.time(), until.states_within(budget))
         }),
-    ),
-    Format::new(texts::REPORT, "-report.html", Kind::Whole(export::story_report)),
+    )
+    .without_start(),
+    Format::new(
+        texts::REPORT,
+        "-report.html",
+        Kind::Whole(|story, until, budget| {
+            export::translated_report(story, until, budget, &language::tag(), translated)
+        }),
+    )
+    .without_start(),
 ];
+
+/// Returns a text of an export in the page's language. In English, it has the words of `raftlab`, and not of the page.
+fn translated(text: Text) -> String {
+    if language::tag() == "en" { text.into() } else { language::in_language(text) }
+}
 
 /// The choice of a format and a time range, and the export.
 #[component]
@@ -100,12 +119,16 @@ pub fn ExportForm() -> impl IntoView {
         .enumerate()
         .map(|(index, format)| view! { <Choice value=index.to_string() name=format.label is_chosen=false /> });
 
+    let format = move || format_index.get().and_then(|index| FORMATS.get(index));
+    let has_start = move || format().is_none_or(|format| format.has_start);
+
     let result = move || {
-        let format = format_index.get().and_then(|index| FORMATS.get(index))?;
+        let format = format()?;
         page.title.track();
         link_base::track();
 
-        Some(match (from.get(), to.get()) {
+        let from = if format.has_start { from.get() } else { Ok(None) };
+        Some(match (from, to.get()) {
             (Ok(from), Ok(to)) if from.zip(to).is_none_or(|(from, to)| from < to) => {
                 view! { <ExportResult format from to /> }.into_any()
             }
@@ -126,7 +149,9 @@ pub fn ExportForm() -> impl IntoView {
                     <Choice value="" name=texts::CHOOSE is_chosen=false />
                     {formats.collect_view()}
                 </select>
-                <TimeField name=texts::FROM time=from initial=None empty=texts::FROM_START />
+                <span style:display=move || if has_start() { "contents" } else { "none" }>
+                    <TimeField name=texts::FROM time=from initial=None empty=texts::FROM_START />
+                </span>
                 <TimeField name=texts::TO time=to initial=default_end empty=texts::TO_END />
             </div>
             <Anew view=result />
@@ -203,7 +228,8 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
 
     // Later events can have the present time too, and the export must not go further than the picture.
     let to = to.map(|to| if to == page.now() { page.read(Playback::until_present) } else { Until::Time(to) });
-    let story_excerpt = || Excerpt::of_story(&story, from, to.unwrap_or(Until::End), MAX_EVENTS);
+    let end = to.unwrap_or(Until::End);
+    let story_excerpt = || Some(Excerpt::of_story(&story, from, end, MAX_EVENTS)?.translated(translated));
     let saved_text = |text| view! { <SavedText text words=format.label file=file.clone() /> }.into_any();
 
     // There is no excerpt if the run has too many events.
@@ -218,9 +244,22 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
             let excerpt = Excerpt::of_run(story.scenario.clone(), from.unwrap_or_default(), until, MAX_EVENTS);
             excerpt.as_ref().map(render).map(saved_text)
         }
-        Kind::Whole(render) => Some(saved_text(render(&story, to.unwrap_or(Until::End), MAX_EVENTS))),
+        Kind::Whole(render) => Some(saved_text(render(&story, end, MAX_EVENTS))),
     };
-    result.unwrap_or_else(|| view! { <TooLong /> }.into_any())
+    let Some(result) = result else { return view! { <TooLong /> }.into_any() };
+
+    let warning = export::shortfall(story.scenario.clone(), end, MAX_EVENTS).map(|warning| {
+        view! {
+            <p class="warm" role="status">
+                {t(warning)}
+            </p>
+        }
+    });
+    view! {
+        {warning}
+        {result}
+    }
+    .into_any()
 }
 
 /// The message in place of an export with too many events.
@@ -278,7 +317,7 @@ pub fn picture_link(page: Page, route: Route) -> String {
 
 /// Returns the picture of the cluster and the route to its moment, unless the run is too long for the page.
 pub fn cluster_picture(story: &labels::Labelled, until: Until, has_logs: bool) -> Option<(String, Route)> {
-    let excerpt = Excerpt::of_story(story, None, until, MAX_EVENTS)?;
+    let excerpt = Excerpt::of_story(story, None, until, MAX_EVENTS)?.translated(translated);
     let svg = if has_logs { export::rows(&excerpt) } else { export::ring(&excerpt) };
     Some((svg, excerpt.route()))
 }

@@ -11,7 +11,7 @@ use js_sys::{Array, Function};
 use leptos::prelude::*;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
-use raft_sim_explain::export::{Excerpt, FRAME, Reel};
+use raft_sim_explain::export::{Excerpt, Reel};
 use raft_sim_picture::svg::all_light;
 
 use super::export::SLOWDOWN;
@@ -88,15 +88,18 @@ pub fn PngMaker(svg: String, file: String) -> impl IntoView {
 pub fn GifMaker(excerpt: Excerpt, file: String) -> impl IntoView {
     let page = use_page();
     let export = RwSignal::new(Export::Idle);
-    let total_frames = Reel::of(&excerpt, SLOWDOWN).frames;
+    let total_frames = Reel::with_delays(&excerpt, SLOWDOWN).frames;
 
     let start = Callback::new(move |()| {
-        let mut reel = Reel::of(&excerpt, SLOWDOWN);
+        let mut reel = Reel::with_delays(&excerpt, SLOWDOWN);
+        let delays: Array = reel.delays().map(|delay| JsValue::from((delay.0 / GIF_TICK_MICROS) as u32)).collect();
         let next_frame = Closure::new(move || reel.next_frame().map_or(JsValue::UNDEFINED, JsValue::from));
         let colours: Array = all_light().map(JsValue::from).collect();
-        let delay = (FRAME.0 / GIF_TICK_MICROS) as u32;
-        let request =
-            js::object(&[("next", next_frame.as_ref().clone()), ("colours", colours.into()), ("delay", delay.into())]);
+        let request = js::object(&[
+            ("next", next_frame.as_ref().clone()),
+            ("colours", colours.into()),
+            ("delays", delays.into()),
+        ]);
         start_export(page, export, request, Some(next_frame));
     });
 

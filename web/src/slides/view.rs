@@ -16,7 +16,7 @@ use crate::text::language::{t, verbatim};
 #[component]
 pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
     let count = deck.slides().len();
-    let is_cut = deck.is_cut();
+    let warning = Text::sentences(deck.failure().cloned().into_iter().chain(deck.is_cut().then(texts::cut)));
     let deck = StoredValue::new(deck);
     let saving = RwSignal::new(Saving::Idle);
     // Each request builds `PrintedSlides` again, which opens the browser's dialog.
@@ -34,8 +34,7 @@ pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
         Saving::Drawing(done) => texts::drawing(done + 1, count),
         Saving::Saved(file) => texts::saved(&file),
         Saving::Failed(why) => texts::failed(&why),
-        _ if is_cut => texts::cut(),
-        _ => Text::default(),
+        _ => warning.clone(),
     };
     let not_loaded = move || {
         let Saving::NotLoaded(extension) = saving.get() else { return None };

@@ -9,15 +9,14 @@ use raft_sim_picture::slide::SlidePicture;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
-use super::{Deck, STRONG, Slide};
+use super::{Deck, STRONG, Slide, Solution};
 use crate::lesson::{Button, LessonScript, LessonStop, lesson_walk};
 
 /// The answer to a slide's question, which the next slide shows.
 enum Answer {
-    /// An answer with its reason becomes the first paragraph.
-    Explained(String),
-    /// Without a reason, the next stop's text explains it. The answer then joins the label, because a paragraph would
-    /// come between the first two sentences of that text.
+    /// An answer with its reason follows the next stop's text.
+    Explained(Solution),
+    /// Without a reason, that text explains it, and the answer joins the label.
     Bare(String),
 }
 
@@ -45,7 +44,7 @@ impl Deck {
                 slide.picture = Some(SlidePicture::of(moment, &caption, stop.question.is_some(), self.translate));
 
                 match previous_answer {
-                    Some(Answer::Explained(answer)) => slide.add_answer(answer),
+                    Some(Answer::Explained(solution)) => self.add_solution(&mut slide, &solution),
                     Some(Answer::Bare(answer)) => slide.label = [&label, " · ", &answer].concat(),
                     None => {}
                 }
@@ -69,11 +68,10 @@ impl Deck {
 
     /// Writes the answer to a stop's question into the speaker's notes, and returns it for the next slide.
     fn note_answer(&self, slide: &mut Slide, stop: &LessonStop) -> Option<Answer> {
-        let answer = self.answer(stop.question.as_ref()?, None, &stop.reason);
-        if !answer.is_empty() {
-            slide.notes.push(answer.clone());
-        }
-        Some(if stop.reason.is_empty() { Answer::Bare(answer) } else { Answer::Explained(answer) })
+        let solution = Solution::of(stop.question.as_ref()?, None, &stop.reason)?;
+        let answer = self.localise(&solution.answer);
+        slide.notes.push(answer.clone());
+        Some(if stop.reason.is_empty() { Answer::Bare(answer) } else { Answer::Explained(solution) })
     }
 
     /// Asks the class for a rule. The notes say how each other one ends. Returns the answer, for the next slide.

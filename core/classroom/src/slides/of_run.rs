@@ -1,5 +1,5 @@
-//! The slides of a run: one for each stop and mark, for its first violation, and for its end. A run without stops and
-//! marks has one for each turning point, such as a new leader or a crash.
+//! The slides of a run: one for each stop and mark, for its first violation, and for an end that no stop tells. A
+//! run without stops and marks has one for each turning point, such as a new leader or a crash.
 
 use alloc::format;
 use alloc::string::String;
@@ -8,6 +8,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Note, Time};
 use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::export::failure_warning;
 use raft_sim_explain::narration::{headline, headlines, line};
 use raft_sim_explain::storyboard::{Ending, StopText, Walk, is_story};
 use raft_sim_picture::Arrangement;
@@ -16,13 +17,16 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Remark, Scenario};
 
-use super::{Deck, STRONG, Slide, event_lines, is_routine};
+use super::{Deck, PLAIN, STRONG, Slide, Solution, TextRole, event_lines, is_routine};
 
 /// The most slides of one run.
 pub const MOST_SLIDES: usize = 100;
 
 /// The number of sentences on the slide about the end of a run.
 const END_HEADLINES: usize = 2;
+
+/// The least font size of a caption that shares its slide with an answer.
+const MIN_SHARED_SIZE: u8 = 21;
 
 impl Deck {
     /// Adds the slides of a run, up to the end of its story and at least up to a time. `link` opens its start.
@@ -49,7 +53,8 @@ impl Deck {
             last_event: None,
             has_chosen_moments,
             records: Vec::new(),
-            answer: String::new(),
+            solution: None,
+            is_concluded: false,
             violation: None,
         };
 
@@ -66,6 +71,7 @@ impl Deck {
         }
 
         self.is_cut |= run.deck.is_cut;
+        self.failure = self.failure.take().or(failure_warning(run.walk.failures()));
         self.slides.append(&mut run.deck.slides);
     }
 }
@@ -82,8 +88,10 @@ struct RunSlides<'a> {
     has_chosen_moments: bool,
     /// The records since the last slide.
     records: Vec<Record>,
-    /// The answer to the question of the last slide; empty without one. `add_slide` shows and replaces it.
-    answer: String,
+    /// The last question with its answer, until the slide of the next stop or of the end shows them.
+    solution: Option<Solution>,
+    /// True if no action of the scenario has followed its latest stop.
+    is_concluded: bool,
     /// The sentence about the first violation. `play_until` sets it, and the next slide without a question takes it.
     violation: Option<Text>,
 }
@@ -107,6 +115,8 @@ impl RunSlides<'_> {
                 needs_slide |= matches!(record.what, What::Marks(_));
                 needs_slide |= !self.has_chosen_moments && is_turning_point(&record.what);
             }
+            let is_action = step.line.is_some() && !step.is_remark;
+            self.is_concluded = step.stop.is_some() || (self.is_concluded && !is_action);
             self.records.extend(step.records);
 
             // A moment without a text shares the slide of the next stop in its step. If there is none, it gets its own
@@ -145,10 +155,18 @@ impl RunSlides<'_> {
         }
     }
 
-    /// Adds the end, unless the last slide leaves nothing to tell.
+    /// Adds the end, unless the last slide leaves nothing to tell. After the author's conclusion, the messages that
+    /// still arrive are no news.
     fn add_end(&mut self) {
-        let has_news = self.has_news() || !self.answer.is_empty() || self.violation.is_some();
-        if self.deck.slides.is_empty() || (has_news && !self.deck.is_cut) {
+        if self.deck.is_cut {
+            return;
+        }
+
+        let is_concluded = self.is_concluded && self.walk.next_stop().is_none();
+        let has_news = (self.has_news() && !is_concluded) || self.violation.is_some();
+        if let Some(Solution { question, answer }) = self.solution.take() {
+            self.add_slide(Text::sentences([question, answer]), None);
+        } else if has_news || self.deck.slides.is_empty() {
             let news = headlines(event_lines(&self.records).map(|(record, _)| record), END_HEADLINES);
             let sentences = news.into_iter().map(|record| headline(record, self.walk.world().protocol()));
             self.add_slide(Text::sentences(sentences), None);
@@ -169,12 +187,12 @@ impl RunSlides<'_> {
         let title = if is_asked { String::new() } else { self.deck.localise(self.walk.story().scenario.title.clone()) };
         let mut slide = self.deck.slide(self.with_marks(title), &shown_text, question, self.link(stop));
 
-        let answer = stop.and_then(|stop| self.answer_of(stop)).unwrap_or_default();
-        if !answer.is_empty() {
-            slide.notes.push(answer.clone());
+        // The slide of a mark can lie between a question and the events that answer it, so the answer waits for a stop.
+        let open_solution = if stop.is_some() { self.solution.take() } else { None };
+        if let Some(solution) = stop.and_then(|stop| self.solution_of(stop)) {
+            slide.notes.push(self.deck.localise(&solution.answer));
+            self.solution = Some(solution);
         }
-        let previous_answer = core::mem::replace(&mut self.answer, answer);
-        slide.add_answer(previous_answer);
         self.add_warnings(&mut slide, &shown_text, is_asked);
         slide.notes.extend(self.deck.event_notes(&self.records));
 
@@ -185,9 +203,32 @@ impl RunSlides<'_> {
         style.has_no_text = style.is_whiteboard && slide.paragraphs.is_empty();
         slide.picture = Some(self.walk.picture(&shown_text, is_asked, self.deck.translate, &style));
 
+        if let Some(solution) = open_solution {
+            self.place_solution(&solution, &mut slide, is_asked);
+        }
         self.deck.slides.push(slide);
         self.last_event = Some(self.walk.world().events());
         self.records.clear();
+    }
+
+    /// Adds an answer to the slide of the next stop. If that asks a new question or has no room, the answer gets a slide
+    /// before it, with the same picture.
+    fn place_solution(&mut self, solution: &Solution, slide: &mut Slide, is_asked: bool) {
+        let mut shared = slide.clone();
+        self.deck.add_solution(&mut shared, solution);
+        let has_room =
+            shared.texts().iter().all(|text| text.role != TextRole::Body || text.size >= MIN_SHARED_SIZE.into());
+        let is_last_possible = self.deck.slides.len() + 1 == MOST_SLIDES;
+        if (has_room && !is_asked) || is_last_possible {
+            *slide = shared;
+            return;
+        }
+
+        let mut own = Slide::new(slide.label.clone(), self.deck.localise(&solution.question), slide.link.clone());
+        own.add(self.deck.localise(&solution.answer), PLAIN);
+        own.picture.clone_from(&slide.picture);
+        own.warning.clone_from(&slide.warning);
+        self.deck.slides.push(own);
     }
 
     /// Appends the names of the marks since the last slide to a label.
@@ -199,9 +240,9 @@ impl RunSlides<'_> {
         [label].into_iter().chain(marks).filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" · ")
     }
 
-    fn answer_of(&self, stop: &StopText) -> Option<String> {
+    fn solution_of(&self, stop: &StopText) -> Option<Solution> {
         let outcome = stop.condition().and_then(|condition| self.walk.comes_true(condition));
-        Some(self.deck.answer(stop.question.as_ref()?, outcome, &stop.reason))
+        Solution::of(stop.question.as_ref()?, outcome, &stop.reason)
     }
 
     /// Names the broken rules and the violated property. The first slide with each of them also explains it.

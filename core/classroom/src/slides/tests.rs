@@ -56,9 +56,49 @@ fn the_answer_is_in_the_notes_of_its_question_and_on_the_next_slide() {
         let deck = slides(&format!("at 0ms timeout S1\n{question}\nat 100ms expect leader\n"));
         let [asking, next] = deck.slides() else { panic!("two slides: {:?}", headings(&deck)) };
         assert_eq!((asking.heading(), body(asking), &*asking.notes()[0]), ("Who wins?", [choices].into(), answer));
-        assert_eq!(body(next)[0], answer);
+        assert_eq!((next.heading(), body(next)), ("Who wins?", [answer].into()));
         assert!(!asking.svg().contains("The answer"));
     }
+}
+
+#[test]
+fn an_answer_names_its_question_and_follows_the_whole_caption_of_the_next_stop() {
+    let deck = slides(
+        "at 0ms timeout S1\nask \"Who wins?\" (S1) S2\nat 5ms mark asked\nwhen leader\nstop S1 leads. It won.\n\
+         ask \"For long?\" (Yes) No\nat 200ms stop It stays. It sends heartbeats.\n",
+    );
+    let [_, mark, answer, leads, stays] = deck.slides() else { panic!("five slides: {:?}", headings(&deck)) };
+    assert!(body(mark).is_empty());
+    assert_eq!(body(stays), ["It sends heartbeats.", "Previous question: For long? The answer is: Yes."]);
+
+    // A slide with a new question leaves the answer to one of its own.
+    assert_eq!((answer.heading(), body(answer)), ("Who wins?", ["The answer is: S1."].into()));
+    assert_eq!(body(leads), ["It won.", "For long?  Yes · No"]);
+}
+
+#[test]
+fn a_heading_ends_with_a_sentence_and_not_with_an_abbreviation() {
+    for (heading, rest) in [
+        ("See Fig. 8 of the paper.", "It has five panels."),
+        ("S1 wins, i.e. it has two votes.", "It leads."),
+        ("A follower (e.g. S2) votes.", "S1 wins."),
+        ("Der 1. Server gewinnt.", "Er führt."),
+        ("S1 stores entry 2.", "S2 does not."),
+        ("C1 has its answer.", "x=1 is saved."),
+        ("The logs matched.", "matchIndex is 2."),
+        ("Who wins?", "nobody knows."),
+    ] {
+        assert_eq!(heading_and_rest(&format!("{heading} {rest}")), (heading, rest));
+    }
+}
+
+#[test]
+fn the_conclusion_of_a_story_is_its_last_slide_and_a_failure_is_reported() {
+    let concluded = slides("at 0ms timeout S1\nwhen leader\nwrite x=1\nnote The end.\n");
+    assert_eq!((headings(&concluded), concluded.failure()), (["The end."].into(), None));
+
+    let failing = slides("at 0ms timeout S1\nnote One.\nwhen S3 is leader within 100ms\nnote Two.\n");
+    assert!(failing.failure().is_some_and(|warning| warning.starts_with("The story fails at 100ms")));
 }
 
 #[test]
@@ -106,7 +146,7 @@ fn a_long_text_shrinks_and_stays_text() {
     };
     let (short, svg) = size("<b>&");
     assert!(svg.contains(">&lt;b&gt;&amp;</text>"));
-    for long in ["word ".repeat(90), "领导者".repeat(80), "W".repeat(250)] {
+    for long in ["Word ".repeat(90), "领导者".repeat(80), "W".repeat(250)] {
         assert!(size(&long).0 < short);
     }
 }

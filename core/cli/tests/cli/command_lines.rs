@@ -89,6 +89,9 @@ const LINES: &[(&str, i32, &str, &str)] = &[
     ("run --metrics --state cluster.raft", 0, "{\"from\":0,", "without effect here: --state"),
     ("format --until 5s cluster.raft", 0, "raft 1\n", "without effect here: --until 5s"),
     ("export --as shiviz --view log cluster.raft", 0, "S1 {\"S1\":1}", "without effect here: --view"),
+    ("export --as report --from 1ms cluster.raft", 0, "<!doctype html>", "without effect here: --from"),
+    ("export --as svg --view metrics --from 1ms cluster.raft", 0, "<svg", "without effect here: --from"),
+    ("export --as svg --view ring --slower 2 cluster.raft", 0, "<svg", "without effect here: --slower"),
     ("run --from 5s --until 1s cluster.raft", 0, "", "the run ends at 1s, before --from 5s"),
     ("export --as transcript --from 5s cluster.raft", 0, "", "the run ends at 900ms, before --from 5s"),
     // A file too many is refused.

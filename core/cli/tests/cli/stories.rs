@@ -181,6 +181,33 @@ fn a_figure_has_the_chosen_stops_as_lettered_panels() {
 }
 
 #[test]
+fn the_key_of_a_figure_explains_stored_entries_and_the_pointer() {
+    let story = "raft 1\nservers 3\nstart S1 term 1 log 1\nat 0ms stop S1 has an entry.\npoint S1\n";
+    let key = words(&raftlab(&["export", "-", "--as", "figure"], story).out).replace('|', " ");
+    assert!(key.contains("Dashed box: stored") && key.contains("Black frame") && !key.contains("Double"), "{key}");
+}
+
+#[test]
+fn each_export_of_a_failing_story_has_a_warning_unless_it_ends_earlier() {
+    let story = "raft 1\nservers 3\nat 0ms timeout S1\nnote One.\nwhen S3 is leader within 50ms\nnote Two.\n";
+    let folder = temporary("failing");
+    let run = |format: &str| {
+        let mut arguments: Vec<_> = ["export", "-", "--as"].into_iter().chain(format.split(' ')).collect();
+        if ["frames", "slides"].contains(&format) {
+            arguments.extend(["--url", "https://example.org/", "--out", folder.to_str().expect("UTF-8")]);
+        }
+        raftlab(&arguments, story)
+    };
+
+    for format in ["mermaid", "transcript", "json", "shiviz", "trace", "svg", "report", "frames", "slides"] {
+        let answer = run(format);
+        assert!(answer.code == 0 && answer.err.contains("The story fails at 50ms"), "{format}: {}", answer.err);
+    }
+    assert_eq!(run("mermaid --to 40ms").err, "");
+    fs::remove_dir_all(&folder).expect("it was made here");
+}
+
+#[test]
 fn an_exported_caption_has_its_own_direction() {
     let caption = "يطلب S1 من S2.";
     let story = format!(

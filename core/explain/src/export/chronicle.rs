@@ -315,9 +315,7 @@ impl Chronicle {
     }
 
     fn omission(&self, now: AxisPosition) -> Option<Text> {
-        // Under a load, the messages with entries leave no records.
-        let has_load = [&self.start, &self.end].iter().any(|walk| walk.world().settings().all().load > 0);
-        if has_load || self.passages.len() > MAX_ARROWS {
+        if self.end.skipped_since(&self.start) > 0 || self.passages.len() > MAX_ARROWS {
             return Some(text!("only some messages are drawn"));
         }
         self.first_routine.is_some_and(|first| first < now).then(|| text!("routine heartbeats are not drawn"))

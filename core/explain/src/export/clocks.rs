@@ -22,7 +22,14 @@ type VectorClock = BTreeMap<Place, u64>;
 
 /// Returns two lines for each event: the server or client with its clock, and the text.
 pub fn shiviz(excerpt: &Excerpt) -> String {
-    let mut log = ShivizLog::of(&excerpt.records);
+    let mut log = ShivizLog::of(&excerpt.records, excerpt.undelivered());
+    // The format has no comments, so a remark is an event of the first server.
+    if let Some(server) = excerpt.places().next() {
+        for omission in excerpt.omissions() {
+            log.tick(server, None, &omission);
+        }
+    }
+
     for record in &excerpt.records {
         log.read(record);
     }
@@ -41,9 +48,10 @@ struct ShivizLog {
 }
 
 impl ShivizLog {
-    fn of(records: &[Record]) -> ShivizLog {
+    fn of(records: &[Record], undelivered: Vec<Trip>) -> ShivizLog {
         // Sending leaves no record, so the messages come from the records of their arrivals and losses.
         let mut unsent: Vec<Trip> = records.iter().filter_map(|record| Some(*record.what.ended_trip()?.0)).collect();
+        unsent.extend(undelivered);
         let start = records.first().map_or(Time::ZERO, |record| record.at);
         unsent.retain(|trip| trip.sent >= start);
         compact::sort_by_key(&mut unsent, |trip| (trip.sent, trip.id));

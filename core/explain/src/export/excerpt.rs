@@ -23,6 +23,7 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 use raft_sim_scenario::text::Text;
 
+use super::messages::MessageLog;
 use super::pace::Pace;
 use crate::intervals::{Intervals, TermStart};
 use crate::storyboard::{Ending, Line, Move, Walk, hidden_steps};
@@ -56,6 +57,9 @@ pub struct Excerpt {
     pub(super) pace: Pace,
     /// The messages that its stops are about.
     pub(super) causes: Vec<Cause>,
+    pub(super) messages: MessageLog,
+    /// Returns a text in the reader's language.
+    pub(super) translate: fn(Text) -> String,
     /// True if the part leaves out the clients of a drawn story's set-up.
     hides_set_up: bool,
 }
@@ -158,6 +162,13 @@ impl Excerpt {
         Excerpt { hides_set_up, ..Excerpt::at(walk) }.play(from, until)
     }
 
+    /// Returns the part with a function that translates the texts of its exports.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn translated(self, translate: fn(Text) -> String) -> Excerpt {
+        Excerpt { translate, ..self }
+    }
+
     /// Returns the first position of a story in the viewer, the moves from there without the records of the set-up, and
     /// its end. `visit` gets the position after each move. Returns `None` if the run exceeds the budget of events.
     pub(super) fn moves_of_story(
@@ -195,6 +206,8 @@ impl Excerpt {
             moves: 0,
             pace: Pace::default(),
             causes: Vec::new(),
+            messages: MessageLog::default(),
+            translate: String::from,
             hides_set_up: false,
         }
     }
@@ -229,7 +242,7 @@ impl Excerpt {
     /// Makes the next move, and tracks its visible records.
     fn advance(&mut self, until: Until) -> Option<Move> {
         // The client of a filler can get its answer long after the set-up.
-        let hidden_clients = if self.hides_set_up { filler_clients(self.world()) } else { Vec::new() };
+        let hidden_clients = self.hidden_clients();
         let mut step = until.next_move(&mut self.end)?;
         if self.hides_set_up {
             step.records.retain(|record| !belongs_to_set_up(&record.what, &hidden_clients));
@@ -241,11 +254,20 @@ impl Excerpt {
         Some(step)
     }
 
+    /// Returns the clients that belong to the hidden set-up at the end.
+    pub(super) fn hidden_clients(&self) -> Vec<Place> {
+        if self.hides_set_up { filler_clients(self.world()) } else { Vec::new() }
+    }
+
     /// Keeps the records of a move up to [`MOST_RECORDS`], and counts the others.
     fn store(&mut self, step: Move) {
         let room = MOST_RECORDS - self.records.len();
-        if room > 0 {
+        // An animation needs no records, and so rests at the later stops too.
+        if room > 0 || step.stop.is_some() {
             self.pace.add(&step, self.moves, self.records.len(), self.end.world());
+        }
+        if room > 0 {
+            self.messages.add(&step, self.records.len(), self.end.ended_flights());
             self.causes.extend(self.end.cause().cloned());
         }
 
@@ -286,7 +308,8 @@ impl Excerpt {
             return None;
         }
 
-        let mut paced = Excerpt { to: self.to + self.pace.added(), ..Excerpt::at(self.start.clone()) };
+        let start = Excerpt::at(self.start.clone()).translated(self.translate);
+        let mut paced = Excerpt { to: self.to + self.pace.added(), ..start };
         for (index, record) in self.records.iter().enumerate() {
             let record = self.pace.retimed(index, record);
             paced.track(&record);
@@ -353,9 +376,14 @@ impl Excerpt {
         &self.story().labels
     }
 
-    /// Returns a text with the names of the story.
-    pub(super) fn with_names(&self, text: impl Into<Text>) -> String {
-        self.labels().named(text.into()).into()
+    /// Returns a text in the reader's language, with the names of the story.
+    pub(super) fn say(&self, text: impl Into<Text>) -> String {
+        (self.translate)(self.labels().named(text.into()))
+    }
+
+    /// Returns the title in the reader's language.
+    pub(super) fn shown_title(&self) -> String {
+        self.say(String::from(self.title()))
     }
 }
 

@@ -9,13 +9,22 @@ use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
 use super::excerpt::title_of;
+use super::quiz::{answer, with_choices};
 use crate::narration;
 use crate::storyboard::{Stop, StopText, Storyboard};
 
 /// Returns the SVG of a figure with a panel for each of these stops.
 pub fn figure<'b>(board: &'b Storyboard, stops: &[&'b Stop], translate: fn(Text) -> String) -> String {
     let story = board.end.story();
-    let panels: Vec<Panel<'_>> = stops.iter().map(|stop| panel(stop, &story.labels, translate)).collect();
+    let mut panels: Vec<Panel<'_>> = stops.iter().map(|stop| panel(stop, &story.labels, translate)).collect();
+
+    // A figure that ends with a question leaves it to the reader.
+    for (panel, Stop { text, at, .. }) in panels.iter_mut().zip(stops).rev().skip(1) {
+        let Some(quiz) = &text.question else { continue };
+        let outcome = text.condition().and_then(|condition| at.comes_true(condition));
+        panel.answer = translate(answer(quiz, outcome, &text.reason));
+    }
+
     let broken_rules = Text::sentences(board.end.broken_rules().into_iter().map(|(statement, _)| statement));
     let title = translate(String::from(title_of(&story.scenario)).into());
     raft_sim_picture::figure::figure(&title, &panels, broken_rules, &story.labels, translate)
@@ -35,8 +44,8 @@ fn panel<'b>(stop: &'b Stop, labels: &Labels, translate: fn(Text) -> String) -> 
         Some(card) => Some(labels.named(card_in_words(card))),
         None => moment.name_of_arrows().map(|message| text!("(Arrows: {message}.)", message)),
     };
-    let caption = Text::sentences([stop_caption(&stop.text)].into_iter().chain(message_note));
-    Panel::new(moment, translate(caption), warning.into_iter().collect())
+    let caption = [printed_caption(&stop.text, &translate), message_note.map(translate).unwrap_or_default()].join(" ");
+    Panel::new(moment, caption.trim().into(), warning.into_iter().collect())
 }
 
 /// Returns a waiting message with its fields, because a panel has no room for a card.
@@ -50,4 +59,9 @@ fn card_in_words(card: &MessageFacts) -> Text {
 pub fn stop_caption(stop: &StopText) -> Text {
     let question = stop.question.iter().map(|quiz| Text::from(&quiz.question));
     Text::sentences([stop.caption()].into_iter().chain(question))
+}
+
+/// Returns the [`stop_caption`] with the choices of its question, in the words of `say`.
+pub(super) fn printed_caption(stop: &StopText, say: &dyn Fn(Text) -> String) -> String {
+    with_choices(stop_caption(stop), stop.question.as_ref(), say)
 }

@@ -78,7 +78,7 @@ pub fn json(excerpt: &Excerpt) -> String {
         to_us: excerpt.to.0,
         servers: server_endpoints.map(|server| server.to_string()).collect(),
         clients: client_endpoints.map(|client| client.to_string()).collect(),
-        left_out: excerpt.left_out,
+        left_out: excerpt.left_out.saturating_add(excerpt.hidden_by_load()),
         state: FinalState { t, playing, digest, servers, in_flight, violations },
     });
 

@@ -24,6 +24,8 @@ const BEATS_IN_SPAN: u64 = 50;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pace {
     pub beats: Vec<Beat>,
+    /// The beats of the stops in a part without `beats`. Only an animation pauses there.
+    pub rests: Vec<Beat>,
     beat_length: Time,
     has_delivery_by_hand: bool,
 }
@@ -88,7 +90,8 @@ impl Pace {
     pub fn finish(&mut self, times: Range<Time>, moves: usize) {
         let needs_beats = self.has_delivery_by_hand || times.is_empty();
         if !needs_beats {
-            self.beats.clear();
+            self.rests = core::mem::take(&mut self.beats);
+            self.rests.retain(|beat| matches!(beat.cause, Cause::Stop(_)));
         }
 
         if self.beats.last().is_some_and(|last| !matches!(last.cause, Cause::Stop(_))) {

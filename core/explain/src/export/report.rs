@@ -1,22 +1,24 @@
 //! The report of a story or an observation: a web page with the texts of a run, and a picture at each stop and mark.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::world::event_log::What;
+use raft_sim_picture::slide::SlidePicture;
 use raft_sim_scenario::characters::reads_right_to_left;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Answers, Quiz, Scenario};
+use raft_sim_scenario::{Answers, Scenario};
 
 use super::Until;
 use super::excerpt::title_of;
+use super::quiz::{answer_at, choices};
 use super::svg::{clock, escaped};
 use crate::narration::line;
-use crate::storyboard::{Ending, Move, Walk};
+use crate::storyboard::{Ending, Move, StopText, Walk};
 
 /// The maximum number of pictures. Later stops and marks have only their words.
 const MAX_PICTURES: usize = 100;
@@ -32,7 +34,18 @@ pub fn report(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> St
 /// Returns the [`report`] of a story, with its names and its look.
 #[doc(hidden)]
 pub fn story_report(story: &Labelled, until: Until, budget: usize) -> String {
-    let mut report = HtmlReport::new(until.prepare(Walk::new(story), budget));
+    translated_report(story, until, budget, "en", String::from)
+}
+
+/// Returns the [`story_report`] in the language with this tag.
+pub fn translated_report(
+    story: &Labelled,
+    until: Until,
+    budget: usize,
+    language: &str,
+    translate: fn(Text) -> String,
+) -> String {
+    let mut report = HtmlReport::new(until.prepare(Walk::new(story), budget), language, translate);
     while let Some(step) = until.next_move(&mut report.walk) {
         report.read(&step);
     }
@@ -43,35 +56,53 @@ pub fn story_report(story: &Labelled, until: Until, budget: usize) -> String {
 struct HtmlReport {
     html: String,
     walk: Walk,
+    translate: fn(Text) -> String,
     /// The names of the marks since the last section.
     marks: Vec<String>,
     /// The violations and failures since the last section.
     warnings: Vec<Text>,
     /// The time of the last picture, until a move changes the world.
     pictured_at: Option<Time>,
+    last_picture: Option<SlidePicture>,
+    /// The number of pictures so far, with those above the limit.
     pictures: usize,
 }
 
 impl HtmlReport {
-    fn new(walk: Walk) -> HtmlReport {
+    fn new(walk: Walk, language: &str, translate: fn(Text) -> String) -> HtmlReport {
         let scenario = walk.story().scenario.clone();
-        let language = escaped(scenario.lang.as_deref().unwrap_or("en"));
-        let title = escaped(title_of(&scenario));
+        let language = escaped(scenario.lang.as_deref().unwrap_or(language));
+        let title = translate(String::from(title_of(&scenario)).into());
         let html = format!(
             "<!doctype html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n\
-             <meta name=\"viewport\" content=\"width=device-width\">\n<title>{title}</title>\n<style>{STYLE}</style>\n"
+             <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n<style>{STYLE}</style>\n",
+            escaped(&title)
         );
-        let mut report =
-            HtmlReport { html, walk, marks: Vec::new(), warnings: Vec::new(), pictured_at: None, pictures: 0 };
+        let mut report = HtmlReport {
+            html,
+            walk,
+            translate,
+            marks: Vec::new(),
+            warnings: Vec::new(),
+            pictured_at: None,
+            last_picture: None,
+            pictures: 0,
+        };
 
-        report.add("h1", title_of(&scenario));
+        report.add("h1", &title);
         for paragraph in scenario.author.iter().chain(&scenario.about) {
-            report.add("p", paragraph);
+            report.add("p", &report.say(paragraph.clone()));
         }
         for (rule, explanation) in report.walk.broken_rules() {
-            report.html += &format!("<p><strong>{}</strong> {}</p>\n", escaped(&rule), escaped(&explanation));
+            let [rule, explanation] = [rule, explanation].map(|text| escaped(&report.say(text)));
+            report.html += &format!("<p><strong>{rule}</strong> {explanation}</p>\n");
         }
         report
+    }
+
+    /// Returns a text in the reader's language, with the names of the story.
+    fn say(&self, text: impl Into<Text>) -> String {
+        (self.translate)(self.walk.story().labels.named(text.into()))
     }
 
     fn read(&mut self, step: &Move) {
@@ -82,7 +113,7 @@ impl HtmlReport {
 
         for record in &step.records {
             match &record.what {
-                What::Marks(name) => self.marks.push(name.clone()),
+                What::Marks(name) => self.marks.push(self.say(name.clone())),
                 What::Violates(_) | What::Fails(_) => self.warnings.push(line(record).text),
                 _ => {}
             }
@@ -100,44 +131,71 @@ impl HtmlReport {
     fn add_section(&mut self, stop_index: Option<usize>) {
         let heading = self.take_heading(stop_index);
         let stop = stop_index.map(|index| self.walk.stops()[index].clone());
-        let caption = stop.as_ref().map(|stop| stop.caption().to_string()).unwrap_or_default();
+        let caption = stop.as_ref().map(|stop| self.say(stop.caption())).unwrap_or_default();
 
         self.add("h2", &heading);
-        self.add_picture(&heading, &caption);
+        // A stop can point elsewhere, although the world is the same.
+        if stop.is_some() || self.pictured_at.is_none() {
+            self.add_picture(&heading, &caption);
+        }
         self.add("p", &caption);
-        if let Some(quiz) = stop.and_then(|stop| stop.question) {
-            self.add_question(&quiz);
+        if let Some((index, stop)) = stop_index.zip(stop) {
+            self.add_question(index, &stop);
         }
 
-        for warning in self.warnings.drain(..) {
-            self.html += &format!("<p><strong>{}</strong></p>\n", escaped(&self.walk.story().labels.named(warning)));
+        for warning in core::mem::take(&mut self.warnings) {
+            self.html += &format!("<p><strong>{}</strong></p>\n", escaped(&self.say(warning)));
         }
     }
 
     /// Names a section after the pending marks, which it clears, or else after its stop.
     fn take_heading(&mut self, stop_index: Option<usize>) -> String {
         let name = match stop_index {
-            Some(index) if self.marks.is_empty() => format!("Stop {}", index + 1),
+            Some(index) if self.marks.is_empty() => self.say(text!("Stop {number}", number = index + 1)),
             _ => core::mem::take(&mut self.marks).join(" · "),
         };
         if self.walk.story().is_drawn() { name } else { format!("{}: {name}", clock(self.walk.world().now())) }
     }
 
-    /// Adds a picture, unless the last one shows the same moment or the report has too many.
+    /// Adds a picture, unless it equals the last one or the report has too many.
     fn add_picture(&mut self, heading: &str, caption: &str) {
-        if self.pictured_at.is_none() && self.pictures < MAX_PICTURES {
-            let is_asked = false;
-            self.html += &self.walk.picture(caption, is_asked, String::from, &self.walk.style()).svg(heading);
-            self.pictures += 1;
-        }
         self.pictured_at = Some(self.walk.world().now());
+        if self.pictures > MAX_PICTURES {
+            return;
+        }
+
+        let is_asked = false;
+        let picture = self.walk.picture(caption, is_asked, self.translate, &self.walk.style());
+        if self.last_picture.as_ref() == Some(&picture) {
+            return;
+        }
+
+        self.pictures += 1;
+        if self.pictures > MAX_PICTURES {
+            self.warnings.push(text!("A report has at most {n} pictures, so only the texts follow.", n = MAX_PICTURES));
+        } else {
+            self.html += &picture.svg(heading);
+            self.last_picture = Some(picture);
+        }
     }
 
-    fn add_question(&mut self, quiz: &Quiz) {
-        self.add("p", &quiz.question);
-        if let Answers::Text(answer) = &quiz.answers {
-            self.add("blockquote", answer);
+    /// Adds the question of a stop with its choices. The answer stays folded until the reader opens it.
+    fn add_question(&mut self, index: usize, stop: &StopText) {
+        let Some(quiz) = &stop.question else { return };
+        self.add("p", &self.say(quiz.question.clone()));
+        if let Answers::Text(written) = &quiz.answers {
+            return self.add("blockquote", written);
         }
+
+        self.html += "<ul>\n";
+        for choice in choices(quiz, &|text| self.say(text)) {
+            self.add("li", &choice);
+        }
+        self.html += "</ul>\n<details>\n";
+
+        self.add("summary", &self.say(text!("Answer")));
+        self.add("p", &self.say(answer_at(self.walk.story(), index, stop)));
+        self.html += "</details>\n";
     }
 
     /// Adds an element, unless its text is empty.
@@ -151,10 +209,10 @@ impl HtmlReport {
     /// Returns the report, with a picture of the end unless the last one shows it.
     fn finish(mut self) -> String {
         if self.walk.ending() == Some(Ending::TooLong) {
-            self.warnings.push(Text::verbatim("The run is too long, so the report ends before it does."));
+            self.warnings.push(text!("The run is too long, so the export ends before it does."));
         }
         if self.pictured_at.is_none() || !self.warnings.is_empty() {
-            self.marks.push("The end".into());
+            self.marks.push(self.say(text!("The end")));
             self.add_section(None);
         }
         self.html + "</html>\n"

@@ -1,17 +1,19 @@
 //! Sequence diagrams for Mermaid and PlantUML. Each message is an arrow at the time of its arrival or loss, and the
-//! story is shown as notes. Only the order of the events is visible.
+//! story is shown as notes. Only the order of the events is visible. A message that is not delivered by the end is a
+//! dashed arrow at the time of its departure.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::Time;
 use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::characters::in_direction_of;
-use raft_sim_scenario::{Change, MessageKind, Set};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Change, Set};
 
+use super::quiz::with_choices;
 use super::{Excerpt, label};
 use crate::narration::{Weight, line_at};
 
@@ -20,23 +22,41 @@ const MAX_MERMAID_BYTES: usize = 45_000;
 /// The maximum length for PlantUML, which has no limit of its own.
 const MAX_PLANTUML_BYTES: usize = 1_000_000;
 
+/// Wraps all texts, which would otherwise push the lines of the servers apart, and keeps the margins narrow.
+const MERMAID_LAYOUT: &str =
+    "    %%{init: {\"sequence\": {\"wrap\": true, \"actorMargin\": 20, \"diagramMarginX\": 10}}}%%\n";
+/// Wraps all texts, and shrinks a diagram that PlantUML would crop at its default limit.
+const PLANTUML_LAYOUT: &str = "skinparam wrapWidth 360\nscale max 4000*4000\n";
+
 enum Item {
     /// An arrow.
-    Message { from: Place, to: Place, text: String, lost: bool },
+    Message { from: Place, to: Place, text: String, fate: Fate },
     /// A note over one server or client, or over all.
     Note(Option<Place>, String),
 }
 
-/// Returns a sequence diagram for Mermaid. Without `all`, heartbeats and their replies are left out.
+#[derive(Clone, Copy)]
+enum Fate {
+    Arrived,
+    Lost,
+    Undelivered,
+}
+
+/// Returns a sequence diagram for Mermaid. Without `all`, routine messages such as idle heartbeats are left out.
 pub fn mermaid(excerpt: &Excerpt, all: bool) -> String {
     let participants =
         participants(excerpt, "    ", |endpoint, name| format!("{endpoint} as {}", escape_mermaid(name)));
-    let header = format!("sequenceDiagram\n    title {}\n{participants}", escape_mermaid(excerpt.title()));
+    let title = escape_mermaid(&excerpt.shown_title());
+    let header = format!("sequenceDiagram\n    title {title}\n{MERMAID_LAYOUT}{participants}");
     let over_all = server_range(excerpt);
 
-    with_items(header, MAX_MERMAID_BYTES, items(excerpt, all), |item| match item {
-        Item::Message { from, to, text, lost } => {
-            let arrow = if *lost { "-x" } else { "->>" };
+    with_items(header, MAX_MERMAID_BYTES, excerpt, all, |item| match item {
+        Item::Message { from, to, text, fate } => {
+            let arrow = match fate {
+                Fate::Arrived => "->>",
+                Fate::Lost => "-x",
+                Fate::Undelivered => "--)",
+            };
             format!("    {from}{arrow}{to}: {}\n", escape_mermaid(text))
         }
         Item::Note(Some(endpoint), text) => format!("    Note over {endpoint}: {}\n", escape_mermaid(text)),
@@ -44,16 +64,21 @@ pub fn mermaid(excerpt: &Excerpt, all: bool) -> String {
     })
 }
 
-/// Returns a sequence diagram for PlantUML. Without `all`, heartbeats and their replies are left out.
+/// Returns a sequence diagram for PlantUML. Without `all`, routine messages such as idle heartbeats are left out.
 pub fn plantuml(excerpt: &Excerpt, all: bool) -> String {
     let participants =
         participants(excerpt, "", |endpoint, name| format!("\"{}\" as {endpoint}", escape_plantuml(name)));
-    let header = format!("@startuml\ntitle {}\n{participants}", escape_plantuml(excerpt.title()));
+    let title = escape_plantuml(&excerpt.shown_title());
+    let header = format!("@startuml\ntitle {title}\n{PLANTUML_LAYOUT}{participants}");
     let over_all = server_range(excerpt);
 
-    let mut out = with_items(header, MAX_PLANTUML_BYTES, items(excerpt, all), |item| match item {
-        Item::Message { from, to, text, lost } => {
-            let arrow = if *lost { "->x" } else { "->" };
+    let mut out = with_items(header, MAX_PLANTUML_BYTES, excerpt, all, |item| match item {
+        Item::Message { from, to, text, fate } => {
+            let arrow = match fate {
+                Fate::Arrived => "->",
+                Fate::Lost => "->x",
+                Fate::Undelivered => "-->>",
+            };
             format!("{from} {arrow} {to} : {}\n", escape_plantuml(text))
         }
         Item::Note(Some(endpoint), text) => format!("note over {endpoint} : {}\n", escape_plantuml(text)),
@@ -90,12 +115,19 @@ fn server_range(excerpt: &Excerpt) -> String {
 }
 
 /// Appends a line for each item that fits, and then a note with the number of the others.
-fn with_items(mut out: String, max_bytes: usize, items: Vec<Item>, line: impl Fn(&Item) -> String) -> String {
+fn with_items(
+    mut out: String,
+    max_bytes: usize,
+    excerpt: &Excerpt,
+    all: bool,
+    line: impl Fn(&Item) -> String,
+) -> String {
+    let items = items(excerpt, all);
     let count = items.len();
     for (index, item) in items.iter().enumerate() {
         let text = line(item);
         if out.len() + text.len() > max_bytes {
-            out.push_str(&line(&Item::Note(None, format!("… and {} more", count - index))));
+            out.push_str(&line(&Item::Note(None, excerpt.say(text!("… and {n} more", n = count - index)))));
             break;
         }
         out.push_str(&text);
@@ -104,38 +136,44 @@ fn with_items(mut out: String, max_bytes: usize, items: Vec<Item>, line: impl Fn
 }
 
 fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
-    // `Heartbeats` recognizes replies by their times, which differ only on the paced clock if messages move by hand.
-    let paced = excerpt.paced();
     // The author of a drawn story has sent each heartbeat on purpose.
-    let all = all || excerpt.story().is_drawn();
+    let routine = if all || excerpt.story().is_drawn() { BTreeSet::new() } else { excerpt.routine_messages() };
 
-    let mut items = Vec::new();
-    let mut heartbeats = Heartbeats::default();
+    // The remarks come first, because a long diagram loses its end.
+    let mut remarks = excerpt.omissions();
+    if !routine.is_empty() {
+        remarks.push(text!("Routine messages, such as heartbeats that change nothing, are left out."));
+    }
+    let mut items: Vec<Item> = remarks.into_iter().map(|remark| Item::Note(None, excerpt.say(remark))).collect();
+
     let duplicates = duplicates(excerpt);
-    for (index, record) in paced.as_ref().unwrap_or(excerpt).records.iter().enumerate() {
-        let Some((trip, lost)) = record.what.ended_trip() else {
-            items.extend(note(excerpt, index));
-            continue;
-        };
+    let shown_arrow = |trip: &Trip, fate: Fate| {
+        (!routine.contains(&trip.id)).then(|| arrow(excerpt, trip, fate, duplicates.contains(&trip.id)))
+    };
 
-        if !all {
-            heartbeats.track(trip, record.at);
-            if heartbeats.is_heartbeat_or_reply(trip) {
-                continue;
-            }
+    let mut undelivered = excerpt.undelivered().into_iter().peekable();
+    for (index, record) in excerpt.records.iter().enumerate() {
+        while let Some(trip) = undelivered.next_if(|trip| trip.id < excerpt.messages.next_message_at(index)) {
+            items.extend(shown_arrow(&trip, Fate::Undelivered));
         }
-
-        let mut text = label(trip, operation(excerpt, trip).as_deref());
-        if duplicates.contains(&trip.id) {
-            text.push_str(" (duplicate)");
-        }
-        items.push(Item::Message { from: trip.from, to: trip.to, text, lost });
+        items.extend(match record.what.ended_trip() {
+            Some((trip, is_lost)) => shown_arrow(trip, if is_lost { Fate::Lost } else { Fate::Arrived }),
+            None => note(excerpt, index),
+        });
     }
-
-    if excerpt.left_out > 0 {
-        items.push(Item::Note(None, format!("… and {} more", excerpt.left_out)));
-    }
+    items.extend(undelivered.filter_map(|trip| shown_arrow(&trip, Fate::Undelivered)));
     items
+}
+
+fn arrow(excerpt: &Excerpt, trip: &Trip, fate: Fate, is_duplicate: bool) -> Item {
+    let mut text: Text = label(trip, operation(excerpt, trip).as_deref());
+    if is_duplicate {
+        text = text!("{message} (duplicate)", message = text);
+    }
+    if let Fate::Undelivered = fate {
+        text = text!("{message} (not delivered yet)", message = text);
+    }
+    Item::Message { from: trip.from, to: trip.to, text: excerpt.say(text), fate }
 }
 
 /// Returns the IDs of the messages that the network has added, which would look as if their senders had retried.
@@ -180,34 +218,12 @@ fn operation(excerpt: &Excerpt, trip: &Trip) -> Option<String> {
     Some(call.operation.to_string())
 }
 
-/// Recognizes the replies to heartbeats: an AppendEntries reply counts as one if it leaves when a heartbeat arrives.
-#[derive(Default)]
-struct Heartbeats {
-    /// The departure and the link, from follower to leader, of the reply to each heartbeat so far.
-    expected_replies: BTreeSet<(Time, (Place, Place))>,
-}
-
-impl Heartbeats {
-    fn track(&mut self, trip: &Trip, ended_at: Time) {
-        if trip.kind == MessageKind::Heartbeat {
-            self.expected_replies.insert((ended_at, (trip.to, trip.from)));
-        }
-    }
-
-    fn is_heartbeat_or_reply(&self, trip: &Trip) -> bool {
-        match trip.kind {
-            MessageKind::Heartbeat | MessageKind::HeartbeatReply => true,
-            MessageKind::AppendReply => self.expected_replies.contains(&(trip.sent, (trip.from, trip.to))),
-            _ => false,
-        }
-    }
-}
-
-/// Returns the note for a record of the story. A client's request gets none, because its arrow has the operation.
+/// Returns the note for a record of the story. A client's request gets none, because its arrow has the operation,
+/// and a mark says nothing about the run.
 fn note(excerpt: &Excerpt, index: usize) -> Option<Item> {
     let record = &excerpt.records[index];
     let line = line_at(&excerpt.records, index)?;
-    if line.weight < Weight::Story || matches!(record.what, What::Asks { .. }) {
+    if line.weight < Weight::Story || matches!(record.what, What::Asks { .. } | What::Marks(_)) {
         return None;
     }
 
@@ -215,16 +231,19 @@ fn note(excerpt: &Excerpt, index: usize) -> Option<Item> {
         What::Ended { client, .. } => Some(Place::Client(client)),
         _ => line.server.map(Place::Server),
     };
-    Some(Item::Note(endpoint, excerpt.with_names(line.text)))
+    let quiz = if let What::Poses(quiz) = &record.what { Some(&**quiz) } else { None };
+    Some(Item::Note(endpoint, with_choices(line.text, quiz, &|text| excerpt.say(text))))
 }
 
 /// Escapes characters that end a statement, begin a comment or could be markup.
 fn escape_mermaid(text: &str) -> String {
-    escaped_with(
+    let escaped = escaped_with(
         text,
         |c| matches!(c, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '`' | '\\' | '{' | '}'),
         |c| format!("#{};", u32::from(c)),
-    )
+    );
+    // At the start of a text, Mermaid takes this word for an option.
+    escaped.replace("wrap:", "wrap#58;")
 }
 
 /// Escapes characters that begin markup.

@@ -11,7 +11,7 @@ mod space_time;
 
 pub use canvas::COLOURS;
 pub(super) use canvas::clock;
-pub(super) use cluster::frame;
+pub(super) use cluster::{caption_height, frame};
 pub use cluster::{log, ring, rows};
 pub use history::history;
 pub use metrics::metrics;

@@ -1,6 +1,7 @@
 //! Tests of the exports against the formats of other tools.
 
 use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use alloc::{format, vec};
@@ -36,8 +37,10 @@ fn mermaid_has_one_arrow_for_each_message_and_escaped_text() {
     assert!(text.contains("\n    S1->>S2: vote request, term 1\n"), "{text}");
     assert!(text.contains("\n    C1->>S1: x=1\n"), "{text}");
     assert!(text.contains("S3-xS1: "), "what is lost is crossed: {text}");
-    assert!(!text.contains("heartbeat") && mermaid(&excerpt(STORY), true).contains("heartbeat"));
-    for line in text.lines().skip(1) {
+    assert!(text.contains("S2->>S1: vote reply: yes, term 1\n") && text.contains("Routine messages"), "{text}");
+    let all = mermaid(&excerpt(STORY), true);
+    assert!(all.matches(": heartbeat").count() > text.matches(": heartbeat").count() && !all.contains("Routine"));
+    for line in text.lines().skip(1).filter(|line| !line.contains("%%{init")) {
         let plain = line.replace("#60;", "").replace("#62;", "").replace("#34;", "").replace("#38;", "");
         let plain = plain.replace("#59;", "").replace("#35;", "").replace("#37;", "");
         assert!(!plain.contains(['#', ';', '<', '>', '"']) || plain.contains("->>"), "{line}");
@@ -63,7 +66,19 @@ fn plantuml_begins_and_ends_and_has_no_markup_of_its_own() {
     let text = plantuml(&excerpt(STORY), false);
     assert!(text.starts_with("@startuml\ntitle A <U+003C>b<U+003E>bold") && text.ends_with("@enduml\n"), "{text}");
     assert!(text.contains("\nS1 -> S2 : vote request, term 1\n") && text.contains("S3 ->x S1 : "), "{text}");
-    let starts = ["@startuml", "@enduml", "title ", "participant S", "actor C", "note over S", "note over C", "S", "C"];
+    let starts = [
+        "@startuml",
+        "@enduml",
+        "title ",
+        "skinparam ",
+        "scale max ",
+        "participant S",
+        "actor C",
+        "note over S",
+        "note over C",
+        "S",
+        "C",
+    ];
     assert!(text.lines().all(|line| starts.iter().any(|start| line.starts_with(start))), "{text}");
     assert!(!text.contains("<script") && !text.contains("--"), "{text}");
 }
@@ -248,10 +263,10 @@ fn an_animation_shows_the_texts_of_the_scenario_one_after_another() {
     );
     let picture = moving(&excerpt(&text), 20);
     check_well_formed(&picture);
-    // The first one is visible from 20 ms to 40 ms of 50 ms.
+    // The run takes 1 s, and the rests 2.8 s, 20 s and 2.1 s. The first one lasts from 1.5 % to 12.2 %.
     let has_first = |percent| texts(&picture, Some(percent)).contains(&"S1 asks for votes.");
-    assert_eq!([39, 40, 79, 80].map(has_first), [false, true, true, false]);
-    assert!(texts(&picture, Some(80)).iter().any(|line| line.starts_with("word") && line.ends_with('…')));
+    assert_eq!([1, 2, 12, 14].map(has_first), [false, true, true, false]);
+    assert_eq!(texts(&picture, Some(50)).concat().matches("word").count(), 60);
     assert!(texts(&picture, None).contains(&"The end."));
 }
 
@@ -347,25 +362,86 @@ fn a_report_has_the_pictures_of_each_mark_and_the_texts_between_them() {
 
 #[test]
 fn a_picture_of_many_messages_covers_the_whole_run_and_says_what_is_left_out() {
-    let text = "raft 1\nservers 5\nat 30s write x=1\nafter 30s note over\n";
+    let text = "raft 1\nservers 5\nat 30s write x=1\nafter 30s\n";
     let part = excerpt(text);
     for (picture, ends) in [(space_time(&part), true), (moving(&part, 1), false)] {
         assert!(picture.contains(" messages are not drawn</text>"));
         let places = picture.split("<circle cx=\"").skip(1).filter_map(|rest| rest.split('"').next()?.parse().ok());
         assert!(!ends || places.max() > Some(1_100), "the last arrow");
     }
-    assert!(!space_time(&excerpt(STORY)).contains("not drawn"));
+    assert!(!space_time(&excerpt(FAULTS)).contains("not drawn"));
     let writes: String = (0..150).map(|n| alloc::format!("after 50ms write x={n}\n")).collect();
     let picture = history(&excerpt(&alloc::format!("raft 1\nservers 3\nat 1s\n{writes}after 1s note over\n")));
     assert!(picture.contains(" earlier requests are not drawn."));
 }
 
 #[test]
-fn a_routine_heartbeat_gives_way_to_a_write_and_a_refusal_has_its_sign() {
+fn the_diagram_of_a_story_has_no_routine_heartbeats_and_a_refusal_has_its_sign() {
     let text = "raft 1\nservers 3\nset latency 20ms\nset heartbeat 100ms\nstart S3 term 1 log 1\nstart S1 term 1\nstart S2 term 1\n\
-        at 0ms timeout S1\nat 130ms write x=1 to S1\nat 220ms note Saved.\n";
+        at 0ms timeout S1\nat 130ms write x=1 to S1\nat 380ms note Saved.\n";
     let picture = space_time(&excerpt(text));
-    for words in [">✓<", ">✕ ", ">AppendEntries", "without routine heartbeats"] {
+    for words in [">✓<", ">✕ ", ">RequestVote", "routine heartbeats are not drawn"] {
         assert!(picture.contains(words), "{words}");
     }
+}
+
+#[test]
+fn timers_and_messages_stand_still_while_an_animation_rests() {
+    let story = "raft 1\nservers 3\nat 100ms note Nobody leads.\nat 140ms\n";
+    let picture = moving(&excerpt(story), 20);
+
+    // The rest lasts from 2 s to 4.41 s of 5.21 s, and ends with the dashes with which it begins.
+    let timers: Vec<_> = picture.split("@keyframes ").filter(|rule| rule.contains("{stroke-dasharray")).collect();
+    assert!(!timers.is_empty());
+    for rule in timers {
+        let dashes_at = |percent: &str| between(rule.rsplit_once(percent).expect("a keyframe").1, ":", "}");
+        assert_eq!(dashes_at("}38.3"), dashes_at("}84.6"), "{rule}");
+        assert_ne!(dashes_at("}84.6"), dashes_at("}100%"), "{rule}");
+    }
+}
+
+#[test]
+fn a_message_that_waits_at_a_paused_server_is_not_delivered_yet() {
+    let story = "raft 1\nservers 3\nat 0ms pause S3\ntimeout S1\nat 25ms note S3 sleeps.\n";
+    let waiting = "S1--)S3: vote request, term 1 (not delivered yet)";
+    assert!(mermaid(&excerpt(story), false).contains(waiting));
+    assert!(!mermaid(&excerpt(&format!("{story}resume S3\nat 30ms\n")), false).contains(waiting));
+}
+
+#[test]
+fn a_report_has_the_choices_of_a_question_and_a_picture_for_each_pointer() {
+    let story =
+        "raft 1\ndrawn\nservers 3\nat 0ms stop One.\npoint S1\nat 0ms stop Two.\npoint S2\nask \"Who?\" S1 (S3)\n";
+    let story = raft_sim_scenario::document::Document::parse(story).expect("a story").first_run().labelled();
+    let html = story_report(&story, Until::LastStep, 1_000);
+    assert_eq!(html.matches("<svg xmlns").count(), 2);
+    assert!(html.contains("<li>S1</li>\n<li>S3</li>") && html.contains("</summary>\n<p>The answer is: S3.</p>"));
+}
+
+#[test]
+fn an_animation_and_a_figure_answer_a_question_after_they_ask_it() {
+    let text = "raft 1\nservers 3\nat 0ms timeout S1\nask \"Will S2 win?\" = S2 is leader\nat 50ms stop S1 leads.\n";
+    let answer = "The answer is: No.";
+
+    let mut reel = Reel::with_delays(&excerpt(text), 1);
+    let frames: Vec<String> = core::iter::from_fn(|| reel.next_frame()).collect();
+    assert!(frames[0].contains(">Will S2 win?<") && frames[1].contains(&format!(">Will S2 win? {answer}<")));
+
+    // A figure that ends with the question is an exercise.
+    let board = crate::storyboard::Storyboard::of(excerpt(text).story());
+    let has_answer =
+        |stops| figure(&board, &Vec::from_iter(board.stops.iter().take(stops)), String::from).contains(answer);
+    assert_eq!([1, 2].map(has_answer), [false, true]);
+}
+
+#[test]
+fn each_export_for_readers_passes_its_texts_to_the_translation() {
+    let excerpt = excerpt(STORY).translated(|text| format!("«{text}»"));
+    let pictures = [space_time, history, metrics, ring, rows, log].map(|draw| draw(&excerpt));
+    let texts = [mermaid, plantuml, transcript].map(|write| write(&excerpt, false));
+    let mut reel = Reel::with_delays(&excerpt, 1);
+    let animations = [moving(&excerpt, 20), core::iter::from_fn(|| reel.next_frame()).last().expect("a frame")];
+
+    assert!(pictures.iter().all(|picture| picture.contains("<title>«A &lt;b")));
+    assert!(texts.iter().chain(&animations).all(|export| export.contains("«over»")));
 }

@@ -6,14 +6,17 @@ use core::slice;
 
 use raft_core::Time;
 use raft_sim_engine::world::event_log::Record;
-use raft_sim_scenario::labels::{Labels, NO_LABELS};
+use raft_sim_scenario::text::Text;
 
 use super::Excerpt;
 use crate::narration::{Weight, line_at};
 
 /// Returns the records of a part in words. `all` includes routine events such as heartbeats.
 pub fn transcript(excerpt: &Excerpt, all: bool) -> String {
-    (0..excerpt.records.len()).filter_map(|index| named_line(&excerpt.records, index, all, excerpt.labels())).collect()
+    let say = |text: Text| excerpt.say(text);
+    let lines = (0..excerpt.records.len()).filter_map(|index| said_line(&excerpt.records, index, all, &say));
+    let remarks = excerpt.omissions().into_iter().map(|omission| format!("({})\n", say(omission)));
+    lines.chain(remarks).collect()
 }
 
 /// Returns a record alone in words with a line end; `None` for a record that is left out.
@@ -24,19 +27,19 @@ pub fn transcript_line(record: &Record, all: bool) -> Option<String> {
 /// Returns a record of a run in words with a line end; `None` for a record that is left out, or that another line
 /// tells. `>` marks the texts of the scenario's author.
 pub fn transcript_line_at(records: &[Record], index: usize, all: bool) -> Option<String> {
-    named_line(records, index, all, &NO_LABELS)
+    said_line(records, index, all, &String::from)
 }
 
-fn named_line(records: &[Record], index: usize, all: bool, labels: &Labels) -> Option<String> {
+fn said_line(records: &[Record], index: usize, all: bool, say: &dyn Fn(Text) -> String) -> Option<String> {
     let line = line_at(records, index)?;
     if line.weight == Weight::Routine && !all {
         return None;
     }
 
     let section = line.section.map(|section| format!(" [{section}]")).unwrap_or_default();
-    let why = line.why.map(|why| format!(" {}", labels.named(why))).unwrap_or_default();
+    let why = line.why.map(|why| format!(" {}", say(why))).unwrap_or_default();
     let mark = if records[index].what.is_text() { "> " } else { "" };
-    Some(format!("{:>12}  {mark}{}{why}{section}\n", millis(records[index].at), labels.named(line.text)))
+    Some(format!("{:>12}  {mark}{}{why}{section}\n", millis(records[index].at), say(line.text)))
 }
 
 /// Returns milliseconds with three decimals, so that columns are aligned.

@@ -320,6 +320,12 @@ impl Walk {
         self.trace.ended_flights.as_deref().unwrap_or_default()
     }
 
+    /// Returns the number of records since an earlier position that a load has hidden. They include the arrivals of
+    /// entries and of their acknowledgements.
+    pub(crate) fn skipped_since(&self, earlier: &Walk) -> usize {
+        self.trace.skipped() - earlier.trace.skipped()
+    }
+
     /// Returns the number of finished steps.
     pub fn steps_done(&self) -> usize {
         self.run.run().steps_done()

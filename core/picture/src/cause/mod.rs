@@ -213,7 +213,25 @@ impl<'a> Moment<'a> {
     /// Returns the name of the arrows in the panel of a figure.
     #[doc(hidden)]
     pub fn name_of_arrows(&self) -> Option<Text> {
-        self.figure_arrows().first().map(|message| crate::parts::name_of_message(message, self.parts))
+        let message = *self.figure_arrows().first()?;
+        let request = crate::text::request(message.kind);
+        let name = match (message.is_reply(), message.agrees) {
+            (false, _) => crate::parts::name_of_message(message, self.parts),
+            (true, Some(true)) => text!("{request} replies that say yes", request),
+            (true, Some(false)) => text!("{request} replies that say no", request),
+            (true, None) => text!("{request} reply", request),
+        };
+
+        // The arrows of some refusals would hide that another server has said yes.
+        let dissents = |other: &&MessageState<'_>| {
+            other.is_subject() && (other.kind, other.to) == (message.kind, message.to) && other.agrees != message.agrees
+        };
+        let servers = Text::list(self.messages.iter().filter(dissents).map(|other| other.from));
+        Some(if servers.is_empty() {
+            name
+        } else {
+            text!("{arrows}; not drawn: the opposite reply of {servers}", arrows = name, servers)
+        })
     }
 
     pub(crate) fn insert_message(&mut self, message: MessageState<'a>) {

@@ -63,6 +63,8 @@ const TERM: Font = Font::bold(16.0);
 pub struct Panel<'a> {
     pub(super) moment: Moment<'a>,
     pub(super) caption: String,
+    /// The answer to the caption's question, which is printed below all panels; may be empty.
+    pub answer: String,
     warnings: Vec<Text>,
     mentions: Vec<Mention>,
 }
@@ -70,7 +72,7 @@ pub struct Panel<'a> {
 impl<'a> Panel<'a> {
     /// Creates a panel with a caption in the reader's language. `warnings`, such as a violation, follow the caption.
     pub fn new(moment: Moment<'a>, caption: String, warnings: Vec<Text>) -> Panel<'a> {
-        Panel { moment, mentions: stressed(&caption), caption, warnings }
+        Panel { moment, mentions: stressed(&caption), caption, answer: String::new(), warnings }
     }
 
     fn sides(&self) -> Vec<Vec<ServerId>> {
@@ -131,36 +133,44 @@ impl<'a> Panel<'a> {
 /// A sign that the key explains if a panel has it, in the order of the key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Sign {
+    Indexes,
     Entry,
     TermAbove,
     Committed,
+    Stored,
     Unsaved,
     Removed,
     Snapshot,
+    Band,
     Leader,
     Candidate,
     Crashed,
     Voteless,
     Paused,
     Partition,
+    Pointer,
     Conflict,
 }
 
 impl Sign {
     pub(super) fn meaning(self) -> Text {
         match self {
+            Sign::Indexes => text!("The columns have their indexes above them, and each server its term beside it."),
             Sign::Entry => text!("A box shows an entry's term."),
-            Sign::TermAbove => text!("Where all logs agree, the term stands above the boxes."),
+            Sign::TermAbove => text!("If the entries of a column have one term, it stands above the index."),
             Sign::Committed => text!("Filled box: the server knows that it is committed."),
+            Sign::Stored => text!("Dashed box: stored, but the server does not know it as committed."),
             Sign::Unsaved => text!("Dotted box: not on disk yet."),
             Sign::Removed => text!("Struck-out box: just removed."),
             Sign::Snapshot => text!("Empty box: in a snapshot."),
+            Sign::Band => text!("Grey column and strong colour: the caption names the entry."),
             Sign::Leader => text!("Filled circle: leader."),
             Sign::Candidate => text!("Double circle: candidate."),
             Sign::Crashed => text!("Dashed circle: crashed."),
             Sign::Voteless => text!("Dotted circle: not a voter."),
             Sign::Paused => text!("Two bars: paused."),
-            Sign::Partition => text!("Line: partition."),
+            Sign::Partition => text!("Line between rows: partition."),
+            Sign::Pointer => text!("Black frame: the subject of the caption."),
             Sign::Conflict => text!("Frames: the facts that conflict."),
         }
     }
@@ -380,8 +390,9 @@ impl Painter<'_> {
             if self.panel.mentions_index(index) {
                 let band =
                     Rect::new(x - grid.column_width / 2.0 - 1.0, top, x + grid.column_width / 2.0 + 1.0, grid.height());
-                self.shape(Shape::plate(band, 6.0).named("band").filled(Colour::Tint(GREY)), None);
+                self.shape(Shape::plate(band, 6.0).named("band").filled(Colour::Tint(GREY)), Some(Sign::Band));
             }
+            self.signs.insert(Sign::Indexes);
             self.label("index", point(x, y), index.to_string(), SMALL, Colour::Soft);
         }
 
@@ -416,7 +427,8 @@ impl Painter<'_> {
         self.shape(circle(centre, CELL - 1.0).named(server.role_word()).filled(fill).lined(pen), sign);
 
         if self.panel.moment.pointed == Some(Pointed::Server(server.id)) {
-            self.shape(ring(Rect::around(centre, CELL + 6.0, CELL + 6.0), CELL / 2.0 + 3.0), None);
+            // A round frame would look like the second circle of a candidate.
+            self.shape(ring(Rect::around(centre, CELL + 6.0, CELL + 6.0), 4.0), Some(Sign::Pointer));
         }
         if sign == Some(Sign::Candidate) {
             self.shape(circle(centre, CELL - 6.0).lined(Pen::new(colour, 1.0)), None);
@@ -506,19 +518,19 @@ impl Painter<'_> {
     fn draw_entry(&mut self, server: &ServerState<'_>, index: u64, entry: &Entry, y: f64) {
         // Unlike `state_at` in the page's picture, this treats a hole of Multi-Paxos like any other entry.
         let (state, sign) = if index <= server.commit.0 {
-            (EntryState::Committed, Some(Sign::Committed))
+            (EntryState::Committed, Sign::Committed)
         } else if index > server.durable.0 {
-            (EntryState::Unsaved, Some(Sign::Unsaved))
+            (EntryState::Unsaved, Sign::Unsaved)
         } else {
-            (EntryState::Stored, None)
+            (EntryState::Stored, Sign::Stored)
         };
         let area = self.cell(index, y);
         let is_highlighted = self.panel.is_highlighted(index, entry, self.indexes.clone());
-        self.shape(plate(area, self.grid.view.hue(entry.term), state, is_highlighted), sign);
+        self.shape(plate(area, self.grid.view.hue(entry.term), state, is_highlighted), Some(sign));
 
         let pointed = self.panel.moment.pointed.and_then(Pointed::entry);
         if pointed == Some(Position { term: entry.term, index: Index(index) }) {
-            self.shape(ring(area.grown(1.5), 6.0), None);
+            self.shape(ring(area.grown(1.5), 6.0), Some(Sign::Pointer));
         }
 
         let has_dark_fill = is_highlighted && state == EntryState::Committed;

@@ -19,13 +19,13 @@ use core::ops::Range;
 use raft_core::{ServerId, Time};
 use raft_sim_scenario::labels::Labels;
 
-use super::caption::{self, caption_elements};
+use super::caption::{caption_elements, caption_height};
 use super::file::{element, inheriting, shortened};
 use super::flights::{Keyframe, Leg};
 use super::stylesheet::{OPEN, Stylesheet, TICKS, percent};
 use super::{attributes, light};
 use crate::geometry::path;
-use crate::marks::{Mark, Pen, Shape, Subject};
+use crate::marks::{Mark, Pen, Picture, Shape, Subject};
 use crate::moment::{MessageState, Moment};
 use crate::motion::Motion;
 use crate::parts::Layer;
@@ -67,6 +67,8 @@ pub struct Animation {
     motion: Motion,
     /// The approximate size of the scenes so far.
     bytes: u64,
+    /// True if the latest moment is a rest.
+    is_resting: bool,
 }
 
 /// A set of pieces that is replaced as a whole.
@@ -124,6 +126,7 @@ impl Animation {
             legs: Vec::new(),
             motion: Motion::default(),
             bytes: 0,
+            is_resting: false,
         }
     }
 
@@ -156,10 +159,27 @@ impl Animation {
 
         let budget = INITIAL_BUDGET + BUDGET_GROWTH * u64::from(tick) / u64::from(TICKS);
         let is_last_moment = tick == TICKS;
-        if self.bytes <= budget || is_last_moment {
+        let ends_rest = core::mem::take(&mut self.is_resting);
+        if self.bytes <= budget || is_last_moment || ends_rest {
             self.add_scene(tick, &scene, timeout);
         }
         self.add_messages(tick, scene, moving);
+    }
+
+    /// Ends all motion at a moment, and shows a still picture of it until the next one.
+    #[doc(hidden)]
+    pub fn add_rest(&mut self, now: Time, moment: &Moment<'_>, still: &Moment<'_>) {
+        let tick = self.tick(now);
+        self.update_motion(moment);
+        for mut leg in core::mem::take(&mut self.legs) {
+            let message = moment.messages.iter().find(|message| message.id == leg.id);
+            leg.shares.end = message.map_or(1.0, |message| message.share);
+            self.end_leg(leg, tick);
+        }
+
+        let picture = crate::picture(still, &View { labels: &self.labels, ..self.view });
+        self.show_scene(tick, picture, &|_| None);
+        self.is_resting = true;
     }
 
     /// Stores the positions that the moving messages have reached.
@@ -178,6 +198,12 @@ impl Animation {
             self.motion.set(*spot);
         }
 
+        let own_span = |server: Option<ServerId>| scene.server(server?)?.timer_span;
+        self.show_scene(tick, picture, &|server| own_span(server).or(Some(timeout)));
+    }
+
+    /// Replaces the scene. `timer_span` returns the time in which a server's full timer runs out, unless it rests.
+    fn show_scene(&mut self, tick: u32, picture: Picture, timer_span: &dyn Fn(Option<ServerId>) -> Option<Time>) {
         let mut leaves = Leaves::default();
         for (layer, mark) in picture.marks.iter().enumerate() {
             leaves.add(layer, "", mark);
@@ -185,10 +211,10 @@ impl Animation {
 
         for leaf in &leaves.all {
             let Some((dash, gap)) = leaf.timer_dashes else { continue };
-            let span = leaf.server.and_then(|id| scene.server(id)?.timer_span).unwrap_or(timeout);
-            let span_ticks = span.0.max(1) as f64 * f64::from(TICKS) / self.length() as f64;
+            let span = timer_span(leaf.server);
+            let span_ticks = span.map(|span| span.0.max(1) as f64 * f64::from(TICKS) / self.length() as f64);
             // `parts/servers.rs` makes the gap twice as long as the rim.
-            let timer = Timer { since: tick, dash, gap, speed: gap / 2.0 / span_ticks };
+            let timer = Timer { since: tick, dash, gap, speed: span_ticks.map_or(0.0, |ticks| gap / 2.0 / ticks) };
             self.bytes += self.pieces.entry(leaf.key.clone()).or_default().set_timer(timer);
         }
 
@@ -305,7 +331,7 @@ impl Animation {
         }
 
         let text = [inheriting(&writer.finish()), stylesheet.finish(millis)].concat();
-        let height = self.height + caption::height(self.lines);
+        let height = self.height + caption_height(self.lines);
         (libm::ceil(self.view.width) as i64, libm::ceil(height) as i64, text)
     }
 }
@@ -331,9 +357,10 @@ fn split_off_moving(mut scene: Moment<'_>) -> (Moment<'_>, Vec<MessageState<'_>>
 }
 
 impl Piece {
-    /// Lets the piece show a timer, unless its own one has this length by now. Returns the bytes that this adds.
+    /// Lets the piece show a timer, unless its own one has this length and speed. Returns the bytes that this adds.
     fn set_timer(&mut self, timer: Timer) -> u64 {
-        if self.timer.is_some_and(|own| (own.dash_at(timer.since) - timer.dash).abs() < 1.0) {
+        let is_same = |own: Timer| own.speed == timer.speed && (own.dash_at(timer.since) - timer.dash).abs() < 1.0;
+        if self.timer.is_some_and(is_same) {
             return 0;
         }
 

@@ -13,7 +13,9 @@ use crate::view::View;
 
 const FONT: Font = Font::regular(18.0);
 const LINE_HEIGHT: f64 = 25.0;
-const MAX_LINES: usize = 3;
+
+/// A longer caption would be higher than the picture.
+const MAX_LINES: usize = 20;
 
 /// The space above the caption and on each side.
 const MARGIN: f64 = 8.0;
@@ -27,10 +29,8 @@ const FIRST_CJK: char = '\u{2E80}';
 /// The characters that must not start a line.
 const CJK_PUNCTUATION: [char; 6] = ['，', '。', '；', '：', '？', '、'];
 
-/// The height of the longest caption.
-pub const CAPTION_HEIGHT: i64 = height(MAX_LINES) as i64;
-
-pub(super) const fn height(lines: usize) -> f64 {
+/// Returns the height of a caption with a number of lines.
+pub fn caption_height(lines: usize) -> f64 {
     if lines == 0 { 0.0 } else { MARGIN + LINE_HEIGHT * lines as f64 }
 }
 

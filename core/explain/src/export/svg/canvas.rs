@@ -8,6 +8,7 @@ use raft_core::{Term, Time};
 use raft_sim_picture::marks::{Colour, hue_of_eight};
 use raft_sim_picture::svg::{escaped, light};
 use raft_sim_scenario::characters::in_direction_of;
+use raft_sim_scenario::text::Text;
 
 use super::super::Excerpt;
 use crate::narration::{Weight, line_at};
@@ -56,12 +57,12 @@ pub(super) struct Canvas(String);
 
 impl Canvas {
     /// Creates an empty picture of an excerpt. `subject`, such as "logs", follows the scenario's name in its title.
-    pub(super) fn new(width: i64, height: i64, subject: &str, excerpt: &Excerpt) -> Canvas {
+    pub(super) fn new(width: i64, height: i64, subject: Text, excerpt: &Excerpt) -> Canvas {
         Canvas::with_background(CARD, width, height, subject, excerpt)
     }
 
-    pub(super) fn with_background(fill: &str, width: i64, height: i64, subject: &str, excerpt: &Excerpt) -> Canvas {
-        let title = format!("{}: {subject}", excerpt.title());
+    pub(super) fn with_background(fill: &str, width: i64, height: i64, subject: Text, excerpt: &Excerpt) -> Canvas {
+        let title = format!("{}: {}", excerpt.shown_title(), excerpt.say(subject));
 
         let mut out = Canvas(String::new());
         out.put(format_args!(
@@ -95,9 +96,9 @@ impl Canvas {
         self.text(at, INK, " font-weight=\"bold\"", text);
     }
 
-    pub(super) fn heading(&mut self, excerpt: &Excerpt, subject: &str) {
-        let title = in_direction_of(excerpt.title(), excerpt.title());
-        self.bold((TEXT_LEFT, HEADING_Y), &format!("{title}: {subject}"));
+    pub(super) fn heading(&mut self, excerpt: &Excerpt, subject: Text) {
+        let title = excerpt.shown_title();
+        self.bold((TEXT_LEFT, HEADING_Y), &format!("{}: {}", in_direction_of(&title, &title), excerpt.say(subject)));
     }
 
     pub(super) fn footnote(&mut self, picture_height: i64, text: &str) {
@@ -123,11 +124,18 @@ impl Canvas {
 fn description(excerpt: &Excerpt) -> String {
     let records = &excerpt.records;
     let lines = (0..records.len()).filter_map(|index| Some((records[index].at, line_at(records, index)?)));
-    let story = lines.filter(|(_, line)| line.weight == Weight::Story);
+    let mut story = lines.filter(|(_, line)| line.weight == Weight::Story);
 
-    let mut out = format!("From {} to {}.", excerpt.from, excerpt.to);
-    for (at, line) in story.take(MAX_DESCRIPTION_LINES) {
-        out.push_str(&format!(" {at}: {}", excerpt.with_names(line.text)));
+    let mut out = excerpt.say(text!(
+        "From {from} to {to}.",
+        from = Text::verbatim(excerpt.from),
+        to = Text::verbatim(excerpt.to)
+    ));
+    for (at, line) in story.by_ref().take(MAX_DESCRIPTION_LINES) {
+        out.push_str(&format!(" {at}: {}", excerpt.say(line.text)));
+    }
+    if story.next().is_some() {
+        out.push_str(" …");
     }
     out
 }
@@ -138,8 +146,8 @@ pub(super) fn colour(term: Term) -> &'static str {
 }
 
 /// Formats a time with at most one decimal: `1250.5 ms`.
-pub(in crate::export) fn clock(at: Time) -> String {
+pub(in crate::export) fn clock(at: Time) -> Text {
     let millis = at.0 / 1_000;
     let tenths = at.0 % 1_000 / 100;
-    if tenths == 0 { format!("{millis} ms") } else { format!("{millis}.{tenths} ms") }
+    Text::verbatim(if tenths == 0 { format!("{millis} ms") } else { format!("{millis}.{tenths} ms") })
 }

@@ -1,104 +1,75 @@
 //! The choice of messages for a picture that cannot show them all.
 //!
-//! Heartbeats are left out first. The omissions are spread over the whole excerpt, because a cluster without messages
-//! looks dead.
+//! Routine messages are left out first. The omissions are spread over the whole excerpt, because a cluster without
+//! messages looks dead.
 
-use alloc::collections::BTreeSet;
-use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::world::event_log::{Record, Trip};
-use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
 
 use super::super::Excerpt;
-use super::super::chronicle::traffic::brings_news;
 
 pub(super) struct DrawnMessages {
-    pub messages: Vec<EndedMessage>,
-    left_out: usize,
+    pub messages: Vec<DrawnMessage>,
+    /// The remark about the other messages, if there are any.
+    pub omission: Option<Text>,
 }
 
-impl DrawnMessages {
-    /// Chooses at most `max` of the messages that arrive or are lost in an excerpt.
-    pub fn of(excerpt: &Excerpt, max: usize) -> DrawnMessages {
-        let all: Vec<EndedMessage> = excerpt.records.iter().filter_map(EndedMessage::of).collect();
-        let heartbeat_count = all.iter().filter(|message| message.is_heartbeat_or_reply()).count();
-        let mut others = Sampler { total: all.len() - heartbeat_count, quota: max, seen: 0 };
-        let mut heartbeats = Sampler { total: heartbeat_count, quota: max.saturating_sub(others.total), seen: 0 };
-
-        let mut drawn = DrawnMessages { messages: Vec::new(), left_out: 0 };
-        for message in all {
-            let sampler = if message.is_heartbeat_or_reply() { &mut heartbeats } else { &mut others };
-            if sampler.keep_next() {
-                drawn.messages.push(message);
-            } else {
-                drawn.left_out += 1;
-            }
-        }
-        drawn
-    }
-
-    /// Leaves out each heartbeat that changes nothing and crosses other traffic, together with its reply. Returns true
-    /// if there was one. `records` are those of the excerpt, and `is_subject` finds the messages that must stay.
-    pub fn leave_out_crossing_heartbeats(&mut self, records: &[Record], is_subject: &dyn Fn(u64) -> bool) -> bool {
-        let mut routine = BTreeSet::new();
-        for event in records.chunk_by(|one, next| one.event == next.event) {
-            let arrivals = event.iter().filter_map(EndedMessage::of).filter(|message| !message.is_lost);
-            let trips = arrivals.map(|message| message.trip);
-            routine.extend(trips.filter(|trip| !brings_news(trip, event) && !is_subject(trip.id)).map(|trip| trip.id));
-        }
-
-        let messages = &self.messages;
-        let is_routine = |message: &EndedMessage| routine.contains(&message.trip.id);
-        let mut crossing = BTreeSet::new();
-        for (index, heartbeat) in messages.iter().enumerate() {
-            if heartbeat.trip.kind != MessageKind::Heartbeat || !is_routine(heartbeat) {
-                continue;
-            }
-
-            let reply = messages[index..].iter().find(|later| later.answers(heartbeat));
-            let end = reply.unwrap_or(heartbeat).ended_at;
-            let is_crossed = |other: &EndedMessage| {
-                !is_routine(other) && !other.is_lost && other.trip.sent < end && heartbeat.trip.sent < other.ended_at
-            };
-            if reply.is_none_or(is_routine) && messages.iter().any(is_crossed) {
-                crossing.extend(reply.into_iter().chain([heartbeat]).map(|message| message.trip.id));
-            }
-        }
-
-        self.messages.retain(|message| !crossing.contains(&message.trip.id));
-        !crossing.is_empty()
-    }
-
-    pub fn omission_note(&self) -> Option<String> {
-        let left_out = self.left_out;
-        (left_out > 0).then(|| format!("{left_out} of {} messages are not drawn", left_out + self.messages.len()))
-    }
-}
-
-pub(super) struct EndedMessage {
+/// A message with its times on the clock of the picture.
+pub(super) struct DrawnMessage {
     pub trip: Trip,
-    pub ended_at: Time,
+    /// The time of its arrival or loss; `None` if the excerpt ends earlier.
+    pub ended_at: Option<Time>,
     pub is_lost: bool,
 }
 
-impl EndedMessage {
-    fn of(record: &Record) -> Option<EndedMessage> {
-        let (&trip, is_lost) = record.what.ended_trip()?;
-        Some(EndedMessage { trip, ended_at: record.at, is_lost })
-    }
+/// The part of the routine messages that a picture has.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Routine {
+    None,
+    AsManyAsFit,
+}
 
-    /// Returns true if it can be the reply to a heartbeat.
-    fn answers(&self, heartbeat: &EndedMessage) -> bool {
-        let is_reply = matches!(self.trip.kind, MessageKind::AppendReply | MessageKind::HeartbeatReply);
-        let is_on_way_back = self.trip.from == heartbeat.trip.to && self.trip.to == heartbeat.trip.from;
-        is_reply && is_on_way_back && self.trip.sent >= heartbeat.ended_at
-    }
+impl DrawnMessages {
+    /// Chooses at most `max` messages of an excerpt. `records` are its records, on the clock of the picture.
+    pub fn of(excerpt: &Excerpt, records: &[Record], max: usize, wanted: Routine) -> DrawnMessages {
+        let ended = records.iter().filter_map(|record| {
+            let (&trip, is_lost) = record.what.ended_trip()?;
+            Some(DrawnMessage { trip, ended_at: Some(record.at), is_lost })
+        });
+        let undelivered = excerpt.undelivered().into_iter();
+        let all = ended.chain(undelivered.map(|trip| DrawnMessage { trip, ended_at: None, is_lost: false }));
+        let all: Vec<DrawnMessage> = all.collect();
+        let total = all.len();
 
-    fn is_heartbeat_or_reply(&self) -> bool {
-        matches!(self.trip.kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply)
+        let routine_ids = excerpt.routine_messages();
+        let mut others = Sampler { total: total - routine_ids.len(), quota: max, seen: 0 };
+        let room = if wanted == Routine::None { 0 } else { max.saturating_sub(others.total) };
+        let mut routine = Sampler { total: routine_ids.len(), quota: room, seen: 0 };
+
+        let mut messages = Vec::new();
+        for message in all {
+            let sampler = if routine_ids.contains(&message.trip.id) { &mut routine } else { &mut others };
+            if sampler.keep_next() {
+                messages.push(message);
+            }
+        }
+
+        let left_out = total - messages.len();
+        let omission = if excerpt.hidden_by_load() > 0 {
+            Some(text!("under a load, only some messages are drawn"))
+        } else if excerpt.left_out > 0 {
+            Some(text!("only some messages are drawn"))
+        } else if left_out == 0 {
+            None
+        } else if wanted == Routine::None && others.total <= max {
+            Some(text!("routine heartbeats are not drawn"))
+        } else {
+            Some(text!("{n} of {all} messages are not drawn", n = left_out, all = total))
+        };
+        DrawnMessages { messages, omission }
     }
 }
 

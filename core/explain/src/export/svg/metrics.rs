@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::metrics::{ColumnReport, FullReport, Shape};
+use raft_sim_scenario::text::Text;
 
 use super::super::Excerpt;
 use super::canvas::{self, Canvas, INK, LINE, SOFT, TEXT_LEFT};
@@ -31,60 +32,68 @@ const RIGHT_MARGIN: i64 = 90;
 const FOOTER_HEIGHT: i64 = 24;
 
 /// The name of a chart, and the function that returns the value of each column.
-type Chart = (&'static str, fn(&ColumnReport) -> u64);
+type Chart = (Text, fn(&ColumnReport) -> u64);
 
-const CHARTS: [Chart; 5] = [
-    ("entries committed", |column| column.committed.into()),
-    ("messages sent", |column| column.messages.into()),
-    ("bytes sent", |column| column.traffic),
-    ("messages in flight", |column| column.in_flight.into()),
-    ("largest lag in entries", |column| column.lag.iter().copied().max().unwrap_or(0).into()),
-];
+fn charts() -> [Chart; 5] {
+    [
+        (text!("entries committed"), |column| column.committed.into()),
+        (text!("messages sent"), |column| column.messages.into()),
+        (text!("bytes sent"), |column| column.traffic),
+        (text!("messages in flight"), |column| column.in_flight.into()),
+        (text!("largest lag in entries"), |column| column.lag.iter().copied().max().unwrap_or(0).into()),
+    ]
+}
 
 /// Returns the picture with the numbers and the charts.
 pub fn metrics(excerpt: &Excerpt) -> String {
     let FullReport { report, write_latency, .. } = FullReport::of(excerpt.world());
-    let mut rows = Vec::from_iter(write_latency.as_ref().map(|shape| ("write latency", shape)));
+    let mut rows = Vec::from_iter(write_latency.as_ref().map(|shape| (text!("write latency"), shape)));
     rows.extend([
-        ("commit latency", &report.commits),
-        ("client latency", &report.answers),
-        ("elections", &report.elections),
-        ("heartbeat gaps", &report.silences),
+        (text!("commit latency"), &report.commits),
+        (text!("client latency"), &report.answers),
+        (text!("elections"), &report.elections),
+        (text!("heartbeat gaps"), &report.silences),
     ]);
 
+    let charts = charts();
     let charts_top = FIRST_ROW_Y + ROW_HEIGHT * rows.len() as i64 + GAP_BELOW_TABLE;
-    let height = charts_top + CHART_SPACING * CHARTS.len() as i64 + FOOTER_HEIGHT;
-    let subject = format!("metrics from {} to {}", canvas::clock(Time(report.from)), canvas::clock(Time(report.to)));
-    let mut canvas = Canvas::new(LEFT + CHART_WIDTH + RIGHT_MARGIN, height, &subject, excerpt);
-    canvas.heading(excerpt, &subject);
+    let height = charts_top + CHART_SPACING * charts.len() as i64 + FOOTER_HEIGHT;
+    let subject = text!(
+        "metrics from {from} to {to}",
+        from = canvas::clock(Time(report.from)),
+        to = canvas::clock(Time(report.to))
+    );
+    let mut canvas = Canvas::new(LEFT + CHART_WIDTH + RIGHT_MARGIN, height, subject.clone(), excerpt);
+    canvas.heading(excerpt, subject);
 
-    draw_table(&mut canvas, &rows);
-    for ((name, value_of), index) in CHARTS.into_iter().zip(0..) {
+    draw_table(&mut canvas, excerpt, &rows);
+    for ((name, value_of), index) in charts.into_iter().zip(0..) {
         let values: Vec<u64> = report.series.iter().map(value_of).collect();
-        draw_chart(&mut canvas, charts_top + CHART_SPACING * index, name, &values);
+        draw_chart(&mut canvas, charts_top + CHART_SPACING * index, &excerpt.say(name), &values);
     }
 
-    let summary = format!(
-        "Each column covers {}. Elections started: {}. Time without a leader: {}.",
-        canvas::clock(Time(report.width)),
-        report.campaigns,
-        canvas::clock(Time(report.leaderless))
+    let summary = text!(
+        "Each column covers {width}. Elections started: {n}. Time without a leader: {time}.",
+        width = canvas::clock(Time(report.width)),
+        n = report.campaigns,
+        time = canvas::clock(Time(report.leaderless))
     );
-    canvas.footnote(height, &summary);
+    canvas.footnote(height, &excerpt.say(summary));
     canvas.finish()
 }
 
-fn draw_table(canvas: &mut Canvas, rows: &[(&str, &Shape)]) {
-    for (name, column) in ["count", "median", "90th percentile", "maximum"].into_iter().zip(0..) {
-        canvas.text((LEFT + CELL_WIDTH * column, TABLE_HEADER_Y), SOFT, "", name);
+fn draw_table(canvas: &mut Canvas, excerpt: &Excerpt, rows: &[(Text, &Shape)]) {
+    let headings = [text!("count"), text!("median"), text!("90th percentile"), text!("maximum")];
+    for (name, column) in headings.into_iter().zip(0..) {
+        canvas.text((LEFT + CELL_WIDTH * column, TABLE_HEADER_Y), SOFT, "", &excerpt.say(name));
     }
 
     for ((name, times), row) in rows.iter().zip(0..) {
         let y = FIRST_ROW_Y + ROW_HEIGHT * row;
-        canvas.text((TEXT_LEFT, y), INK, "", name);
+        canvas.text((TEXT_LEFT, y), INK, "", &excerpt.say(name));
 
-        let cell = |micros: u64| if times.count == 0 { String::from("–") } else { canvas::clock(Time(micros)) };
-        let cells = [format!("{}", times.count), cell(times.p50), cell(times.p90), cell(times.max)];
+        let cell = |micros: u64| if times.count == 0 { Text::verbatim("–") } else { canvas::clock(Time(micros)) };
+        let cells = [Text::verbatim(times.count), cell(times.p50), cell(times.p90), cell(times.max)];
         for (text, column) in cells.iter().zip(0..) {
             canvas.text((LEFT + CELL_WIDTH * column, y), INK, "", text);
         }

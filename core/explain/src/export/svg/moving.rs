@@ -14,14 +14,14 @@ use raft_core::Time;
 use raft_sim_picture::View;
 use raft_sim_picture::moment::sides;
 use raft_sim_picture::svg::Animation;
+use raft_sim_scenario::text::Text;
 
 use super::super::Excerpt;
 use super::super::film::Film;
 use super::cluster::{Rows, framed, ring_view, rows_view};
-use super::messages::DrawnMessages;
+use super::messages::{DrawnMessages, Routine};
 
-const MAX_ENDED_MESSAGES: usize = 400;
-const MAX_UNFINISHED_MESSAGES: usize = 100;
+const MAX_MESSAGES: usize = 400;
 
 /// The maximum number of keyframes, besides those of messages, captions and pauses.
 const MAX_KEYFRAMES: u64 = 500;
@@ -30,7 +30,7 @@ const MIN_PLAYING_MILLIS: u64 = 100;
 
 /// Returns the animation of a part on the ring, slowed down by a factor.
 pub fn moving(excerpt: &Excerpt, slower: u64) -> String {
-    animated(excerpt, ring_view(), "animation of the cluster", slower)
+    animated(excerpt, ring_view(), text!("animation of the cluster"), slower)
 }
 
 /// Returns the animation of a part in rows with the logs, slowed down by a factor.
@@ -43,21 +43,27 @@ pub fn moving_rows(excerpt: &Excerpt, slower: u64) -> String {
     roomiest.cuts = most_groups.map(|partition| partition.what.clone()).unwrap_or_default();
 
     let view = rows_view(excerpt, &roomiest, Rows::WithMessages);
-    animated(excerpt, view, "animation of the cluster and its logs", slower)
+    animated(excerpt, view, text!("animation of the cluster and its logs"), slower)
 }
 
-fn animated(excerpt: &Excerpt, view: View<'static>, subject: &str, slowdown: u64) -> String {
-    let mut film = Film::of(excerpt);
+fn animated(excerpt: &Excerpt, mut view: View<'static>, subject: Text, slowdown: u64) -> String {
+    view.translate = excerpt.translate;
+    let slowdown = slowdown.max(1);
+    let mut film = Film::of(excerpt, slowdown);
     let mut animation = Animation::new(view, film.span.clone()).labelled(excerpt.labels());
-    let messages = DrawnMessages::of(excerpt, MAX_ENDED_MESSAGES);
-    let schedule = Schedule::of(excerpt, &messages);
+    let messages = DrawnMessages::of(excerpt, &excerpt.records, MAX_MESSAGES, Routine::AsManyAsFit);
+    let schedule = Schedule::of(&film, &messages);
 
     let mut now = film.span.start;
     while film.advance(now, usize::MAX) {
         let mut moment = film.moment();
         moment.messages.retain(|message| schedule.message_ids.contains(&message.id));
-        animation.add(now, moment, film.walk.world().settings().all().election_timeout.end);
-        animation.add_caption(now, &film.caption);
+        if let Some(still) = film.still() {
+            animation.add_rest(now, &moment, &still);
+        } else {
+            animation.add(now, moment, film.walk.world().settings().all().election_timeout.end);
+        }
+        animation.add_caption(now, film.caption());
 
         if now == film.span.end {
             break;
@@ -67,47 +73,43 @@ fn animated(excerpt: &Excerpt, view: View<'static>, subject: &str, slowdown: u64
 
     let playing_millis = (film.length().0.saturating_mul(slowdown) / 1_000).max(MIN_PLAYING_MILLIS);
     let (width, height, elements) = animation.finish(playing_millis);
-    framed(excerpt, subject, &messages.omission_note().unwrap_or_default(), (width, height), &elements)
+    let remark = messages.omission.map(|omission| excerpt.say(omission)).unwrap_or_default();
+    framed(excerpt, subject, &remark, (width, height), &elements)
 }
 
 /// The messages that an animation shows, and the run times that need a keyframe.
 struct Schedule {
     message_ids: BTreeSet<u64>,
     exact_times: BTreeSet<Time>,
+    /// The least time between two other keyframes.
+    min_gap: Time,
 }
 
 impl Schedule {
-    fn of(excerpt: &Excerpt, drawn: &DrawnMessages) -> Schedule {
+    fn of(film: &Film, drawn: &DrawnMessages) -> Schedule {
         let mut message_ids = BTreeSet::new();
         let mut exact_times = BTreeSet::new();
         for message in &drawn.messages {
             message_ids.insert(message.trip.id);
             exact_times.insert(message.trip.sent);
-            exact_times.insert(message.ended_at);
+            exact_times.extend(message.ended_at);
         }
-        for flight in excerpt.world().flights().into_iter().take(MAX_UNFINISHED_MESSAGES) {
-            message_ids.insert(flight.id);
-            exact_times.insert(flight.sent);
-        }
-
-        let captions = excerpt.records.iter().filter(|record| record.what.is_text());
-        exact_times.extend(captions.map(|record| record.at));
-        Schedule { message_ids, exact_times }
+        Schedule { message_ids, exact_times, min_gap: Time(film.length_in_motion().0 / MAX_KEYFRAMES) }
     }
 
     /// Returns the film time of the keyframe after the one at `film_now`.
     fn next_keyframe(&self, excerpt: &Excerpt, film: &Film, film_now: Time) -> Time {
         let run_now = film.walk.world().now();
-        let min_gap = Time(film.length().0 / MAX_KEYFRAMES);
+        let min_gap = self.min_gap;
 
         let mut run_time = film.walk.next_due().map_or(excerpt.to, |due| due.max(run_now + min_gap));
         if let Some(&exact_time) = self.exact_times.range(run_now + Time(1)..).next() {
             run_time = run_time.min(exact_time);
         }
 
-        // One `settle` can have thousands of pauses. Then all keyframes keep the gap.
+        // One `settle` can have thousands of pauses. Then all keyframes keep the gap, except those of a rest.
         let has_many_pauses = excerpt.pace.beats.len() as u64 > MAX_KEYFRAMES;
         let earliest = if has_many_pauses { film_now + min_gap } else { film_now };
-        film.next_time(run_time).max(earliest).min(film.span.end)
+        film.next_time(run_time).max(earliest).min(film.end_of_phase())
     }
 }

@@ -1,8 +1,8 @@
 //! The space-time diagram (after Lamport): a line for each server and client, time from left to right, and messages as
 //! slanted arrows.
 //!
-//! Such a line is a *lane*. Below the lanes come the time axis, the legend and the captions of the stops. Positions
-//! follow the clock of [`Pace`], which gives moves by hand some room, while the axis is labelled with the run's times.
+//! Such a line is a *lane*. Below the lanes come the time axis, the legend, footnotes and the captions of the stops.
+//! Positions follow the clock of [`Pace`], which gives moves by hand some room, while the axis has the run's times.
 
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -10,7 +10,6 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{Term, Time};
-use raft_sim_engine::world::event_log::Trip;
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::arrow_labels::{self, Arrow, LOST_TENTHS_BEFORE_LINE, Name, Rank};
 use raft_sim_picture::geometry::{Point, Rect, point};
@@ -20,12 +19,12 @@ use raft_sim_picture::svg::light;
 use raft_sim_scenario::text::Text;
 
 use super::super::Excerpt;
-use super::super::figure::stop_caption;
+use super::super::figure::printed_caption;
 use super::super::pace::{Cause, Pace};
 use super::canvas::{
-    self, CENTRED, Canvas, EDGE, FAULT, FAULT_TINT, HEADING_Y, INK, LINE, RIGHT_ALIGNED, SOFT, TEXT_LEFT,
+    self, CARD, CENTRED, Canvas, EDGE, FAULT, FAULT_TINT, HEADING_Y, INK, LINE, RIGHT_ALIGNED, SOFT, TEXT_LEFT,
 };
-use super::messages::{DrawnMessages, EndedMessage};
+use super::messages::{DrawnMessage, DrawnMessages, Routine};
 use crate::intervals::{End, State, Stretch, split_by_term};
 
 const WIDTH: i64 = 1_200;
@@ -35,13 +34,15 @@ const TOP: i64 = 40;
 const LANE_HEIGHT: i64 = 64;
 /// The height of the axis and the legend.
 const FOOTER_HEIGHT: i64 = 64;
-const CAPTION_HEIGHT: i64 = 20;
+const FOOTNOTE_HEIGHT: i64 = 20;
 
 /// The room that the label of a term or of a tick needs.
 const LABEL_WIDTH: i64 = 60;
 /// The distance of a label above its lane.
 const LABEL_RISE: i64 = 8;
 const MAX_TICKS: u64 = 12;
+/// The line of an undelivered message is as wide as the axis divided by this number.
+const STUBS_IN_WIDTH: u64 = 40;
 
 /// More arrows could not be distinguished.
 const MAX_ARROWS: usize = 3_000;
@@ -66,37 +67,55 @@ pub fn space_time(excerpt: &Excerpt) -> String {
     let layout = Layout::new(excerpt, shown.from, shown.to);
     let stops = stops_between_moves(&excerpt.pace);
 
-    let captions_height = if stops.is_empty() { 0 } else { 8 + CAPTION_HEIGHT * stops.len() as i64 };
-    let height = layout.bottom + FOOTER_HEIGHT + captions_height;
-    let mut canvas = Canvas::new(WIDTH, height, "space-time diagram", excerpt);
-    canvas.bold((LEFT, HEADING_Y), excerpt.title());
-
-    let is_subject = |id: u64| excerpt.causes.iter().any(|cause| cause.has(id));
-    let mut drawn = DrawnMessages::of(shown, MAX_ARROWS);
-    if let Some(note) = drawn.omission_note() {
-        canvas.text((RIGHT, HEADING_Y), SOFT, RIGHT_ALIGNED, &note);
-    } else if !excerpt.causes.is_empty() && drawn.leave_out_crossing_heartbeats(&shown.records, &is_subject) {
-        canvas.text((RIGHT, HEADING_Y), SOFT, RIGHT_ALIGNED, "without routine heartbeats among other messages");
-    }
+    // A story shows the messages that its viewer shows. A drawn one has no causes, and keeps all that its author sent.
+    let routine = if excerpt.causes.is_empty() { Routine::AsManyAsFit } else { Routine::None };
+    let mut drawn = DrawnMessages::of(excerpt, &shown.records, MAX_ARROWS, routine);
     if paced.is_some() {
-        drawn.messages.extend(doomed_messages(excerpt));
+        pace_undelivered(excerpt, &mut drawn.messages);
+    }
+
+    let footnotes = footnotes(excerpt, &drawn.messages, &stops);
+    let footnotes_height = if footnotes.is_empty() { 0 } else { 8 + FOOTNOTE_HEIGHT * footnotes.len() as i64 };
+    let height = layout.bottom + FOOTER_HEIGHT + footnotes_height;
+    let mut canvas = Canvas::new(WIDTH, height, text!("space-time diagram"), excerpt);
+    canvas.bold((LEFT, HEADING_Y), &excerpt.shown_title());
+    if let Some(omission) = drawn.omission {
+        canvas.text((RIGHT, HEADING_Y), SOFT, RIGHT_ALIGNED, &excerpt.say(omission));
     }
 
     // Later layers cover earlier ones.
     draw_partitions(&mut canvas, shown, &layout);
     draw_lanes(&mut canvas, excerpt, &layout);
-    draw_stops(&mut canvas, excerpt, &layout, &stops);
-    let mut arrows = draw_messages(&mut canvas, &layout, &drawn.messages);
+    draw_stops(&mut canvas, &layout, &stops);
+    let mut arrows = draw_messages(&mut canvas, excerpt, &layout, &drawn.messages);
+    let is_subject = |id: u64| excerpt.causes.iter().any(|cause| cause.has(id));
     for arrow in arrows.iter_mut().filter(|arrow| is_subject(arrow.trip.id)) {
         arrow.rank = Rank::Subject;
     }
     draw_states(&mut canvas, shown, &layout);
     draw_calls(&mut canvas, shown, &layout);
-    draw_names(&mut canvas, &layout, &arrows);
+    draw_names(&mut canvas, excerpt, &layout, &arrows);
 
     draw_axis(&mut canvas, excerpt, &layout);
-    draw_legend(&mut canvas, layout.bottom + FOOTER_HEIGHT - 12);
+    draw_legend(&mut canvas, excerpt, layout.bottom + FOOTER_HEIGHT - 12);
+    for (footnote, row) in footnotes.into_iter().zip(1..) {
+        let baseline = layout.bottom + FOOTER_HEIGHT + FOOTNOTE_HEIGHT * row - 4;
+        canvas.text((LEFT, baseline), INK, "", &Font::regular(13.0).fit(footnote, ((RIGHT - LEFT) as u16).into()));
+    }
     canvas.finish()
+}
+
+/// Returns the lines below the legend: what the diagram lacks, the sign of undelivered messages, and the captions.
+fn footnotes(excerpt: &Excerpt, messages: &[DrawnMessage], stops: &[(Time, usize)]) -> Vec<String> {
+    let say = |text: Text| excerpt.say(text);
+    let mut lines: Vec<String> = excerpt.omissions().into_iter().map(say).collect();
+    if messages.iter().any(|message| message.ended_at.is_none() && !message.is_lost) {
+        lines.push(say(text!("A hollow circle marks a message that is not delivered by the end.")));
+    }
+    for &(_, stop) in stops {
+        lines.push(format!("{}. {}", stop + 1, printed_caption(&excerpt.end.stops()[stop], &say)));
+    }
+    lines
 }
 
 /// Returns the time in the diagram and the index of each stop for which [`Pace`] has a beat (a pause). A stop is drawn
@@ -125,8 +144,7 @@ impl Layout {
         let lane_ys: BTreeMap<Place, i64> = excerpt.places().zip(centres).collect();
         let bottom = TOP + LANE_HEIGHT * lane_ys.len() as i64;
 
-        let name_widths =
-            lane_ys.keys().map(|endpoint| Font::regular(13.0).width(&excerpt.with_names(endpoint)) as i64);
+        let name_widths = lane_ys.keys().map(|endpoint| Font::regular(13.0).width(&excerpt.say(endpoint)) as i64);
         let left = LEFT.max(name_widths.max().unwrap_or(0) + 2 * TEXT_LEFT);
         Layout { left, bottom, from, to: to.max(from + Time(1)), lane_ys }
     }
@@ -150,31 +168,27 @@ fn draw_partitions(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
     for partition in &excerpt.lanes.parted {
         let Some((left, right)) = layout.clip(partition.from, partition.to) else { continue };
         canvas.put(format_args!(
-            "<rect x=\"{left}\" y=\"{TOP}\" width=\"{}\" height=\"{}\" fill=\"{FAULT_TINT}\"><title>links are cut</title></rect>\n",
+            "<rect x=\"{left}\" y=\"{TOP}\" width=\"{}\" height=\"{}\" fill=\"{FAULT_TINT}\"><title>{}</title></rect>\n",
             right - left,
-            layout.bottom - TOP
+            layout.bottom - TOP,
+            excerpt.say(text!("links cut"))
         ));
     }
 }
 
 fn draw_lanes(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
     for (endpoint, &y) in &layout.lane_ys {
-        canvas.text((TEXT_LEFT, y + 5), INK, "", &excerpt.with_names(endpoint));
+        canvas.text((TEXT_LEFT, y + 5), INK, "", &excerpt.say(endpoint));
         canvas.line((layout.left, y), (RIGHT, y), LINE, "");
     }
 }
 
-/// Draws a numbered vertical line for each stop, and its caption below the legend.
-fn draw_stops(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout, stops: &[(Time, usize)]) {
-    for (&(at, stop), row) in stops.iter().zip(1..) {
+/// Draws a numbered vertical line for each stop.
+fn draw_stops(canvas: &mut Canvas, layout: &Layout, stops: &[(Time, usize)]) {
+    for &(at, stop) in stops {
         let x = layout.x(at);
         canvas.line((x, TOP + 4), (x, layout.bottom), EDGE, "");
         canvas.text((x, TOP - 1), INK, CENTRED, &format!("{}", stop + 1));
-
-        let caption = format!("{}. {}", stop + 1, stop_caption(&excerpt.end.stops()[stop]));
-        let max_width = (RIGHT - LEFT) as u16;
-        let baseline = layout.bottom + FOOTER_HEIGHT + CAPTION_HEIGHT * row - 4;
-        canvas.text((LEFT, baseline), INK, "", &Font::regular(13.0).fit(caption, max_width.into()));
     }
 }
 
@@ -185,8 +199,12 @@ fn draw_states(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
         let Some((left, right)) = layout.clip(from, to) else { continue };
 
         match state {
-            State::Leads => draw_terms(canvas, layout, y, LEADS, &split_by_term(stretch, &excerpt.term_starts)),
-            State::Stands => draw_terms(canvas, layout, y, CAMPAIGNS, &split_by_term(stretch, &excerpt.term_starts)),
+            State::Leads => {
+                draw_terms(canvas, excerpt, layout, y, LEADS, &split_by_term(stretch, &excerpt.term_starts))
+            }
+            State::Stands => {
+                draw_terms(canvas, excerpt, layout, y, CAMPAIGNS, &split_by_term(stretch, &excerpt.term_starts))
+            }
             State::Down | State::Paused => canvas.line((left, y), (right, y), FAULT, STOPPED),
         }
 
@@ -197,21 +215,28 @@ fn draw_states(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
     }
 }
 
-fn draw_terms(canvas: &mut Canvas, layout: &Layout, y: i64, style: &str, terms: &[Stretch<Option<Term>>]) {
+fn draw_terms(
+    canvas: &mut Canvas,
+    excerpt: &Excerpt,
+    layout: &Layout,
+    y: i64,
+    style: &str,
+    terms: &[Stretch<Option<Term>>],
+) {
     for &Stretch { what: term, from, to } in terms {
         let Some((left, right)) = layout.clip(from, to) else { continue };
         let term = term.unwrap_or_default();
         let colour = canvas::colour(term);
         canvas.line((left, y), (right, y), colour, style);
         if term > Term(0) && right - left >= LABEL_WIDTH {
-            canvas.text((left + 2, y - LABEL_RISE), colour, ABOVE_LINES, &format!("term {term}"));
+            canvas.text((left + 2, y - LABEL_RISE), colour, ABOVE_LINES, &excerpt.say(text!("term {term}", term)));
         }
     }
 }
 
 /// Draws an arrow for each message, and returns the arrows.
-fn draw_messages(canvas: &mut Canvas, layout: &Layout, messages: &[EndedMessage]) -> Vec<Arrow> {
-    let arrows: Vec<Arrow> = messages.iter().filter_map(|message| arrow_of(layout, message)).collect();
+fn draw_messages(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout, messages: &[DrawnMessage]) -> Vec<Arrow> {
+    let arrows: Vec<Arrow> = messages.iter().filter_map(|message| arrow_of(excerpt, layout, message)).collect();
     for arrow in &arrows {
         let colour = light(arrow.colour());
         let (x, y) = pixel(arrow.tip);
@@ -219,6 +244,8 @@ fn draw_messages(canvas: &mut Canvas, layout: &Layout, messages: &[EndedMessage]
 
         if arrow.end == arrow_labels::End::Lost {
             canvas.cross((x, y), FAULT);
+        } else if let arrow_labels::End::InFlight(_) = arrow.end {
+            canvas.put(format_args!("<circle cx=\"{x}\" cy=\"{y}\" r=\"3.5\" fill=\"{CARD}\" stroke=\"{colour}\"/>\n"));
         } else if let Some(head) = arrow.head(&arrows) {
             canvas.put(format_args!("<path d=\"{head}\" fill=\"{colour}\"/>\n"));
         } else {
@@ -228,47 +255,51 @@ fn draw_messages(canvas: &mut Canvas, layout: &Layout, messages: &[EndedMessage]
     arrows
 }
 
-/// Returns the messages in flight that the network will lose. If no time passes, their loss never gets a record.
-fn doomed_messages(excerpt: &Excerpt) -> Vec<EndedMessage> {
-    let sent_earlier = excerpt.start.world().flights_sent();
+/// Moves the departures of the undelivered messages to the paced clock, and marks those that the network will lose. If
+/// no time passes, their loss never gets a record.
+fn pace_undelivered(excerpt: &Excerpt, messages: &mut [DrawnMessage]) {
     let flights = excerpt.world().flights();
-    let doomed = flights.into_iter().filter(|flight| flight.lost.is_some() && flight.id > sent_earlier);
-    let half_beat = Time(excerpt.pace.time_of(1).0 / 2);
-
-    let message = |trip: Trip| {
-        let sent = excerpt.pace.departure(&trip);
-        EndedMessage { trip: Trip { sent, ..trip }, ended_at: sent + half_beat, is_lost: true }
-    };
-    doomed.take(MAX_ARROWS).map(|flight| message(flight.trip())).collect()
+    for message in messages.iter_mut().filter(|message| message.ended_at.is_none()) {
+        message.trip.sent = excerpt.pace.departure(&message.trip);
+        message.is_lost = flights.iter().any(|flight| flight.id == message.trip.id && flight.lost.is_some());
+    }
 }
 
-fn arrow_of(layout: &Layout, message: &EndedMessage) -> Option<Arrow> {
-    let EndedMessage { trip, ended_at, is_lost } = *message;
+fn arrow_of(excerpt: &Excerpt, layout: &Layout, message: &DrawnMessage) -> Option<Arrow> {
+    let DrawnMessage { trip, is_lost, .. } = *message;
+    // The line of a message that waits for long would cross the whole diagram, so it ends soon after its departure.
+    let stub = Time(layout.to.since(layout.from).0 / STUBS_IN_WIDTH);
+    let ended_at = message.ended_at.unwrap_or((trip.sent.max(layout.from) + stub).min(layout.to));
     let sender_y = *layout.lane_ys.get(&trip.from)?;
     let receiver_y = *layout.lane_ys.get(&trip.to)?;
 
     let missing_way = (receiver_y - sender_y).signum() * LANE_HEIGHT * i64::from(LOST_TENTHS_BEFORE_LINE) / 10;
-    let end_y = if is_lost { receiver_y - missing_way } else { receiver_y };
+    let end_y = if is_lost || message.ended_at.is_none() { receiver_y - missing_way } else { receiver_y };
 
     // A message that was sent before the start comes from the left edge, with a part of its way behind it.
     let flight_time = ended_at.since(trip.sent).0.max(1) as i64;
     let visible_time = ended_at.since(trip.sent.max(layout.from)).0 as i64;
     let start_y = end_y - (end_y - sender_y) * visible_time / flight_time;
 
-    let end = if is_lost { arrow_labels::End::Lost } else { arrow_labels::End::Arrived };
-    let arrow = Arrow::new(trip, point_at(layout.x(trip.sent), start_y), point_at(layout.x(ended_at), end_y), end);
-    Some(arrow.named(Text::default(), &String::from))
+    let tip = point_at(layout.x(ended_at), end_y);
+    let end = match (is_lost, message.ended_at) {
+        (true, _) => arrow_labels::End::Lost,
+        (false, Some(_)) => arrow_labels::End::Arrived,
+        (false, None) => arrow_labels::End::InFlight(tip),
+    };
+    let arrow = Arrow::new(trip, point_at(layout.x(trip.sent), start_y), tip, end);
+    Some(arrow.named(Text::default(), &excerpt.translate))
 }
 
 /// Names the arrows where they are few. The names stay clear of the lanes, and of the labels above those.
-fn draw_names(canvas: &mut Canvas, layout: &Layout, arrows: &[Arrow]) {
+fn draw_names(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout, arrows: &[Arrow]) {
     let strip = |top: i64, bottom: i64| {
         let (start, end) = (point_at(layout.left, top), point_at(WIDTH, bottom));
         Rect::new(start.x, start.y, end.x, end.y)
     };
     let lanes = layout.lane_ys.values().map(|y| strip(y - LABEL_RISE - 12, y + 3)).collect();
 
-    let names = arrow_labels::names(arrows, strip(TOP, layout.bottom), lanes, &String::from);
+    let names = arrow_labels::names(arrows, strip(TOP, layout.bottom), lanes, &excerpt.translate);
     for Name { area, words, colour, .. } in names {
         let (x, y) = pixel(area.centre());
         canvas.text((x, y + 4), light(colour), ARROW_NAME, &words);
@@ -327,8 +358,8 @@ fn draw_axis(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
 
     let span = excerpt.to.since(excerpt.from).0;
     if span == 0 && !excerpt.pace.is_real_time() {
-        let note = "No time passes: the moves follow each other from left to right.";
-        canvas.text((layout.left, label_y), SOFT, "", note);
+        let note = excerpt.say(text!("No time passes: the moves follow each other from left to right."));
+        canvas.text((layout.left, label_y), SOFT, "", &note);
         return;
     }
 
@@ -361,28 +392,28 @@ fn tick_step(span: u64) -> u64 {
     }
 }
 
-fn draw_legend(canvas: &mut Canvas, y: i64) {
+fn draw_legend(canvas: &mut Canvas, excerpt: &Excerpt, y: i64) {
     const SAMPLE_WIDTH: i64 = 26;
-    const LETTER_WIDTH: i64 = 7;
     const GAP: i64 = 16;
 
     let samples = [
-        (SOFT, LEADS, "leader"),
-        (SOFT, CAMPAIGNS, "candidate"),
-        (FAULT, STOPPED, "crashed or paused"),
-        (SOFT, style(Stroke::Entries), "entries"),
-        (SOFT, style(Stroke::Vote), "election"),
-        (SOFT, style(Stroke::Client), "client"),
-        (SOFT, style(Stroke::Plain), "heartbeat or reply"),
-        (FAULT_TINT, " stroke-width=\"14\"", "links cut"),
+        (SOFT, LEADS, text!("leader")),
+        (SOFT, CAMPAIGNS, text!("candidate")),
+        (FAULT, STOPPED, text!("crashed or paused")),
+        (SOFT, style(Stroke::Entries), text!("entries")),
+        (SOFT, style(Stroke::Vote), text!("election")),
+        (SOFT, style(Stroke::Client), text!("client")),
+        (SOFT, style(Stroke::Plain), text!("heartbeat or reply")),
+        (FAULT_TINT, " stroke-width=\"14\"", text!("links cut")),
     ];
 
     let mut x = LEFT;
     for (colour, style, label) in samples {
+        let label = excerpt.say(label);
         let label_x = x + SAMPLE_WIDTH + 6;
         canvas.line((x, y - 4), (x + SAMPLE_WIDTH, y - 4), colour, style);
-        canvas.text((label_x, y), SOFT, "", label);
-        x = label_x + LETTER_WIDTH * label.len() as i64 + GAP;
+        canvas.text((label_x, y), SOFT, "", &label);
+        x = label_x + Font::regular(13.0).width(&label) as i64 + GAP;
     }
-    canvas.text((RIGHT, y), SOFT, RIGHT_ALIGNED, "A colour is a term.");
+    canvas.text((RIGHT, y), SOFT, RIGHT_ALIGNED, &excerpt.say(text!("A colour is a term.")));
 }
