@@ -14,6 +14,7 @@ mod documents;
 mod exchange;
 mod exercises;
 mod explore;
+mod exports;
 mod features;
 mod game;
 mod golden;

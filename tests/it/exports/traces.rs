@@ -1,0 +1,107 @@
+//! An exported trace has each server's changes in their order, and gets the verdict of its run.
+
+use std::sync::Arc;
+
+use raft_core::{Index, Position, ServerId, Term};
+use raft_library::{scenarios, stories};
+use raft_sim::formats::foreign_traces;
+use raft_sim::scenario::{Scenario, parse};
+use raft_sim::world::run::Run;
+
+use super::stories::{MAX_EVENTS, State, Story};
+use super::{Faults, between};
+
+pub fn check(story: &Story, faults: &mut Faults) {
+    let trace = foreign_traces::write(story.scenario.clone(), None, MAX_EVENTS);
+    let mut fault = |kind: &str, example: String| faults.add(kind, story.example(&example));
+
+    for (id, states) in &story.states {
+        let mut replayed = replay(&trace, *id).into_iter();
+        if let Some(state) = states.iter().find(|state| !replayed.any(|other| other == **state)) {
+            let has_joined = !story.scenario.servers.contains(id);
+            let kind = if has_joined { "a trace lacks a state of an added server" } else { "a trace lacks a state" };
+            fault(kind, format!("{id}: {state:?}"));
+        }
+    }
+
+    let found = violations(&trace);
+    if (story.has_two_leaders || story.has_two_commits) && found.is_empty() {
+        fault("the trace of an unsafe run is ok", String::new());
+    }
+    if story.is_correct && !found.is_empty() {
+        fault("the trace of a correct run has a violation", format!("{found:?}"));
+    }
+}
+
+/// Returns the findings for which `raftlab trace` fails. It checks nothing if no server ever votes.
+fn violations(trace: &str) -> Vec<String> {
+    let findings = foreign_traces::check(trace, None).map(|report| report.findings).unwrap_or_default();
+    findings.into_iter().map(|finding| finding.text).collect()
+}
+
+/// Returns the state of a server at first, and after each of its lines, as docs/formats.md describes them.
+fn replay(trace: &str, id: ServerId) -> Vec<State> {
+    let mut state = State { is_up: true, ..State::default() };
+    let mut log = vec![Position::default()];
+    let mut states = vec![state];
+
+    for line in trace.lines().filter(|line| line.contains(&format!("\"server\":\"{id}\""))) {
+        let number = |name: &str| {
+            let value = line.split_once(&format!("\"{name}\":")).unwrap().1;
+            value.split([',', '}']).next().unwrap().parse::<u64>().unwrap()
+        };
+        let position = || Position { term: Term(number("term")), index: Index(number("index")) };
+
+        match between(line, "\"event\":\"", "\"").unwrap() {
+            event @ ("crash" | "restart") => {
+                state = State { is_up: event == "restart", ..State::default() };
+            }
+            event @ ("term" | "follower" | "leader") => {
+                let term = Term(number("term"));
+                let vote = if term == state.term { state.vote } else { None };
+                state = State { term, vote, leads: event == "leader", ..state };
+            }
+            "vote" | "unsaved-vote" => {
+                state.vote = Some(ServerId(between(line, "\"for\":\"S", "\"").unwrap().parse().unwrap()))
+            }
+            "commit" => state.commit = Index(number("index")),
+            "truncate" => log.retain(|entry| entry.index.0 < number("index")),
+            "snapshot" if log.contains(&position()) => {}
+            "snapshot" => log = vec![position()],
+            "append" => {
+                log.retain(|entry| entry.index.0 < number("index"));
+                log.push(position());
+            }
+            "one-cluster" => {}
+            event => panic!("unknown event {event}"),
+        }
+
+        state.last = log.last().copied().unwrap_or_default();
+        states.push(if state.is_up { state } else { State::default() });
+    }
+    states
+}
+
+fn violations_in_trace_of(scenario: Scenario) -> Vec<String> {
+    violations(&foreign_traces::write(Arc::new(scenario), None, 1_000_000))
+}
+
+#[test]
+fn the_trace_of_a_library_story_has_a_violation_only_if_its_run_has_one() {
+    let mut wrong = Vec::new();
+    for story in stories::all() {
+        let scenario = parse(scenarios::find(story.name).unwrap().text).unwrap().scenario;
+        let (run, _) = Run::played(scenario.clone(), 1_000_000);
+        let found = violations_in_trace_of(scenario);
+        if !found.is_empty() && run.world().checker().violations().is_empty() {
+            wrong.push(format!("{}: {found:?}", story.name));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_commit_that_a_crash_follows_in_its_step_is_in_the_trace() {
+    let scenario = parse(scenarios::find("commit-old-term").unwrap().text).unwrap().scenario;
+    assert!(!violations_in_trace_of(scenario).is_empty());
+}
