@@ -291,6 +291,8 @@ pub struct Label {
     pub font: Font,
     /// Its colour.
     pub colour: Colour,
+    /// The width into which its letters are condensed; `None` for their natural width.
+    pub(crate) condensed_width: Option<f64>,
 }
 
 /// The place in a text that has a fixed position.
@@ -308,7 +310,7 @@ pub enum Anchor {
 impl Label {
     /// Creates a text whose middle is at a point.
     pub(crate) fn new(name: &'static str, at: Point, words: String, font: Font, colour: Colour) -> Label {
-        Label { name, at, anchor: Anchor::Middle, words, font, colour }
+        Label { name, at, anchor: Anchor::Middle, words, font, colour, condensed_width: None }
     }
 
     pub(crate) fn anchored(self, anchor: Anchor) -> Label {
@@ -317,7 +319,7 @@ impl Label {
 
     /// Returns the area that it covers at most, in the coordinates of its group.
     pub fn area(&self) -> Rect {
-        let width = self.font.width(&self.words);
+        let width = self.condensed_width.unwrap_or_else(|| self.font.width(&self.words));
         let shift = match self.anchor {
             Anchor::Start => width / 2.0,
             Anchor::Middle => 0.0,

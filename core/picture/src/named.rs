@@ -10,7 +10,9 @@ use raft_core::{Entry, Index};
 use raft_sim_scenario::Quiz;
 
 use crate::caption::Caption;
-use crate::entry_size::{BEFORE_TERM, BETWEEN_ROWS, PADDING, STRIP, THINNEST_FOLD, TWO_LINES, has_room_for_strip};
+use crate::entry_size::{
+    BEFORE_TERM, BETWEEN_ROWS, PADDING, STRIP, THINNEST_FOLD, TWO_LINES, content_width, has_room_for_strip,
+};
 use crate::lettering::Font;
 use crate::mentions::{Mention, mentions};
 use crate::moment::{Moment, RaftPart, ServerState};
@@ -139,7 +141,7 @@ impl Named {
                 let caption = Caption::in_log(moment, entry);
                 let shortest = caption.short_forms().pop().unwrap_or(caption.text);
                 let limit = if self.indexes.contains(&index.0) { MAX_NAMED } else { MAX_UNNAMED };
-                demand.content = demand.content.max(MEASURE.width(&shortest).min(limit) as u16);
+                demand.content = demand.content.max(content_width(MEASURE, &shortest).min(limit) as u16);
                 demand.term = demand.term.max(MEASURE.width(&text::short_term(entry.term)) as u16);
             }
         }

@@ -55,6 +55,8 @@ pub struct Seating {
     pub clients: Vec<(ClientId, Rect)>,
     /// The clients that share a card, each with the owner of this card.
     pub(crate) shared_cards: Vec<(ClientId, ClientId)>,
+    /// The place of each card in the corners or above the servers, from the top left.
+    pub(crate) card_slots: Vec<usize>,
     /// The part of the picture that has the clients.
     pub(crate) client_place: ClientPlace,
     /// The right edge of the cards, if they are beside the servers.
@@ -62,6 +64,8 @@ pub struct Seating {
     /// True if a client slides to the row of its next server. Outside a story, it can change its server many times in a
     /// second, and each frame of the animation draws the whole picture.
     pub(crate) clients_slide: bool,
+    /// True if nobody knows the run's future, so that no row waits for a server that joins.
+    pub(crate) is_sandbox: bool,
     /// The groups of a partition from the top, or one group of all servers.
     pub(crate) islands: Vec<Island>,
     /// True if the servers stand on a ring, with or without logs, and false if they stand above each other.
@@ -102,6 +106,8 @@ pub struct Seating {
     pub(crate) word_size: f64,
     /// The left and right edge of the logs.
     pub(crate) logs: (f64, f64),
+    /// True if those of a sandbox may be too long for their width, so that their columns depend on it.
+    pub(crate) may_fold: bool,
     /// True if the terms have a line above the indexes.
     pub(crate) has_term_line: bool,
     /// The room for mechanisms beside the logs.
@@ -215,17 +221,29 @@ const LARGE_WORDS: f64 = 15.0;
 // | `reserve_ring`, only for a ring   | `reserved`; it fails if the ring and the logs do not both fit            |
 // | `stack_rows`                      | `servers` with their y, and `islands`                                    |
 // | `spread_beside_logs` or `line_up` | the servers' x, `lane`, `logs` and `oval`; `line_up` also `reserved`     |
+// | `insert_rails`                    | `reserved` and `logs`, while the voters of a sandbox change              |
 // | `seat_clients`                    | `clients` and `heading`                                                  |
 impl Seating {
     /// Lays out a moment.
     pub fn of(moment: &Moment<'_>, view: &View<'_>) -> Seating {
+        Seating::after(&Seating::default(), moment, view)
+    }
+
+    /// Lays out a moment that follows an earlier picture. In a sandbox, the cards of the clients stay where they were.
+    #[doc(hidden)]
+    pub fn after(earlier: &Seating, moment: &Moment<'_>, view: &View<'_>) -> Seating {
         let mut seating = match view.arrangement {
             Arrangement::Ring => Seating::round(moment, view),
             Arrangement::Rows | Arrangement::Logs => {
                 Seating::ring_beside_logs(moment, view).unwrap_or_else(|| Seating::straight_rows(moment, view))
             }
         };
-        seating.seat_clients(moment, view);
+        if moment.mechanisms.has_voter_change {
+            seating.insert_rails();
+        }
+        let whole_logs = moment.last_index() as f64 * widths::READABLE_ENTRY;
+        seating.may_fold = view.is_sandbox && whole_logs > seating.logs.1 - seating.logs.0;
+        seating.seat_clients(earlier, moment, view);
         seating
     }
 
@@ -236,6 +254,7 @@ impl Seating {
             client_place,
             right_of_cards: clients::right_of_cards(view),
             clients_slide: view.extent.is_known(),
+            is_sandbox: view.is_sandbox,
             ..Seating::default()
         }
     }

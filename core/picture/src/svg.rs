@@ -156,6 +156,10 @@ fn set_label(label: &Label, before: Option<&Label>, palette: Palette, set: &mut 
         set("font-size", &tenths(label.font.size));
         set("font-weight", if label.font.is_bold { "bold" } else { "" });
     }
+    if differs!(label, before, condensed_width) {
+        set("textLength", &label.condensed_width.map(tenths).unwrap_or_default());
+        set("lengthAdjust", if label.condensed_width.is_some() { "spacingAndGlyphs" } else { "" });
+    }
     if differs!(label, before, anchor) {
         let anchor = match label.anchor {
             Anchor::Start => "start",

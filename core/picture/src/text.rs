@@ -94,7 +94,8 @@ pub fn value(key: &str, value: Option<&str>) -> Text {
 pub(crate) fn short_entry(entry: &Entry) -> Vec<Text> {
     match &entry.payload {
         Payload::Noop if entry.term == Term(0) => Vec::new(),
-        Payload::Noop => [Text::verbatim("noop")].into(),
+        // Its translation can be wider.
+        Payload::Noop => [Text::verbatim(NO_OP)].into(),
         Payload::Membership(_) => Vec::new(),
         Payload::Command(command) => {
             Request::decode(command).and_then(|request| short_operation(&request.operation)).into_iter().collect()
@@ -150,7 +151,7 @@ pub(crate) fn short_logged_value(logged: &str) -> Vec<Text> {
     let (key, value) = rest.split_once(' ').unwrap_or((rest, ""));
 
     let short = match (verb, key) {
-        (NO_OP, _) => Text::verbatim("noop"),
+        (NO_OP, _) => Text::verbatim(NO_OP),
         ("old", "+") => text!("joint"),
         ("append", _) => Text::verbatim([key, "+", value].concat()),
         ("read", _) => Text::verbatim(["get ", key].concat()),

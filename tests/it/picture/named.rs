@@ -154,7 +154,7 @@ fn entries(stop: &ShownStop<'_>) -> Vec<Logged> {
     all
 }
 
-/// Returns true if a cell has the content of its entry, whole or in a short form such as `noop`.
+/// Returns true if a cell has the content of its entry, whole or in a short form such as `get x`.
 fn shows(stop: &ShownStop<'_>, cell: &Group, entry: &Entry) -> bool {
     let content = stop.moment.caption_of(entry);
     // In logs such as those of Figure 7, an entry without a command consists of its term.

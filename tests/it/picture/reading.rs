@@ -107,7 +107,6 @@ pub fn pips(group: &Group) -> Vec<Pips> {
 /// Returns true if the shown words stand for a text, or for the short form of an entry with this text.
 pub fn abbreviates(shown: &str, whole: &str) -> bool {
     let short = match whole.split(' ').collect::<Vec<_>>()[..] {
-        ["no-op"] => "noop".into(),
         ["old", "+", "new"] => "joint".into(),
         // The tests of entries compare the server in "+S4" with the change.
         [_, "voter" | "voters", ..] if shown.starts_with("+S") || shown.starts_with("−S") => return true,

@@ -41,6 +41,8 @@ pub(crate) struct Mechanisms {
     pub violation: Option<violation::Clash>,
     pub election: votes::Election,
     pub quorum: Option<quorums::Quorum>,
+    /// True if the voters need rails now, for which `set` reserves no room. `hide_settled_voters` sets it.
+    pub has_voter_change: bool,
     /// The servers at which a read waits, with the words for it.
     pub reads: Vec<(ServerId, Text)>,
     pub disks: Vec<storage::Disk>,

@@ -14,6 +14,7 @@ use raft_sim_scenario::text::Text;
 
 use super::remark::{about, joined};
 use super::set::{Mechanism, MechanismSet};
+use crate::moment::Moment;
 use crate::wording::Wording;
 pub use answers::waiting_reads;
 
@@ -91,6 +92,25 @@ pub fn read(world: &World, records: &[Record], set: MechanismSet) -> Option<Quor
         return voters;
     }
     answers::read(world, set).or(voters)
+}
+
+impl Moment<'_> {
+    /// Shows the rails of the voters only while these change, unless the run is about them. The usual count of copies
+    /// then returns, and the logs get their width back. Call it after `show_mechanisms`.
+    #[doc(hidden)]
+    pub fn hide_settled_voters(&mut self, world: &World) {
+        let mechanisms = &mut self.mechanisms;
+        if !mechanisms.set.has(Mechanism::Voters) || mechanisms.set.is_about(Mechanism::Voters) {
+            return;
+        }
+
+        // The set reserves room for a whole run.
+        mechanisms.set.remove(Mechanism::Voters);
+        mechanisms.has_voter_change = configurations::is_changing(world);
+        if !mechanisms.has_voter_change {
+            mechanisms.quorum.take_if(|quorum| !quorum.is_about_answers);
+        }
+    }
 }
 
 fn rail(world: &World, title: Text, voters: &[ServerId], term: Term, agrees: &dyn Fn(ServerId) -> bool) -> Rail {

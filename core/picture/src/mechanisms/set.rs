@@ -139,6 +139,10 @@ impl MechanismSet {
         self.shown |= bit(mechanism);
     }
 
+    pub(super) fn remove(&mut self, mechanism: Mechanism) {
+        self.shown &= !bit(mechanism);
+    }
+
     fn add_subject(&mut self, mechanism: Mechanism) {
         self.add(mechanism);
         self.subjects |= bit(mechanism);

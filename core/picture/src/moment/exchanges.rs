@@ -41,9 +41,11 @@ impl Moment<'_> {
             self.checks = unanswered_checks(recent_records(world, records, flight_time));
         }
 
-        let is_rejection = |record: &Record| matches!(record.what, What::Decided(_, Note::RefusesAppend { .. }));
-        self.has_recent_rejection =
-            recent_records(world, records, Time(flight_time.0 * REJECTION_STAYS)).iter().any(is_rejection);
+        for record in recent_records(world, records, Time(flight_time.0 * REJECTION_STAYS)) {
+            if let What::Decided(follower, Note::RefusesAppend { .. }) = record.what {
+                self.rejecting_followers.push(follower);
+            }
+        }
     }
 }
 

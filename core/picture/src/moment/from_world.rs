@@ -70,7 +70,10 @@ impl<'a> Moment<'a> {
             is_streaming: settings.all().replication == raft_sim_scenario::Replication::Streaming,
             is_pipelined: settings.all().replication != raft_sim_scenario::Replication::StopAndWait,
             has_sent_snapshot: has_sent_snapshot(world),
-            has_lagging_follower: leader.as_ref().is_some_and(|leader| has_lagging_follower(world, leader, &flights)),
+            lagging_followers: leader
+                .as_ref()
+                .map(|leader| lagging_followers(world, leader, &flights))
+                .unwrap_or_default(),
             ..Moment::default()
         };
 
@@ -285,9 +288,9 @@ fn has_sent_snapshot(world: &World) -> bool {
     world.metrics().messages().any(|(kind, counted)| kind == MessageKind::Snapshot && counted.sent > 0)
 }
 
-/// Returns true if a follower that the leader reaches lacks several committed entries. One that is merely slower than
-/// the majority does not count: its entries were sent before their commit, and are still on their way.
-fn has_lagging_follower(world: &World, leader: &View<'_>, flights: &[&Flight]) -> bool {
+/// Returns the followers that the leader reaches, and that lack several committed entries. One that is merely slower
+/// than the majority does not count: its entries were sent before their commit, and are still on their way.
+fn lagging_followers(world: &World, leader: &View<'_>, flights: &[&Flight]) -> Vec<ServerId> {
     let brings_new_entries = |flight: &Flight, to: ServerId| {
         let Parcel::Raft(envelope) = &flight.parcel else { return false };
         let (Message::AppendEntries { previous, entries, commit, .. }
@@ -298,11 +301,14 @@ fn has_lagging_follower(world: &World, leader: &View<'_>, flights: &[&Flight]) -
         flight.to == Place::Server(to) && !entries.is_empty() && *commit <= previous.index
     };
 
-    leader.followers.iter().filter_map(|progress| world.server(progress.server)).any(|follower| {
+    let lags = |follower: &&Server| {
         let lacks_several = follower.log().last_index().next() < leader.commit;
         let is_reachable = follower.runs() && !world.is_cut(leader.id, follower.id);
         lacks_several && is_reachable && !flights.iter().any(|flight| brings_new_entries(flight, follower.id))
-    })
+    };
+
+    let followers = leader.followers.iter().filter_map(|progress| world.server(progress.server));
+    followers.filter(lags).map(|follower| follower.id).collect()
 }
 
 fn has_slow_disk(world: &World, id: ServerId) -> bool {

@@ -124,10 +124,10 @@ pub struct Moment<'a> {
     pub(crate) is_pipelined: bool,
     /// True if a leader has sent a snapshot, now or earlier.
     pub(crate) has_sent_snapshot: bool,
-    /// True if a follower has rejected an AppendEntries so recently that the leader's next attempt may be unanswered.
-    pub(crate) has_recent_rejection: bool,
-    /// True if a follower that the leader reaches has to catch up with entries that were committed without it.
-    pub(crate) has_lagging_follower: bool,
+    /// The followers that have rejected an AppendEntries so recently that the leader's next attempt may be unanswered.
+    pub(crate) rejecting_followers: Vec<ServerId>,
+    /// The followers that the leader reaches, and that have to catch up with entries that were committed without them.
+    pub(crate) lagging_followers: Vec<ServerId>,
 }
 
 /// A server at a moment.

@@ -18,8 +18,9 @@ const LEADING: f64 = 2.0;
 
 /// Draws the checks. The texts in and around the logs must be there already.
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
+    let checks: Vec<_> = sheet.moment.checks.iter().filter(|it| sheet.subjects.shows_replication(it.server)).collect();
     // While the reader inspects a message, a ring already marks the entry that decided about it.
-    if sheet.moment.checks.is_empty() || sheet.view.deciding.is_some() || !sheet.subjects.shows_replication() {
+    if checks.is_empty() || sheet.view.deciding.is_some() {
         return;
     }
 
@@ -29,7 +30,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     };
 
     let mut marks = Vec::new();
-    for check in sheet.moment.checks.iter().filter(|check| grid.shows(check.index.0)) {
+    for check in checks.into_iter().filter(|check| grid.shows(check.index.0)) {
         let Some(server) = sheet.moment.server(check.server) else { continue };
         let Some(seat) = sheet.seating.seat(check.server) else { continue };
         let cell = grid.cell(check.index.0, seat.at.y);

@@ -18,7 +18,7 @@ use raft_core::{Payload, Term};
 use super::terms::{self, TermHeading};
 use super::{Sheet, removed, retries};
 use crate::caption::Caption;
-use crate::entry_size::{BETWEEN_ROWS, PADDING, THINNEST_FOLD, TWO_LINES};
+use crate::entry_size::{BETWEEN_ROWS, PADDING, THINNEST_FOLD, TWO_LINES, content_width};
 use crate::geometry::{Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::Columns;
@@ -599,12 +599,12 @@ fn readable_step(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
 /// Returns the width of an entry at which the latest entries show their content, at least in its short form.
 fn readable_width(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
     let font = Font::regular(sheet.view.smallest());
-    let mut content = font.width("noop");
+    let mut content = content_width(font, text::NO_OP);
     if let Some(server) = sheet.moment.servers.iter().max_by_key(|server| server.last().index) {
         let last = server.last().index.0;
         for entry in (last.saturating_sub(MEASURED_ENTRIES)..=last).filter_map(|index| server.entry(index)) {
             let shortest = sheet.view.say_within(Caption::in_log(sheet.moment, entry), font, content);
-            content = content.max(font.width(&shortest));
+            content = content.max(content_width(font, &shortest));
         }
     }
 

@@ -19,7 +19,7 @@ use raft_core::{Index, Position, Term};
 use super::columns::Grid;
 use super::{GREY, Sheet};
 use crate::caption::Caption;
-use crate::entry_size::{BEFORE_TERM, PADDING, TWO_LINES};
+use crate::entry_size::{BEFORE_TERM, PADDING, TWO_LINES, content_width};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
@@ -303,7 +303,7 @@ pub fn shows_whole(sheet: &Sheet<'_>, grid: &Grid, index: Index, caption: Captio
     let font = Font::regular(sheet.view.smallest());
     let is_beside_term = grid.height < TWO_LINES && !grid.has_term_above(index.0);
     let room = grid.width - PADDING - if is_beside_term { font.width("t1") + BEFORE_TERM } else { 0.0 };
-    grid.shows_content() && font.width(&sheet.view.say_within(caption, font, room)) <= room
+    grid.shows_content() && content_width(font, &sheet.view.say_within(caption, font, room)) <= room
 }
 
 /// Returns true if entries have values that narrow columns leave out. A bare term would then pass for such a value,
@@ -326,5 +326,10 @@ pub fn content(sheet: &Sheet<'_>, caption: Caption<'_>, at: Point, largest: Font
     let words = sheet.view.say_within(caption, Font::regular(sheet.view.smallest()), room);
     let mut font = Font { is_bold, ..largest }.shrunk(&words, room - 4.0, sheet.view.smallest());
     font.is_bold &= font.width(&words) <= room;
+
+    let least_width = content_width(font, &words);
+    if least_width <= room && font.width(&words) > room {
+        return Label { condensed_width: Some(least_width), ..Label::new("cmd", at, words, font, ink) };
+    }
     Label::new("cmd", at, font.fit_pair(words, room), font, ink)
 }

@@ -28,6 +28,9 @@ use crate::wording::{Length, Wording};
 /// Below this width, the key uses its short words, so that it has room for a third sign.
 const NARROW: f64 = 480.0;
 
+/// The width from which the line also has room for the terms and the progress of the followers.
+const ROOM_FOR_ALL: f64 = 900.0;
+
 /// The space before the first item, and between two items.
 const GAP: f64 = 14.0;
 
@@ -207,8 +210,16 @@ fn items_in_motion(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<Item> {
     if has_dots && sheet.seating.legend_y.is_some() {
         // Beside a followed message, every request is a dot.
         let has_followed = sheet.moment.messages.iter().any(|message| message.is_followed);
-        items.push(if has_followed { item(Sign::Dot, text!("request")) } else { item(Sign::Dot, text::HEARTBEAT) });
-        items.push(item(Sign::HollowDot, text::REPLY));
+        let dot = if has_followed { item(Sign::Dot, text!("request")) } else { item(Sign::Dot, text::HEARTBEAT) };
+
+        // The dots matter least. But where there is room for all, the items that come and go must not push them around.
+        let committed = items.iter().position(|(sign, _)| matches!(sign, Sign::Entry(EntryState::Committed)));
+        let position = match committed {
+            Some(committed) if sheet.view.is_calm && sheet.seating.width >= ROOM_FOR_ALL => committed + 1,
+            _ => items.len(),
+        };
+        items.insert(position, dot);
+        items.insert(position + 1, item(Sign::HollowDot, text::REPLY));
     }
 
     items.extend(check_items(sheet));
@@ -317,7 +328,7 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         items.extend(term_item(sheet, grid));
     }
     if let Some(leader) = moment.leader()
-        && sheet.subjects.shows_progress()
+        && moment.servers.iter().any(|server| sheet.subjects.shows_progress(server.id))
         && moment.servers.len() > 1
     {
         items.push(item(Sign::Progress, text::progress(leader.id, moment.is_pipelined)));

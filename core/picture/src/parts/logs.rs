@@ -134,7 +134,7 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEntr
     if let Some(next) = sheet.moment.mechanisms.next_index(server.id) {
         signs.extend(next_pointer(grid, next).into_iter().flatten());
     }
-    if sheet.subjects.shows_progress() {
+    if sheet.subjects.shows_progress(server.id) {
         signs.extend(progress(sheet, grid, server));
     }
     signs.extend(deciding_ring(sheet, grid, server).into_iter().flatten());

@@ -71,7 +71,7 @@ pub fn row_end(sheet: &Sheet<'_>, grid: &Grid, id: ServerId) -> f64 {
         end += FOLDED_END_WIDTH;
     }
 
-    let shows_next_index = sheet.subjects.shows_progress() || sheet.moment.mechanisms.next_index(id).is_some();
+    let shows_next_index = sheet.subjects.shows_progress(id) || sheet.moment.mechanisms.next_index(id).is_some();
     let pointer_end = match server.progress {
         Some((next, _)) if shows_next_index => grid.edge(next.0.saturating_sub(1)) + 8.0,
         _ => 0.0,

@@ -20,11 +20,13 @@ pub fn outline(area: Rect, radius: f64) -> Mark {
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let moment = sheet.moment;
     let Some(leader) = moment.leader() else { return };
-    if sheet.is_busy() || !sheet.subjects.shows_replication() {
+    if sheet.is_busy() {
         return;
     }
     for window in &moment.mechanisms.windows {
-        draw_window(sheet, grid, window, sheet.view.colour_of(leader.term));
+        if sheet.subjects.shows_replication(window.server) {
+            draw_window(sheet, grid, window, sheet.view.colour_of(leader.term));
+        }
     }
 }
 

@@ -4,6 +4,9 @@
 //!
 //! Beside the servers, each card has a [`Wish`]. The cards take their positions in turn, each as near to its wish as
 //! the earlier ones allow.
+//!
+//! In a sandbox, a client can ask another server at any time, and its card must not follow it around. A visible card
+//! therefore keeps its place, until a new wall divides the servers beside it.
 
 use alloc::vec::Vec;
 use core::ops::RangeInclusive;
@@ -133,6 +136,12 @@ fn column_height(count: usize, card_height: f64) -> f64 {
     count as f64 * (card_height + GAP) + AROUND_COLUMN
 }
 
+/// Returns true if a y is at least a `step` away from those that are taken.
+fn is_apart(y: f64, taken: &[f64], step: f64) -> bool {
+    let tolerance = 0.1;
+    taken.iter().all(|other| (other - y).abs() > step - tolerance)
+}
+
 fn cards_per_line(width: f64) -> usize {
     (((width - STRIP_MARGINS) / (MIN_STRIP_CARD_WIDTH + GAP)) as usize).max(1)
 }
@@ -189,7 +198,7 @@ impl Seating {
     }
 
     /// Gives each visible client its card, and the heading its position. The servers must have theirs already.
-    pub(super) fn seat_clients(&mut self, moment: &Moment<'_>, view: &View<'_>) {
+    pub(super) fn seat_clients(&mut self, earlier: &Seating, moment: &Moment<'_>, view: &View<'_>) {
         let cards = cards(moment, view, self.max_sandbox_cards());
         for Card { owner, others, .. } in &cards {
             self.shared_cards.extend(others.iter().map(|other| (other.id, owner.id)));
@@ -198,14 +207,49 @@ impl Seating {
         let clients: Vec<_> = cards.iter().map(|card| card.owner).collect();
         self.clients = clients.iter().map(|client| (client.id, Rect::default())).collect();
 
+        let kept: Vec<_> = clients.iter().map(|client| self.kept_card(client.id, earlier)).collect();
+        self.fill_slots(&kept, earlier);
+
         self.heading = point(12.0, 18.0);
         match self.client_place {
-            ClientPlace::Column => self.seat_in_column(&self.wishes(moment, view, &clients)),
-            ClientPlace::Corners => self.seat_in_corners(&self.wishes(moment, view, &clients), view),
+            ClientPlace::Column => {
+                let stay = |card: usize| Some(Wish { card, y: earlier.clients[kept[card]?].1.centre().y });
+                let mut wishes: Vec<_> = (0..clients.len()).filter_map(stay).collect();
+                let staying = wishes.len();
+                wishes.extend(self.wishes(moment, view, &clients).into_iter().filter(|it| kept[it.card].is_none()));
+                self.seat_in_column(&wishes, staying);
+            }
+            ClientPlace::Corners => {
+                let chooses_side = self.islands.len() > 1 && kept.iter().all(Option::is_none);
+                let wishes =
+                    if !view.is_sandbox || chooses_side { self.wishes(moment, view, &clients) } else { Vec::new() };
+                self.seat_in_corners(&wishes, view);
+            }
             ClientPlace::Above => {
                 self.seat_above(moment, view);
                 self.move_behind_walls(moment, view, &clients);
             }
+        }
+    }
+
+    /// Returns the index of a client's card in an earlier seating, if the card keeps its place.
+    fn kept_card(&self, client: ClientId, earlier: &Seating) -> Option<usize> {
+        let has_new_sides = self.islands.len() > earlier.islands.len() && self.client_place != ClientPlace::Above;
+        if !self.is_sandbox || self.client_place != earlier.client_place || has_new_sides {
+            return None;
+        }
+        earlier.clients.iter().position(|(id, _)| *id == client)
+    }
+
+    /// Leaves each `kept` card in its slot if that still has room, and gives each other card the first free one.
+    fn fill_slots(&mut self, kept: &[Option<usize>], earlier: &Seating) {
+        let slots = 0..kept.len().max(SANDBOX_CARDS);
+        let kept_slot = |card: &Option<usize>| Some(earlier.card_slots[(*card)?]).filter(|slot| slots.contains(slot));
+        let taken: Vec<_> = kept.iter().map(kept_slot).collect();
+
+        let mut free = slots.filter(|slot| !taken.contains(&Some(*slot)));
+        for slot in &taken {
+            self.card_slots.extend(slot.or_else(|| free.next()));
         }
     }
 
@@ -236,7 +280,8 @@ impl Seating {
         wishes
     }
 
-    fn seat_in_column(&mut self, wishes: &[Wish]) {
+    /// Gives each card a free place near its wish. The first `staying` wishes are the places that these cards have.
+    fn seat_in_column(&mut self, wishes: &[Wish], staying: usize) {
         let height = if self.width >= WIDE && column_height(wishes.len(), LARGE_CARD) <= self.height {
             LARGE_CARD
         } else if column_height(wishes.len(), SMALL_CARD) <= self.height {
@@ -249,10 +294,10 @@ impl Seating {
         let max_y = self.height - UNDER_COLUMN - height / 2.0;
 
         let mut middles = Vec::new();
-        for wish in wishes {
-            if let Some(y) = self.nearest_free_y(bounded(wish.y, min_y, max_y), &middles, step, min_y..=max_y) {
-                middles.push(y);
-            }
+        for (n, wish) in wishes.iter().enumerate() {
+            let y = bounded(wish.y, min_y, max_y);
+            let stays = n < staying && is_apart(y, &middles, step);
+            middles.extend(if stays { Some(y) } else { self.nearest_free_y(y, &middles, step, min_y..=max_y) });
         }
 
         // The gaps of a crowded column can be too small for the last cards. All are then stacked from the top.
@@ -269,8 +314,7 @@ impl Seating {
         let level_with_servers = self.servers.iter().map(|seat| seat.at.y);
         let candidates = [wish].into_iter().chain(next_to_cards).chain(level_with_servers);
 
-        let tolerance = 0.1;
-        let is_free = |y: &f64| limits.contains(y) && taken.iter().all(|other| (other - y).abs() > step - tolerance);
+        let is_free = |y: &f64| limits.contains(y) && is_apart(*y, taken, step);
 
         // The island matters most, and the distance least.
         candidates.filter(is_free).min_by_key(|&y| {
@@ -285,8 +329,8 @@ impl Seating {
         self.islands.iter().position(|island| (island.top..island.bottom).contains(&y))
     }
 
-    /// Puts the clients beside the first and the last row. A single one takes the corner that is nearer to its server.
-    /// [`allows`] ensures that at most two cards need room.
+    /// Puts the clients beside the first and the last row: by their wishes, or else by their slots. A single wish gets
+    /// the nearer corner. [`allows`] ensures that at most two cards need room.
     fn seat_in_corners(&mut self, wishes: &[Wish], view: &View<'_>) {
         let half = SMALL_CARD / 2.0;
         let missing_rows = view.extent.servers.saturating_sub(self.servers.len()) as f64;
@@ -301,15 +345,20 @@ impl Seating {
             [first, second] => first.y <= second.y,
             _ => wishes.iter().all(|wish| wish.y <= (upper + lower + self.pitch) / 2.0),
         };
-        let middles = if is_first_above { [upper, lower] } else { [lower, upper] };
-        for (wish, y) in wishes.iter().zip(middles) {
-            self.clients[wish.card].1 = Rect::new(MARGIN, y - half, self.right_of_cards, y + half);
+        for (wish, slot) in wishes.iter().zip(if is_first_above { [0, 1] } else { [1, 0] }) {
+            self.card_slots[wish.card] = slot;
+        }
+
+        for ((_, card), slot) in self.clients.iter_mut().zip(&self.card_slots) {
+            let y = if *slot == 0 { upper } else { lower };
+            *card = Rect::new(MARGIN, y - half, self.right_of_cards, y + half);
         }
     }
 
     /// Puts the clients side by side. The heading is above or beside them, so that their lines do not cross it.
     fn seat_above(&mut self, moment: &Moment<'_>, view: &View<'_>) {
-        let count = if view.is_sandbox { self.clients.len() } else { card_count(moment, view) };
+        let used_slots = self.card_slots.iter().max().map_or(0, |last| last + 1);
+        let count = if view.is_sandbox { used_slots } else { card_count(moment, view) };
         let columns = cards_per_line(self.width).min(count).max(1);
         let strip_width = self.width - STRIP_MARGINS;
 
@@ -332,7 +381,7 @@ impl Seating {
             self.heading = point(count as f64 * width + 10.0, top + LOW_CARD / 2.0);
         }
 
-        for (n, (_, card)) in self.clients.iter_mut().enumerate() {
+        for ((_, card), n) in self.clients.iter_mut().zip(&self.card_slots) {
             let corner = point(MARGIN + (n % columns) as f64 * width, top + (n / columns) as f64 * (LOW_CARD + GAP));
             *card = Rect::new(0.0, 0.0, width - GAP, LOW_CARD).moved(corner);
         }

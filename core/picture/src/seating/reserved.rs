@@ -1,8 +1,10 @@
-//! The room for mechanisms. It depends on the run and not on the moment, so nothing moves when one appears.
+//! The room for mechanisms. It depends on the run and not on the moment, so nothing moves when one appears. Only the
+//! voters of a sandbox borrow their room from the logs, while they change.
 //!
 //! A row has, from the left: the server's words, the *rails* that count quorums, a *tray* with the term and the vote on
 //! the disk, the log, and a *remark*.
 
+use super::Seating;
 use crate::mechanisms::Mechanism;
 use crate::moment::{Moment, RaftPart};
 use crate::view::{Arrangement, View};
@@ -51,8 +53,7 @@ impl Reserved {
         }
 
         let is_roomy = room >= ROOMY_LOGS;
-        // The margin must stay below `RAIL`, because `parts/rails.rs` recovers it as `rails % RAIL`.
-        let margin = if is_roomy { 10.0 } else { 0.0 };
+        let margin = margin(room);
         let wanted_rails = if set.has(Mechanism::Voters) {
             2.0 * RAIL + margin
         } else if set.has(Mechanism::Reads) || set.has(Mechanism::CheckQuorum) {
@@ -77,6 +78,25 @@ impl Reserved {
     /// Returns true if it leaves out none of the mechanisms that another one has.
     pub fn has_all_of(self, other: Reserved) -> bool {
         (self.rails > 0.0) == (other.rails > 0.0) && (self.trays > 0.0) == (other.trays > 0.0)
+    }
+}
+
+/// Returns the space around the rails. It must stay below `RAIL`: `parts/rails.rs` recovers it as `rails % RAIL`.
+fn margin(room: f64) -> f64 {
+    if room >= ROOMY_LOGS { 10.0 } else { 0.0 }
+}
+
+impl Seating {
+    /// Takes the room for two rails from the logs, so that no server or client moves for them.
+    pub(super) fn insert_rails(&mut self) {
+        let rails = 2.0 * RAIL + margin(self.logs.1 - self.logs.0);
+        let logs_start = self.logs.0 - self.reserved.rails + rails;
+        if self.logs.1 - logs_start >= NARROWEST_LOGS {
+            self.logs.0 = logs_start;
+            self.reserved.rails = rails;
+        } else {
+            self.reserved.rails = 0.0;
+        }
     }
 }
 

@@ -12,17 +12,21 @@ const SWERVE: f64 = 2.6;
 
 impl Seating {
     /// Returns true if this seating can slide to another: it has the same width and the same servers, and they or the
-    /// clients of a story are somewhere else.
+    /// clients of a story are somewhere else. In a sandbox, a server can also join, and rails can come or go.
     pub fn slides_to(&self, other: &Seating) -> bool {
         let mut seats = self.servers.iter().zip(&other.servers);
+        let gains_server =
+            other.is_sandbox && !self.servers.is_empty() && self.servers.len() + 1 == other.servers.len();
+        let has_same_count = self.servers.len() == other.servers.len();
         let has_same_servers =
-            self.servers.len() == other.servers.len() && seats.clone().all(|(here, there)| here.id == there.id);
+            (has_same_count || gains_server) && seats.clone().all(|(here, there)| here.id == there.id);
         if self.width != other.width || !has_same_servers {
             return false;
         }
 
         let has_moved_server = seats.any(|(here, there)| here.at.distance(there.at) > 1.0);
-        has_moved_server || (other.clients_slide && self.has_moved_client(other))
+        let has_other_rails = other.is_sandbox && self.reserved.rails != other.reserved.rails;
+        has_moved_server || has_other_rails || (other.clients_slide && self.has_moved_client(other))
     }
 
     fn has_moved_client(&self, other: &Seating) -> bool {
@@ -32,7 +36,7 @@ impl Seating {
 
     /// Returns the seating at a share of the slide from an earlier one to this one.
     ///
-    /// Both must have the same servers in the same order, which [`Seating::slides_to`] checks.
+    /// Both must begin with the same servers in the same order, which [`Seating::slides_to`] checks.
     #[must_use]
     pub fn slid_from(mut self, earlier: &Seating, share: f64) -> Seating {
         let share = self.slide_walls(earlier, share);
@@ -52,12 +56,24 @@ impl Seating {
         self.ring_only_progress = mix(earlier.ring_only_progress, self.ring_only_progress, share);
         self.lane = mix(earlier.lane, self.lane, share);
         if self.arrangement == earlier.arrangement {
-            self.logs.0 = mix(earlier.logs.0, self.logs.0, share);
+            self.slide_logs(earlier, share);
         }
         if self.has_discs == earlier.has_discs {
             self.half = earlier.half.towards(self.half, share);
         }
         self
+    }
+
+    fn slide_logs(&mut self, earlier: &Seating, share: f64) {
+        if self.is_sandbox && self.reserved.rails != earlier.reserved.rails {
+            // Folded logs would choose other columns again and again on their way.
+            if self.may_fold || earlier.may_fold {
+                return;
+            }
+            // New rails wait until the logs have made room for them.
+            self.reserved.rails = self.reserved.rails.min(earlier.reserved.rails);
+        }
+        self.logs.0 = mix(earlier.logs.0, self.logs.0, share);
     }
 
     /// Moves the walls that stay, and lets the new ones appear last. Returns the share of their way that the servers
@@ -110,6 +126,20 @@ impl Seating {
             if self.arrangement != Arrangement::Ring {
                 seat.to_words -= swerve;
             }
+        }
+
+        if self.arrangement != Arrangement::Ring {
+            self.slide_new_rows(earlier, share);
+        }
+    }
+
+    /// Lets a new server come from under the last row. Its words stay in line with those of the others.
+    fn slide_new_rows(&mut self, earlier: &Seating, share: f64) {
+        let words_x = self.servers.first().map_or(0.0, |first| first.at.x + first.to_words);
+        let under_rows = earlier.rows_bottom() + self.pitch / 2.0;
+        for seat in self.servers.iter_mut().skip(earlier.servers.len()) {
+            seat.at.y = mix(under_rows, seat.at.y, share);
+            seat.to_words = words_x - seat.at.x;
         }
     }
 }

@@ -45,7 +45,7 @@ const COMFORTABLE_ENTRY: f64 = 56.0;
 const GIVEN_ENTRY: f64 = 41.0;
 
 /// The width of a column whose entries show their content.
-const READABLE_ENTRY: f64 = 48.0;
+pub(super) const READABLE_ENTRY: f64 = 48.0;
 
 /// The width in which a phone shows three entries, or the terms of six.
 const PHONE_LOGS: f64 = 152.0;

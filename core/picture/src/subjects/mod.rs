@@ -8,6 +8,8 @@ mod entries;
 mod keywords;
 mod loud_entries;
 
+use raft_core::ServerId;
+
 use crate::mechanisms::Mechanism;
 use crate::mechanisms::remark::Topic;
 use crate::mentions::{Look, Mention};
@@ -38,23 +40,24 @@ impl<'s> Subjects<'s> {
         self.moment.mechanisms.set.is_about(mechanism)
     }
 
-    /// Returns true if the logs have the marks of replication: windows, consistency checks, and the leader's indexes.
-    /// A calm view has them only where they explain something: under load, or while a follower lags or is repaired.
-    pub fn shows_replication(self) -> bool {
+    /// Returns true if a log has the marks of replication: its window, consistency checks, and the leader's indexes.
+    /// A calm view has them only where they explain something: under load, or while this follower lags or is repaired.
+    pub fn shows_replication(self, follower: ServerId) -> bool {
         let Subjects { moment, view, .. } = self;
         if !view.is_calm {
             return true;
         }
 
         let mechanisms = &moment.mechanisms;
-        let is_repairing = moment.has_recent_rejection || !mechanisms.next_indexes.is_empty();
-        let has_full_window = mechanisms.remarks.iter().any(|remark| remark.topic == Topic::Window);
-        moment.has_load || moment.has_lagging_follower || is_repairing || has_full_window
+        let is_repairing = moment.rejecting_followers.contains(&follower) || mechanisms.next_index(follower).is_some();
+        let has_full_window =
+            mechanisms.remarks.iter().any(|remark| remark.topic == Topic::Window && remark.server == follower);
+        moment.has_load || moment.lagging_followers.contains(&follower) || is_repairing || has_full_window
     }
 
-    /// Returns true if the logs show the leader's `nextIndex` and `matchIndex`.
-    pub fn shows_progress(self) -> bool {
-        self.view.has_progress && self.shows_replication()
+    /// Returns true if a log shows the leader's `nextIndex` and `matchIndex`.
+    pub fn shows_progress(self, follower: ServerId) -> bool {
+        self.view.has_progress && self.shows_replication(follower)
     }
 
     /// Returns true if a sentence names something in the picture, so that the rest is pale.

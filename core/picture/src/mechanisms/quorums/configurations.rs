@@ -34,9 +34,7 @@ fn rank(view: &View<'_>) -> Rank {
 
 /// Returns the voters of the most important server, beside those of a server that disagrees.
 pub fn read(world: &World, records: &[Record]) -> Option<Quorum> {
-    let views = world.servers().iter().filter_map(|server| electoral_view(world, server));
-    let views: Vec<_> = views.filter(|view| !view.members.voters.is_empty()).collect();
-    let views: Vec<_> = views.into_iter().map(|view| with_winning_votes(view, records)).collect();
+    let views: Vec<_> = views_with_voters(world).into_iter().map(|view| with_winning_votes(view, records)).collect();
     let main = views.iter().max_by_key(|view| rank(view))?;
 
     let dissenter = dissenter(world, &views, main);
@@ -62,6 +60,21 @@ fn with_winning_votes<'v>(view: View<'v>, records: &'v [Record]) -> View<'v> {
         _ => None,
     });
     View { votes: votes.unwrap_or_default(), ..view }
+}
+
+/// Returns true while a change of the configuration is under way, or servers disagree about the voters.
+pub fn is_changing(world: &World) -> bool {
+    let views = views_with_voters(world);
+    let Some(main) = views.iter().max_by_key(|view| rank(view)) else { return false };
+
+    // A server that has restarted does not know its commit index yet, so that of the cluster counts.
+    let is_uncommitted = main.members_index > main.commit.max(world.checker().committed());
+    is_uncommitted || main.members.is_joint() || main.joining.is_some() || dissenter(world, &views, main).is_some()
+}
+
+fn views_with_voters(world: &World) -> Vec<View<'_>> {
+    let views = world.servers().iter().filter_map(|server| electoral_view(world, server));
+    views.filter(|view| !view.members.voters.is_empty()).collect()
 }
 
 /// Returns the most important server whose voters differ from those of the main one.

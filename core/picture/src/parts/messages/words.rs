@@ -155,6 +155,8 @@ fn reply(message: &MessageState<'_>, parts: ShownParts, form: Form) -> Text {
     let Some(agrees) = message.agrees else { return text::REPLY.into() };
     let is_brief = form == Form::Brief;
     match (message.kind, agrees) {
+        // A client has asked no question, so the tick says it all.
+        (MessageKind::Answer, true) if is_brief => Text::default(),
         (_, true) if is_brief => text!("yes"),
         (_, false) if is_brief => text!("no"),
         (MessageKind::VoteReply, true) if !parts.has(RaftPart::Terms) => text!("I am here"),
