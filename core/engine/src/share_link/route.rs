@@ -36,6 +36,8 @@ pub struct Route {
     pub detour: Option<String>,
     /// The stop of a lesson or a story, from 1: `&stop=3`. The page checks it, because it depends on the text.
     pub stop: Option<String>,
+    /// The diagram of a story in the viewer, unless it is the story's own: `&diagram=sequence`.
+    pub diagram: Option<Diagram>,
     /// The moves in a level: `&moves=t1s12`.
     pub moves: Option<String>,
     /// The layout around a run: `&in=exercise`. A share link leaves it to the page.
@@ -110,6 +112,17 @@ pub enum Frame {
     Board,
 }
 
+/// The picture with which the viewer tells a story.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Diagram {
+    /// The servers with their messages.
+    Cluster,
+    /// The diagram of the roles.
+    Roles,
+    /// The sequence diagram.
+    Sequence,
+}
+
 /// A dialog that is a place of its own. One with a text holds its whole fragment, and the route has no other part.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Overlay {
@@ -171,6 +184,9 @@ const FRAMES: &[(&str, Frame)] = &[
     ("whiteboard", Frame::Board),
 ];
 
+const DIAGRAMS: &[(&str, Diagram)] =
+    &[("cluster", Diagram::Cluster), ("roles", Diagram::Roles), ("sequence", Diagram::Sequence)];
+
 const OVERLAYS: &[(&str, Overlay)] = &[
     ("library", Overlay::Library),
     ("play", Overlay::Map),
@@ -190,9 +206,10 @@ const OVERLAYS: &[(&str, Overlay)] = &[
 ];
 
 /// The parts that follow a [`View`], in their order, each with an example.
-pub(super) const PARTS: [(&str, &str); 13] = [
+pub(super) const PARTS: [(&str, &str); 14] = [
     ("try", "deputy"),
     ("stop", "3"),
+    ("diagram", "sequence"),
     ("moves", "t1s12"),
     ("in", "tools"),
     ("of", "majority"),
@@ -365,6 +382,7 @@ impl Route {
             match name {
                 "try" => self.detour = Some(first_word(value).into()),
                 "stop" => self.stop = Some(first_word(value).into()),
+                "diagram" => self.diagram = Some(value_in(DIAGRAMS, first_word(value)).ok_or_else(invalid)?),
                 "moves" => self.moves = Some(first_word(value).into()),
                 "in" => self.frame = Some(value_in(FRAMES, value).ok_or_else(invalid)?),
                 "of" => self.library_scenario = Some(value.into()),
@@ -439,6 +457,7 @@ impl Route {
         let values = [
             self.detour.as_deref(),
             self.stop.as_deref(),
+            name_in(DIAGRAMS, self.diagram.as_ref()),
             self.moves.as_deref(),
             name_in(FRAMES, self.frame.as_ref()),
             self.library_scenario.as_deref(),

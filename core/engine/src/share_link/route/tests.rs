@@ -56,6 +56,7 @@ fn any_plain_route(chance: &mut Chance) -> Route {
         place,
         detour: maybe(chance, any_name),
         stop: maybe(chance, any_name),
+        diagram: maybe(chance, |it| it.pick(DIAGRAMS).1),
         moves: maybe(chance, any_name),
         frame: maybe(chance, |it| it.pick(FRAMES).1),
         library_scenario: maybe(chance, any_name),
