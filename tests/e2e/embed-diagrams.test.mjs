@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { arrivesAt, EXAMPLE_NOTES, embedOf } from "./lib/inline.mjs";
 import { component, notes } from "./lib/notes.mjs";
-import { button } from "./lib/play.mjs";
+import { button, openLink } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
 import { DRAFT, serveSite } from "./lib/server.mjs";
 import { chooseForm, embedCode } from "./lib/share.mjs";
@@ -169,13 +169,45 @@ test("Share offers both diagrams for a story, with a preview", async (t) => {
   assert.match(await embedCode(author, "Component"), / view="roles" /, "the viewer's diagram is proposed");
 
   await choose("Sequence diagram");
-  await author.locator(".diagram-preview").getByText("RequestVote").first().waitFor();
+  await author.locator(".embed-preview .diagram-preview").getByText("RequestVote").first().waitFor();
   assert.match(await embedCode(author, "Component"), / view="time" /);
 
   await choose("Diagram of the roles");
-  await author.locator(".diagram-preview").getByText("Candidate").waitFor();
+  await author.locator(".embed-preview .diagram-preview").getByText("Candidate").waitFor();
   const page = await openNotes(t, await embedCode(author, "Component"));
   await says(page.frameLocator("iframe"), "Leader: S1 (term 2).");
+});
+
+test("a link from Sequence opens Sequence, and so do a reload and Back", async (t) => {
+  const choice = (page) => page.getByRole("combobox", { name: "View of the story" });
+  const shows = (page, name) => becomes("the view", () => choice(page).locator("option:checked").innerText(), name);
+  const linkOf = (page) => page.getByRole("textbox", { name: "Link", exact: true }).inputValue();
+
+  const author = await openPage(t, { hash: "#demo=leader-crash&stop=2", reducedMotion: "reduce" });
+  await choice(author).selectOption({ label: "Sequence" });
+  await button(author, "Share").click();
+  await author.locator(".link-preview .diagram-preview svg").waitFor();
+  const links = [await linkOf(author)];
+  await button(author, /^This moment/).click();
+  links.push(await linkOf(author));
+  assert.match(links[1], /&stop=2&diagram=sequence$/);
+  for (const url of links) {
+    const recipient = await openPage(t, { url });
+    await recipient.locator("#sequence[viewBox]").waitFor();
+    await shows(recipient, "Sequence");
+  }
+
+  await author.reload();
+  await shows(author, "Sequence");
+  await openLink(author, "#demo=three-roles");
+  await shows(author, "Roles");
+  await button(author, "Share").click();
+  assert.doesNotMatch(await linkOf(author), /diagram=/, "a story's own diagram");
+  await author.goBack();
+  await shows(author, "Sequence");
+
+  await openLink(author, "#demo=leader-crash&stop=1");
+  await shows(author, "Cluster");
 });
 
 test("only an embed with a diagram fetches their code", { skip: DRAFT }, async (t) => {

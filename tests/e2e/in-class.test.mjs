@@ -203,9 +203,9 @@ test("in the sandbox's pasted snippet, a reader writes, crashes the leader and o
   t.after(site.close);
   const page = await openPage(t, { url: site.url(), wait: null, reducedMotion: "no-preference" });
   const embed = page.frameLocator("iframe");
-  await button(embed, /^Play: /).waitFor();
+  await button(embed, "Crash leader").waitFor();
   await areInView(embed.locator(".server, .bar button"));
-  assert.equal(await embed.locator(PROGRESS).count(), 4);
+  assert.equal(await embed.locator(PROGRESS).count(), 0);
   const openMessage = async () => {
     await embed.locator(".targets rect").last().click();
     await areInView(button(embed, /^Follow it/));

@@ -143,3 +143,27 @@ test("with a full storage, Share does not promise to remember the id", async (t)
   await button(page, "Links for your text").click();
   assert.doesNotMatch(await page.locator(".stop-links").innerText(), /remembers/);
 });
+
+test("Share during a seek links to its goal, and the seek goes on", async (t) => {
+  const page = await openPage(t, { hash: linkTo("set load 1000/s\nset replication pipelined", "at=8000s&in=tools") });
+  await page.locator("#clock", { hasText: "8000" }).waitFor();
+  await button(page, "Share").click();
+
+  const link = page.getByRole("textbox", { name: "Link", exact: true });
+  assert.match(await link.inputValue(), /&at=8000s$/);
+  await page.getByText(/This link opens the same run at 8000/).waitFor();
+  assert.match(await embedCode(page, "Iframe"), /&at=8000s"/);
+  const reached = (await state(page)).t;
+  assert.ok(reached < 8_000_000_000);
+  await until(page, "a later moment", (now) => now.t > reached);
+});
+
+test("Play during a seek plays from its goal", async (t) => {
+  const page = await openPage(t, { hash: "#tools&at=1s" });
+  await page.locator("#open-more").waitFor();
+  const lines = "set load 1000/s\nset replication pipelined";
+  await command(page, "load", { link: linkTo(lines, "at=12s&in=tools") });
+  assert.ok((await command(page, "play")).value.t < 12_000_000, "the seek is under way");
+  assert.match(await page.locator("#clock").innerText(), /^12/);
+  await until(page, "a moment after the goal", (now) => now.t > 12_000_000 && now.playing, LONG_SEEK);
+});

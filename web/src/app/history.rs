@@ -109,6 +109,7 @@ pub fn follow(page: Page) {
     // A run that plays has a new moment all the time, and its URL waits for the next action or pause.
     let paused_at = Memo::new(move |_| (!page.playing.get()).then(|| page.moment.get()));
     let position = Memo::new(move |_| page.bookmark.with(|bookmark| bookmark.as_ref().map(|mark| mark.position)));
+    let diagram = Memo::new(move |_| page.story_diagram());
 
     react(move || {
         let title = screen_route::title(page);
@@ -116,6 +117,7 @@ pub fn follow(page: Page) {
         // Tracking alone would never compute the memo.
         paused_at.get();
         position.get();
+        diagram.get();
         page.version.track();
         page.pace.track();
         page.contrast.track();

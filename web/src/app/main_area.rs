@@ -25,6 +25,7 @@ use crate::rules::first_difference;
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationCard};
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
+use crate::state::embed_options::Control;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
 use crate::text::common;
@@ -65,6 +66,8 @@ fn Cluster() -> impl IntoView {
 
     // With all tools, the controls of the logs are in the side panel.
     let has_log_tools = layout == Layout::Answer || (page.is_embed && layout == Layout::Tools);
+    // The bar of a sandbox has a play button already.
+    let has_poster = !page.embed_options.has(Control::Sandbox);
 
     view! {
         <ClusterPicture>
@@ -80,7 +83,7 @@ fn Cluster() -> impl IntoView {
             <When holds=move || !page.playing.get()>
                 <PictureSummary />
             </When>
-            <When holds=move || page.poster.get()>
+            <When holds=move || has_poster && page.poster.get()>
                 <Poster />
             </When>
         </ClusterPicture>

@@ -96,6 +96,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
         route.place = Place::Start;
     }
     route.overlay = overlay;
+    route.diagram = page.diagram_for_link();
 
     // Only a view and a stop can follow the URL of a linked file. Any other route must contain the run itself.
     if matches!(route.place, Place::Src(_)) {

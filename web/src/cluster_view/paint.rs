@@ -13,7 +13,6 @@ use raft_sim_picture::description::{message_in_words, message_name};
 use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View};
-use raft_sim_scenario::Action;
 
 use super::{names, server_middles, text as texts};
 use crate::components::board::BoardState;
@@ -189,10 +188,8 @@ fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, ment
     view.has_wide_lane = !playback.is_staged();
     choose_details(&mut view, page, playback, moment);
 
-    let has_actions = page.embed_options.has(Control::Faults);
-    let can_be_sandbox = matches!(layout, Layout::Start | Layout::Tools | Layout::Present) && has_actions;
-    view.is_sandbox = can_be_sandbox && !playback.is_by_hand() && !playback.is_staged();
-    view.is_calm = view.is_sandbox && !wants_replication_marks(page, playback);
+    view.is_sandbox = page.is_sandbox(playback);
+    view.is_calm = page.is_calm_sandbox(playback) && !wants_replication_marks(page);
 
     // These layouts have a card or a banner for a violation.
     view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);
@@ -208,16 +205,11 @@ fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, ment
     view
 }
 
-/// Returns true if a sandbox marks routine replication in its logs: the user inspects it, or a lecturer or a text may
-/// refer to it.
-fn wants_replication_marks(page: Page, playback: &Playback) -> bool {
+/// Returns true if even a calm sandbox marks routine replication: the user inspects it, or a lecturer may refer to it.
+fn wants_replication_marks(page: Page) -> bool {
     let inspects = matches!(page.selection.get_untracked(), Some(Selection::Server(_) | Selection::Message(_)));
     let has_highlight = page.highlight.with_untracked(Option::is_some);
-
-    let mut actions = playback.scenario().actions();
-    let is_presented = page.is_embed || page.layout.get_untracked() == Layout::Present;
-    let has_texts = untrack(|| page.trial()).is_some() || actions.any(Action::makes_stop);
-    inspects || has_highlight || is_presented || has_texts
+    inspects || has_highlight || page.layout.get_untracked() == Layout::Present
 }
 
 /// Decides whether the picture shows facts about the whole cluster, and the leader's progress for each follower.

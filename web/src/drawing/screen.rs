@@ -122,7 +122,7 @@ impl Screen {
     pub fn shrink_to_fit(&mut self, moment: &Moment<'_>, view: &mut View<'_>) -> Seating {
         loop {
             (view.width, view.height) = (self.size.0 * self.scale(), self.size.1 * self.scale());
-            let seating = Seating::of(moment, view);
+            let seating = Seating::after(&self.resting, moment, view);
             if self.shrink_steps == MAX_SHRINK_STEPS || seating.height <= view.height {
                 return seating;
             }
@@ -150,7 +150,7 @@ impl Screen {
             return canvas.paint_one(index, &self.picture.marks[index], Some(&before));
         }
 
-        let resting = fitted.unwrap_or_else(|| Seating::of(moment, view));
+        let resting = fitted.unwrap_or_else(|| Seating::after(&self.resting, moment, view));
         let seating = self.slide_towards(resting, pass);
         let has_moved = was_sliding || seating != self.picture.seating;
         if has_moved {

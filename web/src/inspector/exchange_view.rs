@@ -120,6 +120,10 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
         Some(Onward::Follow(label)) => t(label),
         _ => t("Play on"),
     };
+    let can_go_onward = move || match card.with(|card| card.onward.clone()) {
+        Some(Onward::PlayOn) => !page.playing.get(),
+        onward => onward.is_some(),
+    };
     let go_onward = move |_| {
         // Leave the layout of an answer first, because it has no controls for time.
         page.experiment_here();
@@ -138,7 +142,7 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
         <When holds=move || card.with(|card| card.back.is_some())>
             <button on:click=go_back>{back_label}</button>
         </When>
-        <When holds=move || card.with(|card| card.onward.is_some())>
+        <When holds=can_go_onward>
             <button class="primary first" on:click=go_onward>
                 {onward_label}
             </button>

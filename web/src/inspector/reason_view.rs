@@ -82,11 +82,17 @@ pub fn explanation(subject: Subject) -> RwSignal<Explanation> {
 #[component]
 pub fn ReasonBox(subject: Subject, explanation: RwSignal<Explanation>) -> impl IntoView {
     let reason = Memo::new(move |_| explanation.with(|explanation| explanation.reason.clone()));
+    // The cluster's reason has a fixed height, so a long one scrolls, also by keyboard.
+    let is_of_cluster = subject == Subject::Cluster;
 
     let content = move || {
         let reason = reason.get()?;
         Some(view! {
-            <p class="inspect-reason" id=(subject != Subject::Cluster).then_some("inspect-reason")>
+            <p
+                class="inspect-reason"
+                id=(!is_of_cluster).then_some("inspect-reason")
+                tabindex=is_of_cluster.then_some("0")
+            >
                 <b>{with_names(reason.first, &reason.entries, subject, NameStyle::Chip)}</b>
                 " "
                 {with_names(reason.rest, &reason.entries, subject, NameStyle::Chip)}

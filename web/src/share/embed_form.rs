@@ -259,7 +259,7 @@ mod tests {
     #[test]
     fn only_the_code_of_a_sandbox_names_the_action_buttons() {
         let form = EmbedForm { source: Source::Sandbox, has_logs: true, has_actions: true, ..EmbedForm::default() };
-        assert!(code(&form).contains("&view=rows,legend&controls=step,play,clock,scrub,faults#"));
+        assert!(code(&form).contains("&view=rows,legend&controls=sandbox#"));
         assert!(!code(&EmbedForm { has_actions: false, ..form.clone() }).contains("controls="));
         assert!(!code(&EmbedForm { source: Source::Run, ..form }).contains("controls="));
     }

@@ -23,7 +23,7 @@ pub struct Run {
     pub has_logs: bool,
     /// The diagram that it shows in the place of the cluster.
     pub diagram: Option<DiagramKind>,
-    /// True if the embed has the buttons that write, crash and partition.
+    /// True if the embed is a sandbox, with the buttons that write, crash and partition.
     pub has_actions: bool,
     /// True if the embed opens in the viewer.
     pub is_story: bool,
@@ -75,7 +75,7 @@ impl Theme {
 const WITH_LOGS: &str = "rows,legend";
 
 /// The controls of an embed with the action buttons.
-const WITH_ACTIONS: &str = "step,play,clock,scrub,faults";
+const WITH_ACTIONS: &str = "sandbox";
 
 /// The width at which the height of an iframe is computed.
 const WIDTH: i32 = 640;

@@ -167,7 +167,7 @@ fn default_end(page: Page) -> Option<Time> {
     }
 
     // Any other run has no end of its own, so its reader decides how far it goes.
-    match page.now() {
+    match page.read(Playback::goal_or_now) {
         Time::ZERO => story.scenario.steps.is_empty().then_some(Time::seconds(1)),
         now => Some(now),
     }
@@ -227,7 +227,8 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
     let story = page.labelled();
 
     // Later events can have the present time too, and the export must not go further than the picture.
-    let to = to.map(|to| if to == page.now() { page.read(Playback::until_present) } else { Until::Time(to) });
+    let present = page.read(Playback::goal_or_now);
+    let to = to.map(|to| if to == present { page.read(Playback::until_present) } else { Until::Time(to) });
     let end = to.unwrap_or(Until::End);
     let story_excerpt = || Some(Excerpt::of_story(&story, from, end, MAX_EVENTS)?.translated(translated));
     let saved_text = |text| view! { <SavedText text words=format.label file=file.clone() /> }.into_any();

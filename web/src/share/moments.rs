@@ -34,7 +34,7 @@ pub struct Moment {
 
 impl Moment {
     fn present(playback: &Playback) -> Moment {
-        let at = playback.now();
+        let at = playback.goal_or_now();
         let stop = playback.stop_inside_step().map(|(number, _)| number);
         Moment { name: texts::present(at), at, until: playback.until_present(), view: playback.link_view(), stop }
     }
@@ -55,7 +55,7 @@ pub fn moments(page: Page) -> Vec<Moment> {
 
     page.read(|playback| {
         let mut moments = Vec::new();
-        if playback.now() > Time::ZERO || playback.is_by_hand() {
+        if playback.goal_or_now() > Time::ZERO || playback.is_by_hand() {
             moments.push(Moment::present(playback));
         }
         moments.push(Moment::of_time(texts::START.into(), Time::ZERO, Until::Event(0)));

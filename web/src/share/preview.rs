@@ -23,6 +23,8 @@ pub struct Preview {
     inline_height: Option<f64>,
     /// The story, if it waits behind a cover.
     covered: Option<Reader>,
+    /// True if the embed has the calm picture of the sandbox.
+    pub is_sandbox: bool,
 }
 
 impl Preview {
@@ -30,7 +32,7 @@ impl Preview {
     pub fn of(story: &Labelled, until: Until, has_logs: bool, max_events: usize) -> Option<Preview> {
         let arrangement = if has_logs { Arrangement::Rows } else { Arrangement::Ring };
         let excerpt = Excerpt::of_story(story, None, until, max_events)?;
-        Some(Preview { excerpt, arrangement, inline_height: None, covered: None })
+        Some(Preview { excerpt, arrangement, inline_height: None, covered: None, is_sandbox: false })
     }
 
     /// Makes it the preview of a whole story, which opens on its cover if it has one.
@@ -73,11 +75,16 @@ impl Preview {
         if stop.has_open_question {
             moment.hide_verdicts();
         }
+        if self.is_sandbox {
+            moment.hide_settled_voters(position.world());
+        }
         self.draw(&moment, &stop, width)
     }
 
     fn draw(&self, moment: &Moment<'_>, stop: &StopPicture<'_>, width: f64) -> Picture {
         let mut view = stop.view(moment, Surface::Embed, (width, self.inline_height.unwrap_or(HEIGHT)));
+        view.is_sandbox = self.is_sandbox;
+        view.is_calm = self.is_sandbox;
         view.height = Seating::of(moment, &view).height;
         raft_sim_picture::picture(moment, &view)
     }

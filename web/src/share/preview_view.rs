@@ -32,13 +32,14 @@ const MIN_WIDTH: f64 = 280.0;
 pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] is_thumbnail: bool) -> impl IntoView {
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
-    let Run { has_logs, diagram, theme, dashboard, inline, is_story, stop, .. } = run;
+    let Run { has_logs, has_actions, diagram, theme, dashboard, inline, is_story, stop, .. } = run;
 
     let mut preview = Preview::of(&story, until, has_logs, MAX_EVENTS);
     match (&mut preview, inline) {
         (Some(preview), Some(inline)) => preview.make_inline(&inline),
         (Some(preview), None) if is_story && stop.is_none() => preview.add_cover(&story),
-        _ => {}
+        (Some(preview), None) => preview.is_sandbox = has_actions,
+        (None, _) => {}
     }
 
     let charts = match &preview {

@@ -5,10 +5,11 @@ use raft_library::cover::Cover;
 use raft_library::recognition::{Likeness, recognise};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::storyboard::{StopText, Walk, stops_in};
-use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
+use raft_sim_picture::{Arrangement, Moment, View, picture};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use crate::components::diagram_preview::DIAGRAM_PREVIEW;
 use crate::dom::direction::directed;
 use crate::dom::flow::When;
 use crate::dom::widgets::OuterLink;
@@ -75,6 +76,16 @@ pub fn link(page: Page, is_story: bool) -> String {
     link_base::get() + &route.to_string()
 }
 
+/// Returns a [`link`] that also opens the diagram on the screen. An embed names that in its options instead.
+pub fn link_to_screen(page: Page, is_story: bool) -> String {
+    match page.diagram_for_link() {
+        diagram @ Some(_) if is_story => {
+            link_base::get() + &Route { diagram, ..Place::of_run(&page.labelled()).into() }.to_string()
+        }
+        _ => link(page, is_story),
+    }
+}
+
 /// Returns the sentence about what [`link`] opens.
 pub fn description(page: Page, is_story: bool) -> Text {
     match (page.has_lesson(), is_story) {
@@ -85,7 +96,7 @@ pub fn description(page: Page, is_story: bool) -> Text {
         ),
         (false, false) => text!(
             "This link opens the same run at {now}, with the same events. The link contains the whole run: nothing is stored on a server.",
-            now = common::moment(page.now())
+            now = common::moment(page.read(Playback::goal_or_now))
         ),
     }
 }
@@ -118,7 +129,7 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
 
     let position = match lesson {
         Some(lesson) => text!("Stop {number}", number = count.min(lesson.stop_index + 1)),
-        None => Text::verbatim(common::moment(page.now())),
+        None => Text::verbatim(common::moment(page.read(Playback::goal_or_now))),
     };
     let moment = button(false, text!("This moment"), position);
 
@@ -145,7 +156,7 @@ pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
 
     view! {
         <div class="link-preview" role="group" aria-label=t("What the recipient gets")>
-            <StillPicture picture=Box::new(move || picture.clone()) />
+            {picture}
             <div>
                 <b>{directed(authored(title))}</b>
                 <p>{directed(t(words))}</p>
@@ -155,7 +166,7 @@ pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
     }
 }
 
-fn preview_of_story(page: Page) -> (Picture, Text) {
+fn preview_of_story(page: Page) -> (AnyView, Text) {
     let story = page.labelled();
     let mut walk = Walk::new(&story);
     let words = if story.opens_at_first_stop() {
@@ -170,17 +181,27 @@ fn preview_of_story(page: Page) -> (Picture, Text) {
     };
 
     let reader = Reader::with_cover(&story);
+    let position = reader.cover().map_or(&walk, |cover| cover.walk);
     let moment = reader.cover().map_or_else(|| walk.moment(), Cover::moment);
-    (draw(page, &moment), words)
+    (draw_diagram(page, position).unwrap_or_else(|| draw(page, &moment, false)), words)
 }
 
-fn preview_of_moment(page: Page, playback: &Playback) -> (Picture, Text) {
+fn preview_of_moment(page: Page, playback: &Playback) -> (AnyView, Text) {
     // Only the sandbox shows the automatic caption.
     let words = if page.layout.get_untracked() == Layout::Tools { playback.caption().text } else { Text::default() };
-    (draw(page, &playback.moment()), words)
+    let diagram = playback.reader().and_then(|reader| draw_diagram(page, reader.walk()));
+    (diagram.unwrap_or_else(|| draw(page, &page.shown_moment(playback), page.is_calm_sandbox(playback))), words)
 }
 
-fn draw(page: Page, moment: &Moment<'_>) -> Picture {
+/// Draws the diagram that the viewer has in the place of the cluster, if it has one.
+fn draw_diagram(page: Page, position: &Walk) -> Option<AnyView> {
+    let kind = untrack(|| page.story_diagram())?;
+    let position = position.clone();
+    let diagram = DIAGRAM_PREVIEW.view(move |table| (table.draw)(kind, &position));
+    Some(view! { <div class="diagram-preview">{diagram}</div> }.into_any())
+}
+
+fn draw(page: Page, moment: &Moment<'_>, is_sandbox: bool) -> AnyView {
     let labels = page.labels();
     let mut view = View::new(PREVIEW_WIDTH, PREVIEW_HEIGHT, Arrangement::Rows).with_eight_hues();
     view.labels = &labels;
@@ -188,7 +209,11 @@ fn draw(page: Page, moment: &Moment<'_>) -> Picture {
     view.has_key = false;
     // The facts could answer a question that is still open.
     view.has_facts = false;
-    picture(moment, &view)
+    view.is_sandbox = is_sandbox;
+    view.is_calm = is_sandbox;
+
+    let picture = picture(moment, &view);
+    view! { <StillPicture picture=Box::new(move || picture.clone()) /> }.into_any()
 }
 
 /// The warning that the story in the editor has captions whose pictures have changed.

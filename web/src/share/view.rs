@@ -17,6 +17,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::Expander;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::link_base;
+use crate::state::playback::Playback;
 use crate::text::language::t;
 
 /// The dialog that shares the run. `lacks` describes the parts that the link leaves out, and `slides` creates the form
@@ -24,13 +25,13 @@ use crate::text::language::t;
 #[component]
 pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) -> impl IntoView {
     let page = use_page();
-    page.pause();
+    page.pause_behind_dialog();
 
     let is_story = RwSignal::new(subject_view::begins_with_story(page));
     let link = Memo::new(move |_| {
         // A new title is another version of the run, which notifies this signal too.
         page.moment.track();
-        subject_view::link(page, is_story.get())
+        subject_view::link_to_screen(page, is_story.get())
     });
 
     let text = move || {
@@ -69,11 +70,10 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
             <SubjectChoice is_story />
             <p>{move || t(description())}</p>
             {students_field}
-            <div class="with">
-                <DialogButton dialog=Dialog::SavedWork words=texts::KEEP />
-            </div>
             {link_with_preview(page, link_label, link, is_story, lacks)}
-            <QrCodeField link />
+            <QrCodeField link>
+                <DialogButton dialog=Dialog::SavedWork words=texts::KEEP />
+            </QrCodeField>
             <Forms slides is_story />
             {one_file_field(page, link, file)}
             <CopyField
@@ -110,8 +110,9 @@ fn link_with_preview(
         }
     };
 
-    // The preview has the picture and the words of a story or a sandbox.
-    let has_preview = move || !is_too_long(link) && !page.has_lesson();
+    // The preview has the picture and the words of a story or a sandbox, which a seek has yet to reach.
+    let is_seeking = Memo::new(move |_| page.watch(Playback::is_seeking));
+    let has_preview = move || !is_too_long(link) && !page.has_lesson() && !is_seeking.get();
     let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
 
     view! {
@@ -142,14 +143,15 @@ fn is_as_in_library(page: Page) -> bool {
     recognised.is_some_and(|recognised| recognised.likeness == Likeness::Identical)
 }
 
-/// The button that shows the link as a QR code.
+/// The button that shows the link as a QR code, with its children beside it.
 #[component]
-fn QrCodeField(link: Memo<String>) -> impl IntoView {
+fn QrCodeField(link: Memo<String>, children: Children) -> impl IntoView {
     let open = RwSignal::new(false);
     view! {
         <div class="field">
             <div class="with">
                 <Expander name="QR code" open />
+                {children()}
             </div>
             <When holds=move || open.get()>
                 <Anew view=move || view! { <QrCodePicture link=link.get() /> } />

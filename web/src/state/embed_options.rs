@@ -59,6 +59,8 @@ pub enum Control {
     Next,
     /// The buttons that change the run: write, crash, partition and others.
     Faults,
+    /// The sandbox as its author saw it: the calm picture, the controls for time, and only the main actions.
+    Sandbox,
 }
 
 impl Part {
@@ -73,8 +75,8 @@ impl Control {
     }
 }
 
-/// The bit set for `all`: every control, or every part but the roles, which embeds of earlier releases must not gain.
-const ALL: u8 = !(1 << Part::Roles as u8);
+/// The bit set for `all`. It lacks the roles and the sandbox, which embeds of earlier releases must not gain.
+const ALL: u8 = !(1 << Part::Roles as u8 | 1 << Control::Sandbox as u8);
 
 /// The names of the parts in the query.
 pub const PARTS: [(&str, Part); 8] = [
@@ -89,7 +91,7 @@ pub const PARTS: [(&str, Part); 8] = [
 ];
 
 /// The names of the controls in the query.
-pub const CONTROLS: [(&str, Control); 7] = [
+pub const CONTROLS: [(&str, Control); 8] = [
     ("step", Control::Step),
     ("play", Control::Play),
     ("clock", Control::Clock),
@@ -97,6 +99,7 @@ pub const CONTROLS: [(&str, Control); 7] = [
     ("speed", Control::Speed),
     ("next", Control::Next),
     ("faults", Control::Faults),
+    ("sandbox", Control::Sandbox),
 ];
 
 /// The parts and controls that the author of an embed has chosen.
@@ -225,7 +228,7 @@ impl EmbedOptions {
 
     /// Returns true if the user can put the run on the whiteboard.
     pub fn has_switch(self) -> bool {
-        self.has(Control::Play) && !self.readonly && !self.raftscope
+        self.has(Control::Play) && !self.has(Control::Sandbox) && !self.readonly && !self.raftscope
     }
 
     /// Returns true if the options ask for charts or settings.

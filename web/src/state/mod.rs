@@ -7,6 +7,7 @@ pub mod answer_link;
 pub mod branch_name;
 pub mod comparison;
 pub mod course;
+pub mod diagram_link;
 pub mod facts;
 pub mod membership;
 pub mod fixed_times;

@@ -143,6 +143,7 @@ impl Page {
     /// Returns the route to the current stop; `None` outside the viewer. It names even the first stop, because a back
     /// link is recognized as one to a story by its stop.
     fn route_to_stop(&self) -> Option<Route> {
+        let diagram = self.diagram_for_link();
         self.with(|model| {
             let stop = Some(stop_name(model.playback.reader()?.bookmark().position));
             let run = model.playback.labelled();
@@ -154,10 +155,10 @@ impl Page {
             {
                 let View { seed, servers, .. } = origin.route.view;
                 let view = View { seed, servers, ..View::default() };
-                return Some(Route { view, stop, ..origin.route.place.clone().into() });
+                return Some(Route { view, stop, diagram, ..origin.route.place.clone().into() });
             }
 
-            Some(Route { stop, saved_story: untrack(|| self.saved_story()), ..Place::of_run(&run).into() })
+            Some(Route { stop, diagram, saved_story: untrack(|| self.saved_story()), ..Place::of_run(&run).into() })
         })
     }
 }

@@ -4,9 +4,11 @@
 
 use leptos::prelude::*;
 use raft_sim_picture::Moment;
+use raft_sim_scenario::Action;
 
 use super::activity::Layout;
 use super::app_state::Page;
+use super::embed_options::Control;
 use super::open_lesson::OpenLesson;
 use super::playback::Playback;
 use super::quiz::Halt;
@@ -30,6 +32,21 @@ impl Page {
 
         let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|lesson| lesson.stop().question.is_some());
         playback.is_lesson() && self.lesson.with_untracked(asks)
+    }
+
+    /// Returns true if the user changes the open run with the buttons of a bar, while time runs by itself.
+    pub(crate) fn is_sandbox(self, playback: &Playback) -> bool {
+        let has_bar = matches!(self.layout.get_untracked(), Layout::Start | Layout::Tools | Layout::Present);
+        has_bar && self.embed_options.has(Control::Faults) && !playback.is_by_hand() && !playback.is_staged()
+    }
+
+    /// Returns true for a sandbox whose picture may leave out routine marks, because no text can refer to them. The
+    /// page around an embed is such a text, unless the embed asks for the sandbox.
+    pub(crate) fn is_calm_sandbox(self, playback: &Playback) -> bool {
+        let mut actions = playback.scenario().actions();
+        let has_text_around = self.is_embed && !self.embed_options.has(Control::Sandbox);
+        let has_texts = has_text_around || untrack(|| self.trial()).is_some() || actions.any(Action::makes_stop);
+        self.is_sandbox(playback) && !has_texts
     }
 
     /// Returns the present moment with the mechanisms that the open activity shows.
@@ -59,6 +76,9 @@ impl Page {
             }
         }
 
+        if self.is_calm_sandbox(playback) {
+            moment.hide_settled_voters(playback.world());
+        }
         if self.state::<OtherMessages>().are_shown.get_untracked() {
             moment.show_other_messages();
         }

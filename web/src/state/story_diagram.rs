@@ -3,10 +3,11 @@
 use std::cell::RefCell;
 
 use leptos::prelude::*;
-use raft_library::stories::Story;
+use raft_sim_engine::share_link::route::Diagram;
 
 use super::activity::Layout;
 use super::app_state::Page;
+use super::diagram_link::{named_in_link, opened_by_link};
 use super::workspace::DiagramKind;
 
 #[derive(Default)]
@@ -36,13 +37,27 @@ impl Page {
         self.state::<StoryDiagram>().chosen.set(kind);
     }
 
-    /// Chooses the picture with which the open story begins, unless the reader returns to it.
-    pub(super) fn reset_story_diagram(self) {
+    /// Returns the diagram for a link to the viewer, and does not subscribe to it. That of an embed is in its options.
+    pub(crate) fn diagram_for_link(self) -> Option<Diagram> {
+        if self.is_embed || !self.is_in_viewer() {
+            return None;
+        }
+        named_in_link(&self.scenario(), self.state::<StoryDiagram>().chosen.get_untracked())
+    }
+
+    /// Chooses the diagram that the link to the open story names, or else the story's own.
+    pub(crate) fn show_linked_diagram(self, linked: Option<Diagram>) {
         let StoryDiagram { chosen, title } = self.state();
         let scenario = self.scenario();
-        let previous_title = title.replace(Some(scenario.title.clone()));
-        if previous_title.as_ref() != Some(&scenario.title) {
-            chosen.set(Story::told_by(&scenario).is_some_and(Story::is_about_roles).then_some(DiagramKind::Roles));
+        title.replace(Some(scenario.title.clone()));
+        chosen.set(opened_by_link(&scenario, linked));
+    }
+
+    /// Chooses the open story's own diagram, unless the reader returns to this story.
+    pub(super) fn reset_story_diagram(self) {
+        let is_same_story = self.state::<StoryDiagram>().title.borrow().as_ref() == Some(&self.scenario().title);
+        if !is_same_story {
+            self.show_linked_diagram(None);
         }
     }
 }

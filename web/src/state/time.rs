@@ -77,7 +77,7 @@ impl Model {
 
     /// Returns the present time and the latest known one, as they will be after an unfinished seek.
     pub(crate) fn moment_and_end(&self) -> (Time, Time) {
-        let moment = self.playback.seek_goal().unwrap_or(self.playback.now());
+        let moment = self.playback.goal_or_now();
         (moment, self.playback.end().max(moment))
     }
 

@@ -14,7 +14,7 @@ use super::playback::{Pace, Playback};
 use super::tasks::Task;
 
 impl Page {
-    /// Starts to play.
+    /// Starts to play, after an unfinished seek has reached its goal.
     pub fn play(&self) {
         // A lesson and a level decide for themselves what Play does.
         if self.read(Playback::is_staged) {
@@ -24,7 +24,7 @@ impl Page {
 
         self.poster.set(false);
         self.is_menu_open.set(false);
-        self.change(Playback::play);
+        self.during_seek(|| self.change(Playback::play));
     }
 
     /// Pauses.
@@ -32,7 +32,7 @@ impl Page {
         self.change(Playback::pause);
     }
 
-    /// Pauses for a dialog that a URL can open. Unlike [`Page::pause`], it lets the run reach the URL's moment.
+    /// Pauses for a dialog. Unlike [`Page::pause`], it lets an unfinished seek reach its goal.
     pub fn pause_behind_dialog(&self) {
         self.during_seek(|| self.pause());
     }

@@ -173,6 +173,7 @@ fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -
     if browser::query("poster").is_none() {
         page.poster.set(false);
     }
+    page.show_linked_diagram(route.diagram);
     page.begin_reading(position);
     // Even `stop=0` asks for the picture of that very moment.
     if route.stop.is_some() {

@@ -17,7 +17,8 @@ impl Page {
     pub fn link(&self) -> String {
         if let Some(bookmark) = self.read(|playback| Some(playback.reader()?.bookmark())) {
             let stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
-            return link_base::get() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
+            let diagram = self.diagram_for_link();
+            return link_base::get() + &Route { stop, diagram, ..Place::of_run(&self.labelled()).into() }.to_string();
         }
 
         if let Some((number, _)) = self.read(Playback::stop_inside_step) {

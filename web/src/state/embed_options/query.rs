@@ -185,7 +185,9 @@ fn part_bits(list: &str) -> u8 {
 }
 
 fn control_bits(list: &str) -> u8 {
-    bits(list, &CONTROLS.map(|(name, control)| (name, control.bit())))
+    let named = bits(list, &CONTROLS.map(|(name, control)| (name, control.bit())));
+    let of_sandbox = Control::Step.bit() | Control::Play.bit() | Control::Scrub.bit() | Control::Faults.bit();
+    if named & Control::Sandbox.bit() == 0 { named } else { named | of_sandbox }
 }
 
 /// Returns the bit set for a list such as `ring,logs`. `names` has the bit of each known name.

@@ -8,7 +8,7 @@ pub const OPTIONS: &[Row] = &[
     &["view", "the [parts](#parts) below, or `all`; several with commas", "visible parts", "chosen to suit the run"],
     &[
         "controls",
-        "`step`, `play`, `clock`, `scrub`, `speed`, `next`, `faults`, `all`, or `0` for none; several with commas",
+        "`step`, `play`, `clock`, `scrub`, `speed`, `next`, `faults`, [`sandbox`](embed.md#a-sandbox), `all`, or `0` for none; several with commas",
         "visible controls",
         "those of the viewer, or `step,play,clock,scrub`",
     ],

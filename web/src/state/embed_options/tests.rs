@@ -38,6 +38,8 @@ fn a_query_selects_the_visible_parts() {
     );
     check("controls=0", "ring legend", "");
     check("controls=play", "ring legend", "play");
+    check("controls=sandbox", "ring legend", "step play scrub faults sandbox");
+    check("controls=sandbox,speed&readonly", "ring legend", "step play scrub speed sandbox");
     check("controls=all&readonly", "ring legend", "step play clock scrub speed next");
     check("view=all&exam=1", "ring rows legend logs time", default);
 }

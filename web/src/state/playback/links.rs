@@ -21,7 +21,9 @@ impl Playback {
 
     /// Returns the time, and the event if it is needed. An unfinished seek counts as finished.
     fn view_of_moment(&self, needs_event: bool) -> View {
-        if let Some(View { at: at @ Some(_), event, .. }) = self.seek.as_ref().map(Seek::view) {
+        if let Some(View { at, event, .. }) = self.seek.as_ref().map(Seek::view)
+            && (at.is_some() || event.is_some())
+        {
             return View { at, event, ..View::default() };
         }
         View { at: Some(self.now()), event: needs_event.then(|| self.world().events()), ..View::default() }
@@ -60,8 +62,14 @@ impl Playback {
         if self.is_by_hand() { self.route_to_whiteboard() } else { self.route_to(self.link_view()) }
     }
 
-    /// Returns the present moment as the end of an export.
+    /// Returns the present moment as the end of an export. An unfinished seek counts as finished.
     pub fn until_present(&self) -> Until {
+        match self.seek.as_ref().map(Seek::view) {
+            Some(View { at: Some(at), event: Some(event), .. }) => return Until::Moment { at, event },
+            Some(View { at: Some(at), .. }) => return Until::Time(at),
+            _ => {}
+        }
+
         let now = self.now();
         match self.stop_inside_step() {
             Some((_, line)) => Until::Stop(line),

@@ -81,6 +81,11 @@ impl Playback {
         self.seek.as_ref()?.view().at
     }
 
+    /// Returns the time that the clock shows and that a link opens: the goal of an unfinished seek, or else the present.
+    pub fn goal_or_now(&self) -> Time {
+        self.seek_goal().unwrap_or(self.now())
+    }
+
     /// Returns the present moment, or the one to which the run is returning.
     pub fn cursor(&self) -> Cursor {
         if let Some(Seek::Return(cursor, _)) = self.seek { cursor } else { Cursor::of(self.run()) }
@@ -146,6 +151,11 @@ impl Playback {
                 }
             }
             Seek::Time(_) | Seek::Link(_) | Seek::Steps(_) => {}
+        }
+
+        // The user can have pressed Play on the way to a text or a question.
+        if self.halt().is_some() {
+            self.stand_still();
         }
     }
 

@@ -6,7 +6,7 @@ use raft_sim_picture::marks::{Colour, Mark, Subject};
 use raft_sim_picture::mentions::stressed;
 use raft_sim_picture::motion::Motion;
 use raft_sim_picture::{Arrangement, Picture, View, picture};
-use raft_sim_scenario::{Action, MessageKind, Scenario, Who, parse};
+use raft_sim_scenario::{Action, MessageKind, Reconfiguration, Scenario, Who, parse};
 
 use crate::state::membership::free_client;
 use crate::state::playback::Playback;
@@ -64,7 +64,8 @@ impl Sandbox {
     }
 
     fn look(&mut self) -> Picture {
-        let moment = self.playback.moment();
+        let mut moment = self.playback.moment();
+        moment.hide_settled_voters(self.playback.world());
         let mut view = self.view;
         view.motion = &self.motion;
         let drawn = picture(&moment, &view);
@@ -235,6 +236,64 @@ fn a_rejection_shows_its_failed_check() {
                 set election-timeout 5s..6s\nat 601ms timeout S1";
     let mut sandbox = Sandbox::new(parse(text).expect("a scenario").scenario, DESKTOP);
     assert!(sandbox.watch(100).iter().any(|frame| has_shape(frame, "check-fails") && has_shape(frame, "next")));
+}
+
+#[test]
+fn only_the_follower_that_rejects_has_the_marks() {
+    let text = "raft 1\nservers 3\nstart S1 term 2 log 1 2\nstart S2 term 2 log 1 2\nstart S3 term 2 log 1 1\n\
+                set replication pipelined\nset election-timeout 5s..6s\nat 601ms timeout S1";
+    let mut sandbox = Sandbox::new(parse(text).expect("a scenario").scenario, DESKTOP);
+
+    let mut marked_rows = Vec::new();
+    for frame in sandbox.watch(150) {
+        frame.visit(&mut |mark, _, groups| {
+            if matches!(mark, Mark::Shape(shape) if shape.name == "next") {
+                marked_rows.extend(groups.iter().copied().filter(|group| matches!(group, Subject::Log(_))));
+            }
+        });
+    }
+    marked_rows.dedup();
+    assert_eq!(marked_rows, [Subject::Log(ServerId(3))]);
+}
+
+#[test]
+fn an_added_server_has_rails_only_until_it_votes_and_they_move_no_server() {
+    for size in [DESKTOP, BESIDE_TOOLS, PHONE] {
+        let mut sandbox = Sandbox::new(scenarios::first(), size);
+        let has_rails = |drawn: &Picture| has_shape(drawn, "agreeing");
+        sandbox.act(Action::Reconfigure { change: Reconfiguration::Add(Who::Server(ServerId(6))), via: None });
+
+        let frames = sandbox.watch(400);
+        let mut rails = Vec::from_iter(frames.iter().map(has_rails));
+        rails.dedup();
+        assert_eq!(rails, [true, false], "{size:?}");
+        assert!(frames.iter().all(|frame| frame.seating.servers == frames[0].seating.servers), "{size:?}");
+
+        sandbox.write();
+        let frames = sandbox.watch(60);
+        assert!(frames.iter().any(|frame| has_shape(frame, "pips")), "{size:?}");
+        assert!(!frames.iter().any(has_rails), "{size:?}");
+    }
+}
+
+#[test]
+fn a_phone_spells_no_op_and_answers_a_write_with_a_tick() {
+    let mut sandbox = Sandbox::new(scenarios::first(), PHONE);
+    sandbox.write();
+    let mut frames = sandbox.watch(100);
+
+    // The narrowest columns that show contents.
+    for _ in 0..2 {
+        sandbox.write();
+        frames.extend(sandbox.watch(100));
+    }
+    let mut spellings = Vec::new();
+    for frame in &frames {
+        assert!(!words_in(frame, "messages").contains(&"yes".into()));
+        spellings.extend(words_in(frame, "cells").into_iter().filter(|words| words.starts_with('n')));
+    }
+    spellings.dedup();
+    assert_eq!(spellings, ["no-op"]);
 }
 
 #[test]

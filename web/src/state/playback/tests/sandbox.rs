@@ -174,6 +174,47 @@ fn the_first_conflict_has_a_column_and_finished_clients_do_not_pile_up() {
 }
 
 #[test]
+fn a_visible_card_keeps_its_place_unless_a_wall_or_a_server_changes_the_rows() {
+    let walls = |seating: &Seating| Vec::from_iter(seating.servers.iter().map(|seat| seating.wall_above(seat.id)));
+    // They have the cards in a column, in the corners, and above the servers.
+    for size in [DESKTOP, BESIDE_TOOLS, PHONE] {
+        let mut prevented_jumps = 0;
+        for seed in 0..effort::runs(200).max(8) {
+            let mut user = User::new(seed);
+            let mut earlier = Seating::default();
+            for frame in 0..200 {
+                if frame % 5 == 0 {
+                    user.press_any_button();
+                }
+                let pause = *user.chance.pick(&[0, 3, 8, 15, 90]);
+                user.wait(pause);
+
+                let mut moment = user.playback.moment();
+                moment.hide_settled_voters(user.playback.world());
+                let mentions = stressed(&user.playback.caption().text);
+                let seating = Seating::after(&earlier, &moment, &view(size, &mentions));
+                let afresh = Seating::of(&moment, &view(size, &mentions));
+
+                let place = format!("seed {seed}, frame {frame}, {size:?}");
+                for (n, (id, card)) in seating.clients.iter().enumerate() {
+                    assert!(!seating.clients[..n].iter().any(|(_, other)| other.overlaps(*card)), "{place}: {id}");
+                    let before = earlier.clients.iter().find(|(other, _)| other == id);
+                    if let Some((_, before)) = before
+                        && walls(&earlier) == walls(&seating)
+                    {
+                        let distance = (card.left - before.left).abs() + (card.top - before.top).abs();
+                        assert!(distance < 0.01, "{place}: {id} moves from {before:?} to {card:?}");
+                        prevented_jumps += usize::from(afresh.clients[n].1.centre() != card.centre());
+                    }
+                }
+                earlier = seating;
+            }
+        }
+        assert!(prevented_jumps > 20, "{size:?}: {prevented_jumps}");
+    }
+}
+
+#[test]
 fn heartbeats_in_flight_end_at_a_new_wall() {
     let mut stopped = 0;
     for millis in (0..50).step_by(2) {

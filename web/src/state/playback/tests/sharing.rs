@@ -1,5 +1,5 @@
 //! A law: after any operations of a user, the screen, the reopened link, the saved work and the exports agree on the
-//! moment. `user.rs` has the operations, and checks each one on its own.
+//! moment, and a story's link on its diagram. `user.rs` has the operations, and checks each one on its own.
 
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::{Cursor, Editor};
@@ -13,7 +13,9 @@ use raft_sim_scenario::document::Document;
 use super::user::{Shown, User, settle};
 use crate::saved::{SavedBranch, SavedRun, SavedRunList};
 use crate::state::activity::Layout;
+use crate::state::diagram_link::{named_in_link, opened_by_link};
 use crate::state::playback::Playback;
+use crate::state::workspace::DiagramKind;
 
 /// Settings under which many events have the same time, or none.
 const NETWORKS: &[&str] = &["", "set latency 10ms\n", "set latency 10ms\nset replication pipelined\nset load 50/s\n"];
@@ -135,6 +137,24 @@ fn check_new_stop(user: &mut User) {
     assert_eq!(is_reached, !user.playback.has_stop_beyond_viewer(), "the reader lacks the stop\n{}", user.report());
 }
 
+fn check_link_during_seek(user: &mut User) {
+    // The whiteboard moves by whole steps.
+    if user.playback.is_by_hand() {
+        user.switch_mode();
+    }
+    let link = user.share_during_seek();
+    check_opened(user, &open(&link), "the link during a seek");
+}
+
+/// Checks that a link to a story opens each diagram that its reader can choose, and names none for the story's own.
+fn check_diagrams(place: &Place, story: &Scenario, own: Option<DiagramKind>) {
+    for shown in [None, Some(DiagramKind::Roles), Some(DiagramKind::SpaceTime)] {
+        let link = Route { diagram: named_in_link(story, shown), ..place.clone().into() }.to_string();
+        assert_eq!(opened_by_link(story, Route::parse(&link).expect("a link").diagram), shown, "{link}");
+        assert_eq!(link.contains("&diagram="), shown != own, "{link}");
+    }
+}
+
 fn check_packed_forms(user: &User) {
     check_link(user);
     check_saved_work(user);
@@ -150,7 +170,9 @@ fn short_run(seed: u64) {
         check_exports(&user);
     }
     check_packed_forms(&user);
+    check_link_during_seek(&mut user);
     check_new_stop(&mut user);
+    check_diagrams(&Place::Text(user.playback.labelled().format()), user.playback.scenario(), None);
 }
 
 fn long_run(seed: u64) {
@@ -188,4 +210,12 @@ fn the_screen_the_link_the_saved_work_and_the_exports_agree_on_the_moment() {
 #[test]
 fn they_also_agree_after_more_events_than_a_link_may_name_without_a_time() {
     (0..effort::runs(10)).for_each(long_run);
+}
+
+#[test]
+fn a_story_of_the_library_keeps_its_link_while_it_shows_its_own_diagram() {
+    for (name, own) in [("leader-crash", None), ("three-roles", Some(DiagramKind::Roles))] {
+        let text = raft_library::scenarios::find(name).expect("a story").text;
+        check_diagrams(&Place::Demo(name.into()), &raft_sim_scenario::parse(text).expect("a scenario").scenario, own);
+    }
 }

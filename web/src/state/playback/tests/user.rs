@@ -9,7 +9,7 @@ use raft_sim_scenario::{Action, Scenario, parse};
 
 use crate::state::activity::Layout;
 use crate::state::playback::undo::{Checkpoint, Travel, travel};
-use crate::state::playback::{MAX_EVENTS_PER_SEEK, Pace, Playback};
+use crate::state::playback::{MAX_EVENTS_PER_SEEK, Pace, Playback, Seek};
 
 const FAULTS: &[&str] = &["crash", "crash", "restart", "restart", "pause", "resume", "isolate", "timeout"];
 const OTHER_ACTIONS: &[&str] = &["write x=1", "write y=2", "read x", "heal", "crash leader", "set loss 10%"];
@@ -113,6 +113,23 @@ impl User {
         self.note(&format!("seek {to}"));
         self.playback.seek(to);
         settle(&mut self.playback);
+    }
+
+    /// Opens *Share* in the first frames of a seek, and returns the link. The seek then ends behind the dialog.
+    pub fn share_during_seek(&mut self) -> String {
+        let goal = Time(self.chance.below(self.playback.end().0 + 300_000));
+        self.note(&format!("share on the way to {goal}"));
+        self.playback.seek(Time(self.chance.below(goal.0 + 1)));
+        settle(&mut self.playback);
+        // A short run would arrive at once.
+        self.playback.swap_seek(Some(Seek::Time(goal)));
+
+        self.playback.pause();
+        let link = self.playback.route_to_moment().to_string();
+        let promised = self.playback.goal_or_now();
+        settle(&mut self.playback);
+        assert_eq!((promised, self.playback.now()), (goal, goal), "the seek has another goal\n{}", self.report());
+        link
     }
 
     fn seek_near(&mut self) {
