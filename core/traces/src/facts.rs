@@ -24,6 +24,8 @@ pub(crate) enum Event {
     Apply(Index, Option<Term>),
     /// A snapshot replaced the log up to this position.
     Snapshot(Position),
+    /// The log has only a snapshot up to this position, although the server had a newer one.
+    OlderSnapshot(Position),
     /// The server stopped. Its next lines describe the content of its disk.
     Crash,
     /// The server restarted. Its next lines describe the content of its disk.
@@ -128,7 +130,7 @@ impl Fact {
         match self.event {
             Event::Term(_) | Event::Vote(..) | Event::Leads(_) => true,
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_) => true,
-            Event::Crash | Event::Restart | Event::EntriesHidden | Event::OneCluster => false,
+            Event::Crash | Event::Restart | Event::EntriesHidden | Event::OneCluster | Event::OlderSnapshot(_) => false,
             Event::Mentions(_) | Event::Campaigns(_) | Event::Follows | Event::NoLeader | Event::Led { .. } => false,
         }
     }

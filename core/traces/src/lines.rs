@@ -97,6 +97,7 @@ impl EventObject<'_, '_> {
                 Event::Append(self.position()?, payload(self.value.any(VALUE).and_then(Value::text).as_deref()))
             }
             () if is(&["snapshot"]) => Event::Snapshot(self.position()?),
+            () if is(&["oldersnapshot"]) => Event::OlderSnapshot(self.position()?),
             () if is(&["truncate", "truncated"]) => Event::Truncate(self.index()?),
             () if is(&["commit", "committed"]) => Event::Commit(self.index()?),
             () if is(&["apply", "applied"]) => Event::Apply(self.index()?, self.optional_number(TERM)?.map(Term)),

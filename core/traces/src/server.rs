@@ -151,6 +151,12 @@ impl Server {
     }
 
     fn install_snapshot(&mut self, line: u64, last: Position) {
+        // After an older snapshot, the server commits and applies the later indexes again.
+        if last.index < self.log.base().index {
+            self.commit = last.index;
+            self.applied = last.index;
+        }
+
         if self.log.holds(last) {
             self.log.compact(last);
         } else {

@@ -170,8 +170,8 @@ impl WrittenState {
             return;
         }
 
-        // A disk can lose its snapshot, and then has an older one.
-        let is_older = base.index < self.log.base().index;
+        // A disk can lose its snapshot, and a bug can install a stale one.
+        let event = if base.index < self.log.base().index { "older-snapshot" } else { "snapshot" };
         let replaced = with_received_entries(&self.log, received, base);
         if replaced.holds(base) {
             self.write_entries(&replaced, write_line);
@@ -184,10 +184,7 @@ impl WrittenState {
             self.log = Log::after(base);
         }
 
-        write_line("snapshot", &format!(",\"index\":{},\"term\":{}", base.index, base.term));
-        if is_older {
-            write_line("truncate", &format!(",\"index\":{}", base.index.next()));
-        }
+        write_line(event, &format!(",\"index\":{},\"term\":{}", base.index, base.term));
     }
 
     fn write_commit(&mut self, commit: Index, write_line: &mut impl FnMut(&str, &str)) {

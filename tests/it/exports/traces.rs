@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use raft_core::{Index, Position, ServerId, Term};
 use raft_library::{scenarios, stories};
+use raft_sim::checks::safety::Violation;
 use raft_sim::formats::foreign_traces;
-use raft_sim::scenario::{Scenario, parse};
+use raft_sim::scenario::parse;
 use raft_sim::world::run::Run;
 
 use super::stories::{MAX_EVENTS, State, Story};
@@ -67,7 +68,7 @@ fn replay(trace: &str, id: ServerId) -> Vec<State> {
             "commit" => state.commit = Index(number("index")),
             "truncate" => log.retain(|entry| entry.index.0 < number("index")),
             "snapshot" if log.contains(&position()) => {}
-            "snapshot" => log = vec![position()],
+            "snapshot" | "older-snapshot" => log = vec![position()],
             "append" => {
                 log.retain(|entry| entry.index.0 < number("index"));
                 log.push(position());
@@ -82,26 +83,22 @@ fn replay(trace: &str, id: ServerId) -> Vec<State> {
     states
 }
 
-fn violations_in_trace_of(scenario: Scenario) -> Vec<String> {
-    violations(&foreign_traces::write(Arc::new(scenario), None, 1_000_000))
-}
-
 #[test]
-fn the_trace_of_a_library_story_has_a_violation_only_if_its_run_has_one() {
+fn the_trace_of_a_library_story_has_a_violation_if_and_only_if_its_run_breaks_figure_3() {
+    // A trace has no clients.
+    let is_about_clients =
+        |violation: &Violation| ["exactly-once", "read-freshness"].contains(&violation.property().name());
+
     let mut wrong = Vec::new();
     for story in stories::all() {
         let scenario = parse(scenarios::find(story.name).unwrap().text).unwrap().scenario;
         let (run, _) = Run::played(scenario.clone(), 1_000_000);
-        let found = violations_in_trace_of(scenario);
-        if !found.is_empty() && run.world().checker().violations().is_empty() {
+        let is_unsafe = !run.world().checker().violations().iter().all(is_about_clients);
+
+        let found = violations(&foreign_traces::write(Arc::new(scenario), None, 1_000_000));
+        if found.is_empty() == is_unsafe {
             wrong.push(format!("{}: {found:?}", story.name));
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
-}
-
-#[test]
-fn a_commit_that_a_crash_follows_in_its_step_is_in_the_trace() {
-    let scenario = parse(scenarios::find("commit-old-term").unwrap().text).unwrap().scenario;
-    assert!(!violations_in_trace_of(scenario).is_empty());
 }

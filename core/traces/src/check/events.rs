@@ -35,6 +35,7 @@ impl ServerAtLine<'_> {
             Event::Commit(index) => self.commit(*index),
             Event::Apply(index, term) => self.apply(*index, *term),
             Event::Snapshot(last) => self.snapshot(*last),
+            Event::OlderSnapshot(last) => self.return_to_snapshot(*last),
             Event::Crash => self.restart(Change::Crashes),
             Event::Restart => self.restart(Change::Restarts),
             Event::EntriesHidden => self.check.ignore_entries(),
@@ -404,6 +405,12 @@ impl ServerAtLine<'_> {
         let Some(remaining) = self.check.skip_budget.checked_sub(skipped) else { return false };
         self.check.skip_budget = remaining;
         true
+    }
+
+    fn return_to_snapshot(&mut self, last: Position) {
+        if last.index < self.server().log.base().index {
+            self.change(Change::Snapshot(last));
+        }
     }
 
     fn snapshot(&mut self, last: Position) {
