@@ -88,8 +88,8 @@ struct RunSlides<'a> {
     has_chosen_moments: bool,
     /// The records since the last slide.
     records: Vec<Record>,
-    /// The last question with its answer, until the slide of the next stop or of the end shows them.
-    solution: Option<Solution>,
+    /// The last question with its answer and the index of its slide, until the next stop or the end.
+    solution: Option<(Solution, usize)>,
     /// True if no action of the scenario has followed its latest stop.
     is_concluded: bool,
     /// The sentence about the first violation. `play_until` sets it, and the next slide without a question takes it.
@@ -162,11 +162,14 @@ impl RunSlides<'_> {
             return;
         }
 
-        let is_concluded = self.is_concluded && self.walk.next_stop().is_none();
-        let has_news = (self.has_news() && !is_concluded) || self.violation.is_some();
-        if let Some(Solution { question, answer }) = self.solution.take() {
-            self.add_slide(Text::sentences([question, answer]), None);
-        } else if has_news || self.deck.slides.is_empty() {
+        // The events after a question are its outcome, and no trifle.
+        let open_solution = self.solution.take();
+        let is_concluded = self.is_concluded && self.walk.next_stop().is_none() && open_solution.is_none();
+        if let Some((solution, question_slide)) = open_solution {
+            self.add_answer_slide(&solution, question_slide);
+        }
+
+        if (self.has_news() && !is_concluded) || self.violation.is_some() || self.deck.slides.is_empty() {
             let news = headlines(event_lines(&self.records).map(|(record, _)| record), END_HEADLINES);
             let sentences = news.into_iter().map(|record| headline(record, self.walk.world().protocol()));
             self.add_slide(Text::sentences(sentences), None);
@@ -186,13 +189,8 @@ impl RunSlides<'_> {
         // A title can give the answer away.
         let title = if is_asked { String::new() } else { self.deck.localise(self.walk.story().scenario.title.clone()) };
         let mut slide = self.deck.slide(self.with_marks(title), &shown_text, question, self.link(stop));
-
-        // The slide of a mark can lie between a question and the events that answer it, so the answer waits for a stop.
-        let open_solution = if stop.is_some() { self.solution.take() } else { None };
-        if let Some(solution) = stop.and_then(|stop| self.solution_of(stop)) {
-            slide.notes.push(self.deck.localise(&solution.answer));
-            self.solution = Some(solution);
-        }
+        let solution = stop.and_then(|stop| self.solution_of(stop));
+        slide.notes.extend(solution.as_ref().map(|solution| self.deck.localise(&solution.answer)));
         self.add_warnings(&mut slide, &shown_text, is_asked);
         slide.notes.extend(self.deck.event_notes(&self.records));
 
@@ -203,32 +201,44 @@ impl RunSlides<'_> {
         style.has_no_text = style.is_whiteboard && slide.paragraphs.is_empty();
         slide.picture = Some(self.walk.picture(&shown_text, is_asked, self.deck.translate, &style));
 
-        if let Some(solution) = open_solution {
-            self.place_solution(&solution, &mut slide, is_asked);
+        // The slide of a mark can lie between a question and the events that answer it, so the answer waits for a stop.
+        if stop.is_some() {
+            self.place_solution(&mut slide, is_asked);
+            self.solution = solution.map(|solution| (solution, self.deck.slides.len()));
         }
         self.deck.slides.push(slide);
         self.last_event = Some(self.walk.world().events());
         self.records.clear();
     }
 
-    /// Adds an answer to the slide of the next stop. If that asks a new question or has no room, the answer gets a slide
-    /// before it, with the same picture.
-    fn place_solution(&mut self, solution: &Solution, slide: &mut Slide, is_asked: bool) {
+    /// Adds the open answer to the slide of the next stop, unless that asks a new question or has no room.
+    fn place_solution(&mut self, slide: &mut Slide, is_asked: bool) {
+        let Some((solution, question_slide)) = self.solution.take() else { return };
         let mut shared = slide.clone();
-        self.deck.add_solution(&mut shared, solution);
+        self.deck.add_solution(&mut shared, &solution);
         let has_room =
             shared.texts().iter().all(|text| text.role != TextRole::Body || text.size >= MIN_SHARED_SIZE.into());
         let is_last_possible = self.deck.slides.len() + 1 == MOST_SLIDES;
         if (has_room && !is_asked) || is_last_possible {
             *slide = shared;
+        } else {
+            self.add_answer_slide(&solution, question_slide);
+        }
+    }
+
+    /// Adds a slide with an answer after that of its question. It has the same picture, which the question describes.
+    fn add_answer_slide(&mut self, solution: &Solution, question_slide: usize) {
+        if self.deck.slides.len() == MOST_SLIDES {
+            self.deck.is_cut = true;
             return;
         }
 
-        let mut own = Slide::new(slide.label.clone(), self.deck.localise(&solution.question), slide.link.clone());
-        own.add(self.deck.localise(&solution.answer), PLAIN);
-        own.picture.clone_from(&slide.picture);
-        own.warning.clone_from(&slide.warning);
-        self.deck.slides.push(own);
+        let mut slide = self.deck.slides[question_slide].clone();
+        slide.heading = self.deck.localise(&solution.question);
+        slide.paragraphs.clear();
+        slide.notes.clear();
+        slide.add(self.deck.localise(&solution.answer), PLAIN);
+        self.deck.slides.insert(question_slide + 1, slide);
     }
 
     /// Appends the names of the marks since the last slide to a label.

@@ -54,7 +54,7 @@ fn the_answer_is_in_the_notes_of_its_question_and_on_the_next_slide() {
         ("ask \"Who wins?\" = S2 is leader", "Yes · No", "The answer is: No."),
     ] {
         let deck = slides(&format!("at 0ms timeout S1\n{question}\nat 100ms expect leader\n"));
-        let [asking, next] = deck.slides() else { panic!("two slides: {:?}", headings(&deck)) };
+        let [asking, next, _] = deck.slides() else { panic!("three slides: {:?}", headings(&deck)) };
         assert_eq!((asking.heading(), body(asking), &*asking.notes()[0]), ("Who wins?", [choices].into(), answer));
         assert_eq!((next.heading(), body(next)), ("Who wins?", [answer].into()));
         assert!(!asking.svg().contains("The answer"));
@@ -67,12 +67,13 @@ fn an_answer_names_its_question_and_follows_the_whole_caption_of_the_next_stop()
         "at 0ms timeout S1\nask \"Who wins?\" (S1) S2\nat 5ms mark asked\nwhen leader\nstop S1 leads. It won.\n\
          ask \"For long?\" (Yes) No\nat 200ms stop It stays. It sends heartbeats.\n",
     );
-    let [_, mark, answer, leads, stays] = deck.slides() else { panic!("five slides: {:?}", headings(&deck)) };
+    let [asking, answer, mark, leads, stays] = deck.slides() else { panic!("five slides: {:?}", headings(&deck)) };
     assert!(body(mark).is_empty());
     assert_eq!(body(stays), ["It sends heartbeats.", "Previous question: For long? The answer is: Yes."]);
 
     // A slide with a new question leaves the answer to one of its own.
     assert_eq!((answer.heading(), body(answer)), ("Who wins?", ["The answer is: S1."].into()));
+    assert!(answer.picture == asking.picture);
     assert_eq!(body(leads), ["It won.", "For long?  Yes · No"]);
 }
 
