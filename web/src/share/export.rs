@@ -249,18 +249,24 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
     };
     let Some(result) = result else { return view! { <TooLong /> }.into_any() };
 
-    let warning = export::shortfall(story.scenario.clone(), end, MAX_EVENTS).map(|warning| {
+    let warning = export::shortfall(story.scenario.clone(), end, MAX_EVENTS);
+    view! {
+        <Shortfall warning />
+        {result}
+    }
+    .into_any()
+}
+
+/// The warning above an export that does not have the whole story.
+#[component]
+pub fn Shortfall(warning: Option<Text>) -> impl IntoView {
+    warning.map(|warning| {
         view! {
             <p class="warm" role="status">
                 {t(warning)}
             </p>
         }
-    });
-    view! {
-        {warning}
-        {result}
-    }
-    .into_any()
+    })
 }
 
 /// The message in place of an export with too many events.

@@ -10,7 +10,7 @@ use raft_sim_explain::storyboard::{Stop, Storyboard, stops_in};
 use raft_sim_scenario::text::Text;
 
 use super::embed_snippets::Run;
-use super::export::{SavedPicture, TooLong, cluster_picture, picture_link};
+use super::export::{SavedPicture, Shortfall, TooLong, cluster_picture, picture_link};
 use super::moments::{MomentField, TickBox, moments};
 use super::text as texts;
 use crate::dom::copy_and_save::CopyField;
@@ -76,6 +76,7 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
     };
     let boxes = storyboard.stops.iter().enumerate().map(tick_box).collect_view();
     let ticks = StoredValue::new(ticks);
+    let warning = export::failure_warning(storyboard.end.failures());
 
     let are_all_ticked = move || ticks.get_value().iter().all(|tick| tick.get());
     let toggle_all = move |_| {
@@ -108,6 +109,7 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
                     {move || t(if are_all_ticked() { texts::NO_STOPS } else { texts::ALL_STOPS })}
                 </button>
             </div>
+            <Shortfall warning />
             <Anew view=figure />
         </div>
     }
