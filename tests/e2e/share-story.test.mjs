@@ -24,15 +24,17 @@ for (const file of [DRAWN, TIMED]) {
     const page = await openStory(t, file);
     await chooseForm(page, "Picture");
     assert.equal(await shownPicture(page), exported(file, "figure"));
+    // A link has no comments.
+    const text = raftlab("format", file).replaceAll(/^(#.*)?\n/gm, "");
     for (const code of [
       await page.locator("#share-link").inputValue(),
       await page.getByRole("textbox", { name: "Markdown for the saved picture" }).inputValue(),
       await embedCode(page, "Iframe"),
       await embedCode(page, "Component"),
     ]) {
-      assert.equal(raftlab("text", /#s\d[^")&]+/.exec(code)[0]), raftlab("format", file));
+      assert.equal(raftlab("text", /#s\d[^")&]+/.exec(code)[0]), text);
     }
-    assert.ok((await embedCode(page, "Code block")).includes(raftlab("format", file)));
+    assert.ok((await embedCode(page, "Code block")).includes(text));
     await page.keyboard.press("Escape");
     await button(page, "Share").click();
     for (const [label, , ...format] of FORMATS) {

@@ -103,7 +103,9 @@ fn every_kind_of_link_opens_the_same_story() {
     let [saved, page] = [&saved, &page].map(|path| path.to_str().expect("UTF-8"));
     fs::write(page, "<meta name=\"raft-run\" content=\"\">").expect("a temporary file");
     for story in [DRAWN, TIMED] {
-        let text = printed(&["format", story]);
+        // A link has no comments.
+        let formatted = printed(&["format", story]);
+        let text: String = formatted.split_inclusive('\n').filter(|line| !line.starts_with(['#', '\n'])).collect();
         let check = |source: &str, kind: &str| {
             assert_eq!(printed(&["text", source]), text, "{kind}");
             assert!(words(&export(source, "svg --view ring")[0]).contains(IN_PICTURE), "{story} from {kind}");
