@@ -108,6 +108,10 @@ pub fn check(findings: &mut Findings, world: &World, drawn: &Picture) {
 fn shared_entries(findings: &mut Findings, world: &World, one: &Server, other: &Server) -> u64 {
     let end = one.log().last_index().min(other.log().last_index()).0;
     let term = |server: &Server, n| {
+        // After a violation, a snapshot can have other entries than the committed ones.
+        if !world.checker().violations().is_empty() {
+            return world.term_of_entry(server, Index(n));
+        }
         server.log().term(Index(n)).or(world.checker().committed_entry(Index(n)).map(|it| it.term))
     };
     let differs = |n: &u64| term(one, *n).zip(term(other, *n)).is_some_and(|(own, theirs)| own != theirs);
