@@ -38,7 +38,7 @@ impl RecordFile {
     /// Reads a server's file, and writes it anew.
     pub fn open(folder: &Path, id: ServerId) -> io::Result<RecordFile> {
         let mut lock = File::options().write(true).create(true).truncate(false).open(path_of(folder, id, "lock"))?;
-        lock_file(&lock, id)?;
+        lock.try_lock().map_err(|error| io::Error::other(format!("{id} seems to run already: {error}")))?;
         let has_written_head = lock.metadata()?.len() > 0;
         let stored = read_file(folder, id, has_written_head)?;
 
@@ -84,10 +84,6 @@ fn path_of(folder: &Path, id: ServerId, ending: &str) -> PathBuf {
     folder.join(format!("{id}.{ending}"))
 }
 
-fn lock_file(file: &File, id: ServerId) -> io::Result<()> {
-    file.try_lock().map_err(|error| io::Error::other(format!("{id} seems to run already: {error}")))
-}
-
 /// Replaces a server's file by one with this content, and returns it. A crash leaves one of the two, whole.
 fn replace_file(folder: &Path, id: ServerId, stored: &Durable) -> io::Result<File> {
     let new_path = path_of(folder, id, "new");
@@ -125,8 +121,6 @@ fn read_file(folder: &Path, id: ServerId, has_written_head: bool) -> io::Result<
         }
         opened => opened?,
     };
-    // A server of 0.1.10 or earlier locks only this file.
-    lock_file(&file, id)?;
     let mut bytes = Vec::new();
     file.read_to_end(&mut bytes)?;
 

@@ -43,16 +43,6 @@ fn a_second_start_is_refused_after_a_compaction() {
     cluster.check_trace();
 }
 
-#[test]
-fn a_start_is_refused_while_an_older_version_locks_the_file() {
-    let mut cluster = Cluster::new("kv-store-old-lock");
-    let disk = fs::File::create(cluster.file(1, "disk")).expect("a disk");
-    disk.lock().expect("a lock");
-    cluster.start(1);
-    let errors = cluster.await_failure(1);
-    assert!(errors.starts_with("S1 seems to run already"), "{errors}");
-}
-
 #[cfg(unix)]
 #[test]
 fn writes_go_on_while_a_follower_is_stopped() {
