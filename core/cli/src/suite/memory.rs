@@ -6,7 +6,7 @@
 use std::sync::{LazyLock, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
+use sysinfo::{Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
 
 /// The time for which a new child process can go unnoticed.
 const LIST_LIFETIME: Duration = Duration::from_millis(250);
@@ -32,24 +32,52 @@ pub fn used_by(process: u32) -> u64 {
         list.read_at = Some(Instant::now());
     }
 
-    let family = list.with_descendants(Pid::from_u32(process));
+    let lineage =
+        |process: &Process| Lineage { id: process.pid(), parent: process.parent(), start_time: process.start_time() };
+    let all = Vec::from_iter(list.system.processes().values().map(lineage));
+    let family = with_descendants(Pid::from_u32(process), &all);
     list.system.refresh_processes_specifics(ProcessesToUpdate::Some(&family), true, no_details.with_memory());
-    family.iter().filter_map(|id| list.system.process(*id)).map(sysinfo::Process::memory).sum()
+    family.iter().filter_map(|id| list.system.process(*id)).map(Process::memory).sum()
 }
 
-impl ProcessList {
-    fn with_descendants(&self, first: Pid) -> Vec<Pid> {
-        let mut family = vec![first];
-        let mut visited = 0;
-        while let Some(&parent) = family.get(visited) {
-            visited += 1;
-            for (id, process) in self.system.processes() {
-                // Windows reuses the ID of a parent that has ended, so the parents can form a cycle.
-                if process.parent() == Some(parent) && !family.contains(id) {
-                    family.push(*id);
-                }
+/// The place of a process among the others.
+struct Lineage {
+    id: Pid,
+    parent: Option<Pid>,
+    /// In seconds since 1970.
+    start_time: u64,
+}
+
+/// Returns a process and its descendants. On Windows, an orphan keeps the ID of its parent, and a later process can get
+/// this ID. So a child counts only if it has not started before its parent.
+fn with_descendants(first: Pid, all: &[Lineage]) -> Vec<Pid> {
+    let start_time = all.iter().find(|process| process.id == first).map_or(0, |process| process.start_time);
+    let mut family = vec![(first, start_time)];
+    let mut visited = 0;
+    while let Some(&(parent, parent_start)) = family.get(visited) {
+        visited += 1;
+        for child in all.iter().filter(|process| process.parent == Some(parent) && process.start_time >= parent_start) {
+            // Reused IDs within one second can still form a cycle.
+            if family.iter().all(|(id, _)| *id != child.id) {
+                family.push((child.id, child.start_time));
             }
         }
-        family
+    }
+    family.into_iter().map(|(id, _)| id).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_orphan_is_no_child_of_a_later_process_with_the_id_of_its_parent() {
+        // 2 is the program and 3 its child. 4 is the orphan, and has the child 5.
+        let all = [(2, 1, 100), (3, 2, 100), (4, 2, 99), (5, 4, 101)].map(|(id, parent, start_time)| Lineage {
+            id: Pid::from_u32(id),
+            parent: Some(Pid::from_u32(parent)),
+            start_time,
+        });
+        assert_eq!(with_descendants(Pid::from_u32(2), &all), [2, 3].map(Pid::from_u32));
     }
 }
