@@ -261,4 +261,50 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         write z=1 by C3
         when C3 got ok within 20s",
     ),
+    // S1 has a longer log of its own. A leader that sends ahead gets a rejection with an index of its own term.
+    (
+        "a rejection is no copy of an entry",
+        "servers 3
+        clients 8
+        set latency 2ms
+        at 0ms timeout S1
+        at 100ms isolate S1
+        write a=1 to S1 by C2
+        write a=2 to S1 by C3
+        write a=3 to S1 by C4
+        write a=4 to S1 by C5
+        at 110ms timeout S2
+        at 130ms isolate S2
+        write b=1 to S2 by C6
+        write b=2 to S2 by C7
+        at 140ms heal S1-S2
+        write b=3 to S2 by C8
+        at 200ms expect safe",
+    ),
+    // The entries of term 1 reach S2 when both S1 and S2 are in term 3, so the reply has the leader's term.
+    (
+        "a request of an earlier term is not confirmed in a later one",
+        "servers 5
+        clients 7
+        set latency 2ms
+        at 0ms timeout S1
+        at 100ms partition S1 S2 | S3 S4 S5
+        hold S1->S2
+        clock S2 x0.1
+        write a=1 to S1 by C2
+        write a=2 to S1 by C3
+        write a=3 to S1 by C4
+        write a=4 to S1 by C5
+        write a=5 to S1 by C6
+        at 110ms partition S2 | S1 S3 S4 S5
+        timeout S3
+        timeout S2
+        at 200ms timeout S1
+        timeout S2
+        at 230ms partition S1 S3 | S2 | S4 S5
+        write x=1 to S1 by C7
+        at 240ms heal S1-S2
+        release S1->S2
+        at 300ms expect safe",
+    ),
 ];

@@ -137,4 +137,53 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         after 10ms timeout S1
         after 100ms expect safe",
     ),
+    // S1 counts its heartbeats anew after the crash, and S2 answers the old ones in the new term.
+    (
+        "the reply to a heartbeat of an earlier term confirms no read",
+        "servers 3
+        clients 2
+        set reads index
+        set latency 2ms
+        at 0ms timeout S1
+        at 100ms write x=1 to S1
+        at 2s hold S1->S2
+        clock S2 x0.1
+        after 120ms isolate S2
+        crash S1
+        restart S1
+        timeout S1
+        timeout S2
+        after 20ms write x=2 to S1
+        after 20ms heal S1-S2
+        hold S2->S1
+        release S1->S2
+        after 10ms isolate S1
+        heal S2-S3
+        timeout S3
+        after 20ms write x=3 to S3 by C2
+        after 30ms read x from S1
+        after 10ms heal S2->S1
+        release S2->S1
+        after 100ms expect safe",
+    ),
+    // The slow clock keeps S1 from sending a heartbeat between the two reads.
+    (
+        "the reply to the heartbeat just before a read does not confirm it",
+        "servers 3
+        clients 3
+        set reads index
+        set latency 2ms
+        at 0ms timeout S1
+        at 20ms write x=1 to S1
+        at 110ms clock S1 x0.1
+        hold S2->S1
+        read x from S1 by C3
+        after 10ms isolate S1
+        timeout S2
+        after 20ms write x=2 to S2 by C2
+        after 30ms read x from S1
+        after 10ms heal S2->S1
+        release S2->S1
+        after 100ms expect safe",
+    ),
 ];

@@ -190,6 +190,56 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         after 40ms heal S1-S3
         after 200ms expect safe",
     ),
+    // S1 has entries of its own after those of the snapshot. S3 sends it if a rejection skips a whole term.
+    (
+        "the reply to a snapshot does not confirm the follower's own entries",
+        "servers 3
+        clients 7
+        set latency 2ms
+        at 0ms timeout S1
+        at 20ms write a=1 to S1
+        at 100ms snapshot S3
+        isolate S1
+        write b=1 to S1 by C2
+        write b=2 to S1 by C3
+        write b=3 to S1 by C6
+        write b=4 to S1 by C7
+        at 110ms timeout S2
+        at 120ms write d=1 to S2 by C4
+        at 130ms timeout S3
+        at 140ms partition S2 | S1 S3
+        write e=1 to S3 by C5
+        at 250ms crash S3
+        heal
+        at 260ms timeout S2
+        at 300ms write f=1 to S2 by C1
+        at 1s expect safe",
+    ),
+    // The same, but S1 has the snapshot, and gets entries that begin inside it.
+    (
+        "a follower with a snapshot does not confirm its own entries",
+        "servers 3
+        clients 7
+        set latency 2ms
+        at 0ms timeout S1
+        at 20ms write a=1 to S1
+        at 100ms snapshot S1
+        isolate S1
+        write b=1 to S1 by C2
+        write b=2 to S1 by C3
+        write b=3 to S1 by C6
+        write b=4 to S1 by C7
+        at 110ms timeout S2
+        at 120ms write d=1 to S2 by C4
+        at 130ms timeout S3
+        at 140ms partition S2 | S1 S3
+        write e=1 to S3 by C5
+        at 250ms crash S3
+        heal
+        at 260ms timeout S2
+        at 300ms write f=1 to S2 by C1
+        at 1s expect safe",
+    ),
     (
         "the snapshot of a replaced leader is refused",
         "servers 3

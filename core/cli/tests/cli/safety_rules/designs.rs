@@ -21,6 +21,12 @@ pub const LIMIT: Edits = &[
     ),
 ];
 
+/// A leader sends each entry once, without waiting for the reply to the previous one (thesis §10.2.2).
+pub const SENDS_AHEAD: Edits = &[(
+    "entries = self.log[previous - self.snapshot[\"index\"] :]",
+    "entries = self.log[previous - self.snapshot[\"index\"] :]\n        self.next[server] = self.last() + 1",
+)];
+
 /// A leader commits an entry of any term once every server stores it (§5.4.2).
 pub const ON_ALL: Edits = &[(
     "self.term_at(index) == self.term and self.is_majority(copies)",

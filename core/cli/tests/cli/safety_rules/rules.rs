@@ -1,7 +1,7 @@
 //! The rules that safety depends on, each as the mistake of leaving it out.
 
 use super::Edits;
-use super::designs::{JOINT, LATE_SNAPSHOT, LIMIT, NO_NOOP};
+use super::designs::{JOINT, LATE_SNAPSHOT, LIMIT, NO_NOOP, SENDS_AHEAD};
 
 pub struct Rule {
     /// The title of the fixed scenario that shows the mistake.
@@ -203,7 +203,25 @@ pub const RULES: &[Rule] = &[
         mistake: &[("ok=True, match=match,", "ok=True, match=self.last(),")],
         says: "before it was committed",
     },
+    Rule {
+        scenario: "a request of an earlier term is not confirmed in a later one",
+        design: &[],
+        mistake: &[(
+            "self.send(sender, \"append-reply\", ok=False, match=0, round=0)",
+            "self.send(sender, \"append-reply\", ok=True, match=message[\"previous\"][0] + len(message[\"entries\"]), round=0)",
+        )],
+        says: "before it was committed",
+    },
     // Figure 2: leaders.
+    Rule {
+        scenario: "a rejection is no copy of an entry",
+        design: SENDS_AHEAD,
+        mistake: &[(
+            "            self.next[sender] = max(1, min(",
+            "            self.match[sender] = max(self.match.get(sender, 0), message[\"match\"])\n            self.advance_commit()\n            self.next[sender] = max(1, min(",
+        )],
+        says: "before it was committed",
+    },
     Rule {
         scenario: "a reply confirms only the entries of its request",
         design: &[],
@@ -308,6 +326,21 @@ pub const RULES: &[Rule] = &[
         scenario: "the reply to a snapshot confirms no later entry",
         design: &[],
         mistake: &[(r#"match=snapshot["index"], round"#, r#"match=snapshot["index"] + 1, round"#)],
+        says: "before it was committed",
+    },
+    Rule {
+        scenario: "the reply to a snapshot does not confirm the follower's own entries",
+        design: LIMIT,
+        mistake: &[("match=snapshot[\"index\"], round", "match=self.last(), round")],
+        says: "before it was committed",
+    },
+    Rule {
+        scenario: "a follower with a snapshot does not confirm its own entries",
+        design: LIMIT,
+        mistake: &[(
+            "            # The snapshot has the first entries already.\n",
+            "            return self.send(sender, \"append-reply\", ok=True, match=self.last(), round=message[\"round\"])\n",
+        )],
         says: "before it was committed",
     },
     Rule {
@@ -447,6 +480,21 @@ pub const RULES: &[Rule] = &[
         says: "but C1 got ok",
     },
     // Thesis §6.4.
+    Rule {
+        scenario: "the reply to a heartbeat of an earlier term confirms no read",
+        design: &[],
+        mistake: &[("ok=False, match=0, round=0)", "ok=False, match=0, round=message[\"round\"])")],
+        says: "not linearizable",
+    },
+    Rule {
+        scenario: "the reply to the heartbeat just before a read does not confirm it",
+        design: &[],
+        mistake: &[(
+            "ok=True, match=match, round=message[\"round\"]",
+            "ok=True, match=match, round=message[\"round\"] + 1",
+        )],
+        says: "not linearizable",
+    },
     Rule {
         scenario: "a late reply to an earlier heartbeat confirms no read",
         design: &[],
