@@ -52,6 +52,11 @@ impl LogReader {
         let writer_now = writer.now.map_or(at, |now| now.max(at));
         let goes_back_from = |now: Moment| self.server_log.is_server && at.0 + stamp.precision + JITTER < now.0;
 
+        if let Some(last) = file.last_stamp.replace(at) {
+            file.steps_back += u64::from(at.0 + stamp.precision + JITTER < last.0);
+            file.steps_forward += u64::from(at.0 > last.0 + JITTER);
+        }
+
         // The time goes back for the file but not for the writer, so the log of another server begins.
         // `run` grows when a line marks the start of a test or a CI job.
         let is_named = writer.prefix.is_some() || writer.name.is_some();

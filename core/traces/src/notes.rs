@@ -27,7 +27,12 @@ pub(crate) fn all(reader: &LogReader, clusters: &[u64]) -> Vec<Text> {
             line = reader.line_name(line)
         ));
     }
-    if let Some(line) = reader.files.iter().find_map(|file| file.setbacks.values().min()) {
+    if reader.files.iter().any(LogFile::is_reversed) {
+        notes.push(text!(
+            "The newest line seems to come first, so the leaders and the findings can be wrong. Reverse the lines, for \
+             example with tac."
+        ));
+    } else if let Some(line) = reader.files.iter().find_map(|file| file.setbacks.values().min()) {
         notes.push(text!(
             "The time goes back on line {line}, so later times and reasons can be wrong. If the log of another server \
              begins there, give it a file of its own.",

@@ -61,8 +61,21 @@ pub(crate) struct LogFile {
     pub is_concatenated: bool,
     /// A fact whose time stamp goes back gets the file's later time. These are such times, each with its first line.
     pub setbacks: BTreeMap<Moment, u64>,
+    /// The last time stamp as the line has it, which can be before `now`.
+    pub last_stamp: Option<Moment>,
+    /// The numbers of time stamps that are later and earlier than the one before them.
+    pub steps_forward: u64,
+    pub steps_back: u64,
     /// True if the last line with a fact or a signal has no line end.
     pub lacks_line_end: bool,
+}
+
+impl LogFile {
+    /// Returns true if the newest line seems to be the first, as log viewers list them.
+    pub fn is_reversed(&self) -> bool {
+        // A clock that was set back, or the log of a second server, is one step.
+        self.steps_back > 1 + 2 * self.steps_forward
+    }
 }
 
 impl LogReader {

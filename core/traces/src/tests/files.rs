@@ -52,3 +52,10 @@ fn many_violations_of_one_rule_hide_no_other() {
     assert_eq!(rules, [Rule::OneVote.name(), "election-safety", "log-matching"]);
     assert!(report.more);
 }
+
+#[test]
+fn the_number_of_a_files_server_is_no_term() {
+    let leaders =
+        |line| merged(&[("node1.log", "node 1 votes for 2 in term 1\n"), ("node2.log", line)]).leadership.len();
+    assert_eq!([leaders("elected as leader: 2\n"), leaders("elected as leader: 1\n")], [0, 1]);
+}

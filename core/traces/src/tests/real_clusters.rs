@@ -436,6 +436,14 @@ fn logs_that_follow_one_another_in_one_file_have_the_leaders_of_separate_files()
 }
 
 #[test]
+fn a_log_with_the_newest_line_first_gets_a_note() {
+    let log = hashicorp(2, "01.000 candidate 7; 02.000 leader; 10.000 follower; 11.000 candidate 8; 13.000 leader");
+    let reversed: String = log.split_inclusive('\n').rev().collect();
+    let has_note = |log| merged(&[("a.log", log)]).notes.iter().any(|note| note.contains("Reverse the lines"));
+    assert_eq!([has_note(&log), has_note(&reversed)], [false, true]);
+}
+
+#[test]
 fn a_leadership_that_began_before_the_log_has_its_end() {
     let leaders_of = |lines: &str| leaders(&check(&etcd(lines), None).expect("a log"));
     let wins = "04.000 b2 became candidate at term 9; 04.010 b2 became leader at term 9";

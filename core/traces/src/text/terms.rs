@@ -33,9 +33,14 @@ impl LineWords<'_> {
     pub(super) fn guess_term(&self, subject: &Subject, act: &Act) -> Option<Term> {
         // A subject that the line does not name comes before the first word.
         let after_subject = self.bare_term(subject.end.unwrap_or(0));
+        // In the file of server 2, `elected as leader: 2` can name the server, unless the line does that elsewhere.
+        let own_number =
+            subject.name.rsplit(|c: char| !c.is_ascii_digit()).next().and_then(|digits| digits.parse().ok());
+        let is_own_number = |term: &Term| subject.end.is_none() && own_number == Some(term.0);
+
         match act.kind {
             ActKind::Votes(_) => after_subject,
-            _ => self.bare_term(act.end).or(after_subject),
+            _ => self.bare_term(act.end).filter(|term| !is_own_number(term)).or(after_subject),
         }
     }
 
