@@ -4,7 +4,7 @@
 //! mistake, then a colon and the right form.
 
 mod conditions;
-mod down_servers;
+mod missing_values;
 mod rejections;
 mod settings;
 
@@ -19,7 +19,7 @@ use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Parsed};
 
-use self::down_servers::OpenExpectations;
+use self::missing_values::OpenExpectations;
 use self::rejections::OpenRequests;
 
 /// A line that probably does not do what its author meant.
@@ -59,7 +59,7 @@ pub fn of_text(parsed: &Parsed, source: &str) -> Vec<LineWarning> {
 
 /// Returns the warnings that only a run shows. It plays as far as they are possible, and at most `max_events`.
 pub fn of_run(Parsed { scenario, lines }: &Parsed, max_events: u64) -> Vec<LineWarning> {
-    let is_watched = |action: &Action| rejections::is_request(action) || down_servers::is_about_memory(action);
+    let is_watched = |action: &Action| rejections::is_request(action) || missing_values::can_be_empty(action);
     let Some(last_step) = scenario.steps.iter().rposition(|step| step.actions.iter().any(is_watched)) else {
         return Vec::new();
     };

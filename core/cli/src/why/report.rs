@@ -30,6 +30,18 @@ pub struct Report<'a> {
     goal: Option<Goal>,
 }
 
+/// Returns the heading for a question about an event that the records do not have.
+fn no_such_event(event: PastEvent) -> String {
+    let what = match event {
+        PastEvent::LostLeadership(server) => format!("leadership that {server} has lost"),
+        PastEvent::LostElection(server) => format!("election that {server} has lost"),
+        PastEvent::Won(server) => format!("election that {server} has won"),
+        PastEvent::NoLeader => "earlier time without a leader".into(),
+        PastEvent::Uncommitted(entry) => format!("cause that delayed entry {entry}"),
+    };
+    format!("The recorded events show no {what}")
+}
+
 impl<'a> Report<'a> {
     /// Answers a question such as "why is entry 4 not committed?".
     pub fn why_not(question: Question, timeline: &'a Timeline) -> Report<'a> {
@@ -82,7 +94,10 @@ impl<'a> Report<'a> {
     /// Answers about an event instead, if it has happened, unless the present state has lasted since then.
     pub fn or_past(self, event: Option<PastEvent>) -> Report<'a> {
         let Some(event) = event else { return self };
-        let Some(reason) = inspect::explain_past(event, self.timeline) else { return self };
+        let Some(reason) = inspect::explain_past(event, self.timeline) else {
+            // The question in the present tense is not the user's, and its answer would contradict it.
+            return if self.premise_holds { self } else { Report { question: no_such_event(event), ..self } };
+        };
         let present = self.explanation.reason.as_ref();
         if self.premise_holds && present.is_some_and(|present| present.text().contains(reason.first.as_str())) {
             return self;

@@ -63,6 +63,35 @@ fn a_question_in_the_past_tense_is_about_its_event_even_after_newer_ones() {
 }
 
 #[test]
+fn a_reason_names_the_cause_that_the_reader_would_miss() {
+    let led = "at 0ms timeout S1\nwhen commit >= 1 on all";
+    let outage = format!("{led} crash S1\npartition S1 | S2 S3 | S4 S5\nafter 5s heal\nwhen leader\nafter 200ms");
+    let refused =
+        "cut S2->S1\ncut S3->S1\nwhen not S1 is leader heal\nafter 100ms timeout S1\nwhen leader\nafter 500ms";
+    let forced = "crash S1\ncrash S2\nforce-new-cluster S3\nat 1s isolate S3\nrestart S1\nrestart S2\nat 3s";
+
+    let mut cases = vec![
+        (format!("set pre-vote on\n{outage}"), "why was there no leader?", "cut off"),
+        (format!("servers 2\n{led} cut S1->S2\nremove S1\nafter 2s"), "why is nobody leader?", "S2 lacks the latest"),
+        (format!("{led} remove S5\nat 1s crash S1\ncrash S2\nat 3s"), "why is there no leader?", "not include S5"),
+        (
+            format!("servers 3\npreset hashicorp-raft-1.7\n{led} {refused}"),
+            "why did S1 lose the election?",
+            "pre-votes",
+        ),
+        (format!("servers 3\nat 0ms timeout S1\nat 300ms {forced}"), "why is S2 not the leader?", "follows S1"),
+    ];
+    cases.extend((1..=10).map(|seed| (format!("seed {seed}\n{outage}"), "why was there no leader?", "cut off")));
+    for (lines, question, cause) in cases {
+        let said = why(&lines, question);
+        assert!(said.lines().nth(1).is_some_and(|reason| reason.contains(cause)), "{lines}\n{said}");
+    }
+
+    let said = why(led, "why did S1 lose the election?");
+    assert!(said.starts_with("The recorded events show no election that S1 has lost"), "{said}");
+}
+
+#[test]
 fn a_loss_without_an_object_is_the_latest_one() {
     let defeat =
         "servers 3\nset election-timeout 5s\nat 0ms isolate S1\ntimeout S1\nat 100ms timeout S2\nat 200ms heal";

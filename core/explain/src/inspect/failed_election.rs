@@ -4,8 +4,9 @@
 //! vote, and the maximum belongs to the candidate that came closest.
 
 use alloc::vec::Vec;
+use core::ops::Range;
 
-use raft_core::{Index, Membership, Note, RoleName, ServerId, Term};
+use raft_core::{Index, Membership, Note, RoleName, ServerId, Term, Time};
 use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Server;
@@ -19,6 +20,9 @@ use crate::narration::{duration, names};
 
 /// The number of records after the start of an election in which its messages are looked for.
 const MAX_RECORDS: usize = 2_000;
+
+/// The number of elections whose causes are compared.
+const MAX_COMPARED_ELECTIONS: usize = 64;
 
 /// A term without a winner.
 #[derive(Clone, Copy)]
@@ -67,6 +71,25 @@ impl Inspector<'_> {
 
     /// Says what has stopped the candidate that came closest, as a clause.
     pub(super) fn failure(&self, election: FailedElection) -> Text {
+        self.closest_defeat(election).cause
+    }
+
+    /// Returns an election with the obstacle that has stopped the latest elections for the longest time, and this time.
+    pub(super) fn longest_failure(&self, elections: &[FailedElection]) -> Option<(FailedElection, Time)> {
+        let latest = &elections[elections.len().saturating_sub(MAX_COMPARED_ELECTIONS)..];
+        let obstacles = Vec::from_iter(latest.iter().map(|election| self.closest_defeat(*election).deciding));
+        let duration = |election: &FailedElection| self.records[election.end].at.since(self.records[election.start].at);
+
+        let of_obstacle = |obstacle: &Obstacle| {
+            let alike = Vec::from_iter(latest.iter().zip(&obstacles).filter(|(_, own)| *own == obstacle));
+            let time = alike.iter().fold(Time::ZERO, |sum, (election, _)| sum + duration(election));
+            // The first and the last one can overlap another cause.
+            (*alike[alike.len() / 2].0, time)
+        };
+        obstacles.iter().map(of_obstacle).max_by_key(|(_, time)| *time)
+    }
+
+    fn closest_defeat(&self, election: FailedElection) -> Shortfall {
         let records = self.records[election.start..].iter().take(MAX_RECORDS);
         let candidates = Vec::from_iter(records.filter_map(|record| match record.what {
             What::Decided(server, Note::Campaigns { term, .. }) if term == election.term => Some(server),
@@ -76,9 +99,9 @@ impl Inspector<'_> {
         // The greatest obstacle is the most fleeting one.
         let defeats = candidates.iter().map(|server| (self.defeat(*server, election.term, election.start), *server));
         let Some((defeat, server)) = defeats.max_by_key(|(defeat, server)| (defeat.deciding, *server)) else {
-            return text!("too few votes arrived in time");
+            return Shortfall { deciding: Obstacle::RequestInFlight, cause: text!("too few votes arrived in time") };
         };
-        match defeat.deciding {
+        let cause = match defeat.deciding {
             Obstacle::VotedForOther if candidates.len() > 1 => {
                 text!("{candidates} split the vote", candidates = names(&candidates))
             }
@@ -87,7 +110,8 @@ impl Inspector<'_> {
             Obstacle::HearsLeader => text!("voters still trusted a leader"),
             Obstacle::Lost => text!("the network lost vote requests or votes"),
             _ => defeat.cause,
-        }
+        };
+        Shortfall { cause, ..defeat }
     }
 
     /// Returns the sentence about an election without a winner.
@@ -99,6 +123,21 @@ impl Inspector<'_> {
     pub(super) fn lost_election(&self, server: ServerId, term: Term, start: usize) -> Text {
         let cause = self.defeat(server, term, start).cause;
         text!("{server} lost the election of term {term}: {cause}.", server, term, cause)
+    }
+
+    /// Returns the sentence about a server's failed round of pre-votes, which fills a window of the records.
+    pub(super) fn lost_pre_vote(&self, server: ServerId, round: Range<usize>) -> Option<Text> {
+        let members = self.unchanged_members(server, round.start)?;
+        let worst_fate = |voter| {
+            let fates = self.records[round.clone()].iter().filter_map(|record| fate_of_request(&record.what));
+            let own = fates.filter(|fate| (fate.candidate, fate.voter) == (server, voter));
+            own.map(|fate| self.widen_cut(fate.obstacle, server, voter, round.end)).min()
+        };
+
+        let shortfall = self.past_shortfall(server, members, &worst_fate)?;
+        let sentence =
+            text!("{server} got too few pre-votes to start an election: {cause}.", server, cause = shortfall.cause);
+        shortfall.deciding.rules_out_vote().then_some(sentence)
     }
 
     /// Returns the obstacles that have cost a candidate its majority in an election that began at the record `start`.

@@ -114,7 +114,7 @@ impl<'a> Inspector<'a> {
         (!self.rivals(given).is_empty()).then(|| text!("the initial logs do not protect their committed entries"))
     }
 
-    fn finished_actions(&self) -> impl Iterator<Item = &'a Action> {
+    pub fn finished_actions(&self) -> impl Iterator<Item = &'a Action> {
         let next_line = self.next_line;
         self.steps.iter().enumerate().flat_map(move |(index, step)| {
             let open_line = next_line.filter(|line| line.step == index);

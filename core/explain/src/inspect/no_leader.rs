@@ -5,11 +5,12 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Election, Note, RoleName, ServerId, View};
+use raft_core::{Election, Membership, Note, RoleName, ServerId, View};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
 use super::obstacle::{Obstacle, Shortfall, both, lacks_configuration};
+use super::reason::joined;
 use super::succession::began_election;
 use super::timing::advice;
 use super::{Claim, Inspector, Reason};
@@ -111,10 +112,27 @@ impl Inspector<'_> {
             _ => text!("{cause}; no other server gets a majority either", cause = shortfall.cause),
         };
         let majority = match has_latest_members {
-            true => self.majority_size(latest),
+            true => self.needed_votes(latest),
             false => lacks_configuration(&view),
         };
         Some(Reason::new(Claim::Blocked, state, cause).and(majority).see("§5.2"))
+    }
+
+    /// Says how many votes a leader needs, and why running servers that seem to be enough are not.
+    fn needed_votes(&self, latest: &Membership) -> Text {
+        let running = self.running();
+        let is_running = |id| running.iter().any(|view| view.id == id);
+        let is_outdated = |view: &&View<'_>| {
+            latest.votes(view.id) && view.members.votes(view.id) && view.members.all_voters() != latest.all_voters()
+        };
+
+        let detail = if self.tally(latest, &is_running).agreed {
+            running.iter().find(is_outdated).map(lacks_configuration)
+        } else {
+            let others = Vec::from_iter(running.iter().map(|view| view.id).filter(|id| !latest.votes(*id)));
+            (!others.is_empty()).then(|| text!("The voters do not include {servers}.", servers = names(&others)))
+        };
+        joined(&self.majority_size(latest), &detail.unwrap_or_default())
     }
 
     /// Names the voters that are down or paused and could lead otherwise, as a clause that may be empty.

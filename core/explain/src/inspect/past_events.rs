@@ -42,12 +42,21 @@ impl Inspector<'_> {
     fn last_defeat(&self, server: ServerId) -> Option<Reason> {
         let view = self.world.server(server)?.view();
         let mut undecided_or_won = view.filter(|view| view.role == RoleName::Candidate).map(|view| view.term);
+        // The record of the server's next request for pre-votes, unless an election comes before it.
+        let mut next_round = None;
 
         for (record_index, record) in self.records.iter().enumerate().rev() {
             match record.what {
                 What::Decided(id, Note::Leads { term, .. }) if id == server => undecided_or_won = Some(term),
                 What::Decided(id, Note::Campaigns { term, .. }) if id == server && Some(term) != undecided_or_won => {
                     return Some(Reason::plain(self.lost_election(server, term, record_index)).see("§5.2"));
+                }
+                What::Decided(id, Note::Campaigns { .. }) if id == server => next_round = None,
+                What::Decided(id, Note::AsksFirst { .. }) if id == server => {
+                    if let Some(defeat) = next_round.and_then(|end| self.lost_pre_vote(server, record_index..end)) {
+                        return Some(Reason::plain(defeat).see("thesis §9.6"));
+                    }
+                    next_round = Some(record_index);
                 }
                 _ => {}
             }
@@ -72,15 +81,27 @@ impl Inspector<'_> {
         Some(Reason::plain(first).and(self.election_cause(term)).and(shorter_log).see("§5.2"))
     }
 
-    /// Explains the time before the present leader was elected.
+    /// Explains the time before the present leader was elected, by the cause that lasted longest.
     fn last_vacancy(&self) -> Option<Reason> {
         let leader = self.world.leading()?;
         let term = leader.term();
-        let previous = self.leadership_before(term).map(|previous| previous.term);
+        let previous = self.leadership_before(term);
 
-        let failed =
-            self.failed_elections().into_iter().rfind(|failed| failed.term < term && Some(failed.term) > previous);
-        let failure = failed.map(|failed| self.nobody_won(failed));
+        let mut failed = self.failed_elections();
+        failed.retain(|failed| failed.term < term && Some(failed.term) > previous.map(|previous| previous.term));
+        let longest = self.longest_failure(&failed);
+
+        // With PreVote, no election starts while no server reaches a majority.
+        let start = previous.and_then(|previous| self.end_of_office(previous));
+        let first_election = failed.first().map(|failed| failed.start).or_else(|| self.candidacy(leader.id, term));
+        let isolation = start.zip(first_election).and_then(|(start, end)| {
+            let wait = self.records[end].at.since(self.records[start].at);
+            let is_longest = start < end && longest.is_none_or(|(_, time)| time < wait);
+            let cause = if is_longest { self.past_isolation(leader.id, start..end)? } else { return None };
+            Some(text!("{server} could not reach a majority while {cause}.", server = leader.id, cause))
+        });
+
+        let failure = isolation.or_else(|| longest.map(|(failed, _)| self.nobody_won(failed)));
         let first = text!("{server} is the leader now, since the election of term {term}.", server = leader.id, term);
         Some(Reason::plain(first).and(self.election_cause(term)).and(failure.unwrap_or_default()).see("§5.2"))
     }

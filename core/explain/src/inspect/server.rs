@@ -5,6 +5,7 @@ use raft_core::{Index, Membership, Note, RoleName, ServerId, View};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::Request;
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_scenario::Action;
 use raft_sim_scenario::text::Text;
 
 use super::reason::sentence;
@@ -109,6 +110,11 @@ impl Inspector<'_> {
         }
         if self.world.waiting_newcomers().any(|id| id == server) {
             return Some(self.waiting_newcomer(server));
+        }
+        // A forced cluster removes the others only from its own configuration, and the old cluster can go on.
+        let is_forced = self.finished_actions().any(|action| matches!(action, Action::ForceNewCluster(_)));
+        if is_forced && view.members.contains(server) {
+            return None;
         }
 
         let state = text!("{server} is not in the cluster", server);

@@ -47,6 +47,17 @@ fn an_expectation_that_holds_only_because_of_a_crash_gets_a_warning() {
 }
 
 #[test]
+fn a_missing_vote_that_equals_a_missing_leader_gets_a_warning() {
+    check("at 0ms expect S2 vote = leader", 3, "S2 has not voted", ("= leader", "= none"));
+    check(
+        "at 0ms expect not S2 vote != leader",
+        3,
+        "\"leader\" names no server",
+        ("expect", "timeout S1\nat 1s expect"),
+    );
+}
+
+#[test]
 fn a_rejected_request_gets_a_warning_unless_a_remark_follows() {
     let early = "at 0ms timeout S1\nwhen S1 is leader\nremove S4";
     check(early, 5, "\"when leader commit >= 1\"", ("remove", "when leader commit >= 1 remove"));

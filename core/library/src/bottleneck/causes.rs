@@ -227,6 +227,11 @@ impl Search<'_> {
             return Ok(false);
         }
 
+        // Other limits might have kept the leader, but while nothing commits, no message is too small.
+        if self.actual.figures.writes.committed == 0 {
+            return Ok(true);
+        }
+
         let unlimited = self.replay_without(&[Cause::Limits])?;
         Ok(unlimited.is_some_and(|outcome| !outcome.figures.commits_more_than(self.actual.figures)))
     }

@@ -307,7 +307,7 @@ fn of_server(line: &mut Line<'_>, who: Who) -> Result<Predicate> {
     }
 
     match word.text {
-        "is" => state(line).map(|state| Predicate::Is(who, state)),
+        "is" => state(line, who).map(|state| Predicate::Is(who, state)),
         "follows" => line.who().map(|leader| Predicate::Follows(who, leader)),
         "vote" => {
             let compare = line.equals()?;
@@ -341,9 +341,15 @@ fn value(line: &mut Line<'_>, who: Who, word: Word<'_>) -> Result<Predicate> {
     Ok(Predicate::Value { who, key, compare, value: line.value()? })
 }
 
-fn state(line: &mut Line<'_>) -> Result<State> {
+fn state(line: &mut Line<'_>, who: Who) -> Result<State> {
     const WHAT: &str = "\"leader\", \"follower\", \"candidate\", \"learner\", \"down\" or \"paused\"";
     let word = line.want(WHAT)?;
+    if word.text == "not"
+        && let Some(state) = line.peek().filter(|next| keywords::find(STATES, next.text).is_some())
+    {
+        let nearest = Some(format!("not {who} is {}", state.text));
+        return Err(ParseError { nearest, ..line.error(word, Problem::Expected(WHAT)) });
+    }
     keywords::find(STATES, word.text)
         .ok_or_else(|| line.unknown(word, Problem::Expected(WHAT), keywords::names(STATES)))
 }
