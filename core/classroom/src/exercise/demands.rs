@@ -1,8 +1,9 @@
 //! The parts of the built-in tasks that no condition of the language can state, such as "crash the leader".
 //!
-//! A *demand* belongs to one goal, which counts only once the demand is met too. The title and the goal identify it, so
-//! it also applies to an instructor's copy of the exercise, unless the copy has another title or goal.
+//! A *demand* belongs to one goal, which counts only once the demand is met too. It also applies to an instructor's copy
+//! that keeps this goal, and either the seed and the steps or the title. The texts of the steps can change.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{Entry, Index, Note, Position, ServerId, Term};
@@ -10,7 +11,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::kv_store::Request;
 use raft_sim_engine::world::node_host::Server;
-use raft_sim_scenario::{Goal, Scenario, format_predicate};
+use raft_sim_scenario::{Goal, Scenario, format_predicate, format_step};
 
 use crate::saved_write::SavedWrite;
 
@@ -27,15 +28,46 @@ pub(super) enum Demand {
     ClientEntry,
 }
 
-const OBSERVED_CRASH: &str = "Exercise: observe the crash of a leader";
+/// A built-in exercise with demands.
+struct Original {
+    title: &'static str,
+    seed: u64,
+    /// Its steps, as [`outline`] writes them.
+    steps: &'static str,
+    /// Each demand, after its goal.
+    demands: &'static [(&'static str, Demand)],
+}
 
-/// Each demand, after the title of its exercise and its goal.
-const DEMANDS: [(&str, &str, Demand); 4] = [
-    (OBSERVED_CRASH, "no leader", Demand::CrashAfterWrite),
-    (OBSERVED_CRASH, "leader and commit >= 3 on majority", Demand::OwnCommit),
-    ("Exercise: a write is acknowledged and then lost", "violated leader-completeness", Demand::LostWrite),
-    ("Exercise: an uncommitted entry is overwritten", "S1 log >= 1 1 and S1 log < 1 2", Demand::ClientEntry),
+const ORIGINALS: [Original; 3] = [
+    Original {
+        title: "Exercise: observe the crash of a leader",
+        seed: 8,
+        steps: "when commit = 1 on all",
+        demands: &[("no leader", Demand::CrashAfterWrite), ("leader and commit >= 3 on majority", Demand::OwnCommit)],
+    },
+    Original {
+        title: "Exercise: a write is acknowledged and then lost",
+        seed: 4,
+        steps: "at 1ms",
+        demands: &[("violated leader-completeness", Demand::LostWrite)],
+    },
+    Original {
+        title: "Exercise: an uncommitted entry is overwritten",
+        seed: 5,
+        steps: "at 0ms timeout S1 when commit = 1 on all within 2s",
+        demands: &[("S1 log >= 1 1 and S1 log < 1 2", Demand::ClientEntry)],
+    },
 ];
+
+/// Returns the steps of an exercise on one line, without their captions and questions.
+fn outline(exercise: &Scenario) -> String {
+    let mut text = String::new();
+    for mut step in exercise.steps.iter().cloned() {
+        step.actions.retain(|action| !action.is_remark());
+        text.extend([&*format_step(&step), "\n"]);
+    }
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
 
 impl Demand {
     /// Returns the words that follow its goal in a verdict.
@@ -70,10 +102,15 @@ pub(super) struct Demands {
 
 impl Demands {
     pub fn of(exercise: &Scenario) -> Demands {
+        let steps = outline(exercise);
+        let is_copied = |original: &&Original| {
+            original.seed == exercise.seed && original.steps == steps || original.title == exercise.title
+        };
+        let demands = ORIGINALS.iter().find(is_copied).map_or(&[][..], |original| original.demands);
+
         let demand_of = |goal: &Goal| {
             let condition = format_predicate(&goal.predicate);
-            let row = DEMANDS.iter().find(|(title, goal, _)| *title == exercise.title && *goal == condition);
-            row.map(|(.., demand)| *demand)
+            demands.iter().find(|(goal, _)| *goal == condition).map(|(_, demand)| *demand)
         };
         let by_goal = exercise.goals.iter().map(demand_of).collect();
         Demands { by_goal, leader: None, has_crash_after_write: false, has_lost_write: false }
