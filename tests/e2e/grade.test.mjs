@@ -108,13 +108,18 @@ test("a dropped folder gives the rows of the command line, and a report of an ob
     write("Zoe M_17_assignsubmission_file_/mine.txt", `Here it is:\n${link(solution(3))}\n`);
     write("Zoe.raft", `${solution(4)}at 90ms\n  mark the end\n  note <i>Two</i> lead.\n`);
     write("Ben.txt", "I forgot it.");
+    write("Cem.pdf", "%PDF-1.4");
+    for (const student of ["s1023456", "s1023457"]) {
+      mkdirSync(join(folder, "class", "Group A", student), { recursive: true });
+      write(`Group A/${student}/link.txt`, `Result: ${link(solution(1))}`);
+    }
     write(".DS_Store", link(solution(5)));
     const session = await page.context().newCDPSession(page);
     const data = { items: [], files: [join(folder, "class")], dragOperationsMask: 1 };
     for (const type of ["dragEnter", "dragOver", "drop"]) {
       await session.send("Input.dispatchDragEvent", { type, x: 640, y: 300, data });
     }
-    await dialog.getByText("2 of 3 solved the exercise.").waitFor();
+    await dialog.getByText("4 of 6 solved the exercise.").waitFor();
     assert.equal(await saved(page, dialog), graded(folder, "class"));
   });
   const download = page.waitForEvent("download");

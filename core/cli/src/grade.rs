@@ -20,7 +20,7 @@ use serde::Serialize;
 use crate::document::OpenDocument;
 use crate::input::Loaded;
 use crate::outcome::{Outcome, verdict};
-use crate::output::{Output, count};
+use crate::output::{Output, count, note};
 
 /// The most submissions of all lists together.
 const MAX_SUBMISSIONS: usize = 10_000;
@@ -136,6 +136,7 @@ impl Grade {
             // This completes the last row, so it must follow `add`.
             results.attribute_to(student);
         }
+        results.notes().iter().for_each(note);
 
         if self.csv {
             out.write_all(results.csv().as_bytes())?;

@@ -115,7 +115,9 @@ pub fn read_table(file: &str) -> Result<String, String> {
         return Ok(decode(&bytes).0.into_owned());
     }
 
-    let mut sheets = workbook::read(file, &bytes).map_err(|what| format!("{file} is {what}"))?.into_iter();
+    let mut sheets = workbook::read(file, &bytes, workbook::MergedCells::InFirstRow)
+        .map_err(|what| format!("{file} is {what}"))?
+        .into_iter();
     let (_, rows) = sheets.next().ok_or_else(|| format!("{file}: the workbook is empty"))?;
     for (name, _) in sheets {
         note(format!("{file}: the sheet \"{name}\" is skipped: only the first one is read"));

@@ -5,7 +5,7 @@
 
 use std::io::{Cursor, Read, Write};
 
-use calamine::{Ods, OdsError, Range, Reader, SheetVisible, Sheets, Xls, XlsError, Xlsx, XlsxError};
+use calamine::{Dimensions, Ods, OdsError, Range, Reader, SheetVisible, Sheets, Xls, XlsError, Xlsx, XlsxError};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipArchive, ZipWriter};
 
@@ -16,6 +16,13 @@ const MAX_XML_BYTES: u64 = 128 * 1024 * 1024;
 
 type Rows = Vec<Vec<String>>;
 
+/// The rows in which a cell appears that covers several rows of an Excel workbook.
+#[derive(Clone, Copy, PartialEq)]
+pub enum MergedCells {
+    InFirstRow,
+    InEachRow,
+}
+
 /// Returns true if a workbook opens only with a password.
 fn has_password(bytes: &[u8]) -> bool {
     let file = || Cursor::new(bytes);
@@ -25,14 +32,14 @@ fn has_password(bytes: &[u8]) -> bool {
 }
 
 /// Returns the name and the rows of each visible sheet with content. The error says what the file is instead.
-pub fn read(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, &'static str> {
-    sheets(file, bytes).map_err(|_| match has_password(bytes) {
+pub fn read(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, Rows)>, &'static str> {
+    sheets(file, bytes, merged).map_err(|_| match has_password(bytes) {
         true => "a document with a password: save it without one",
         false => "a document of an office program: save it as text",
     })
 }
 
-fn sheets(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::Error> {
+fn sheets(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, Rows)>, calamine::Error> {
     let rewritten = inline_ods_links(bytes);
     let bytes = rewritten.as_deref().unwrap_or(bytes);
     let mut book = calamine::open_workbook_auto_from_rs(Cursor::new(bytes))?;
@@ -61,6 +68,14 @@ fn sheets(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::Err
         if let Ok(formulas) = book.worksheet_formula(&name) {
             sheet.append_formula_urls(&formulas);
         }
+        if merged == MergedCells::InEachRow {
+            let regions = match &mut book {
+                Sheets::Xlsx(book) => book.merge_cells_by_sheet_name(&name)?,
+                Sheets::Xls(book) => book.merge_cells_by_sheet_name(&name)?,
+                _ => Vec::new(),
+            };
+            regions.into_iter().for_each(|region| sheet.repeat_downwards(region));
+        }
         sheets.push((name, sheet.rows));
     }
 
@@ -87,6 +102,14 @@ impl Sheet {
             && !cell.contains(url)
         {
             cell.push_str(&format!(" {url}"));
+        }
+    }
+
+    fn repeat_downwards(&mut self, Dimensions { start: (top, column), end: (bottom, _) }: Dimensions) {
+        let Some(text) = self.cell_mut((top, column)).cloned() else { return };
+        for row in top..=bottom {
+            let Some(cell) = self.cell_mut((row, column)) else { break };
+            cell.clone_from(&text);
         }
     }
 

@@ -14,7 +14,9 @@ pub(crate) mod view;
 pub mod text;
 
 use raft_core::compact;
-use raft_sim_classroom::class_list::{Homework, Owners, Results, Roster, Solution};
+use raft_sim_classroom::class_list::{
+    Homework, Results, Roster, Solution, binary_format, is_system_file, looks_binary,
+};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::ExamPlan;
@@ -24,6 +26,7 @@ use raft_sim_scenario as scenario;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
+use raft_sim_traces::decode::{Encoding, decode};
 
 /// The work that a class has got.
 #[derive(Debug)]
@@ -86,6 +89,7 @@ impl Class {
         let names: Vec<String> = unclear.map(|row| self.name(row)).collect();
 
         let mut notes = self.roster.notes.clone();
+        notes.extend(self.results.notes());
         if !names.is_empty() {
             notes.push(text::unclear_order(&names.join("; ")));
         }
@@ -141,34 +145,54 @@ impl Class {
 }
 
 /// Returns the submissions in files: one file is a class list. Several files, or the files of a folder, have one
-/// student each. A file is its path, which starts with the chosen folder, and its text.
-pub fn submissions(files: &[(String, String)]) -> Roster {
-    if let [(file, text)] = files
-        && !file.contains('/')
-    {
-        return read_class_list(file, text);
-    }
+/// student each. A file is its path, which starts with the chosen folder, and its content.
+pub fn submissions(files: &[(String, Vec<u8>)]) -> Roster {
+    let mut notes = Vec::new();
+    let mut roster = match files {
+        [(file, bytes)] if !file.contains('/') => read_class_list(file, read_file(file, bytes, &mut notes)),
+        _ => read_folder(files, &mut notes),
+    };
+    roster.notes.extend(notes);
+    roster
+}
 
-    let mut files: Vec<&(String, String)> = files.iter().filter(|(path, _)| !is_hidden(path)).collect();
+fn read_folder(files: &[(String, Vec<u8>)], notes: &mut Vec<Text>) -> Roster {
+    let mut files: Vec<(&str, &[u8])> = files.iter().map(|(path, bytes)| (inside_folder(path), &**bytes)).collect();
+    files.retain(|(path, _)| !path.split('/').any(is_system_file));
     // The order of `raftlab grade`: folder by folder.
     compact::sort_by(&mut files, |(a, _), (b, _)| a.split('/').cmp(b.split('/')));
 
-    let owners = Owners::of(files.iter().map(|(path, _)| inside_folder(path)));
-    let of_file = |(path, text): &(String, String)| owners.students(inside_folder(path), Roster::of_file(path, text));
-    files.into_iter().flat_map(of_file).collect::<Roster>().merged()
+    let mut students = Vec::new();
+    for (path, bytes) in files {
+        match hidden_part(path) {
+            Some(hidden) if notes.contains(&text::hidden(hidden)) => {}
+            Some(hidden) => notes.push(text::hidden(hidden)),
+            None => students.extend(read_file(path, bytes, notes).of_path(path)),
+        }
+    }
+    Roster::from_iter(students).merged()
 }
 
-fn read_class_list(file: &str, text: &str) -> Roster {
-    let mut roster = Roster::of_file(file, text).merged();
-    roster.notes.extend(roster.guessed_header.as_deref().map(text::guessed_header));
+fn read_file(path: &str, bytes: &[u8], notes: &mut Vec<Text>) -> Roster {
+    let (text, encoding) = decode(bytes);
+    if let Some(why) = binary_format(bytes).or(looks_binary(&text).then_some("no text")) {
+        return Roster::unreadable(path, why);
+    }
 
+    let roster = Roster::of_file(path, &text);
+    notes.extend((encoding == Encoding::Windows1252).then(|| text::not_unicode(path)));
+    notes.extend(roster.guessed_header.as_deref().map(text::guessed_header));
+    roster
+}
+
+fn read_class_list(file: &str, mut roster: Roster) -> Roster {
     // A single solution without a name is known by its file.
     if let [student] = &mut *roster.students
         && student.submission.name.is_empty()
     {
         student.submission.file = file.into();
     }
-    roster
+    roster.merged()
 }
 
 /// Returns true if most solutions are sheets of an exam.
@@ -195,9 +219,10 @@ fn solutions(roster: &Roster) -> impl Iterator<Item = &Solution> {
     roster.students.iter().flat_map(|student| &student.submission.solutions)
 }
 
-/// Returns true if a name below the chosen folder starts with a dot.
-fn is_hidden(path: &str) -> bool {
-    inside_folder(path).split('/').any(|part| part.starts_with('.'))
+/// Returns a path up to its first name that starts with a dot.
+fn hidden_part(path: &str) -> Option<&str> {
+    let start = if path.starts_with('.') { 0 } else { path.find("/.")? + 1 };
+    Some(path[start..].find('/').map_or(path, |length| &path[..start + length]))
 }
 
 /// Returns a path without the chosen folder.
@@ -220,7 +245,7 @@ mod tests {
     }
 
     fn judged(files: &[(&str, &str)]) -> Vec<(String, &'static str)> {
-        let files: Vec<_> = files.iter().map(|(path, text)| (path.to_string(), text.to_string())).collect();
+        let files: Vec<_> = files.iter().map(|(path, text)| (path.to_string(), text.as_bytes().to_vec())).collect();
         let mut class = Class::new(exercise(), submissions(&files));
         while !class.judge_next() {}
         class.results.rows().iter().map(|row| (row.name.clone(), row.word())).collect()
@@ -236,7 +261,7 @@ mod tests {
             ("hand-in/Ada_12_assignsubmission_file_/link.txt", link),
             ("hand-in/.DS_Store", "\u{1}"),
         ];
-        assert_eq!(judged(&folder), [ada.clone(), grace]);
+        assert_eq!(judged(&folder), [ada.clone(), (grace.0, "unreadable")]);
         assert_eq!(judged(&[("hand-in/Ada.txt", link), ("hand-in/Bob.txt", "#s2.broken")])[0], ada);
         assert_eq!(judged(&[("Ada.txt", link)]), [("Ada.txt".to_string(), "solved")]);
         assert_eq!(judged(&[("hand-in/Ada.txt", link)]), [ada], "a folder with one file");
@@ -245,14 +270,14 @@ mod tests {
     #[test]
     fn the_students_of_a_group_stay_apart() {
         let link = LINK.lines().next().expect("a link");
-        let rows = judged(&[("in/Group A/Ada/x.txt", link), ("in/Group A/Ben/x.txt", "no link")]);
-        assert_eq!(rows, [("Ada".to_string(), "solved"), ("Ben".to_string(), "missing")]);
+        let rows = judged(&[("in/Group A/Ada/x.txt", link), ("in/Group A/Ben/x.pdf", "%PDF-1.4")]);
+        assert_eq!(rows, [("Group A/Ada".to_string(), "solved"), ("Group A/Ben".to_string(), "unreadable")]);
     }
 
     #[test]
     fn folders_come_in_the_order_of_the_command_line() {
         let files = ["in/Ada.txt", "in/Ada/b.txt", "in/Ada-x/a.txt", "in/.x/a.txt"];
-        let files: Vec<_> = files.iter().map(|path| (path.to_string(), path.to_string())).collect();
+        let files: Vec<_> = files.iter().map(|path| (path.to_string(), path.as_bytes().to_vec())).collect();
         let names: Vec<String> =
             submissions(&files).students.into_iter().map(|student| student.submission.name).collect();
         assert_eq!(names, ["Ada", "Ada-x"], "a student with two files has one row");
@@ -262,7 +287,7 @@ mod tests {
     fn a_row_has_the_text_of_its_run() {
         let link = LINK.lines().next().expect("a link");
         let list = format!("name,link\nAda,{link}\nBen,#s2.broken\nEve,\n");
-        let mut class = Class::new(exercise(), submissions(&[("class.csv".into(), list)]));
+        let mut class = Class::new(exercise(), submissions(&[("class.csv".into(), list.into())]));
         while !class.judge_next() {}
         let (given, text) = (class.text(None), class.text(Some(0)));
         let pairs = beside::beside(&given, &text).into_iter();
@@ -275,7 +300,7 @@ mod tests {
     fn a_row_has_the_solution_that_counts() {
         let link = LINK.lines().next().expect("a link");
         let list = format!("name,link\nAda,#s2.broken {link}\n");
-        let mut class = Class::new(exercise(), submissions(&[("class.csv".into(), list)]));
+        let mut class = Class::new(exercise(), submissions(&[("class.csv".into(), list.into())]));
         assert!(class.judge_next());
         assert_eq!(class.solution(0), Some(&Solution::Link(link.into())));
         assert_eq!(class.size(), 1);

@@ -120,6 +120,11 @@ pub fn not_unicode(file: &str) -> Text {
     text!("“{file}” is read as Windows-1252. If names look wrong, save it as UTF-8.", file = Text::verbatim(file))
 }
 
+/// The note about a file or folder whose name starts with a dot.
+pub fn hidden(path: &str) -> Text {
+    text!("“{path}” is skipped, because it is hidden.", path = Text::verbatim(path))
+}
+
 /// The note about a first row that may be a student.
 pub fn guessed_header(row: &str) -> Text {
     text!("The first row is read as the names of the columns: {row}", row = Text::verbatim(row))

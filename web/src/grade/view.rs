@@ -15,7 +15,6 @@ use raft_sim_classroom::level::Level;
 use raft_sim_classroom::possible_logs::exam::ExamPlan;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
-use raft_sim_traces::decode::{Encoding, decode};
 use wasm_bindgen_futures::JsFuture;
 
 use super::exam_view::ExamResults;
@@ -135,7 +134,7 @@ pub fn GradeDialog(
         Assignment::Levels(_) if class.is_over() => texts::won(class.results.solved(), class.size()),
         _ => texts::progress(class.results.rows().len(), class.size()),
     };
-    let grade_pasted = move |text| start_grading(page, submissions(&[(String::new(), text)]));
+    let grade_pasted = move |text| start_grading(page, submissions(&[(String::new(), String::into_bytes(text))]));
 
     view! {
         <Modal title=texts::TITLE>
@@ -269,7 +268,7 @@ fn selected_files(input: &HtmlInputElement) -> Vec<Located> {
     (0..files.length()).filter_map(|index| files.get(index)).map(located).collect()
 }
 
-/// Reads and decodes files, and grades them. If one file is unusable, none is graded.
+/// Reads files, and grades them. If one file is unusable, none is graded.
 fn read_files(page: Page, files: Vec<Located>) {
     let error = page.state::<Grading>().error;
     if files.is_empty() {
@@ -284,7 +283,6 @@ fn read_files(page: Page, files: Vec<Located>) {
 
     leptos::task::spawn_local(async move {
         let mut contents = Vec::new();
-        let mut notes = Vec::new();
         for (path, file) in files {
             let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
                 return error.set(texts::unreadable(&path));
@@ -297,17 +295,9 @@ fn read_files(page: Page, files: Vec<Located>) {
             if is_mail(&bytes) {
                 return error.set(texts::mail(&path));
             }
-
-            let (text, encoding) = decode(&bytes);
-            if encoding == Encoding::Windows1252 && notes.is_empty() {
-                notes.push(texts::not_unicode(&path));
-            }
-            contents.push((path, text.into_owned()));
+            contents.push((path, bytes));
         }
-
-        let mut roster = submissions(&contents);
-        roster.notes.extend(notes);
-        start_grading(page, roster);
+        start_grading(page, submissions(&contents));
     });
 }
 

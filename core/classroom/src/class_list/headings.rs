@@ -5,6 +5,7 @@
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
+use core::cmp::Reverse;
 
 /// Words for a column with links.
 const LINKS: &str = "link links url solution answer response submission address text lösung antwort abgabe lien réponse \
@@ -27,10 +28,11 @@ const STUDENT_NUMBERS: &str = "studentid studentnumber idnumber sid matrikelnumm
                                matricule matrícula matricola 学号 學號 学籍番号 学生番号 학번";
 /// Words for a number of any kind.
 const NUMBERS: &str = "id number nummer no nr numéro número номер";
-/// Words for something else that has a number or an address: `Response ID`, `Tutor email`.
-const NOT_STUDENTS: &str = "response submission answer attempt try row phone mobile tutor teacher instructor partner \
-                            group team course section file exercise assignment task level sheet points score grade \
-                            last date time timestamp ta assistant grader supervisor";
+/// Words for something else that has a number or an address: `Response ID`, `Group email`.
+const NOT_STUDENTS: &str = "response submission answer attempt try row phone mobile group team course section file \
+                            exercise assignment task level sheet points score grade last date time timestamp";
+/// Words for other people: `Tutor's name`, `Partner email`.
+const OTHER_PEOPLE: &str = "tutor teacher instructor partner ta assistant grader supervisor";
 /// Words that give a column another meaning: `File name`, `Last modified`.
 const OTHERS: &str =
     "no nr group team course file exercise assignment task modified changed updated access download date time";
@@ -53,19 +55,22 @@ impl Heading {
         Heading(text.to_lowercase())
     }
 
+    fn words(&self) -> impl Iterator<Item = &str> {
+        self.0.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
+    }
+
     fn has_word(&self, words: &str) -> bool {
-        let mut own = self.0.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-        own.any(|own| words.split(' ').any(|word| word == own))
+        self.words().any(|own| words.split(' ').any(|word| word == own))
     }
 
     /// Returns true for one of these words, unless another word changes its meaning: `Name`, but not `File name`.
     fn means(&self, words: &str) -> bool {
-        self.has_word(words) && !self.has_word(ACCOUNTS) && !self.has_word(OTHERS)
+        self.has_word(words) && ![ACCOUNTS, OTHERS, OTHER_PEOPLE].iter().any(|others| self.has_word(others))
     }
 
     fn name_part(&self) -> Option<NamePart> {
         match (self.means(GIVEN), self.means(FAMILY)) {
-            (true, true) => Some(NamePart::Both),
+            (true, true) => Some(NamePart::Whole),
             (true, false) => Some(NamePart::Given),
             (false, true) => Some(NamePart::Family),
             (false, false) => self.means(NAMES).then_some(NamePart::Whole),
@@ -75,10 +80,8 @@ impl Heading {
 
 #[derive(Clone, Copy, PartialEq)]
 enum NamePart {
-    /// `Name`
+    /// `Name` or `First and last name`
     Whole,
-    /// `First and last name`
-    Both,
     Given,
     Family,
 }
@@ -94,9 +97,10 @@ pub fn is_link(heading: &str) -> bool {
     Heading::new(heading).means(LINKS)
 }
 
-/// Returns true if a column identifies a student without a name, by its name.
-pub fn is_account(heading: &str) -> bool {
-    Heading::new(heading).has_word(ACCOUNTS)
+/// Returns true if a cell has nothing but words for a name or an account: `First name`, but not `Student A`.
+pub fn is_only_heading(cell: &str) -> bool {
+    let is_known = |word: &str| [NAMES, GIVEN, FAMILY, ACCOUNTS].iter().any(|words| Heading::new(word).has_word(words));
+    cell.contains(char::is_alphabetic) && Heading::new(cell).words().all(is_known)
 }
 
 /// Returns true if the name in a row, such as `Total`, says that it summarises the other rows.
@@ -104,13 +108,16 @@ pub fn is_sum(name: &str) -> bool {
     SUMS.contains(&name.trim().to_lowercase().as_str())
 }
 
+/// Returns true for a column such as `Due date`.
+pub fn is_other_time(heading: &str) -> bool {
+    Heading::new(heading).has_word(OTHER_TIMES)
+}
+
 /// Returns the columns that may say when a solution was handed in, the most likely one first.
 pub fn time_columns(header: &[&str]) -> Vec<usize> {
     let with_word = |words: &'static str| {
-        (0..header.len()).filter(move |column| {
-            let heading = Heading::new(header[*column]);
-            heading.has_word(words) && !heading.has_word(OTHER_TIMES)
-        })
+        let fits = move |heading: &str| Heading::new(heading).has_word(words) && !is_other_time(heading);
+        (0..header.len()).filter(move |column| fits(header[*column]))
     };
     with_word(HANDED_IN).chain(with_word(TIMES)).collect()
 }
@@ -144,7 +151,7 @@ pub fn kind(heading: &str) -> ColumnKind {
 
     let by_priority = [
         (is_partial_number, ColumnKind::Id),
-        (has(NOT_STUDENTS) || is_question_id, ColumnKind::Other),
+        (has(NOT_STUDENTS) || has(OTHER_PEOPLE) || is_question_id, ColumnKind::Other),
         (has(EMAILS), ColumnKind::Email),
         (is_account_id, ColumnKind::Login),
         (has(STUDENT_NUMBERS) || is_personal_number, ColumnKind::StudentNumber),
@@ -154,27 +161,35 @@ pub fn kind(heading: &str) -> ColumnKind {
     by_priority.into_iter().find(|(applies, _)| *applies).map_or(ColumnKind::Unknown, |(_, kind)| kind)
 }
 
-/// Returns the columns that make up a student's name. `filled_cells` counts the names in a column.
-pub fn name_columns(header: &[&str], filled_cells: &dyn Fn(usize) -> usize) -> Vec<usize> {
+/// Returns the columns that make up a student's name. `count_names` says how many different names some columns give.
+pub fn name_columns(header: &[&str], count_names: &dyn Fn(&[usize]) -> usize) -> Vec<usize> {
     let headings: Vec<Heading> = header.iter().map(|heading| Heading::new(heading)).collect();
-    // Of the columns that fit, the first with the most names wins. A form without a login has an empty column `Name`,
-    // and asks for the name in another one.
-    let fullest = |fits: &dyn Fn(&Heading) -> bool| {
+    // Of the columns that fit, the one with the most names wins, and then the first with the shortest heading. A form
+    // without a login has an empty column `Name`, and asks for the name in another one.
+    let best = |fits: &dyn Fn(&Heading) -> bool| {
         let columns = (0..headings.len()).rev().filter(|column| fits(&headings[*column]));
-        columns.max_by_key(|column| filled_cells(*column)).filter(|column| filled_cells(*column) > 0)
+        let best = columns.max_by_key(|column| (count_names(&[*column]), Reverse(headings[*column].0.len())));
+        best.filter(|column| count_names(&[*column]) > 0)
     };
 
     // In GitHub Classroom, `identifier` is the teacher's name for a student, and `name` is from the student's profile.
     let is_from_github = headings.iter().any(|heading| heading.has_word("github"));
     let is_identifier =
         |heading: &Heading| heading.0.trim_start_matches("roster").trim_start_matches(['_', ' ']) == "identifier";
-    if is_from_github && let Some(identifier) = fullest(&is_identifier) {
+    if is_from_github && let Some(identifier) = headings.iter().position(is_identifier) {
         return vec![identifier];
     }
 
-    let column_of = |part: NamePart| fullest(&|heading| heading.name_part() == Some(part));
-    match column_of(NamePart::Whole).or_else(|| column_of(NamePart::Both)) {
-        Some(column) => vec![column],
-        None => [NamePart::Given, NamePart::Family].into_iter().filter_map(column_of).collect(),
+    let column_of = |part: NamePart| best(&|heading| heading.name_part() == Some(part));
+    match [NamePart::Whole, NamePart::Given, NamePart::Family].map(column_of) {
+        [Some(whole), Some(given), Some(family)] if count_names(&[whole]) > count_names(&[given, family]) => {
+            vec![whole]
+        }
+        [_, Some(given), Some(family)] => vec![given, family],
+        // Beside one part, `Name` is the other one: `Name, Surname` and `Vorname, Name`. `Your first try?` is no part.
+        [Some(whole), Some(part), None] | [Some(whole), None, Some(part)] if !is_only_heading(header[part]) => {
+            vec![whole]
+        }
+        [whole, given, family] => [given, whole, family].into_iter().flatten().collect(),
     }
 }

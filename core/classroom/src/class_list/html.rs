@@ -9,6 +9,7 @@ const MAX_TAG_BYTES: usize = 32 * 1024;
 /// The maximum numbers of columns and rows of a merged cell. They keep the text of a small file small.
 const MAX_COLSPAN: usize = 20;
 const MAX_ROWSPAN: usize = 100;
+const MAX_REPEATED_BYTES: usize = 100;
 
 /// Returns a text without tags and entities. The URL of a link replaces its tag. A row of a table becomes a line,
 /// and its cells end with a tab. Each line of a quotation starts with `>`. A text without tags and entities does not
@@ -37,16 +38,13 @@ pub fn text(html: &str) -> Cow<'_, str> {
         done = end;
         match name.as_str() {
             "a" => out.extend([" ", attribute(tag, "href").unwrap_or_default(), " "]),
-            "td" | "th" => {
-                let covered_columns = cells.start(tag);
-                out += &"\t".repeat(covered_columns);
-            }
-            "/td" | "/th" => out += &"\t".repeat(cells.width.max(1)),
+            "td" | "th" => cells.start(tag, &mut out),
+            "/td" | "/th" => cells.end(&mut out),
             "/tr" => {
                 cells.end_row();
                 out.push('\n');
             }
-            "br" | "br/" | "/p" | "/div" | "/li" => out.push('\n'),
+            "br" | "br/" | "hr" | "/h1" | "/h2" | "/h3" | "/h4" | "/p" | "/div" | "/li" => out.push('\n'),
             "blockquote" => quotation_starts.push(out.len()),
             "/blockquote" => {
                 // One mark is enough for nested quotations.
@@ -67,11 +65,15 @@ pub fn text(html: &str) -> Cow<'_, str> {
 }
 
 /// The cells of a table that cover several rows or columns. HTML leaves out the cells that they cover, but the text
-/// needs a tab for each, or later cells would slip into other columns.
+/// needs a tab for each, or later cells would slip into other columns. A short text is repeated in each of its rows.
 #[derive(Default)]
 struct MergedCells {
     /// For each column, the number of rows from this one on that an earlier cell covers.
     covered: Vec<usize>,
+    /// For each column, the text of that cell.
+    texts: Vec<String>,
+    /// The position at which the text of the last cell starts.
+    text_start: usize,
     /// The column after the last cell.
     column: usize,
     /// The number of columns of the last cell.
@@ -79,17 +81,35 @@ struct MergedCells {
 }
 
 impl MergedCells {
-    /// Starts the cell of a tag. Returns the number of columns before it that cells from earlier rows cover.
-    fn start(&mut self, tag: &str) -> usize {
+    /// Starts the cell of a tag. It follows the columns that cells from earlier rows cover.
+    fn start(&mut self, tag: &str, out: &mut String) {
         let span = |name| attribute(tag, name).and_then(|count| count.parse().ok()).unwrap_or(1);
         let skipped = self.covered[self.column..].iter().take_while(|rows| **rows > 0).count();
         let first = self.column + skipped;
+        for text in &self.texts[self.column..first] {
+            out.extend([text, "\t"]);
+        }
+        self.text_start = out.len();
         self.width = span("colspan").clamp(1, MAX_COLSPAN);
         self.column = first + self.width;
 
         self.covered.resize(self.covered.len().max(self.column), 0);
         self.covered[first..self.column].fill(span("rowspan").min(MAX_ROWSPAN));
-        skipped
+        self.texts.resize(self.texts.len().max(self.column), String::new());
+        self.texts[first..self.column].fill(String::new());
+    }
+
+    fn end(&mut self, out: &mut String) {
+        // The last paragraph of a cell ends no row.
+        while out.len() > self.text_start && out.ends_with(['\n', ' ']) {
+            out.pop();
+        }
+        if let Some(first) = self.column.checked_sub(self.width).and_then(|first| self.texts.get_mut(first))
+            && let Some(text) = out.get(self.text_start..).filter(|text| text.len() <= MAX_REPEATED_BYTES)
+        {
+            *first = text.trim().into();
+        }
+        *out += &"\t".repeat(self.width.max(1));
     }
 
     fn end_row(&mut self) {
@@ -113,6 +133,13 @@ fn next_tag(html: &str, from: usize) -> Option<(usize, usize)> {
         let start = from + at;
         let name = html[start + 1..].trim_start_matches(['/', '!']);
         let after_name = name.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '-');
+        // Word writes tags such as `<o:p>`.
+        let after_name = match after_name.strip_prefix(':') {
+            Some(local) if local.starts_with(|c: char| c.is_ascii_alphabetic()) => {
+                local.trim_start_matches(|c: char| c.is_ascii_alphanumeric())
+            }
+            _ => after_name,
+        };
         let has_name = after_name.len() < name.len();
         if !has_name || !after_name.starts_with(|c: char| c.is_whitespace() || c == '>' || c == '/') {
             return None;

@@ -1,18 +1,20 @@
 //! The values that tell students apart, and the columns of a table that contain them.
 //!
-//! The *keys* of a student are the email address, the login and the student number. A heading suggests the
-//! [`ColumnKind`] of its column, and the values below it confirm or change this kind. A column that ends as `Unknown`
-//! gives no key, but *possible numbers*: if these differ between the rows of one student, the instructor gets a note.
+//! A heading suggests the [`ColumnKind`] of its column, and the values below it confirm or change this kind. A column
+//! that gives no [`Key`] can still give a [`Detail`].
 
 use alloc::collections::BTreeSet;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::headings::{self, ColumnKind};
-use super::students::{comparable, is_nobody};
+use super::students::{MAX_NAME_WORDS, comparable, is_nobody};
+use super::timestamp::{Timestamp, has_clock};
 
 /// The number of digits from which a value looks like a student number under any heading.
 const MIN_DIGITS: usize = 5;
+/// The number of digits from which a value is more than a count of attempts, points or rows.
+const MIN_DETAIL_DIGITS: usize = 4;
 /// The number of letters above which a value of several words is a sentence, and no student number.
 const MAX_CODE_LETTERS: usize = 6;
 
@@ -24,53 +26,101 @@ pub struct Identity {
     /// The email address.
     pub email: String,
     pub(super) login: String,
-    /// True if no heading says that the number belongs to a student. It then never joins different names.
-    pub(super) is_number_guessed: bool,
-    /// The key that is shown after the name if another student has the same name. `set` takes the first one that is
-    /// no guessed or rounded number.
+    /// The path of the innermost folder of a file.
+    pub(super) folder: String,
+    /// The keys of which no heading says that they belong to the student.
+    pub(super) guessed: Vec<Key>,
+    /// The first key that is neither guessed nor rounded. It stands for a missing name, and tells namesakes apart.
     pub(super) label: String,
-    /// The values of other columns that could be student numbers.
-    pub(super) possible_numbers: Vec<String>,
+    pub(super) details: Vec<Detail>,
+}
+
+/// A kind of value that can show that two entries belong to one student.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Key {
+    Login,
+    Folder,
+    Email,
+    Number,
+}
+
+impl Key {
+    /// The most reliable one comes first.
+    pub const ALL: [Key; 4] = [Key::Login, Key::Folder, Key::Email, Key::Number];
+}
+
+/// A value that could be a part of a name, or a number of the student. It can only keep entries apart.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Detail {
+    pub column: String,
+    pub text: String,
+    /// The text in the form in which it is compared.
+    value: String,
+}
+
+impl Detail {
+    pub fn new(column: String, value: &str) -> Detail {
+        Detail { column, text: value.into(), value: comparable(value) }
+    }
+
+    pub fn contradicts(&self, other: &Detail) -> bool {
+        self.column == other.column && self.value != other.value
+    }
 }
 
 impl Identity {
-    pub(super) const KEYS: usize = 3;
-
     /// Returns the identity of an email address or a login.
     pub fn of_account(account: &str) -> Identity {
         let mut identity = Identity::default();
-        identity.set(ColumnKind::Login, account.trim());
+        identity.set(ColumnKind::Login, account.trim(), false);
         identity
     }
 
     /// Adds the value of a cell. An email address is recognised in any column with a key.
-    fn set(&mut self, kind: ColumnKind, value: &str) {
+    fn set(&mut self, kind: ColumnKind, value: &str, is_guessed: bool) {
         if is_nobody(value) {
             return;
         }
 
-        let field = match kind {
-            ColumnKind::Unknown | ColumnKind::Other => return self.possible_numbers.push(value.into()),
-            _ if is_email(value) => &mut self.email,
-            ColumnKind::Email | ColumnKind::Login => &mut self.login,
-            ColumnKind::StudentNumber | ColumnKind::Id => {
-                self.is_number_guessed = kind == ColumnKind::Id || is_rounded(value);
-                &mut self.number
-            }
+        let (key, field) = match kind {
+            _ if is_email(value) => (Key::Email, &mut self.email),
+            ColumnKind::Email | ColumnKind::Login => (Key::Login, &mut self.login),
+            _ => (Key::Number, &mut self.number),
         };
-
         // The first value stays, except that the column for email addresses overrides an address from another one.
-        if field.is_empty() || kind == ColumnKind::Email && is_email(value) {
+        if field.is_empty() || kind == ColumnKind::Email && is_email(value) && !is_guessed {
             *field = value.into();
+            // Words such as `none` in place of an address or a number can be those of several students.
+            let has_wrong_form = kind == ColumnKind::Email && key != Key::Email
+                || key == Key::Number && !value.contains(char::is_numeric);
+            if is_guessed || has_wrong_form {
+                self.guessed.push(key);
+            }
         }
-        if self.label.is_empty() && kind != ColumnKind::Id && !is_rounded(value) {
+        if self.label.is_empty() && !is_guessed && !is_rounded(value) {
             self.label = value.into();
         }
     }
 
-    pub(super) fn known_keys(&self) -> usize {
-        let keys: [&String; Identity::KEYS] = [&self.email, &self.login, &self.number];
-        keys.iter().filter(|key| !key.is_empty()).count()
+    /// Returns a key in the form in which it is compared.
+    pub(super) fn key(&self, kind: Key) -> Option<String> {
+        let value = match kind {
+            Key::Login => self.login.to_lowercase(),
+            Key::Folder => self.folder.clone(),
+            Key::Email => self.email.to_lowercase(),
+            Key::Number if is_rounded(&self.number) => return None,
+            Key::Number => self.number.to_lowercase(),
+        };
+        (!value.is_empty()).then_some(value)
+    }
+
+    pub(super) fn keys(&self) -> impl Iterator<Item = (Key, String)> {
+        Key::ALL.into_iter().filter_map(|kind| Some((kind, self.key(kind)?)))
+    }
+
+    /// Returns the best key for a reader; empty without one.
+    pub(super) fn shown_key(&self) -> &str {
+        [&self.label, &self.email, &self.number].into_iter().find(|key| !key.is_empty()).map_or("", String::as_str)
     }
 }
 
@@ -81,86 +131,85 @@ pub(super) struct NamedRow<'a> {
 }
 
 /// A column that may identify the students.
-struct Candidate {
+struct KeyColumn {
     column: usize,
     kind: ColumnKind,
-    /// True if only its values suggest the kind. A column with a known heading is preferred.
+    /// True if its heading does not say that the values belong to the students.
     is_guessed: bool,
+    distinct_values: usize,
 }
 
-impl Candidate {
-    fn of(column: usize, headings: &[&str], rows: &[NamedRow]) -> Option<Candidate> {
+impl KeyColumn {
+    /// Checks the meaning of a heading against the filled cells below it, and the names in their rows.
+    fn of(column: usize, heading: &str, rows: &[NamedRow]) -> Option<KeyColumn> {
         let cells = rows.iter().filter_map(|row| Some((&*row.name, *row.values.get(column)?)));
         let (names, values): (Vec<&str>, Vec<&str>) = cells.filter(|(_, value)| !is_nobody(value)).unzip();
-        if values.is_empty() {
-            return None;
-        }
 
-        let by_heading = headings::kind(headings.get(column).unwrap_or(&""));
-        let kind = confirm_kind(by_heading, &names, &values)?;
-        Some(Candidate { column, kind, is_guessed: by_heading == ColumnKind::Unknown })
+        let most_are = |fits: fn(&str) -> bool| 2 * values.iter().filter(|value| fits(value)).count() > values.len();
+        let distinct = |texts: &[&str]| texts.iter().map(|text| comparable(text)).collect::<BTreeSet<_>>().len();
+        let distinct_values = distinct(&values);
+        // On average, fewer than two students share a personal value, unlike the code of a course or a tutor's address.
+        let is_personal = 2 * distinct_values > distinct(&names);
+
+        let by_heading = headings::kind(heading);
+        let kind = match by_heading {
+            _ if values.is_empty() => return None,
+            ColumnKind::StudentNumber => by_heading,
+            ColumnKind::Email | ColumnKind::Login if most_are(is_email) || is_personal => by_heading,
+            // Deleted answers leave gaps in the row numbers of a form.
+            ColumnKind::Id if is_personal && !are_row_numbers(&values, 2 * values.len()) => by_heading,
+            ColumnKind::Unknown if is_personal && most_are(is_email) => ColumnKind::Email,
+            ColumnKind::Unknown if is_personal && most_are(is_long_code) => ColumnKind::Id,
+            _ => return None,
+        };
+        Some(KeyColumn { column, kind, is_guessed: kind == ColumnKind::Id || kind != by_heading, distinct_values })
     }
 }
 
 /// The columns that identify the students of a table.
-pub(super) struct IdentityColumns(Vec<Candidate>);
+pub(super) struct IdentityColumns(Vec<KeyColumn>);
 
 impl IdentityColumns {
     /// Chooses all columns with logins, one with numbers and one with email addresses.
     pub fn find(headings: &[&str], rows: &[NamedRow]) -> IdentityColumns {
         let width = rows.iter().map(|row| row.values.len()).max().unwrap_or(0);
-        let mut candidates: Vec<_> = (0..width).filter_map(|column| Candidate::of(column, headings, rows)).collect();
+        let of_column = |column| KeyColumn::of(column, headings.get(column).unwrap_or(&""), rows);
+        let mut columns: Vec<KeyColumn> = (0..width).filter_map(of_column).collect();
 
+        // Students have more different addresses than their tutors. The numbers of responses are all different.
         let best = |kind| {
-            let of_kind = candidates.iter().filter(|candidate| candidate.kind == kind);
-            Some(of_kind.min_by_key(|candidate| candidate.is_guessed)?.column)
+            let variety = |key: &KeyColumn| if kind == ColumnKind::Email { key.distinct_values } else { 0 };
+            let of_kind = columns.iter().rev().filter(|key| key.kind == kind);
+            Some(of_kind.max_by_key(|key| (!key.is_guessed, variety(key)))?.column)
         };
-        let number = best(ColumnKind::StudentNumber).or(best(ColumnKind::Id));
-        let email = best(ColumnKind::Email);
+        let chosen = [best(ColumnKind::StudentNumber).or(best(ColumnKind::Id)), best(ColumnKind::Email)];
 
-        for candidate in &mut candidates {
-            let is_chosen = candidate.kind == ColumnKind::Login || [number, email].contains(&Some(candidate.column));
-            if !is_chosen {
-                candidate.kind = ColumnKind::Unknown;
-            }
-        }
-        IdentityColumns(candidates)
+        columns.retain(|key| key.kind == ColumnKind::Login || chosen.contains(&Some(key.column)));
+        IdentityColumns(columns)
     }
 
-    pub fn read(&self, values: &[&str]) -> Identity {
+    /// Reads the values of a row. `title` gives the name of a column.
+    pub fn read(&self, values: &[&str], title: &dyn Fn(usize) -> String) -> Identity {
         let mut identity = Identity::default();
-        for Candidate { column, kind, .. } in &self.0 {
-            identity.set(*kind, values.get(*column).unwrap_or(&""));
+        for (column, value) in values.iter().enumerate() {
+            if let Some(key) = self.0.iter().find(|key| key.column == column) {
+                identity.set(key.kind, value, key.is_guessed);
+            } else if can_be_detail(value) {
+                identity.details.push(Detail::new(title(column), value));
+            }
         }
         identity
     }
 }
 
-/// Checks the meaning of a heading against the filled cells below it, and the names in their rows. Returns `None` for a
-/// column that identifies nobody.
-fn confirm_kind(by_heading: ColumnKind, names: &[&str], values: &[&str]) -> Option<ColumnKind> {
-    let most_are = |fits: fn(&str) -> bool| 2 * values.iter().filter(|value| fits(value)).count() > values.len();
-    let distinct = |texts: &[&str]| texts.iter().map(|text| comparable(text)).collect::<BTreeSet<_>>().len();
-    // On average, fewer than two students share a personal value, unlike the code of a course or a tutor's address.
-    let is_personal = || 2 * distinct(values) > distinct(names);
-
-    match by_heading {
-        ColumnKind::StudentNumber => Some(by_heading),
-        ColumnKind::Email | ColumnKind::Login => (most_are(is_email) || is_personal()).then_some(by_heading),
-        _ if are_row_numbers(values, values.len()) => None,
-
-        // Deleted answers leave gaps in the row numbers of a form.
-        ColumnKind::Id if are_row_numbers(values, 2 * values.len()) => Some(ColumnKind::Unknown),
-        ColumnKind::Id => is_personal().then_some(ColumnKind::Id),
-
-        // The heading may mislead: `Last 4 digits` can be the end of a student number.
-        ColumnKind::Other => most_are(|value| is_long_code(value) || value.len() == 4 && value.parse::<u16>().is_ok())
-            .then_some(ColumnKind::Unknown),
-
-        ColumnKind::Unknown if most_are(is_email) && is_personal() => Some(ColumnKind::Email),
-        ColumnKind::Unknown if most_are(is_long_code) && is_personal() => Some(ColumnKind::Id),
-        ColumnKind::Unknown => values.iter().any(|value| is_code(value)).then_some(ColumnKind::Unknown),
-    }
+/// Returns false for a time, a small number and a sentence, which differ between the attempts of one student.
+fn can_be_detail(value: &str) -> bool {
+    let longest_number = value.split(|c: char| !c.is_numeric()).map(str::len).max().unwrap_or(0);
+    let is_time = has_clock(value) || Timestamp::read(value).is_known() && longest_number < value.len();
+    (value.contains(char::is_alphabetic) || longest_number >= MIN_DETAIL_DIGITS)
+        && value.split_whitespace().count() <= MAX_NAME_WORDS
+        && !is_time
+        && !is_nobody(value)
 }
 
 /// Returns true if the values are different numbers up to a limit, in any order.
@@ -169,7 +218,7 @@ fn are_row_numbers(values: &[&str], limit: usize) -> bool {
     numbers.filter(|number| *number <= limit).collect::<BTreeSet<_>>().len() == values.len()
 }
 
-fn is_email(value: &str) -> bool {
+pub(super) fn is_email(value: &str) -> bool {
     !value.contains([' ', '/'])
         && value.split_once('@').is_some_and(|(user, host)| !user.is_empty() && host.contains('.'))
 }

@@ -1,22 +1,27 @@
 //! Class lists of spreadsheets, forms, learning platforms and mails. They contain the solutions of students.
 //!
 //! A table has a row for each student, in any order of columns, with or without a header. A plain text has a link for
-//! each student, with the name before it or on the line above. A mail is the work of its sender.
-//! [`Roster::read`] recognises all three kinds. [`Results`] grades the submissions.
+//! each student, with the name before it or on the line above. A mail or a message of a chat is the work of
+//! its author. [`Roster::read`] recognises each kind. [`Results`] grades the submissions.
+//!
+//! No list of words or layouts is complete, so a doubt may cost a row or a note, but never a mark: work is joined only
+//! on evidence (`grouping.rs`), and each other decision about it is reported (`doubts.rs`).
 
 mod delimited;
+mod doubts;
+mod files;
 mod grouping;
 mod headings;
 mod homework;
 mod html;
 mod identity;
 mod mail;
-mod owners;
 mod plain;
 mod results;
 mod roster;
 mod students;
 mod table;
+mod thread;
 mod timestamp;
 #[cfg(test)]
 mod tests;
@@ -26,20 +31,24 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::exam::read_sheet;
 use raft_sim_scenario::characters::is_forbidden;
 
+#[doc(hidden)]
+pub use files::{binary_format, is_system_file, looks_binary};
 pub use homework::{Homework, LevelMark};
 pub use identity::Identity;
 #[doc(hidden)]
 pub use mail::Mail;
-#[doc(hidden)]
-pub use owners::Owners;
-pub use results::{Count, Results, Row, unread};
+pub use results::{Count, Results, Row};
 pub use roster::{Roster, Student};
 pub use students::{account_of, of_each_student, of_student, student_of};
 
 /// The number of bytes in which the headers of a mail are searched.
 const MAX_MAIL_HEADERS: usize = 64 * 1024;
+
+/// The start of a placeholder from [`unread`].
+const UNREAD: &str = "cannot read ";
 
 /// A class list.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -68,6 +77,28 @@ pub enum Solution {
     Link(String),
     /// The text of a scenario.
     Text(String),
+}
+
+impl Solution {
+    /// Returns the reason in a placeholder from [`unread`].
+    fn unread_reason(&self) -> Option<&str> {
+        match self {
+            Solution::Link(text) if text.starts_with(UNREAD) => Some(text),
+            _ => None,
+        }
+    }
+
+    /// Returns false for a placeholder, and for what an instructor sends: a link to the library, or a blank sheet.
+    fn can_be_work(&self) -> bool {
+        let Solution::Link(link) = self else { return true };
+        let is_blank = read_sheet(link).is_ok_and(|sheet| sheet.answers.iter().all(Option::is_none));
+        self.unread_reason().is_none() && !link.contains("#demo=") && !is_blank
+    }
+}
+
+/// Returns the solution that stands for a file which cannot be read. Its reason names the file, and what it is.
+pub fn unread(file: &str, what: &str) -> Solution {
+    Solution::Link(alloc::format!("{UNREAD}{file}: {what}"))
 }
 
 impl ClassList {
@@ -104,8 +135,12 @@ impl Roster {
         let is_html_table = page.contains('\t') && !text.contains('\t');
         let text = if is_html_table { &*page } else { &*text };
 
+        // The commas of a web page or a chat separate no cells.
+        let is_page = !is_html_table && text.trim_start().starts_with('<') && *page != *text;
+        let is_chat = text.lines().filter(|line| thread::starts_message(line)).count() > 1;
+        let rows = if is_page || is_chat { None } else { delimited::rows(text) };
+
         // The commas of a reply can make it look like a table, but it has no header.
-        let rows = delimited::rows(text);
         let has_header = rows.iter().flatten().any(|row| delimited::is_complete_header(row));
         if !has_header && let Some(reply) = mail::read_reply(&page) {
             return reply;
@@ -113,7 +148,7 @@ impl Roster {
 
         match rows {
             Some(rows) => table::read(rows),
-            None => plain::read(&page).into_iter().map(|submission| Student::new("", submission)).collect(),
+            None => thread::read(&page).unwrap_or_else(|| plain::read(&page)),
         }
     }
 

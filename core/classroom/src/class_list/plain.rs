@@ -10,6 +10,9 @@
 //! Any other line with a name is a student who has submitted nothing. A *description* such as `Second try` is no name,
 //! because many students write the same words. Its link belongs to the student of the previous link, unless it has a
 //! name of its own.
+//!
+//! These rules are guesses, so all students get a note unless the layout is *regular*: the names are all beside their
+//! links, or all on the line above, and no other line could be a name. `Eve:` shows by its colon that it has no link.
 
 use alloc::string::String;
 use alloc::vec;
@@ -17,11 +20,11 @@ use alloc::vec::Vec;
 
 use raft_sim_engine::share_link::find_link;
 
-use super::mail::{introduces_quotation, is_header_line, sender};
-use super::{Solution, Submission, clean_name, headings};
+use super::doubts::Doubt;
+use super::mail::quotation::{field, introduces_quotation, sender};
+use super::students::MAX_NAME_WORDS;
+use super::{Roster, Solution, Student, Submission, clean_name, headings};
 
-/// The maximum number of words in a name on its own line.
-const MAX_NAME_WORDS: usize = 6;
 /// The words that begin a description.
 const OPENINGS: &str = "my our your the this here first second third last new old final corrected correction update \
                         updated try attempt version answer answers solution solutions sheet level exercise \
@@ -29,21 +32,37 @@ const OPENINGS: &str = "my our your the this here first second third last new ol
 /// The same in Chinese, which has no spaces between words.
 const CHINESE_OPENINGS: [&str; 9] = ["我的", "这是", "第一次", "第二次", "第三次", "答案", "更正", "修改", "链接"];
 
-pub fn read(text: &str) -> Vec<Submission> {
+/// The source of a link's name.
+#[derive(Clone, Copy, PartialEq)]
+enum NamePlace {
+    Beside,
+    Above,
+    /// After the link, or nowhere.
+    Elsewhere,
+}
+
+pub fn read(text: &str) -> Roster {
     let mut submissions: Vec<Submission> = Vec::new();
-    let mut has_names_beside = false;
+    let mut places = Vec::new();
+    let mut is_regular = true;
     let mut previous_description = None;
     let mut rest = text;
     while let Some(found) = find_link(rest) {
         let before = &rest[..found.start];
         rest = &rest[found.end..];
         let (above, same_line) = before.split_at(before.rfind('\n').map_or(0, |at| at + 1));
-        let Gap { sender, mut names, mut description } = Gap::read(above, submissions.last_mut());
+        let Gap { sender, mut names, mut description, has_bare_name } = Gap::read(above, submissions.last_mut());
         let mut beside = name_beside(same_line);
         if is_description(&beside) {
             description = Some(core::mem::take(&mut beside));
         }
-        has_names_beside |= !beside.is_empty();
+
+        let place = match (beside.is_empty(), sender.is_none() && names.is_empty()) {
+            (false, _) => NamePlace::Beside,
+            (true, false) => NamePlace::Above,
+            (true, true) => NamePlace::Elsewhere,
+        };
+        is_regular &= if place == NamePlace::Beside { !has_bare_name } else { names.len() <= 1 };
 
         let name = if beside.is_empty() { sender.or_else(|| names.pop()).unwrap_or_default() } else { beside };
         submissions.extend(names.into_iter().map(without_solution));
@@ -54,12 +73,18 @@ pub fn read(text: &str) -> Vec<Submission> {
         previous_description = description;
         if is_another_try && let Some(last) = submissions.last_mut() {
             last.solutions.push(solution);
+            is_regular = false;
             continue;
         }
 
-        // An HTML mail can have a link twice: as the target of an anchor, and as its text.
-        let is_repeated = name.is_empty() && submissions.last().is_some_and(|last| last.solutions.contains(&solution));
-        if !is_repeated {
+        // An HTML mail can have a link twice: as the target of an anchor, and as its text. Its last place counts.
+        if name.is_empty()
+            && let Some(last) = submissions.last_mut().filter(|last| last.solutions.contains(&solution))
+        {
+            last.solutions.retain(|known| *known != solution);
+            last.solutions.push(solution);
+        } else {
+            places.push(place);
             submissions.push(Submission { name, solutions: vec![solution], file: String::new() });
         }
     }
@@ -68,11 +93,17 @@ pub fn read(text: &str) -> Vec<Submission> {
 
     // In a mail, lines without a link are greetings and not students.
     let has_solution = |submission: &Submission| !submission.solutions.is_empty();
-    let is_single_mail = !has_names_beside && submissions.iter().filter(|one| has_solution(one)).count() == 1;
+    let is_single_mail = matches!(places[..], [NamePlace::Above | NamePlace::Elsewhere]);
     if is_single_mail || text.lines().find_map(sender).is_some() {
         submissions.retain(has_solution);
     }
+
+    is_regular &= places.iter().all(|place| *place == places[0]);
+    let doubts = if is_regular || submissions.len() < 2 { Vec::new() } else { vec![Doubt::GuessedName] };
     submissions
+        .into_iter()
+        .map(|submission| Student { submission, doubts: doubts.clone(), ..Student::default() })
+        .collect()
 }
 
 fn without_solution(name: String) -> Submission {
@@ -86,6 +117,8 @@ struct Gap {
     names: Vec<String>,
     /// The last line, if it is a description.
     description: Option<String>,
+    /// True if some words have no separator after them, so that they could name the author of the lines below.
+    has_bare_name: bool,
 }
 
 impl Gap {
@@ -101,13 +134,16 @@ impl Gap {
 
         let sender = lines.clone().find_map(sender);
         // `Hello,` is a greeting, and `# Exercise` a title.
-        let lines =
-            lines.filter(|line| !is_header_line(line) && !line.trim_end().ends_with(',') && !line.starts_with('#'));
-        let lines = lines.filter(|line| !introduces_quotation(line));
+        let lines = lines.filter(|line| !line.trim_end().ends_with(',') && !line.starts_with('#'));
+        let lines = lines.filter(|line| !introduces_quotation(line) && (sender.is_none() || field(line).is_none()));
+        let has_bare_name = lines
+            .clone()
+            .any(|line| clean_name(line).contains(char::is_alphabetic) && !line.trim_end().ends_with([':', ';', '：']));
+
         let mut names: Vec<String> = lines.map(clean_name).filter(|name| !name.is_empty()).collect();
         let description = names.pop_if(|last| is_description(last));
         names.retain(|name| is_name(name));
-        Gap { sender, names, description }
+        Gap { sender, names, description, has_bare_name }
     }
 }
 

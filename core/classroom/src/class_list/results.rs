@@ -5,20 +5,21 @@
 
 mod csv;
 
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 
 use raft_sim_engine::share_link::LinkError;
+use raft_sim_scenario::text::Text;
 
+use super::doubts::{self, Doubt, name_or_number};
 use super::{Homework, Identity, LevelMark, Solution, Student, Submission};
 use crate::exercise::{Exercise, Graded, Verdict, Written};
+use crate::game::Solutions;
 use crate::possible_logs::exam::{Exam, ExamPlan, Marks, Misconception, SheetMarks};
 
-/// The prefix by which `push` recognises a placeholder from [`unread`], which stands for an unreadable file.
-const UNREAD: &str = "cannot read ";
 /// The maximum number of names for equal runs in one row.
 const MAX_NAMES: usize = 5;
 
@@ -76,6 +77,10 @@ pub struct Row {
     rivals: Vec<Rival>,
     /// True if no time shows that all rivals are earlier.
     has_unclear_order: bool,
+    /// The numbers of the sheets that the student has answered.
+    sheets: BTreeSet<u32>,
+    /// The reason for each solution or file of the student that cannot be read.
+    skipped: Vec<String>,
     /// The reason why the student's file or sheet cannot be read.
     unread: Option<String>,
     /// The mark for each level of a homework, and the same in words.
@@ -89,11 +94,6 @@ struct Rival {
     position: usize,
     /// Its result in words, such as `link 1 has 9 right`.
     result: String,
-}
-
-/// Returns the solution that stands for a file which cannot be read. Its reason names the file, and what it is.
-pub fn unread(file: &str, what: &str) -> Solution {
-    Solution::Link(format!("{UNREAD}{file}: {what}"))
 }
 
 impl Results {
@@ -118,8 +118,14 @@ impl Results {
         let rival = |position| Rival { position, result: format!("solution {} has other texts", position + 1) };
         let rivals = (0..best).filter(is_rival).map(rival).collect();
 
+        let skipped = skipped(submission, &|position| match &all[position].verdict {
+            verdict @ Verdict::Unreadable(_) => Some(verdict.to_string()),
+            _ => None,
+        });
+
         let Graded { author, verdict, run, written } = all.swap_remove(best);
-        self.push(submission, author, Row { verdict: Some(verdict), best, written, run, rivals, ..Row::default() });
+        let row = Row { verdict: Some(verdict), best, written, run, rivals, skipped, ..Row::default() };
+        self.push(submission, author, row);
     }
 
     /// Does the same as [`Results::add_answers`] for an exam of edition 1.
@@ -146,11 +152,16 @@ impl Results {
             is_rival.then(|| Rival { position, result: format!("link {} has {points} right", position + 1) })
         };
         let rivals = (0..best).filter_map(rival).collect();
+        let skipped = skipped(submission, &|position| all[position].as_ref().err().cloned());
+        let answered_sheets = all.iter().flatten().filter(|marks| marks.sheet.answered() > 0);
+        let sheets = answered_sheets.map(|marks| marks.sheet.student).collect();
 
         let row = match all.swap_remove(best) {
             Ok(marks) => Row {
                 best,
                 rivals,
+                sheets,
+                skipped,
                 run: Some(marks.sheet.name()),
                 marks: marks.of_edition_1(),
                 sheet_marks: Some(marks),
@@ -164,9 +175,13 @@ impl Results {
     /// Plays the solutions of a student, and adds a row with a mark for each level.
     pub fn add_levels(&mut self, homework: &Homework, submission: &Submission) {
         self.levels = homework.levels().iter().map(|(heading, _)| heading.clone()).collect();
+        let skipped = skipped(submission, &|position| {
+            let (Solution::Link(link) | Solution::Text(link)) = &submission.solutions[position];
+            Solutions::read(link).err().map(String::from)
+        });
         let row = match homework.grade(&submission.solutions) {
             _ if submission.solutions.is_empty() => Row::default(),
-            Ok(marks) => Row { levels: Some((marks.clone(), homework.reason(&marks))), ..Row::default() },
+            Ok(marks) => Row { levels: Some((marks.clone(), homework.reason(&marks))), skipped, ..Row::default() },
             Err(why) => Row { unread: Some(why), ..Row::default() },
         };
         self.push(submission, None, row);
@@ -188,7 +203,15 @@ impl Results {
         if let Some(row) = self.rows.last_mut() {
             let is_earlier = |rival: &Rival| student.time(rival.position).is_before(student.time(row.best));
             row.has_unclear_order = !row.rivals.iter().all(is_earlier);
+            row.skipped.extend_from_slice(&student.unread);
         }
+    }
+
+    /// Returns the doubts that only the grading shows. [`Roster::notes`](super::Roster::notes) has the others.
+    #[doc(hidden)]
+    pub fn notes(&self) -> Vec<Text> {
+        let doubts: Vec<Vec<Doubt>> = self.rows.iter().map(Row::doubts).collect();
+        doubts::notes(self.rows.iter().zip(&doubts).map(|(row, doubts)| (&*row.name, &**doubts)))
     }
 
     /// Returns the last cells of a row or a header: the number and the email address, each if some student has one.
@@ -211,10 +234,8 @@ impl Results {
         let name = non_empty(&submission.name).or(author).or_else(|| non_empty(&submission.file)).unwrap_or_default();
         let tries = submission.solutions.len();
         // For a file that cannot be read, the reason from `unread` replaces that of the grader.
-        let unread = match submission.solutions.get(row.best) {
-            Some(Solution::Link(text)) if text.starts_with(UNREAD) => Some(text.clone()),
-            _ => row.unread,
-        };
+        let unread =
+            submission.solutions.get(row.best).and_then(Solution::unread_reason).map(String::from).or(row.unread);
         self.rows.push(Row { name, tries, unread, ..row });
     }
 
@@ -261,10 +282,7 @@ impl Results {
     pub fn same_run(&self, row: usize) -> Vec<String> {
         let Some(run) = self.rows.get(row).and_then(|row| row.run.as_ref()) else { return Vec::new() };
         let others = self.rows_by_run.get(run).into_iter().flatten().filter(|other| **other != row);
-        let name = |other: &usize| match &*self.rows[*other].name {
-            "" => format!("number {}", other + 1),
-            name => name.to_string(),
-        };
+        let name = |other: &usize| name_or_number(&self.rows[*other].name, *other);
         let mut names: Vec<String> = others.map(name).filter(|name| *name != self.rows[row].name).collect();
 
         let more = names.len().saturating_sub(MAX_NAMES);
@@ -313,6 +331,18 @@ impl Row {
         self.has_unclear_order
     }
 
+    fn doubts(&self) -> Vec<Doubt> {
+        let mut doubts = Vec::new();
+        if self.sheets.len() > 1 {
+            doubts.push(Doubt::SeveralSheets(Vec::from_iter(self.sheets.iter().map(u32::to_string)).join(", ")));
+        }
+        // Nothing can improve on `solved`, and `unreadable` is warning enough.
+        if !self.skipped.is_empty() && !matches!(self.word(), "solved" | "unreadable") {
+            doubts.push(Doubt::Unread(self.skipped.join("; ")));
+        }
+        doubts
+    }
+
     /// Returns the reason in words.
     pub fn reason(&self) -> String {
         let mut reason = self.result_in_words();
@@ -343,6 +373,12 @@ impl Row {
         };
         if self.tries > 1 { format!("{reason}; the best of {} solutions", self.tries) } else { reason }
     }
+}
+
+/// Returns the reasons of the solutions that cannot be read. `error` gives that of the solution at a position.
+fn skipped(submission: &Submission, error: &dyn Fn(usize) -> Option<String>) -> Vec<String> {
+    let work = submission.solutions.iter().enumerate().filter(|(_, solution)| solution.can_be_work());
+    work.filter_map(|(position, _)| Some(format!("solution {}: {}", position + 1, error(position)?))).collect()
 }
 
 /// Returns the rank of a solution, by its verdict and then by its written texts. The best one has the lowest rank.

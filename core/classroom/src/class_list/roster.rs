@@ -12,9 +12,10 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
-use super::grouping::groups;
-use super::identity::is_rounded;
-use super::students::comparable;
+use super::doubts::{self, Doubt};
+use super::grouping::{Group, groups};
+use super::identity::{Detail, Key, is_rounded};
+use super::students::{comparable, is_like_name};
 use super::timestamp::Timestamp;
 use super::{ClassList, Identity, Solution, Submission};
 
@@ -30,8 +31,18 @@ pub struct Student {
     pub(super) times: Vec<Timestamp>,
     /// The links in the quoted text of the student's mails.
     pub(super) quoted: Vec<Solution>,
-    /// The doubts about an entry, which [`Roster::merged`] moves to the notes of the class.
-    pub(super) notes: Vec<Text>,
+    /// The reasons why some files or mails cannot be read, if the student has other work.
+    pub(super) unread: Vec<String>,
+    /// The words beside the links in a file or mail of this student, which could be the names of others.
+    pub(super) labels: Vec<String>,
+    /// The path of the entry's file, unless it is certain that all files with its key are one student's.
+    pub(super) doubtful_file: String,
+    /// True for a row of a table whose header has a column for the students.
+    pub(super) is_listed: bool,
+    /// True for a row whose column for the name is empty.
+    pub(super) lacks_name: bool,
+    /// The doubts about an entry, which [`Roster::merged`] turns into the notes of the class.
+    pub(super) doubts: Vec<Doubt>,
 }
 
 /// A [`ClassList`] that keeps the identities. A student can have several entries until [`Roster::merged`] joins them.
@@ -62,52 +73,104 @@ impl Student {
         self.times.get(solution).copied().unwrap_or_default()
     }
 
-    /// Adds a note if the words beside this student's links look like the names of several students.
-    pub(super) fn note_other_names<'a>(&mut self, labelled: impl Iterator<Item = &'a Submission>) {
-        let names = names_with_solutions(labelled);
-        if names.len() > 1 {
-            self.notes.push(text!(
-                "All these links count as the work of {name}, although they stand beside different names: {names}. If this is a class list, grade it as a text file of its own.",
-                name = Text::verbatim(&*self.submission.name),
-                names = Text::verbatim(names.join("; "))
-            ));
+    /// Returns the name as entries are compared by it; empty if a key only stands in for it.
+    pub(super) fn comparable_name(&self) -> String {
+        let name = comparable(&self.submission.name);
+        if name == self.identity.shown_key().to_lowercase() { String::new() } else { name }
+    }
+
+    /// Returns false if the entry has nothing but placeholders and links that the instructor has sent.
+    pub(super) fn has_work(&self) -> bool {
+        self.submission.solutions.iter().any(Solution::can_be_work)
+    }
+
+    /// Adds all work in a file or a text of this student, whatever names it has.
+    pub(super) fn take_content(&mut self, content: &Roster) {
+        for entry in &content.students {
+            self.take_work(entry);
+        }
+        self.doubts.retain(|doubt| !matches!(doubt, Doubt::GuessedName | Doubt::NoName));
+
+        let labels = Vec::from_iter(content.names().into_iter().map(String::from));
+        if labels.len() > 1 {
+            self.doubts.push(Doubt::OtherNames(labels.join("; ")));
+        } else {
+            self.labels.extend(labels);
         }
     }
 
-    /// Appends a key to the name, as in `Ada (ada@example.org)`, unless the name is this key.
-    fn add_label(&mut self, comparable_name: &str) {
-        let Student { identity, submission, .. } = self;
-        let label = if identity.label.is_empty() { &identity.number } else { &identity.label }.to_lowercase();
-        if !label.is_empty() && label != comparable_name {
-            submission.name = format!("{} ({label})", submission.name);
-        }
-    }
-
-    /// Adds another entry of this student. The earlier values stay.
-    fn absorb(&mut self, other: &Student) {
-        let Student { identity, submission, .. } = self;
-        for (own, new) in [
-            (&mut identity.number, &other.identity.number),
-            (&mut identity.email, &other.identity.email),
-            (&mut identity.login, &other.identity.login),
-            (&mut identity.label, &other.identity.label),
-            (&mut submission.name, &other.submission.name),
-            (&mut submission.file, &other.submission.file),
-        ] {
-            if own.is_empty() {
-                own.clone_from(new);
-            }
-        }
-
+    fn take_work(&mut self, other: &Student) {
         for (position, solution) in other.submission.solutions.iter().enumerate() {
             self.add_solution(solution, other.time(position));
         }
         self.quoted.extend_from_slice(&other.quoted);
-        self.notes.extend_from_slice(&other.notes);
+        self.unread.extend_from_slice(&other.unread);
+        self.labels.extend_from_slice(&other.labels);
+        self.doubts.extend_from_slice(&other.doubts);
+    }
+
+    /// Joins the entries of a student. The earlier values stay.
+    fn of_group(Group { entries, is_joined_by_name }: &Group) -> Student {
+        let mut student = Student::default();
+        if let Some(named) = entries.iter().find(|entry| !entry.comparable_name().is_empty()) {
+            student.submission.name.clone_from(&named.submission.name);
+        }
+
+        for entry in entries {
+            let Student { identity, submission, .. } = &mut student;
+            for (own, new) in [
+                (&mut identity.number, &entry.identity.number),
+                (&mut identity.email, &entry.identity.email),
+                (&mut identity.login, &entry.identity.login),
+                (&mut identity.label, &entry.identity.label),
+                (&mut submission.name, &entry.submission.name),
+                (&mut submission.file, &entry.submission.file),
+            ] {
+                if own.is_empty() {
+                    own.clone_from(new);
+                }
+            }
+            identity.details.extend_from_slice(&entry.identity.details);
+            student.take_work(entry);
+        }
+
+        student.doubts.extend(is_joined_by_name.then_some(Doubt::JoinedByName));
+        let has_nameless_part = entries.len() > 1 && entries.iter().any(|entry| entry.lacks_name);
+        student.doubts.extend(has_nameless_part.then_some(Doubt::JoinedWithoutName));
+        student.doubts.extend(differences(entries));
+        student.settle_solutions();
+        student
+    }
+
+    /// Decides what counts: the student's own solutions, or else quoted links, or else what cannot be read.
+    fn settle_solutions(&mut self) {
+        let quoted = core::mem::take(&mut self.quoted);
+        let is_new = |link: &Solution| !self.submission.solutions.contains(link);
+        if !self.has_work() && quoted.iter().any(Solution::can_be_work) {
+            // A mail quotes the latest mail first.
+            for link in quoted.iter().rev() {
+                self.add_solution(link, Timestamp::UNKNOWN);
+            }
+            self.doubts.push(Doubt::OnlyQuotedLinks);
+        } else if quoted.iter().any(|link| link.can_be_work() && is_new(link)) {
+            self.doubts.push(Doubt::UnusedQuotedLinks);
+        }
+
+        let all = core::mem::take(&mut self.submission.solutions).into_iter().zip(core::mem::take(&mut self.times));
+        let (placeholders, readable): (Vec<_>, Vec<_>) =
+            all.partition(|(solution, _)| solution.unread_reason().is_some());
+        let reasons = placeholders.iter().filter_map(|(solution, _)| solution.unread_reason()).map(String::from);
+        self.unread.extend(reasons);
+
+        (self.submission.solutions, self.times) = readable.into_iter().unzip();
+        if self.submission.solutions.is_empty() && !self.unread.is_empty() {
+            let all_reasons = core::mem::take(&mut self.unread).join("; ");
+            self.add_solution(&Solution::Link(all_reasons), Timestamp::UNKNOWN);
+        }
     }
 
     /// Inserts a solution before those that are known to be later. Of two copies, the later one stays.
-    fn add_solution(&mut self, solution: &Solution, time: Timestamp) {
+    pub(super) fn add_solution(&mut self, solution: &Solution, time: Timestamp) {
         let solutions = &mut self.submission.solutions;
         if let Some(copy) = solutions.iter().position(|known| known == solution) {
             if time.is_before(self.times[copy]) {
@@ -134,130 +197,78 @@ impl Roster {
             ));
         }
 
-        let mut with_unused_quotes = Vec::new();
-        for group in groups(&entries) {
-            let mut student = Student::default();
-            for entry in &group {
-                student.absorb(entry);
-            }
-            if let Some(values) = disagreement(&group) {
-                let name = Text::verbatim(&*student.submission.name);
-                self.notes.push(text!(
-                    "The rows of {name} count as one student, although they differ: {values}.",
-                    name,
-                    values
-                ));
-            }
-
-            self.notes.append(&mut student.notes);
-            let quoted = core::mem::take(&mut student.quoted);
-            if student.submission.solutions.is_empty() {
-                self.use_quoted_links(&mut student, &quoted);
-            } else if quoted.iter().any(|link| !student.submission.solutions.contains(link)) {
-                with_unused_quotes.push(student.submission.name.clone());
-            }
-            self.students.push(student);
-        }
-
-        // Most replies quote the instructor's link, so one note is enough for all of them.
-        with_unused_quotes.retain(|name| !name.is_empty());
-        if !with_unused_quotes.is_empty() {
-            let names = Text::verbatim(with_unused_quotes.join("; "));
-            self.notes
-                .push(text!("Links in quoted text do not count for students with links of their own: {names}.", names));
-        }
-
+        self.students = groups(&entries).iter().map(Student::of_group).collect();
+        self.doubt_shared_keys();
+        self.doubt_labels();
         self.label_namesakes();
+
+        let rows = self.students.iter().map(|Student { submission: Submission { name, file, .. }, doubts, .. }| {
+            (if name.is_empty() { &**file } else { &**name }, &**doubts)
+        });
+        self.notes.extend(doubts::notes(rows));
+        for student in &mut self.students {
+            student.doubts.clear();
+            student.labels.clear();
+        }
         self
     }
 
-    /// Gives a student without a solution the links of quoted or forwarded mails, which may be the student's own.
-    fn use_quoted_links(&mut self, student: &mut Student, quoted: &[Solution]) {
-        // A mail quotes the latest mail first.
-        for link in quoted.iter().rev() {
-            student.add_solution(link, Timestamp::UNKNOWN);
-        }
-
-        if !quoted.is_empty() {
-            self.notes.push(text!(
-                "{name} has links only in quoted or forwarded text. They are graded, but check whose work they are.",
-                name = Text::verbatim(&*student.submission.name)
-            ));
-        }
-    }
-
-    /// Returns the different names that have a solution.
+    /// Returns the different names that have work.
     pub(super) fn names(&self) -> Vec<&str> {
-        names_with_solutions(self.students.iter().map(|student| &student.submission))
-    }
-
-    pub(super) fn has_several_names(&self) -> bool {
-        self.names().len() > 1
-    }
-
-    fn label_namesakes(&mut self) {
-        let mut by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        for (row, student) in self.students.iter().enumerate() {
-            by_name.entry(comparable(&student.submission.name)).or_default().push(row);
-        }
-
-        for (name, namesakes) in by_name.iter().filter(|(name, rows)| !name.is_empty() && rows.len() > 1) {
-            let mut labelled = Vec::new();
-            for row in namesakes {
-                let student = &mut self.students[*row];
-                student.add_label(name);
-                labelled.push(student.submission.name.clone());
+        let mut seen = BTreeSet::from([String::new()]);
+        let mut names = Vec::new();
+        for student in &self.students {
+            if student.has_work() && seen.insert(comparable(&student.submission.name)) {
+                names.push(&*student.submission.name);
             }
-            let names = Text::verbatim(labelled.join("; "));
-            self.notes.push(text!("These students have the same name and are graded separately: {names}.", names));
+        }
+        names
+    }
+
+    /// Returns the values that several students have, each with their positions. An empty value is left out.
+    fn rows_by(&self, value_of: &dyn Fn(&Student) -> String) -> BTreeMap<String, Vec<usize>> {
+        let mut rows: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (row, student) in self.students.iter().enumerate() {
+            rows.entry(value_of(student)).or_default().push(row);
+        }
+        rows.retain(|value, rows| !value.is_empty() && rows.len() > 1);
+        rows
+    }
+
+    fn doubt_shared_keys(&mut self) {
+        for kind in [Key::Email, Key::Number] {
+            for (key, rows) in self.rows_by(&|student| student.identity.key(kind).unwrap_or_default()) {
+                for row in rows {
+                    self.students[row].doubts.push(Doubt::SameKey(key.clone()));
+                }
+            }
         }
     }
 
-    /// Returns the entries of a file or mail that seems to come from one student: they get this name and
-    /// account, unless the file is a list of several students. With an account, different names do not make it a list.
-    pub fn of_owner(mut self, name: &str, account: &str) -> Vec<Student> {
-        if !account.is_empty() || !self.has_several_names() {
-            return self.of_folder(name, account);
+    /// Finds links that may have been handed in for another student of the class.
+    fn doubt_labels(&mut self) {
+        let names: BTreeSet<String> = self.students.iter().map(Student::comparable_name).collect();
+        for student in &mut self.students {
+            let own = student.comparable_name();
+            let is_of_other = |label: &&String| comparable(label) != own && names.contains(&comparable(label));
+            student.doubts.extend(student.labels.iter().filter(is_of_other).cloned().map(Doubt::OtherNames));
         }
-
-        if self.students.iter().all(|entry| entry.identity.known_keys() == 0) {
-            let note = text!(
-                "“{file}” is read as a class list, because its links stand beside different names: {names}.",
-                file = Text::verbatim(name),
-                names = Text::verbatim(self.names().join("; "))
-            );
-            self.students[0].notes.push(note);
-        }
-        self.students
     }
 
-    /// Does the same as [`Roster::of_owner`] for a file in a student's folder. Only different identities make it a
-    /// list, and different names do not.
-    pub fn of_folder(mut self, name: &str, account: &str) -> Vec<Student> {
-        // A table without solutions, such as a student's measurements, has numbers but no students.
-        if self.students.iter().all(|entry| entry.submission.solutions.is_empty() && entry.quoted.is_empty()) {
-            self.students.clear();
-        }
+    /// Appends to each name what tells it from its namesakes, as in `Ada (ada@example.org)`.
+    fn label_namesakes(&mut self) {
+        for (name, rows) in self.rows_by(&|student| comparable(&student.submission.name)) {
+            let identities = Vec::from_iter(rows.iter().map(|row| &self.students[*row].identity));
+            let labels = Vec::from_iter(identities.iter().map(|identity| distinction(identity, &identities)));
 
-        let is_identified = |group: &&Vec<&Student>| group.iter().any(|entry| entry.identity.known_keys() > 0);
-        if groups(&self.students).iter().filter(is_identified).count() > 1 {
-            return self.students;
+            for (row, label) in rows.into_iter().zip(labels) {
+                let student = &mut self.students[row];
+                student.doubts.push(Doubt::SameName(name.clone()));
+                if !label.is_empty() && label != name {
+                    student.submission.name = format!("{} ({label})", student.submission.name);
+                }
+            }
         }
-
-        let owner = Student::new(account, Submission { name: name.into(), ..Submission::default() });
-        let of_owner = |entry: &Student| {
-            let mut student = owner.clone();
-            student.absorb(entry);
-            // The account of a platform or a sender is certain, whereas a student can type anything.
-            student.identity = if account.is_empty() { &entry.identity } else { &owner.identity }.clone();
-            student
-        };
-        let mut entries: Vec<Student> = self.students.iter().map(of_owner).collect();
-        match entries.first_mut() {
-            Some(first) => first.note_other_names(self.students.iter().map(|entry| &entry.submission)),
-            None => entries.push(owner),
-        }
-        entries
     }
 }
 
@@ -274,41 +285,48 @@ impl From<Roster> for ClassList {
     }
 }
 
-fn names_with_solutions<'a>(submissions: impl Iterator<Item = &'a Submission>) -> Vec<&'a str> {
-    let mut seen = BTreeSet::from([String::new()]);
-    let mut names = Vec::new();
-    for Submission { name, solutions, .. } in submissions {
-        if !solutions.is_empty() && seen.insert(comparable(name)) {
-            names.push(&**name);
+/// Returns a key of a student, or else the details that not all namesakes have.
+fn distinction(identity: &Identity, namesakes: &[&Identity]) -> String {
+    let key = identity.shown_key().to_lowercase();
+    if !key.is_empty() && namesakes.iter().any(|other| other.shown_key().to_lowercase() != key) {
+        return key;
+    }
+
+    let mut texts: Vec<&str> = Vec::new();
+    for detail in &identity.details {
+        if namesakes.iter().any(|other| !other.details.contains(detail)) && !texts.contains(&&*detail.text) {
+            texts.push(&detail.text);
         }
     }
-    names
+    texts.join(", ")
 }
 
-/// Returns the values that suggest that the entries of a student belong to different people.
-fn disagreement(entries: &[&Student]) -> Option<Text> {
-    if let Some(numbers) = differing_values(entries, |entry| entry.identity.number.clone()) {
-        return Some(numbers);
-    }
-
-    // Without a certain student number, any of the other numbers could be the real one.
-    let has_certain_number = |entry: &&Student| !entry.identity.number.is_empty() && !entry.identity.is_number_guessed;
-    if !entries.iter().all(has_certain_number)
-        && let Some(numbers) = differing_values(entries, |entry| entry.identity.possible_numbers.join(" "))
-    {
-        return Some(numbers);
-    }
-
-    differing_values(entries, |entry| entry.submission.name.clone())
-}
-
-/// Lists the known values of a field, if the entries have more than one.
-fn differing_values(entries: &[&Student], field: fn(&Student) -> String) -> Option<Text> {
-    let mut values: Vec<String> = Vec::new();
-    for value in entries.iter().map(|entry| field(entry)).filter(|value| !value.is_empty()) {
-        if !values.iter().any(|known| comparable(known) == comparable(&value)) {
-            values.push(value);
+/// Returns the doubts that the joined entries of a student belong to different people.
+fn differences(entries: &[&Student]) -> Vec<Doubt> {
+    let distinct = |value_of: &dyn Fn(&Student) -> Option<&String>| {
+        let mut values: Vec<&str> = Vec::new();
+        for value in entries.iter().filter_map(|entry| value_of(entry)).filter(|value| !value.is_empty()) {
+            if !values.iter().any(|known| comparable(known) == comparable(value)) {
+                values.push(value);
+            }
         }
-    }
-    (values.len() > 1).then(|| Text::verbatim(values.join("; ")))
+        (values.len() > 1).then(|| values.join("; "))
+    };
+
+    let numbers = distinct(&|entry| Some(&entry.identity.number));
+    let names = distinct(&|entry| (!entry.comparable_name().is_empty()).then_some(&entry.submission.name));
+
+    // A key can be a tutor's, and a column with an unknown heading can have the rest of the name.
+    let name_parts =
+        || entries.iter().flat_map(|entry| &entry.identity.details).filter(|detail| is_like_name(&detail.text));
+    let is_disputed = |part: &&Detail| name_parts().any(|other| part.contradicts(other));
+    let disputed = name_parts().find(is_disputed).and_then(|part| {
+        distinct(&|entry| Some(&entry.identity.details.iter().find(|detail| detail.column == part.column)?.text))
+    });
+
+    let files = distinct(&|entry| Some(&entry.doubtful_file));
+    [numbers.or(names).or(disputed).map(Doubt::Differences), files.map(Doubt::SeveralFiles)]
+        .into_iter()
+        .flatten()
+        .collect()
 }

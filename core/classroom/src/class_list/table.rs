@@ -2,94 +2,64 @@
 //!
 //! No layout is fixed, so a table is read in steps:
 //!
-//! 1. The *link column* is the one with the most solutions.
-//! 2. The *header* is a row above the first solution, and its cells are the *headings*. A table may have none.
-//! 3. The headings give the columns of the name. Without them, the name is guessed from the cells around the link.
+//! 1. [`Header`] finds the headings.
+//! 2. [`LinkColumns`] finds the solutions.
+//! 3. The headings give the columns of the name. Without them, the name is guessed from the form of the cells.
 //! 4. [`IdentityColumns`] finds email addresses, logins and student numbers in the remaining columns.
 //! 5. A column with times gives the order of a student's rows.
 
+mod header;
+mod links;
+
 use alloc::borrow::ToOwned;
+use alloc::collections::BTreeSet;
 use alloc::string::String;
+use alloc::vec;
 use alloc::vec::Vec;
 
-use raft_sim_engine::share_link::find_link;
+use raft_sim_engine::share_link::{find_link, only_link};
 
+use super::doubts::Doubt;
 use super::headings::ColumnKind;
 use super::identity::{IdentityColumns, NamedRow};
-use super::students::is_nobody;
-use super::timestamp::Timestamp;
-use super::{Identity, Roster, Solution, Student, Submission, clean_name, headings, html, solutions};
+use super::students::{MAX_NAME_WORDS, comparable, is_like_name, is_nobody};
+use super::timestamp::{Timestamp, has_clock};
+use super::{Roster, Solution, Student, Submission, clean_name, headings, html, solutions};
+use header::Header;
+use links::{LinkColumns, Worksheet, main_column};
 
 type TableRow = Vec<TableCell>;
 
 /// Reads the submissions in the rows of a table.
 pub fn read(rows: Vec<Vec<String>>) -> Roster {
     let rows: Vec<TableRow> = rows.iter().map(|row| row.iter().map(|cell| TableCell::new(cell)).collect()).collect();
-    let link_column = find_link_column(&rows);
-    let header = Header::find(&rows, link_column);
-    let body = &rows[header.body_start..];
+    let header = Header::find(&rows, main_column(&[], &rows));
 
-    let columns = TableColumns::find(&header.headings, body, link_column);
-    Roster {
-        students: columns.students(&header.headings, body),
-        notes: Vec::new(),
-        guessed_header: header.is_guessed.then(|| header.headings.join(", ")),
+    // A link above the header may still be a student's. Joined exports repeat their header.
+    let (above, below) = rows.split_at(header.body_start);
+    let above = above.iter().filter(|row| row.iter().flat_map(|cell| &cell.solutions).any(Solution::can_be_work));
+    let mut body: Vec<TableRow> = above.chain(below).filter(|row| texts(row) != header.headings).cloned().collect();
+
+    let worksheet = Worksheet::find(&header.headings, &body);
+    if let Some(Worksheet { feedback, .. }) = worksheet {
+        body.iter_mut().for_each(|row| row.truncate(feedback));
     }
-}
 
-/// Returns the first of the columns with the most solutions; `None` if no cell has a solution.
-fn find_link_column(rows: &[TableRow]) -> Option<usize> {
-    let count = |column: &usize| rows.iter().filter(|row| row.get(*column).is_some_and(TableCell::is_solution)).count();
-    (0..max_width(rows)).rev().max_by_key(count).filter(|column| count(column) > 0)
-}
-
-/// Returns the time of each row; none if no column has times.
-fn times(headings: &[&str], rows: &[NamedRow]) -> Vec<Timestamp> {
-    let cells = |column: usize| rows.iter().map(move |row| row.values.get(column).copied().unwrap_or_default());
-    let columns = if headings.is_empty() {
-        // Without a heading, only a time of day tells a time from a date of birth or a student number.
-        let width = rows.first().map_or(0, |row| row.values.len());
-        (0..width).filter(|column| cells(*column).any(|cell| cell.contains(':'))).collect()
-    } else {
-        headings::time_columns(headings)
-    };
-
-    let mut candidates = columns.into_iter().map(|column| Timestamp::read_column(cells(column)));
-    candidates.find(|times| times.iter().any(|time| time.is_known())).unwrap_or_default()
+    let columns = TableColumns::find(&header.headings, &body, worksheet.as_ref());
+    body.iter_mut().for_each(|row| columns.join_split_name(row));
+    Roster {
+        students: columns.students(&header, &body),
+        notes: Vec::new(),
+        guessed_header: (header.is_guessed && worksheet.is_none()).then(|| header.headings.join(", ")),
+    }
 }
 
 fn max_width(rows: &[TableRow]) -> usize {
     rows.iter().map(Vec::len).max().unwrap_or(0)
 }
 
-struct Header<'a> {
-    /// Empty if the table has no header.
-    headings: Vec<&'a str>,
-    /// The number of the first row below the header.
-    body_start: usize,
-    /// True if the first row counts as the header, although it has no known heading.
-    is_guessed: bool,
-}
-
-impl<'a> Header<'a> {
-    fn find(rows: &'a [TableRow], link_column: Option<usize>) -> Header<'a> {
-        let first_solution = rows.iter().position(|row| row.iter().any(TableCell::is_solution)).unwrap_or(rows.len());
-        // A header has a text in the link column, unlike a student who has submitted nothing.
-        let can_be_header = |row: &TableRow| link_column.is_none_or(|column| !text_at(row, column).is_empty());
-        let known =
-            rows[..first_solution].iter().position(|row| can_be_header(row) && headings::is_header(&texts(row)));
-
-        if let Some(position) = known {
-            Header { headings: texts(&rows[position]), body_start: position + 1, is_guessed: false }
-        } else if link_column.is_some() && first_solution > 0 && can_be_header(&rows[0]) {
-            Header { headings: texts(&rows[0]), body_start: 1, is_guessed: true }
-        } else {
-            Header { headings: Vec::new(), body_start: 0, is_guessed: false }
-        }
-    }
-}
-
 /// A cell without HTML.
+#[derive(Clone)]
 struct TableCell {
     text: String,
     solutions: Vec<Solution>,
@@ -109,7 +79,10 @@ impl TableCell {
     fn can_be_name(&self) -> bool {
         let count = |fits: fn(char) -> bool| self.text.chars().filter(|c| fits(*c)).count();
         let is_address = self.text.contains('@') || self.text.contains("://");
-        count(char::is_alphabetic) > count(|c| c.is_ascii_digit()) && !is_address && !self.is_solution()
+        count(char::is_alphabetic) > count(|c| c.is_ascii_digit())
+            && !is_address
+            && !has_clock(&self.text)
+            && !self.is_solution()
     }
 }
 
@@ -124,76 +97,101 @@ fn text_at(row: &[TableCell], column: usize) -> &str {
 struct TableColumns {
     width: usize,
     links: Option<usize>,
-    /// The columns with the parts of a name; empty if no header names them.
+    /// The columns with the parts of a name; empty if neither the headings nor the cells show them.
     names: Vec<usize>,
-    /// The column with the address or the number of a student. It is used for students without a name.
-    account: Option<usize>,
+    /// The columns that may say when a solution was handed in, the most likely one first.
+    times: Vec<usize>,
 }
 
 impl TableColumns {
-    fn find(headings: &[&str], body: &[TableRow], link_column: Option<usize>) -> TableColumns {
-        let filled_cells = |column: usize| {
-            let cells = body.iter().filter_map(|row| row.get(column));
-            cells.filter(|cell| !is_nobody(&cell.text) && !cell.is_solution()).count()
+    fn find(headings: &[&str], body: &[TableRow], worksheet: Option<&Worksheet>) -> TableColumns {
+        let main = main_column(headings, body);
+        let count_names = |columns: &[usize]| {
+            if main.is_some_and(|main| columns.contains(&main)) {
+                return 0;
+            }
+            let is_name = |cell: &&TableCell| cell.can_be_name() && cell.text.split(' ').count() <= MAX_NAME_WORDS;
+            let name = |row: &TableRow| {
+                let parts = columns.iter().filter_map(|column| row.get(*column)).filter(is_name);
+                comparable(&parts.map(|cell| &*cell.text).collect::<Vec<_>>().join(" "))
+            };
+            body.iter().map(name).filter(|name| !name.is_empty()).collect::<BTreeSet<_>>().len()
         };
 
-        // A heading such as `Email` is preferred to `ID` and `Response ID`.
-        let accounts = || (0..headings.len()).filter(|column| headings::is_account(headings[*column]));
-        let is_personal = |column: &usize| {
-            !matches!(headings::kind(headings[*column]), ColumnKind::Id | ColumnKind::Other)
-                && filled_cells(*column) > 0
+        let (names, times) = match worksheet {
+            Some(worksheet) => (vec![Worksheet::NAME], vec![worksheet.time]),
+            None => (headings::name_columns(headings, &count_names), time_columns(headings, body)),
         };
+        let by_heading = || headings.iter().position(|heading| headings::is_link(heading));
+        let links = main.or_else(|| if worksheet.is_some() { None } else { by_heading() });
+        let names = if names.is_empty() { name_like_columns(headings, body, links, &count_names) } else { names };
+        TableColumns { width: headings.len(), links, names, times }
+    }
 
-        TableColumns {
-            width: if headings.is_empty() { max_width(body) } else { headings.len() },
-            links: link_column.or_else(|| headings.iter().position(|heading| headings::is_link(heading))),
-            names: headings::name_columns(headings, &filled_cells),
-            account: accounts().find(is_personal).or_else(|| accounts().next()),
+    /// Repairs a row in which `Example, Ada` without quotes has become two cells, and has moved the link.
+    fn join_split_name(&self, row: &mut TableRow) {
+        let extra = row.len().saturating_sub(self.width);
+        if let [name] = self.names[..]
+            && row.iter().position(TableCell::is_solution) == self.links.map(|links| links + extra)
+            && self.links.is_some_and(|links| name < links)
+        {
+            let parts: TableRow = row.drain(name..=name + extra).collect();
+            row.insert(name, TableCell { text: texts(&parts).join(", "), solutions: Vec::new() });
         }
     }
 
-    fn students(&self, headings: &[&str], body: &[TableRow]) -> Vec<Student> {
-        // Joined exports repeat their header.
-        let rows = body.iter().filter(|row| texts(row) != headings);
+    fn students(&self, header: &Header, body: &[TableRow]) -> Vec<Student> {
         let named: Vec<_> =
-            rows.clone().map(|row| NamedRow { name: self.name(row), values: self.values(row) }).collect();
-        let identities = IdentityColumns::find(headings, &named);
-        let mut times = times(headings, &named).into_iter();
+            body.iter().map(|row| NamedRow { name: self.name(row), values: self.values(row) }).collect();
+        let identities = IdentityColumns::find(&header.headings, &named);
+        let links = LinkColumns::new(header, body, self.links);
+        let mut times = self.times(body).into_iter();
 
-        let mut students = Vec::new();
-        let mut student_above: Option<Student> = None;
-        for (row, NamedRow { mut name, values }) in rows.zip(named) {
+        // Sentences with commas can look like a table, but no link then has a cell of its own.
+        let has_link_cell = body.iter().flatten().any(|cell| only_link(&cell.text).is_some());
+        let may_be_prose = self.names.is_empty() && self.links.is_some() && !has_link_cell;
+
+        let mut students: Vec<Student> = Vec::new();
+        for (row, NamedRow { mut name, values }) in body.iter().zip(named) {
             let time = times.next().unwrap_or_default();
-            let mut identity = identities.read(&values);
-            if let Some(above) = student_above.take()
-                && self.continues_row_above(row, &identity)
-            {
-                name = above.submission.name;
-                identity = Identity { possible_numbers: identity.possible_numbers, ..above.identity };
+            let identity = identities.read(&values, &|column| header.title(column));
+            let is_listed = !self.names.is_empty() && !header.is_guessed || !identity.label.is_empty();
+            // A known key is better than a guessed name.
+            let has_better_key = self.names.is_empty() && !identity.label.is_empty();
+            let lacks_name = !self.names.is_empty() && is_nobody(&name);
+            if has_better_key || is_nobody(&name) && !identity.shown_key().is_empty() {
+                name = identity.shown_key().into();
             }
 
-            if let Some(submission) = self.submission(row, name) {
-                let mut student = Student { identity, submission, ..Student::default() };
-                student.set_time(time);
-                students.push(student);
-                student_above = students.last().cloned();
+            let (solutions, doubt) = links.read(row);
+            let Some(submission) = self.submission(row, name, solutions) else { continue };
+            let mut student = Student { identity, submission, is_listed, lacks_name, ..Student::default() };
+            student.set_time(time);
+            student.doubts.extend(doubt);
+            student.doubts.extend(may_be_prose.then_some(Doubt::GuessedName));
+
+            // A table can name a student only once for several rows, but a student can also leave the name empty.
+            let has_name = |student: &Student| student.submission.name.contains(char::is_alphanumeric);
+            if !has_name(&student)
+                && let Some(above) = students.last_mut()
+                && (has_name(above) || above.doubts.contains(&Doubt::NoName))
+            {
+                above.doubts.push(Doubt::NoName);
+                student.doubts.push(Doubt::NoName);
             }
+            students.push(student);
         }
         students
     }
 
-    /// Returns true for a solution without a student. A table can name a student only once for several rows.
-    fn continues_row_above(&self, row: &[TableCell], identity: &Identity) -> bool {
-        let has_name = self.names.iter().chain(&self.account).any(|column| !text_at(row, *column).is_empty());
-        let is_anonymous = !has_name && identity.known_keys() == 0;
-        !self.names.is_empty() && is_anonymous && row.iter().any(TableCell::is_solution)
+    /// Returns the time of each row; none if no column has times.
+    fn times(&self, body: &[TableRow]) -> Vec<Timestamp> {
+        let read = |column: &usize| Timestamp::read_column(body.iter().map(|row| text_at(row, *column)));
+        self.times.iter().map(read).find(|times| times.iter().any(|time| time.is_known())).unwrap_or_default()
     }
 
     /// Returns `None` for an empty row and for a sum.
-    fn submission(&self, row: &[TableCell], name: String) -> Option<Submission> {
-        let mut solutions: Vec<Solution> = row.iter().flat_map(|cell| cell.solutions.iter().cloned()).collect();
-        solutions.dedup();
-
+    fn submission(&self, row: &[TableCell], name: String, mut solutions: Vec<Solution>) -> Option<Submission> {
         if solutions.is_empty() {
             if headings::is_sum(&name) {
                 return None;
@@ -209,36 +207,27 @@ impl TableColumns {
         is_student.then(|| Submission { name, solutions, file: String::new() })
     }
 
-    /// Returns the number of cells that a name adds: `Example, Ada` without quotes uses two and moves the link.
-    fn extra_cells(&self, row: &[TableCell]) -> usize {
-        let extra = if self.names.len() == 1 { row.len().saturating_sub(self.width) } else { 0 };
-        let link = row.iter().position(TableCell::is_solution);
-        if link == self.links.map(|links| links + extra) { extra } else { 0 }
-    }
-
     /// Returns the text in each column, with an empty one in place of the names and the solutions.
     fn values<'a>(&self, row: &'a [TableCell]) -> Vec<&'a str> {
-        let extra = self.extra_cells(row);
-        let value = |column: usize| {
-            let is_after_name = self.names.iter().any(|name| *name < column);
-            let cell = &row[if is_after_name { column + extra } else { column }];
+        let value = |(column, cell): (usize, &'a TableCell)| {
             let is_name_or_solution = self.names.contains(&column) || self.links == Some(column) || cell.is_solution();
             if is_name_or_solution { "" } else { &*cell.text }
         };
-        (0..row.len() - extra).map(value).collect()
+        row.iter().enumerate().map(value).collect()
     }
 
-    /// Returns the text of the name columns, or else the account, or else a guess.
+    /// Returns the text of the name columns, or a guess if there are none.
     fn name(&self, row: &[TableCell]) -> String {
-        let extra = self.extra_cells(row);
-        let part = |column: &usize| row.get(*column..=column + extra).map(|cells| texts(cells).join(", "));
-        let parts: Vec<String> = self.names.iter().filter_map(part).filter(|part| !part.is_empty()).collect();
-        if !parts.is_empty() {
-            return clean_name(&parts.join(" "));
+        if self.names.is_empty() {
+            return self.guess_name(row);
         }
 
-        let account = self.account.map_or("", |column| text_at(row, column));
-        if is_nobody(account) { self.guess_name(row) } else { account.into() }
+        // A link in the field for the name is no name. `Name` beside `Surname` can also be the whole name.
+        let cells = self.names.iter().filter_map(|column| row.get(*column)).filter(|cell| !cell.is_solution());
+        let parts: Vec<&str> = cells.map(|cell| &*cell.text).filter(|part| !part.is_empty()).collect();
+        let is_within = |part: &str, whole: &str| whole != part && whole.split([' ', ',']).any(|word| word == part);
+        let is_new = |part: &&str| !parts.iter().any(|other| is_within(part, other));
+        clean_name(&parts.iter().copied().filter(is_new).collect::<Vec<_>>().join(" "))
     }
 
     /// Returns all words before the link, or else the first cell with words after it, or else any other cell.
@@ -258,7 +247,39 @@ impl TableColumns {
         }
 
         let after_link = after.iter().find(|cell| cell.can_be_name());
-        let cell = after_link.or_else(|| row.iter().find(|cell| !cell.is_solution() && !cell.text.is_empty()));
-        clean_name(cell.map_or("", |cell| &cell.text))
+        let is_usable = |cell: &&TableCell| !cell.is_solution() && !cell.text.is_empty() && !has_clock(&cell.text);
+        clean_name(after_link.or_else(|| row.iter().find(is_usable)).map_or("", |cell| &cell.text))
     }
+}
+
+/// Finds the names below unknown headings: the columns with the greatest variety of capitalised words.
+fn name_like_columns(
+    headings: &[&str],
+    body: &[TableRow],
+    links: Option<usize>,
+    count_names: &dyn Fn(&[usize]) -> usize,
+) -> Vec<usize> {
+    let has_names =
+        |column: &usize| 2 * body.iter().filter(|row| is_like_name(text_at(row, *column))).count() > body.len();
+    let is_unknown =
+        |column: &usize| headings::kind(headings[*column]) == ColumnKind::Unknown && links != Some(*column);
+    let mut columns: Vec<usize> = (0..headings.len()).filter(is_unknown).filter(has_names).collect();
+
+    let most = columns.iter().map(|column| count_names(&[*column])).max().unwrap_or(0);
+    columns.retain(|column| 2 * count_names(&[*column]) >= most);
+    // Many students share a section or a status.
+    if 2 * count_names(&columns) > body.len() { columns } else { Vec::new() }
+}
+
+/// Returns the columns with a heading for a time, and then the others with times of day. A date alone could be a date
+/// of birth.
+fn time_columns(headings: &[&str], body: &[TableRow]) -> Vec<usize> {
+    // A workbook stores the time of day as the fraction of a number.
+    let is_fraction = |text: &str| text.matches('.').count() == 1;
+    let is_time = |text: &str| (has_clock(text) || is_fraction(text)) && Timestamp::read(text).is_known();
+    let has_times = |column: &usize| {
+        !headings::is_other_time(headings.get(*column).unwrap_or(&""))
+            && body.iter().any(|row| is_time(text_at(row, *column)))
+    };
+    headings::time_columns(headings).into_iter().chain((0..max_width(body)).filter(has_times)).collect()
 }

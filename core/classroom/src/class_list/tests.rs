@@ -134,7 +134,35 @@ const LISTS: &[(&str, &str, &str)] = &[
         "Ada 1+2, Eve 2",
     ),
     ("a page", "<table><tr><th>Name</th><th>Link</th></tr><tr><td>Ada</td><td>{1}</td></tr></table>", "Ada 1"),
-    ("two solutions of one student", "Name,Link,Second try\nAda,{1},{2}\n", "Ada 1+2"),
+    ("two solutions of one student", "Name,Link 1,Link 2\nAda,{1},{2}\n", "Ada 1+2"),
+    ("a link in the feedback", "Name,Feedback,Link\nAda,{2},{1}\nBen,{2},\n", "Ada 1, Ben -"),
+    ("a link in the wrong field", "Name,Link,Comment\nAda,{1},\nBen,,{2}\n", "Ada 1, Ben 2"),
+    ("a link in a heading", "name,id,Solve {2} again\nAda,4711,{1}\nBen,4712,\n", "Ada 1, Ben -"),
+    ("a link in the title", "Task,#demo=two-leaders\nName,Link\nAda,{1}\n", "Ada 1"),
+    (
+        "Moodle's worksheet in Danish, without online texts",
+        "Id,Fulde navn,Status,Karakter,Maks,Ændret (aflevering),Ændret (karakter),Kommentar\n\
+         Deltager 1,Ada,Afleveret,,10,1. december 2026 15:00,-,Se {2}\nDeltager 2,Ben,Intet,,10,-,-,\n",
+        "Ada -, Ben -",
+    ),
+    ("a surname beside a name", "Name,Surname,Link\nAda,Berg,{1}\nAda,Lund,{2}\n", "Ada Berg 1, Ada Lund 2"),
+    ("an unknown heading for it", "Name,Efternavn,Link\nAda,Berg,{1}\nAda,Lund,{2}\n", "Ada (Berg) 1, Ada (Lund) 2"),
+    ("the name of a tutor", "Tutor's name,Your name,Link\nLee,Ada,{1}\nLee,Ben,{2}\n", "Ada 1, Ben 2"),
+    ("a chat", "1.12.26, 9:05 - Ada: mine\n{1}\n1.12.26, 9:07 - +1 555: late, sorry {2}\n", "Ada 1, +1 555 2"),
+    (
+        "names above times",
+        "Ada\n Monday at 9:05 AM\nhere\n{1}\n9:06\n{2}\nBen\n Today at 1:00 PM\n{2}\n",
+        "Ada 1+2, Ben 2",
+    ),
+    (
+        "a forum",
+        "<h3>Re: Task</h3><div>by Ada Berg - 1 May 2026, 9:05</div><p>Ecco {1}</p>\n\
+         <h3>Re: Task</h3><div>by Ben Lund - 2 May 2026, 9:05</div><p>{2}</p>",
+        "Ada Berg 1, Ben Lund 2",
+    ),
+    ("the blank sheet that was sent", "Name,Sent,Back\nAda,#sheet=2.rule.easy.1.1.xx.4aecd8ef,{1}\n", "Ada 1"),
+    ("a question that sounds like a name", "Name,Your first try?,Link\nAda,Yes,{1}\n", "Ada 1"),
+    ("names below unknown headings", "Etunimi,Linkki,Sukunimi\nAda,{1},Berg\nAda,{2},Lund\n", "Ada Berg 1, Ada Lund 2"),
     ("an answer that is no link", "Name,Link\nAda,I forgot it\nBen,{1}\n", "Ada `I forgot it`, Ben 1"),
     (
         "the text of a scenario",
@@ -173,7 +201,7 @@ const LISTS: &[(&str, &str, &str)] = &[
         "Ada 1, Ben 2",
     ),
     ("a question for the name", "E-Mail;Wie heißt du?;Link\na@x.org;Ada;{1}\n", "Ada 1"),
-    ("a name beside two tries", "Name,Try,Link\nAda,1,{1}\n,2,{2}\nBen,1,{1}\n", "Ada 1+2, Ben 1"),
+    ("a name beside two tries", "Name,Try,Link\nAda,1,{1}\n,2,{2}\nBen,1,{1}\n", "Ada 1,  2, Ben 1"),
     ("a text with two tries", "Ada: {1}\nBen: {1}\nAda: {2}\n", "Ada 1+2, Ben 1"),
     ("the same name in two forms", "Name,Link\n\"Example, Ada\",{1}\nAda Example,{2}\n", "Example, Ada 1+2"),
     ("nobody", "", ""),
@@ -218,6 +246,14 @@ fn a_link_in_the_address_of_a_mail_filter_is_found() {
         format!(
             "https://urldefense.proofpoint.com/v2/url?u={}&d=DwM&c=x",
             dashed.replace('/', "_").replace(':', "-3A").replace('#', "-23")
+        ),
+        format!(
+            "https://eu.safelinks.protection.outlook.com/?url={}%3BIw!!AbC&data=05",
+            encoded(&format!("https://urldefense.com/v3/__{}__", link.replace('#', "*")))
+        ),
+        format!(
+            "https://urldefense.com/v3/__https://safelinks.example.org/?url={}&data=05__;JSU!!AbC",
+            encoded(&link).replace('%', "*")
         ),
         format!("https://learn.example.org/url?u={}", encoded(&encoded(&link))),
     ] {
@@ -306,6 +342,9 @@ fn learning_platforms_put_the_name_of_the_student_into_the_name_of_the_file() {
         ("Exercise 3_s1023456_attempt_2026-12-01-10-00-00_x", "s1023456", "s1023456"),
         ("exampleada_12345_67890_solution", "exampleada", "exampleada_12345"),
         ("exampleada_LATE_12345_67890_my_solution", "exampleada", "exampleada_LATE_12345"),
+        ("exampleada_12345_text", "exampleada", "exampleada_12345"),
+        ("exampleada_LATE_12345_link", "exampleada", "exampleada_LATE_12345"),
+        ("hw3_attempt_2_ada", "hw3_attempt_2_ada", ""),
         ("s1023456", "s1023456", ""),
         ("Ada", "Ada", ""),
         ("group_2", "group_2", ""),

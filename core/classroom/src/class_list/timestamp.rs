@@ -7,6 +7,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 
+use time::{Date, Month};
+
 const DAY: i64 = 24 * 60 * 60;
 
 /// Spreadsheets count days from the end of 1899. This is their number for 1 January 1970.
@@ -30,9 +32,12 @@ const MONTHS: [&str; 12] = [
     "dec dez déc dic",
 ];
 
+/// The words around a clock that leave its hours as they are.
+const NEUTRAL_WORDS: &str = "t z utc gmt at um uhr à 日";
+
 /// A time in seconds since 1970, for each reading. It is `None` in a reading that gives no date.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct Timestamp([Option<i64>; 2]);
+pub struct Timestamp([Option<i64>; 2]);
 
 impl Timestamp {
     /// The time of a submission without a date.
@@ -53,7 +58,7 @@ impl Timestamp {
         let (date, time_of_day) = match text.split_once(':') {
             Some((before, _)) => {
                 let date = before.trim_end_matches(|c: char| c.is_ascii_digit());
-                (date, time_of_day(&text, &text[date.len()..]))
+                (date, time_of_day(date, &text[date.len()..]))
             }
             None => (&*text, Some(0)),
         };
@@ -82,6 +87,16 @@ impl Timestamp {
         let mut pairs = self.0.into_iter().zip(other.0).filter_map(|(own, theirs)| own.zip(theirs)).peekable();
         pairs.peek().is_some() && pairs.all(|(own, theirs)| own < theirs)
     }
+}
+
+/// Returns true if a text has a time of day, such as `9:05`.
+pub(super) fn has_clock(text: &str) -> bool {
+    text.as_bytes().windows(4).any(|part| matches!(part, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']))
+}
+
+/// Returns true if a text has a number that can be a year.
+pub(super) fn has_year(text: &str) -> bool {
+    text.split(|c: char| !c.is_ascii_digit()).any(|digits| digits.len() == 4 && digits.starts_with("20"))
 }
 
 /// Reads a number of days such as `46357.4166`.
@@ -121,20 +136,18 @@ fn month_by_name(date: &str) -> Option<i64> {
 
 fn days_since_1970(year: i64, month: i64, day: i64) -> Option<i64> {
     let year = if year < 100 { 2000 + year } else { year };
-    if !(1970..2100).contains(&year) || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+    if !(1970..2100).contains(&year) {
         return None;
     }
 
-    // Years that start in March end with their leap day, and have 153 days in every five months.
-    const DAYS_UNTIL_1970: i64 = 719_483;
-    let year = if month < 3 { year - 1 } else { year };
-    let months_since_march = (month + 9) % 12;
-    Some(year * 365 + year / 4 + (153 * months_since_march + 2) / 5 + day - 1 - DAYS_UNTIL_1970)
+    let month = Month::try_from(u8::try_from(month).ok()?).ok()?;
+    let date = Date::from_calendar_date(year as i32, month, u8::try_from(day).ok()?).ok()?;
+    Some(date.midnight().assume_utc().unix_timestamp() / DAY)
 }
 
 /// Returns the seconds of a `time` such as `3:04:05 pm +01:00`, without its zone. The Chinese words for "am" and "pm"
-/// come before it in the `whole` text.
-fn time_of_day(whole: &str, time: &str) -> Option<i64> {
+/// end the `date` before it. Returns `None` if an unknown word beside the clock could mean "am" or "pm".
+fn time_of_day(date: &str, time: &str) -> Option<i64> {
     let (clock, rest) = time.split_at(time.find(|c: char| !c.is_ascii_digit() && c != ':').unwrap_or(time.len()));
     let (hour, minute, second) = match numbers(clock)[..] {
         [hour, minute] => (hour, minute, 0),
@@ -142,13 +155,19 @@ fn time_of_day(whole: &str, time: &str) -> Option<i64> {
         _ => return None,
     };
 
-    let suffix = rest.trim_start().replace(['.', ' '], "");
-    let hour = if suffix.starts_with("pm") || whole.contains("下午") || whole.contains("晚上") {
+    let prefix = date.rsplit(|c: char| c.is_ascii_digit()).next().unwrap_or_default();
+    let suffix: String = rest.chars().filter(|c| *c != '.' && !c.is_whitespace()).collect();
+    let is_neutral = |word: &str| word.is_empty() || NEUTRAL_WORDS.split(' ').any(|known| known == word);
+    let are_neutral = |words: &str| words.split(|c: char| !c.is_alphabetic()).all(is_neutral);
+
+    let hour = if suffix.starts_with("pm") || prefix.contains("下午") || prefix.contains("晚上") {
         hour % 12 + 12
-    } else if suffix.starts_with("am") || whole.contains("上午") {
+    } else if suffix.starts_with("am") || prefix.contains("上午") {
         hour % 12
-    } else {
+    } else if !(1..=12).contains(&hour) || are_neutral(prefix) && are_neutral(rest) {
         hour
+    } else {
+        return None;
     };
     Some((hour * 60 + minute - zone_minutes(rest)) * 60 + second)
 }
@@ -182,6 +201,8 @@ mod tests {
             "Mittwoch, 2. Dezember 2026 15:00",
             "2026年12月2日 下午3:00",
             "46358.625",
+            "2 dic 2026, 3:00\u{a0}p.\u{a0}m.",
+            "2026-12-02 kl. 15:00",
         ] {
             assert_eq!(Timestamp::read(text), Timestamp::of_seconds(1_796_223_600), "{text}");
         }
@@ -190,6 +211,14 @@ mod tests {
     #[test]
     fn other_values_are_no_time() {
         for text in ["", "-", "today", "10:00", "17", "20261001", "2026-13-40", "1.2", "99999999999:1", "é:é"] {
+            assert!(!Timestamp::read(text).is_known(), "{text}");
+        }
+    }
+
+    #[test]
+    fn an_unknown_word_beside_a_clock_of_twelve_hours_hides_the_time() {
+        for text in ["2026. 12. 2 오후 3:00", "2026/12/02 午後3:00", "2026年12月2日 凌晨12:30", "2026-12-02 3:00 μ.μ."]
+        {
             assert!(!Timestamp::read(text).is_known(), "{text}");
         }
     }

@@ -4,6 +4,7 @@ use std::fs;
 use std::io::{self, Cursor, Read};
 use std::path::Path;
 
+use raft_sim_classroom::class_list::is_system_file;
 use zip::ZipArchive;
 
 use crate::output::note;
@@ -24,7 +25,7 @@ pub struct File {
 
 /// Returns true for a hidden file or folder, and prints its path unless an operating system has made it.
 fn skip_hidden(name: &str, path: &str) -> bool {
-    let is_of_system = name.starts_with("._") || [".DS_Store", "__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name);
+    let is_of_system = is_system_file(name);
     let is_hidden = name.starts_with('.');
     if is_hidden && !is_of_system {
         note(format!("{path} is skipped: it is hidden"));

@@ -5,7 +5,7 @@
 use std::path::Path;
 
 use encoding_rs::Encoding;
-use raft_sim_classroom::class_list::{Owners, Roster, Solution, Student, Submission, unread};
+use raft_sim_classroom::class_list::{Roster, Solution, Student, Submission};
 
 use super::archive::{self, File, MAX_BYTES};
 use super::formats::{self, Content};
@@ -65,46 +65,40 @@ fn read_file_argument(
     }
 
     let file_name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    let mut students = match formats::read(argument, &bytes, encoding) {
-        Ok(content) => content.students,
+    let content = match formats::read(argument, &bytes, encoding) {
+        Ok(content) => content,
         Err(why) if is_sole_argument => return Err(format!("{argument} is {why}")),
-        Err(why) => vec![Student::new("", unreadable(&file_name, &why))],
+        Err(why) => Content { roster: Roster::unreadable(&file_name, &why), is_mail: false },
     };
 
+    let mut students = content.roster.students;
     match students.as_mut_slice() {
         [] if !is_sole_argument => note(format!("{argument} is skipped: it has no students and no solutions")),
         // The results show the name of the file if neither the list nor the solution names the student.
         [student] if student.submission.name.is_empty() => student.submission.file = file_name,
-        _ => {}
+        _ if is_sole_argument || content.is_mail || argument == STDIN => {}
+        // The name beside the only link can be a word such as `Result`, which other files have, too.
+        [student] => student.keep_apart_from_other_files(argument),
+        _ => return Ok(Roster::from_iter(students).of_path(&file_name)),
     }
     Ok(students)
 }
 
 fn read_archive(files: &[File], encoding: Option<&'static Encoding>) -> Vec<Student> {
-    let owners = Owners::of(files.iter().map(|file| &*file.path));
-    files.iter().flat_map(|file| read_archived_file(file, &owners, encoding)).collect()
+    files.iter().flat_map(|file| read_archived_file(file, encoding)).collect()
 }
 
-fn read_archived_file(file: &File, owners: &Owners, encoding: Option<&'static Encoding>) -> Vec<Student> {
+fn read_archived_file(file: &File, encoding: Option<&'static Encoding>) -> Vec<Student> {
     let content = match &file.bytes {
         Ok(bytes) => formats::read(&file.path, bytes, encoding),
         Err(why) => Err(why.clone()),
     };
 
     let has_name = |student: &Student| !student.submission.name.is_empty();
-    let students = match content {
+    match content {
         // The senders of mails take precedence over the path.
-        Ok(Content { students, is_mail: true }) if students.iter().all(has_name) => return students,
-        Ok(content) => content.students,
-        Err(why) => {
-            let file_name = file.path.rsplit('/').next().unwrap_or_default();
-            vec![Student::new("", unreadable(file_name, &why))]
-        }
-    };
-    owners.students(&file.path, Roster::from_iter(students))
-}
-
-/// Returns a submission whose reason names the file that cannot be read.
-fn unreadable(file: &str, why: &str) -> Submission {
-    Submission { solutions: vec![unread(file, why)], file: file.to_owned(), ..Submission::default() }
+        Ok(Content { roster, is_mail: true }) if roster.students.iter().all(has_name) => roster.students,
+        Ok(content) => content.roster.of_path(&file.path),
+        Err(why) => Roster::unreadable(&file.path, &why).of_path(&file.path),
+    }
 }

@@ -4,47 +4,39 @@ use std::io::Cursor;
 
 use encoding_rs::Encoding;
 use mail_parser::mailbox::mbox::MessageIterator;
-use mail_parser::{DateTime, Message, MessageParser, MessagePart};
-use raft_sim_classroom::class_list::{Mail, Roster, Student, is_mail, is_workbook};
+use mail_parser::{Addr, Address, DateTime, Message, MessageParser, MessagePart, MimeHeaders};
+use raft_sim_classroom::class_list::{
+    Mail, Roster, Student, binary_format, is_mail, is_workbook, looks_binary, unread,
+};
 use raft_sim_traces::decode;
 
 use crate::output::note;
-use crate::workbook;
-
-/// The first bytes of formats that cannot be read, each with its description.
-const BINARY_FORMATS: [(&[u8], &str); 7] = [
-    (b"%PDF", "a PDF document"),
-    (b"\x89PNG", "a picture"),
-    (b"\xFF\xD8\xFF", "a picture"),
-    (b"GIF8", "a picture"),
-    (b"\x1F\x8B", "a packed file: unpack it first"),
-    (b"7z\xBC\xAF", "a packed file: unpack it first"),
-    (b"Rar!", "a packed file: unpack it first"),
-];
+use crate::workbook::{self, MergedCells};
 
 pub(super) struct Content {
-    pub(super) students: Vec<Student>,
+    pub(super) roster: Roster,
     /// True for mails, which name their students by their senders.
     pub(super) is_mail: bool,
 }
 
 /// Reads a file. The error completes the sentence "The file is …".
 pub(super) fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result<Content, String> {
+    let content = |students, is_mail| Ok(Content { roster: Roster::from_iter::<Vec<Student>>(students), is_mail });
     if is_workbook(bytes) {
-        return Ok(Content { students: read_workbook(file, bytes)?, is_mail: false });
+        return content(read_workbook(file, bytes)?, false);
     }
-    if let Some((_, description)) = BINARY_FORMATS.iter().find(|(start, _)| bytes.starts_with(start)) {
-        return Err((*description).to_owned());
+    if let Some(description) = binary_format(bytes) {
+        return Err(description.to_owned());
     }
     if bytes.starts_with(b"From ") {
-        return Ok(Content { students: read_mbox(bytes), is_mail: true });
+        return content(read_mbox(file, bytes, encoding), true);
     }
     if is_mail(bytes)
         && let Some(mail) = MessageParser::new().parse(bytes)
     {
-        return Ok(Content { students: read_mail(&mail), is_mail: true });
+        return content(read_mail(&mail, encoding), true);
     }
-    Ok(Content { students: read_text(file, bytes, encoding)?, is_mail: false })
+    content(read_text(file, bytes, encoding)?, false)
 }
 
 fn read_text(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result<Vec<Student>, String> {
@@ -67,18 +59,11 @@ fn read_text(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> R
     Ok(roster.students)
 }
 
-fn looks_binary(text: &str) -> bool {
-    const SAMPLE_LENGTH: usize = 4_096;
-    const MAX_CONTROL_CHARACTERS: usize = 10;
-    const ESCAPE: char = '\u{1b}';
-
-    let sample = text.chars().take(SAMPLE_LENGTH);
-    sample.filter(|c| c.is_control() && !c.is_whitespace() && *c != ESCAPE).count() > MAX_CONTROL_CHARACTERS
-}
-
 /// Reads the sheets with solutions, or all sheets if none has one.
 fn read_workbook(file: &str, bytes: &[u8]) -> Result<Vec<Student>, String> {
-    let sheets = workbook::read(file, bytes)?.into_iter().map(|(name, rows)| (name, Roster::of_rows(rows)));
+    let sheets = workbook::read(file, bytes, MergedCells::InEachRow)?
+        .into_iter()
+        .map(|(name, rows)| (name, Roster::of_rows(rows)));
     let (mut used, mut skipped): (Vec<_>, Vec<_>) = sheets.partition(|(_, roster)| has_solutions(roster));
     if used.is_empty() {
         used.append(&mut skipped);
@@ -95,40 +80,59 @@ fn read_workbook(file: &str, bytes: &[u8]) -> Result<Vec<Student>, String> {
     Ok(students)
 }
 
-fn read_mbox(bytes: &[u8]) -> Vec<Student> {
+fn read_mbox(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Vec<Student> {
     let mut students = Vec::new();
-    for raw in MessageIterator::new(Cursor::new(bytes)).filter_map(Result::ok) {
-        if let Some(mail) = MessageParser::new().parse(raw.contents()) {
-            students.extend(read_mail(&mail));
+    for (raw, number) in MessageIterator::new(Cursor::new(bytes)).zip(1..) {
+        match raw.as_ref().ok().and_then(|raw| MessageParser::new().parse(raw.contents())) {
+            Some(mail) => students.extend(read_mail(&mail, encoding)),
+            None => note(format!("{file}: mail {number} is skipped: it cannot be read")),
         }
     }
     students
 }
 
-/// Returns the sender's submission, or the class list in the mail. A mail without a solution of its own can forward the
-/// mails of students as attachments.
-fn read_mail(message: &Message) -> Vec<Student> {
-    let sender = message.from().and_then(|from| from.first());
-    let address = sender.and_then(|sender| sender.address()).unwrap_or_default();
-    let files = message.attachments().filter(|part| !part.is_message());
+/// Returns the entries of a mail. Attached mails count for their own senders.
+fn read_mail(message: &Message, encoding: Option<&'static Encoding>) -> Vec<Student> {
+    let first = |people| Option::and_then(people, Address::first).map(person).unwrap_or_default();
+    let recipients = [message.to(), message.cc()].into_iter().flatten().flat_map(Address::iter);
+    let sent = message.date().filter(|date| date.is_valid()).map(DateTime::to_timestamp);
+    let mut mail =
+        Mail::new(first(message.from()), first(message.reply_to()), &Vec::from_iter(recipients.map(person)), sent);
 
-    let mut mail = Mail::default();
-    mail.name = sender.and_then(|sender| sender.name()).unwrap_or(address).to_owned();
-    mail.address = address.to_owned();
-    mail.sent = message.date().filter(|date| date.is_valid()).map(DateTime::to_timestamp);
-    mail.bodies = vec![joined(message.text_bodies()), joined(message.html_bodies())];
-    mail.attachments = files.map(|part| decode::decode(part.contents()).0.into_owned()).collect();
+    let subject = message.subject().unwrap_or_default().to_owned();
+    mail.bodies = vec![joined(message.text_bodies()), joined(message.html_bodies()), subject];
 
-    let mut roster = Roster::from_iter(mail.students());
-    if !has_solutions(&roster) {
-        roster.students.extend(message.attachments().filter_map(MessagePart::message).flat_map(read_mail));
+    let mut attached_mails = Vec::new();
+    let is_body = |id: &u32| message.text_body.contains(id) || message.html_body.contains(id);
+    for (part, id) in message.parts.iter().zip(0..) {
+        let name = part.attachment_name().unwrap_or("an attachment");
+        if let Some(attached) = part.message() {
+            attached_mails.extend(read_mail(attached, encoding));
+        } else if part.content_id().is_some() && part.content_type().is_some_and(|kind| kind.ctype() == "image") {
+            mail.pictures.push(unread(name, "a picture"));
+        } else if !part.is_multipart() && !(is_body(&id) && is_unnamed_text(part)) {
+            match read(name, part.contents(), encoding) {
+                Ok(Content { roster, is_mail: true }) => attached_mails.extend(roster.students),
+                Ok(content) => mail.attachments.push(content.roster.or_unreadable(name)),
+                Err(why) => mail.attachments.push(Roster::unreadable(name, &why)),
+            }
+        }
     }
-    roster.students
+    [mail.students(), attached_mails].concat()
+}
+
+fn person<'a>(address: &'a Addr) -> (&'a str, &'a str) {
+    (address.name().unwrap_or_default(), address.address().unwrap_or_default())
+}
+
+/// Returns false for a file, which a mail program can show inside the text.
+fn is_unnamed_text(part: &MessagePart) -> bool {
+    part.is_text() && part.attachment_name().is_none()
 }
 
 /// Returns the text of a body, which some programs split at each picture.
 fn joined<'a>(parts: impl Iterator<Item = &'a MessagePart<'a>>) -> String {
-    parts.filter_map(MessagePart::text_contents).collect::<Vec<_>>().join("\n")
+    parts.filter(|part| is_unnamed_text(part)).filter_map(MessagePart::text_contents).collect::<Vec<_>>().join("\n")
 }
 
 fn has_solutions(roster: &Roster) -> bool {

@@ -41,8 +41,11 @@ fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
             let cells = row.split('|').zip('A'..).map(|(text, column)| cell((format!("{column}{n}"), text)));
             format!("<row r=\"{n}\">{}</row>", cells.collect::<String>())
         };
-        let rows: String = rows.lines().zip(1..).map(row).collect();
-        format!("<worksheet><sheetData>{rows}</sheetData></worksheet>")
+        // A first cell with `^` is merged with the one above.
+        let merged = rows.lines().zip(1..).filter(|(row, _)| row.starts_with('^'));
+        let merged: String = merged.map(|(_, n)| format!("<mergeCell ref=\"A{}:A{n}\"/>", n - 1)).collect();
+        let rows: String = rows.replace('^', "").lines().zip(1..).map(row).collect();
+        format!("<worksheet><sheetData>{rows}</sheetData><mergeCells>{merged}</mergeCells></worksheet>")
     };
     let mut files = vec![
         ("[Content_Types].xml".to_owned(), "<Types/>".to_owned()),
@@ -153,7 +156,7 @@ fn the_groups_of_a_class_can_have_folders() {
             ("tries/Ben.bin", b"\x01\x02\x03\x04\x05\x06\x07\x01\x02\x03\x04\xFF"),
         ],
     );
-    assert_eq!(folder.grade("groups").0, "solved Ada, not-reached Ben, solved Eve");
+    assert_eq!(folder.grade("groups").0, "solved Group A/Ada, not-reached Group A/Ben, solved Group B/Eve");
     assert_eq!(folder.grade("tries").0, "solved Ada, unreadable Ben: cannot read Ben.bin: no text");
 }
 
@@ -195,15 +198,54 @@ fn quoted_links_never_replace_the_senders_own() {
     ];
     let mailbox: String = mails.iter().map(|mail| format!("From x@x.org Tue Dec 01 10:00:00 2026\n{mail}\n")).collect();
     let (rows, notes) = Folder::new("replies", &[("all.mbox", mailbox.as_bytes())]).grade("all.mbox");
-    assert_eq!(rows, "solved Ada, not-reached Ben, solved Eve, missing Lee, solved Uwe, solved Zoe");
-    assert!(notes.contains("Zoe has links only in quoted") && notes.contains("own: Ada; Ben; Eve."), "{notes}");
+    let of_lee = "unreadable Lee: cannot read a mail: it has no link of its own, only \"For you.\"";
+    assert_eq!(rows, format!("solved Ada, not-reached Ben, solved Eve, {of_lee}, solved Uwe, solved Zoe"));
+    assert!(notes.contains("whose work they are: Zoe.") && notes.contains("own: Ada; Ben; Eve."), "{notes}");
+}
+
+#[test]
+fn each_part_of_a_mail_is_graded_or_reported() {
+    let [right, wrong] = links();
+    let mail = |name: &str, body: &str, headers: &str, content: &str| {
+        format!(
+            "From x@x.org Tue Dec 01 10:00:00 2026\nFrom: {name} <{name}@x.org>\nTo: lee@x.org\n\
+             Content-Type: multipart/mixed; boundary=b\n\n--b\n\n{body}\n--b\n{headers}\n\n{content}\n--b--\n\n"
+        )
+    };
+    const PDF: &str = "Content-Type: application/pdf; name=run.pdf";
+    const LOGO: &str = "Content-Type: image/png; name=logo.png\nContent-ID: <1>";
+    let scenario = raftlab(&["text", &right], "").out;
+    let forwarded = format!("See below.\n\nFrom: Zoe <zoe@x.org>\nTo: Tutor <tutor@x.org>\n\n{right}");
+
+    let mailbox = [
+        mail("Ada", "Attached.", PDF, "%PDF-1.4"),
+        mail("Ben", &wrong, PDF, "%PDF-1.4"),
+        mail("Cem", &wrong, LOGO, "x"),
+        mail("Dan", "Look:", LOGO, "x"),
+        mail("Eve", "Attached.", "Content-Type: text/plain\nContent-Disposition: inline; filename=run.txt", &scenario),
+        mail(
+            "Tutor",
+            &forwarded,
+            "Content-Type: text/csv; name=a.csv",
+            &format!("Name,Link\nUwe,{right}\nVic,{wrong}"),
+        ),
+    ];
+    let (rows, notes) = Folder::new("parts", &[("all.mbox", mailbox.concat().as_bytes())]).grade("all.mbox");
+    assert_eq!(
+        rows,
+        "unreadable Ada: cannot read run.pdf: a PDF document, not-reached Ben, not-reached Cem, \
+         unreadable Dan: cannot read logo.png: a picture, solved Eve, \
+         unreadable Tutor: cannot read a mail: it has no link of its own, only \"See below.\", \
+         solved Uwe, not-reached Vic, solved Zoe"
+    );
+    assert!(notes.contains("work of Ben is graded: cannot read run.pdf") && !notes.contains("Cem"), "{notes}");
 }
 
 #[test]
 fn all_visible_sheets_count_with_the_addresses_behind_their_words() {
     let [right, wrong] = links();
     let formula = format!("=HYPERLINK(\"{}\"&amp;\"{}\",\"my solution\")", &right[..90], &right[90..]);
-    let first = format!("Name|Try|Solution\nAda|1|{wrong}\n|2|{right}\nBen|1|{formula}");
+    let first = format!("Name|Try|Solution\nAda|1|{wrong}\n^|2|{right}\nBen|1|{formula}\n|2|{wrong}");
     let book = workbook(&[
         ("Group A", &first),
         ("Group B", &format!("Name|Solution\nEve|{right}")),
@@ -212,7 +254,8 @@ fn all_visible_sheets_count_with_the_addresses_behind_their_words() {
     ]);
     let folder = Folder::new("sheets", &[("class.xlsx", &book), ("class.ods", &open_document(&right))]);
     let (rows, notes) = folder.grade("class.xlsx");
-    assert_eq!(rows, "solved Ada, solved Ben, solved Eve", "{notes}");
+    assert_eq!(rows, "solved Ada, solved Ben, not-reached , solved Eve", "{notes}");
+    assert!(notes.contains("may belong to the row above it: Ben; number 3."), "{notes}");
     assert!(notes.contains("the sheet \"-Old\" is hidden"), "{notes}");
     assert_eq!(folder.grade("class.ods").0, "solved Ada");
 }
@@ -277,4 +320,20 @@ fn grade_takes_levels_by_their_numbers_and_names_each_level() {
 fn a_workbook_can_contain_a_table_of_logs() {
     let book = workbook(&[("Logs", "Server|1|2\na|1|1\nb|1"), ("Notes", "c|1")]);
     assert_eq!(super::spreadsheets::logs(&book), "a[1,1] b[1]");
+}
+
+#[test]
+fn a_copied_exercise_keeps_its_demands_under_a_new_title() {
+    for (name, demand, steps) in [
+        ("observed-crash", "after a crash of the leader", "after 1ms write x=1\nwhen C1 got ok timeout follower"),
+        ("lost-write", "for a confirmed write", "when leader write x=1"),
+        ("overwritten-entry", "with the entry of a client", ""),
+    ] {
+        let original = raftlab(&["text", &format!("#demo={name}")], "").out;
+        let copy = original.replace("title Exercise:", "title Homework 2:").replace("stop ", "stop Now: ");
+        let solution = format!("{copy}{steps}\n");
+        let folder = Folder::new(name, &[("copy.raft", copy.as_bytes())]);
+        let graded = raftlab(&["grade", &folder.0.join("copy.raft").to_string_lossy(), "-"], &solution).out;
+        assert!(graded.starts_with("not-reached") && graded.contains(demand), "{graded}");
+    }
 }

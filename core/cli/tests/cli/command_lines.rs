@@ -167,8 +167,8 @@ const LINES: &[(&str, i32, &str, &str)] = &[
         "\nsolved      2: Zoë: at 31.998ms; same run as Ada\nmissing     3: Eve: ",
         "",
     ),
-    ("grade exercise.raft class.mbox", 1, "solved      1: Ada: at 31.998ms\nmissing     2: Zoë: ", ""),
-    ("grade exercise.raft submissions", 1, "solved      1: Ada: at 31.998ms\nmissing     2: Zoe: ", ""),
+    ("grade exercise.raft class.mbox", 1, "solved      1: Ada: at 31.998ms\nunreadable  2: Zoë: ", ""),
+    ("grade exercise.raft submissions", 1, "solved      1: Ada: at 31.998ms\nunreadable  2: Zoe: ", ""),
     // One broken solution does not stop the others.
     ("grade exercise.raft typo.raft solved.raft", 1, "solved      2: Ada: ", ""),
     ("grade exercise.raft typo.raft solved.raft", 1, "unreadable  1: typo.raft: line 5:8: ", ""),

@@ -15,6 +15,7 @@ mod lab;
 mod load;
 mod logs;
 mod manual;
+mod random_classes;
 mod seeds;
 mod slides;
 mod spreadsheets;

@@ -153,12 +153,16 @@ fn rows_with_different_numbers_are_never_merged_silently() {
         ("Name,User role,Link\nAda,Student,WIN\nBen,Student,", "Ada|||solved Ben|||missing", ""),
         ("Name,ID,Link\nAda,,\nAda,70011,WIN\nAda,70012,", &format!("Ada|||missing {two}"), "separately"),
         ("Name,Xyz,Link\nAda,70011,WIN\n,70012,WIN", "Ada|70011||solved 70012|70012||solved", ""),
-        ("Name,Xyz,Link\nAda,k17,WIN\nAda,k23,", "Ada|||solved", "k17; k23"),
-        ("Name,Response ID,Link\nAda,70011,WIN\nAda,70012,", "Ada|||solved", "70011; 70012"),
-        ("ID,Name,Link\n1,Ada,\n2,Ben,\n3,Ada,WIN", "Ada|||solved Ben|||missing", ""),
-        ("Name,Xyz,Link\nAda,2026-12-01,\nAda,2026-12-02,WIN", "Ada|||solved", ""),
-        ("Name,ID,Xyz,Link\nAda,70011,a@x.org,\nAda,70012,A@x.org,WIN", "Ada|70011|a@x.org|solved", "70011; 70012"),
-        ("Name,Course roll no,Link\nAda,1017,WIN\nAda,1042,", "Ada|||solved", "1017; 1042"),
+        ("Name,Xyz,Link\nAda,k17,WIN\nAda,k23,", "Ada (k17)|||solved Ada (k23)|||missing", "separately"),
+        (
+            "Name,Response ID,Link\nAda,70011,WIN\nAda,70012,",
+            "Ada (70011)|||solved Ada (70012)|||missing",
+            "separately",
+        ),
+        ("ID,Name,Link\n1,Ada,\n2,Ben,\n3,Ada,WIN", "Ada|||solved Ben|||missing", "name alone"),
+        ("Name,Xyz,Link\nAda,2026-12-01,\nAda,2026-12-02,WIN", "Ada|||solved", "name alone"),
+        ("Name,ID,Email,Link\nAda,70011,a@x.org,\nAda,70012,A@x.org,WIN", "Ada|70011|a@x.org|solved", "70011; 70012"),
+        ("Name,Course roll no,Link\nAda,1017,WIN\nAda,1042,", "Ada (1017)|||solved Ada (1042)|||missing", "separately"),
         ("Name,Student ID,Link\nAda,17,\nA. L.,17,WIN", "Ada|17||solved", "Ada; A. L."),
         ("Name,Tutor email,Group ID,Link\nAda,t@x.org,7,WIN\nBen,t@x.org,7,", "Ada|||solved Ben|||missing", ""),
         ("Name,Student ID,Link\nAda,2E+11,WIN\nBen,2E+11,", "Ada|2E+11||solved Ben|2E+11||missing", "rounded"),
@@ -178,7 +182,7 @@ fn namesakes_in_different_lists_stay_apart() {
     fs::write(folder.path().join("late/b.csv"), format!("Name,ID,Link\nAda,73,\nBen,72,{WIN}")).expect("a file");
     fs::write(folder.path().join("zoe.csv"), "seed,time_us\n1,150000\n2,170000").expect("a file");
     let answer = raftlab(&["grade", "--json", "levels=3", &folder.path().to_string_lossy()], "");
-    assert_eq!(students(&answer), "Ada (71)|71||solved Ben|72||solved Ada (73)|73||missing zoe|||missing");
+    assert_eq!(students(&answer), "Ada (71)|71||solved Ben|72||solved Ada (73)|73||missing zoe|||unreadable");
 }
 
 #[test]

@@ -94,8 +94,17 @@ fn end_of_word(text: &str, start: usize) -> usize {
 /// Returns the original URL of a link that a mail filter or a learning platform has wrapped. A `#` that is only
 /// percent-encoded needs no change here.
 fn unwrapped(link: &str) -> Cow<'_, str> {
+    // A second filter has percent-encoded the URL of Proofpoint, whose own data follows a `;`.
+    if link.contains("%2Furldefense") {
+        let mut url = link.split('&').next().unwrap_or_default().to_string();
+        for (code, sign) in [("%2F", "/"), ("%3F", "?"), ("%3D", "="), ("%26", "&"), ("%2A", "*")] {
+            url = url.replace(code, sign);
+        }
+        return Cow::Owned(unwrapped(url.split("%3B").next().unwrap_or_default()).into_owned());
+    }
     if let Some((_, url)) = link.split_once("urldefense.com/v3/__") {
-        return Cow::Owned(url.replacen('*', "#", 1));
+        // A `*` stands for the `#`, or for each `%` in the URL of another filter.
+        return Cow::Owned(if url.contains("*23") { url.replace('*', "%") } else { url.replacen('*', "#", 1) });
     }
     if let Some((_, url)) = link.split_once("urldefense.proofpoint.com/v2/url?u=") {
         let url = url.split('&').next().unwrap_or_default();

@@ -18,8 +18,18 @@ fn words_beside_a_link_name_no_student() {
         ("Hi,\nsee {1}\nThanks,\n\nOn Monday, Ms Lee wrote:\n> Ada: {2}\n", "see 1"),
         ("From: Ada <a@x.org>\n\nBen: {1}\nEve: {2}\n", "Ada 1+2"),
         ("From: Lee <l@x.org>\n\nName,Link\nBen,{1}\nEve,{2}\n", "Ben 1, Eve 2"),
+        (
+            "From: Lee <l@x.org><br><table><tr><td><p>Imię</p></td><td><p>Link</p></td></tr>\
+             <tr><td><p>Ben<o:p></o:p></p></td><td><p>{1}</p></td></tr><tr><td><p>Eve</p></td><td><p>{2}</p></td></tr></table>",
+            "Ben 1, Eve 2",
+        ),
+        ("Fra: Ada <a@x.org>\nEmne: Raft\n\n{1}\n\nFra: Ben <b@x.org>\nEmne: Raft\n\n{2}\n", "Ada 1, Ben 2"),
+        ("From: Ada <a@x.org>\nReply-To: all@x.org\nTo: all@x.org\n\n{1}\n", "Ada 1"),
         ("Name,Answer\nAda,\"Hi\nFrom: a@x.org\n{1}\"\nBen,{2}\n", "Ada 1, Ben 2"),
-        ("Homework 3\n\nFrom: Ada <a@x.org>\n\n{1}\n> Link: {2}\n\nFrom: Ben <b@x.org>\n\nSorry.\n", "Ada 1, Ben -"),
+        (
+            "Homework 3\n\nFrom: Ada <a@x.org>\n\n{1}\n> Link: {2}\n\nFrom: Ben <b@x.org>\n\nSorry.\n",
+            "Ada 1, Ben `cannot read a mail: it has no link of its own, only \"Sorry.\"`",
+        ),
         (
             "From: Lee <l@x.org>\nTo: a@x.org\nDate: 1 Dec 2026\n\n{1}\n\nFrom: Ada <a@x.org>\nDate: 2 Dec 2026\n\n{2}\n",
             "Lee 1, Ada 2",
@@ -37,6 +47,7 @@ fn times_give_the_order_of_a_students_solutions() {
         ("12/1/2026 1:00 PM,Ada,{1}\n12/1/2026 11:00 AM,Ada,{2}\n", "Ada 2+1"),
         ("提交时间,姓名,链接\n2026年12月10日 9:00,李雷,{1}\n2026年12月9日 9:00,李雷,{2}\n", "李雷 2+1"),
         ("Start time,Completion time,Name,Link\n46358.1,46358.9,Ada,{1}\n46358.2,46358.3,Ada,{2}\n", "Ada 2+1"),
+        ("Début,Fin,Name,Link\n46358.3,46358.4,Ada,{1}\n46358.1,46358.2,Ada,{2}\n", "Ada 2+1"),
         ("Due date,Name,Link\n2026-12-02,Ada,{1}\n2026-12-01,Ada,{2}\n", "Ada 1+2"),
         ("Name,Link\nAda,{1}\nAda,{2}\nAda,{1}\n", "Ada 2+1"),
         ("Date,Name,Link\n2026-12-03,Ada,{1}\n2026-12-02,Ada,{2}\n2026-12-01,Ada,{1}\n", "Ada 2+1"),
@@ -52,8 +63,13 @@ fn a_doubt_about_the_owner_gets_a_note_and_drops_no_link() {
     let in_file = |text: &str, account| Roster::from_iter(read(text).of_owner("Ada", account));
     for (roster, students, words) in [
         (read("From: Ada <a@x.org>\n\nBen: {1}\nEve: {2}\n"), 1, "the work of Ada, although they stand beside"),
-        (read("From: Ada <a@x.org>\n\nSee below.\n> {1}\n> {2}\n"), 1, "Ada has links only in quoted"),
+        (read("From: Ada <a@x.org>\n\nSee below.\n> {1}\n> {2}\n"), 1, "whose work they are: Ada."),
         (in_file("Ben: {1}\nEve: {2}\n", "ada_1"), 1, "different names: Ben; Eve."),
+        (read("Ada, here: {1}\nBen, mine: {2}\n"), 2, "Check these rows"),
+        (read("Ada: {1}\nAda: {2}\n"), 1, "by their name alone"),
+        (read("{1}\nAda\n{2}\nBen\n"), 3, "Check these rows: number 1; Ada; Ben."),
+        (read("Name,Email,Link\nAda,t@x.org,{1}\nBen,t@x.org,{2}\n"), 2, "share t@x.org"),
+        (read("Name,Link,Comment\nAda,{1},\nBen,,{2}\n"), 2, "“Comment” count for: Ben."),
         (in_file("Ben: {1}\nEve: {2}\n", ""), 2, "“Ada” is read as a class list"),
     ] {
         let roster = roster.merged();
@@ -97,6 +113,17 @@ fn the_reason_says_if_no_time_shows_the_latest_sheet() {
         let rows = graded(&exam, &format!("Date,Name,Link\n{first},Ada,{early}\n{second},Ada,{late}\n"));
         let doubt = if is_unclear { "; no time shows which is the latest: link 1 has 3 right" } else { "" };
         assert_eq!(rows[0].reason(), format!("4 of 4 right on sheet 1; link 2 of 2{doubt}"), "{first}");
+    }
+}
+
+#[test]
+fn a_note_names_the_student_with_two_sheets_or_a_damaged_link() {
+    let exam = exam();
+    let [first, second] = [1, 2].map(|student| sheet(&exam, student, 3));
+    for (other, expected) in [(&*second, "Ada are for the sheets 1, 2"), (&first[..first.len() - 1], "work of Ada")] {
+        let mut results = Results::default();
+        results.add_answers(&exam, &ClassList::read(&format!("Ada: {first}\nAda: {other}\n")).submissions[0]);
+        assert!(matches!(&results.notes()[..], [note] if note.contains(expected)), "{:?}", results.notes());
     }
 }
 
@@ -159,6 +186,8 @@ fn each_sender_gets_the_points_of_the_latest_own_link() {
         let text = mails.concat();
         let result = |row: &Row| (row.name.clone(), row.sheet_marks().map(|marks| marks.points));
         let mut found: Vec<_> = graded(&exam, &text).iter().map(result).collect();
+        // A mail without a link may forward that of Eve, who then gets a row.
+        found.retain(|(name, _)| name != "Eve");
         found.sort();
         assert_eq!(found, expected, "{text}");
     }
