@@ -29,7 +29,7 @@ use crate::wording::{Length, Wording};
 const NARROW: f64 = 480.0;
 
 /// The width from which the line also has room for the terms and the progress of the followers.
-const ROOM_FOR_ALL: f64 = 900.0;
+const ROOM_FOR_ALL: f64 = 880.0;
 
 /// The space before the first item, and between two items.
 const GAP: f64 = 14.0;
