@@ -56,6 +56,7 @@ test("by finger: only once it is asked for", async (t) => {
   await page.getByRole("button", { name: "Partition …" }).tap();
   await page.getByRole("button", { name: "Draw a wall between the servers" }).tap();
   assert.equal(await action(), "none");
+  await page.getByRole("main").getByText("Drag a line between the servers").waitFor();
   await page.keyboard.press("Escape");
 });
 

@@ -92,9 +92,9 @@ test("the page offers to draw a wall, and a line across the logs makes one", asy
   const page = await openPage(t, { stored: ["panel"], hash: run([], "300ms") });
   await atRest(page);
   await button(page, "Partition …").click();
-  await button(page, "Draw a wall").click();
-  const instruction = page.getByRole("main").getByText("Drag a line between the servers");
+  const instruction = page.getByText("You can also drag a line between the servers");
   await instruction.waitFor();
+  assert.equal(await button(page, "Draw a wall").count(), 0, "a mouse needs no button");
   const [s2, s3] = [await centreOf(page, "S2"), await centreOf(page, "S3")];
   const y = (s2.y + s3.y) / 2;
   await page.mouse.move(s2.x + 200, y);

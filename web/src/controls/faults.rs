@@ -9,6 +9,7 @@ use raft_sim_scenario::{Action, Change, Scope, Who, text};
 
 use super::text as texts;
 use crate::components::popover::PopoverCard;
+use crate::dom::browser;
 use crate::dom::events::on_enter;
 use crate::dom::fields::Choice;
 use crate::dom::flow::When;
@@ -154,10 +155,6 @@ pub fn PartitionCard() -> impl IntoView {
         page.heal();
         page.popover.set(None);
     };
-    let draw_wall = move |_| {
-        page.popover.set(None);
-        page.dispatch(Task::DrawCut);
-    };
 
     let summary = move || {
         let [a, b] = sides();
@@ -184,12 +181,32 @@ pub fn PartitionCard() -> impl IntoView {
                     <button on:click=heal>{t("Heal all links")}</button>
                 </When>
             </div>
-            <div class="row">
-                <button on:click=draw_wall>{t(texts::DRAW)}</button>
-            </div>
-            <p>{t(texts::HOW_TO_DRAW)}</p>
+            // Nobody can draw in an embed.
+            {(!page.is_embed).then(|| view! { <HowToDraw /> })}
         </PopoverCard>
     }
+}
+
+/// The way to draw a wall with the present pointer.
+#[component]
+fn HowToDraw() -> impl IntoView {
+    let page = use_page();
+    if !browser::has_coarse_pointer() {
+        return view! { <p>{t(texts::DRAW_WITH_MOUSE)}</p> }.into_any();
+    }
+
+    let draw_wall = move |_| {
+        page.popover.set(None);
+        page.dispatch(Task::DrawCut);
+    };
+
+    view! {
+        <div class="row">
+            <button on:click=draw_wall>{t(texts::DRAW)}</button>
+        </div>
+        <p>{t(texts::DRAW_WITH_FINGER)}</p>
+    }
+    .into_any()
 }
 
 /// Returns the servers of side A and those of side B, both in the order of `servers`.

@@ -11,8 +11,10 @@ use crate::text::common::length;
 
 /// The button that starts drawing a partition line.
 pub const DRAW: &str = "Draw a wall between the servers";
-/// The instruction for drawing a line.
-pub const HOW_TO_DRAW: &str = "A line between the servers partitions the network. With a mouse, you can always draw. With a finger, press this button first.";
+/// The instruction for a finger, which otherwise scrolls the page.
+pub const DRAW_WITH_FINGER: &str = "Tap this button, then drag your finger between the servers.";
+/// The instruction for a mouse, which needs no button.
+pub const DRAW_WITH_MOUSE: &str = "You can also drag a line between the servers in the picture.";
 /// The instruction for a single link.
 pub const ONE_LINK: &str = "To change one direction of one link, select a server, then “More …” and “Links …”.";
 
