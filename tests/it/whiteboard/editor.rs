@@ -264,6 +264,24 @@ fn logs_are_renumbered_up_to_the_limit_and_still_play() {
 }
 
 #[test]
+fn a_start_that_an_earlier_release_refused_becomes_that_of_its_story() {
+    let link = Author::new().0.stored().link;
+    let draft = [
+        "start plain",
+        "server 1 leader - - - 1 1 1",
+        "server 2 follower - - 1 1 1 1",
+        "server 3 follower - - - 1 1 1",
+    ];
+    let mut author =
+        Author(Editor::reopen(&StoredStory::new(link, draft.map(String::from).into()), String::from).unwrap());
+
+    let timeline = author.here();
+    let world = timeline.run().world();
+    assert_eq!((world.leader(), world.servers()[1].commit()), (Some(ServerId(1)), Index(1)));
+    assert!(author.0.drawing().refusal.is_none() && !author.0.can_undo());
+}
+
+#[test]
 fn a_damaged_draft_is_refused() {
     let stored = election().0.stored();
     for lines in

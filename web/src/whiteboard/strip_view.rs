@@ -7,6 +7,7 @@ use raft_sim_scenario::{Action, Trigger};
 
 use super::caption::Caption;
 use super::caption_view::StopCaption;
+use super::draft;
 use super::notes_view::{StoryNotes, is_flagged};
 use super::revise_view::{HistoryButtons, ReviseRow, centre_current};
 use super::stops::{self, ListedStop};
@@ -26,8 +27,11 @@ use crate::text::language::{authored, t};
 pub fn StoryStrip(present: fn(Page)) -> impl IntoView {
     let page = use_page();
     stops::follow(page);
+    // The proposed caption and the thumbnail would tell whether the start of a question is possible.
+    let is_hidden = move || draft::hides_answer(page);
+
     view! {
-        <section id="story-strip" class="story-strip" aria-label=t("Captions and stops") tabindex="-1">
+        <section id="story-strip" class="story-strip" aria-label=t("Captions and stops") tabindex="-1" hidden=is_hidden>
             <StoryNotes />
             {(!page.is_embed).then(|| view! { <ReviseRow /> })}
             <CaptionRow />

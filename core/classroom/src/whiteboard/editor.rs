@@ -49,7 +49,17 @@ impl Editor {
 
     /// Opens a saved story; `None` if it is damaged.
     pub fn reopen(stored: &StoredStory, translate: fn(Text) -> String) -> Option<Editor> {
-        stored.read().map(|(drawing, cursor)| Editor::of(drawing, cursor, translate))
+        let (drawing, cursor) = stored.read()?;
+        let mut editor = Editor::of(drawing, cursor, translate);
+
+        // Only a refused start is stored beside its story. If it is possible in this release, the story gets it now.
+        if editor.drawing.refusal.is_none()
+            && let Some(start) = editor.drawing.start.clone()
+        {
+            editor.set_start(start);
+            editor.undo_stack.clear();
+        }
+        Some(editor)
     }
 
     fn of(mut drawing: Drawing, cursor: Cursor, translate: fn(Text) -> String) -> Editor {
