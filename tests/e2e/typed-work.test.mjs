@@ -7,7 +7,7 @@ import { axe, pages } from "./lib/browser.mjs";
 import { RAFT } from "./lib/mistakes.mjs";
 import { button, goTo, leader, openLink, pause, speed, until } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
-import { openShipped, run, showFailure, write } from "./lib/program.mjs";
+import { run, showFailure, write } from "./lib/program.mjs";
 
 const openPage = pages({ before, after });
 
@@ -45,8 +45,9 @@ const REPLACEMENTS_OF_TEXT = {
     await pressOnPage(page, "w");
   },
   "a story of the library, and Back": async (page) => {
-    await openShipped(page, "First election");
-    await page.goBack();
+    await openLink(page, "#demo=first-election&in=tools");
+    await tab(page, "Text");
+    await shows(page, "the story's text", (text) => text.includes("title First election"));
     await page.goBack();
   },
   "a link": (page) => openLink(page, hashOf("raft 1\ntitle Other\nservers 5\n")),
