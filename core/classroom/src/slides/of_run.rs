@@ -54,7 +54,7 @@ impl Deck {
             has_chosen_moments,
             records: Vec::new(),
             solution: None,
-            is_concluded: false,
+            is_at_stop: false,
             violation: None,
         };
 
@@ -90,8 +90,8 @@ struct RunSlides<'a> {
     records: Vec<Record>,
     /// The last question with its answer and the index of its slide, until the next stop or the end.
     solution: Option<(Solution, usize)>,
-    /// True if no action of the scenario has followed its latest stop.
-    is_concluded: bool,
+    /// True if the last slide is that of a stop.
+    is_at_stop: bool,
     /// The sentence about the first violation. `play_until` sets it, and the next slide without a question takes it.
     violation: Option<Text>,
 }
@@ -115,8 +115,6 @@ impl RunSlides<'_> {
                 needs_slide |= matches!(record.what, What::Marks(_));
                 needs_slide |= !self.has_chosen_moments && is_turning_point(&record.what);
             }
-            let is_action = step.line.is_some() && !step.is_remark;
-            self.is_concluded = step.stop.is_some() || (self.is_concluded && !is_action);
             self.records.extend(step.records);
 
             // A moment without a text shares the slide of the next stop in its step. If there is none, it gets its own
@@ -155,8 +153,7 @@ impl RunSlides<'_> {
         }
     }
 
-    /// Adds the end, unless the last slide leaves nothing to tell. After the author's conclusion, the messages that
-    /// still arrive are no news.
+    /// Adds the end, unless the last slide leaves nothing to tell. What follows the author's conclusion is no news.
     fn add_end(&mut self) {
         if self.deck.is_cut {
             return;
@@ -164,7 +161,7 @@ impl RunSlides<'_> {
 
         // The events after a question are its outcome, and no trifle.
         let open_solution = self.solution.take();
-        let is_concluded = self.is_concluded && self.walk.next_stop().is_none() && open_solution.is_none();
+        let is_concluded = self.is_at_stop && self.walk.next_stop().is_none() && open_solution.is_none();
         if let Some((solution, question_slide)) = open_solution {
             self.add_answer_slide(&solution, question_slide);
         }
@@ -207,6 +204,7 @@ impl RunSlides<'_> {
             self.solution = solution.map(|solution| (solution, self.deck.slides.len()));
         }
         self.deck.slides.push(slide);
+        self.is_at_stop = stop.is_some();
         self.last_event = Some(self.walk.world().events());
         self.records.clear();
     }

@@ -95,7 +95,7 @@ fn a_heading_ends_with_a_sentence_and_not_with_an_abbreviation() {
 
 #[test]
 fn the_conclusion_of_a_story_is_its_last_slide_and_a_failure_is_reported() {
-    let concluded = slides("at 0ms timeout S1\nwhen leader\nwrite x=1\nnote The end.\n");
+    let concluded = slides("at 0ms timeout S1\nwhen leader\nwrite x=1\nnote The end.\nafter 5ms crash S3\n");
     assert_eq!((headings(&concluded), concluded.failure()), (["The end."].into(), None));
 
     let failing = slides("at 0ms timeout S1\nnote One.\nwhen S3 is leader within 100ms\nnote Two.\n");
