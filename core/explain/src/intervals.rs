@@ -14,7 +14,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::links_between;
 use raft_sim_engine::world::node_host::{Condition, Server};
-use raft_sim_picture::roles::{Role, role_after};
+use raft_sim_picture::roles::{Role, RoleReader};
 use raft_sim_picture::sequence::{AxisPosition, Bar, BarKind};
 
 /// The maximum length of each list.
@@ -94,6 +94,7 @@ pub struct Intervals {
     pub parted: Vec<Stretch<Cuts>>,
     /// The links that are cut now. After a change, `update_partition` must copy them into `parted`.
     cuts: BTreeSet<(ServerId, ServerId)>,
+    roles: RoleReader,
 }
 
 impl Intervals {
@@ -114,7 +115,7 @@ impl Intervals {
     /// Updates the intervals with a record.
     pub fn read(&mut self, record: &Record) {
         let at = record.at;
-        if let Some((server, role, _)) = role_after(&record.what) {
+        if let Some((server, role, _)) = self.roles.read(&record.what) {
             return self.set_state(server, State::of(role), at);
         }
 

@@ -24,7 +24,7 @@ use raft_sim_scenario::text::Text;
 
 pub use layout::Layout;
 pub use slides::Slides;
-pub use transitions::{Cause, Transition, Transitions, role_after};
+pub use transitions::{Cause, RoleReader, Transition, Transitions};
 
 use crate::moment::{Moment, ServerState};
 

@@ -64,6 +64,7 @@ impl Transition {
 /// The latest transition of each server. By default, all servers start as followers.
 #[derive(Clone, Debug, Default)]
 pub struct Transitions {
+    reader: RoleReader,
     first_roles: Vec<(ServerId, Role)>,
     /// At most one for each server, oldest first.
     latest: Vec<Transition>,
@@ -86,7 +87,7 @@ impl Transitions {
             self.at = record.at;
         }
 
-        let Some((server, to, cause)) = role_after(&record.what) else { return };
+        let Some((server, to, cause)) = self.reader.read(&record.what) else { return };
         let from = self.role_of(server);
         // A follower makes some of these decisions too, and stays what it is.
         if (from, to) == (Role::Follower, Role::Follower) {
@@ -112,17 +113,38 @@ impl Transitions {
     }
 }
 
-/// Returns the server whose role an event decides, with this role and the reason. All diagrams of roles use this table.
-pub fn role_after(what: &What) -> Option<(ServerId, Role, Cause)> {
-    let (server, (role, cause)) = match what {
-        What::Crashed(server, _) => (server, (Role::Crashed, Cause::Crash)),
-        What::Restarted(server) => (server, (Role::Follower, Cause::Restart)),
-        // A program does not say why. This is the likely reason, and no diagram names the reasons of programs.
-        What::GivesUp(server) => (server, (Role::Follower, Cause::LostQuorum)),
-        What::Decided(server, note) => (server, destination(note)?),
-        _ => return None,
-    };
-    Some((*server, role, cause))
+/// Finds the changes of role in the records of a run. All diagrams of roles use it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct RoleReader {
+    /// True if the previous record has completed a majority of pre-votes.
+    has_won_pre_vote: bool,
+}
+
+impl RoleReader {
+    /// Reads the next event. Returns the server whose role it decides, with this role and the reason.
+    pub fn read(&mut self, what: &What) -> Option<(ServerId, Role, Cause)> {
+        let follows_pre_vote = core::mem::replace(&mut self.has_won_pre_vote, wins_pre_vote(what));
+
+        let (server, (role, cause)) = match what {
+            What::Crashed(server, _) => (server, (Role::Crashed, Cause::Crash)),
+            What::Restarted(server) => (server, (Role::Follower, Cause::Restart)),
+            // A program does not say why. This is the likely reason, and no diagram names the reasons of programs.
+            What::GivesUp(server) => (server, (Role::Follower, Cause::LostQuorum)),
+            // A pre-candidate that may not use its majority keeps its role until its timer expires.
+            What::Decided(_, Note::DoesNotStand | Note::NeverStands) if follows_pre_vote => return None,
+            What::Decided(server, note) => (server, destination(note)?),
+            _ => return None,
+        };
+        Some((*server, role, cause))
+    }
+}
+
+fn wins_pre_vote(what: &What) -> bool {
+    match what {
+        What::Decided(_, Note::CountsPreVote { have, need, .. }) => have >= need,
+        What::Decided(_, Note::CountsJointVote { pre: true, old, new, .. }) => old.agreed && new.agreed,
+        _ => false,
+    }
 }
 
 /// Returns the role that a decision leads to, with the reason.
