@@ -69,7 +69,7 @@ fn step(chance: &mut Chance, world: &World) -> Step {
 
     let flights: Vec<&Flight> = world.flights().into_iter().filter(|flight| is_between_servers(flight)).collect();
     let is_manual = world.settings().network() == raft_sim::scenario::Network::Manual;
-    let choice = if is_manual && chance.once_in(2) { 0 } else { chance.below(28) };
+    let choice = if is_manual && chance.once_in(2) { 0 } else { chance.below(29) };
 
     let with_stop = |action| Step { action, stop: STOP.into() };
     let action = match choice {
@@ -96,6 +96,7 @@ fn step(chance: &mut Chance, world: &World) -> Step {
         17 | 18 if let Some(idle) = idle => format!("{} {}", if idle.is_up() { "resume" } else { "restart" }, idle.id),
         19 | 20 => format!("remove {one} via {leader}"),
         21 => format!("clock {one} x0.5"),
+        22 => format!("set never-leads on on {one}"),
         _ => format!("write x={} to {leader} by C{}", chance.below(10), 1 + chance.below(4)),
     };
     if chance.once_in(5) { with_stop(action) } else { Step { action, stop: String::new() } }

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_core::{Index, Log, Message, Position, Term};
+use raft_core::{Index, Log, Message, Note, Position, Term};
 use raft_sim::explain::storyboard::Move;
 use raft_sim::scenario::MessageKind;
 use raft_sim::world::World;
@@ -45,6 +45,7 @@ impl Past {
         for Record { what, .. } in &step.records {
             match what {
                 What::Arrived(trip) if self.flights.contains_key(&trip.id) => arrived = Some(trip.id),
+                What::Decided(_, Note::IgnoresLate { .. } | Note::StreamBreaks { .. }) => arrived = None,
                 What::Heartbeats(_) => self.of_heartbeat_timer.extend(step.sent.clone()),
                 What::Crashed(id, _) => self.unanswered.retain(|other| self.flights[other].to != Place::Server(*id)),
                 _ => {}
@@ -152,7 +153,7 @@ fn can_answer(reply: &Flight, request: &Flight) -> bool {
         }
         (HeartbeatReply { round, .. }, Heartbeat { round: asked, .. }) => has_same_term && round == asked,
         (StreamAck { matched, .. }, StreamEntries { previous, entries, .. }) => {
-            has_same_term && matched.0 == previous.index.0 + entries.len() as u64
+            has_same_term && matched.0 >= previous.index.0 + entries.len() as u64
         }
         (RequestVoteReply { refused }, RequestVote { .. }) => has_same_term || refused.is_some(),
         (AppendRefused { .. }, AppendEntries { .. } | InstallSnapshot { .. } | Heartbeat { .. })

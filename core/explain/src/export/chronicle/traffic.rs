@@ -5,7 +5,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{AppendRefusal, Note, Term, Time, VoteRefusal, compact};
+use raft_core::{AppendRefusal, Note, Time, VoteRefusal, compact};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
@@ -108,26 +108,31 @@ fn find_request(reply: &Trip, earlier: &[usize], all: &[Sent], moves: &[Move]) -
         let has_arrived = end.is_some_and(|end| !end.is_lost);
         has_arrived && trip.from == reply.to && trip.to == reply.from && answers(reply.kind, trip.kind)
     };
-    let possible = (ended_count.saturating_sub(MAX_LOOK_BACK)..ended_count).filter(is_possible);
+    let mut possible = (ended_count.saturating_sub(MAX_LOOK_BACK)..ended_count).filter(is_possible);
 
-    // Most replies leave when their request arrives.
+    // Most replies leave when their request arrives, and a client waits only for its latest request.
     let latest = possible.clone().next_back()?;
-    if all[latest].end?.step == sending_step {
+    if all[latest].end?.step == sending_step || reply.kind == MessageKind::Answer {
         return Some(latest);
     }
 
-    let unanswered: Vec<usize> = possible.filter(|index| all[*index].reply.is_none()).collect();
-    request_of_late_reply(reply, &unanswered, all)
+    // The others wait for the disk, and leave in the order of their requests.
+    possible.find(|index| awaits(&all[*index], reply, moves)).or(Some(latest))
 }
 
-/// Chooses the request of a reply that has waited. Acknowledgements wait for the disk, and leave in their order.
-fn request_of_late_reply(reply: &Trip, unanswered: &[usize], all: &[Sent]) -> Option<usize> {
-    let is_acknowledged = |index: &&usize| {
-        let request = all[**index].trip.gist;
-        let is_of_server = request.term() > Term(0);
-        is_of_server && request.term() == reply.gist.term() && request.last().index == reply.gist.last().index
+/// Returns true if a request has had no reply yet, and this one fits it.
+fn awaits(request: &Sent, reply: &Trip, moves: &[Move]) -> bool {
+    let (asked, confirmed) = (request.trip.gist.last().index, reply.gist.last().index);
+    let has_fitting_index = match reply.kind {
+        MessageKind::AppendReply => asked == confirmed,
+        MessageKind::StreamAck => asked <= confirmed,
+        _ => true,
     };
-    unanswered.iter().find(is_acknowledged).or(unanswered.last()).copied()
+
+    let ignores =
+        |record: &Record| matches!(record.what, What::Decided(_, Note::IgnoresLate { .. } | Note::StreamBreaks { .. }));
+    let was_ignored = request.end.is_some_and(|end| moves[end.step].records.iter().any(ignores));
+    request.reply.is_none() && request.trip.gist.term() == reply.gist.term() && has_fitting_index && !was_ignored
 }
 
 /// Returns the original of a message, if the records of its sending say that it is a duplicate.
