@@ -11,6 +11,9 @@ use super::{Faults, between, texts};
 /// The factor of the page.
 const SLOWDOWN: u64 = 20;
 
+/// The percentages of an animation at which a line appears or disappears.
+type Changes = Vec<(f64, bool)>;
+
 /// Returns the lines of the captions in a part of a picture as one text, without spaces.
 fn caption_in(svg: &str) -> String {
     let lines =
@@ -22,8 +25,8 @@ fn caption_in(svg: &str) -> String {
 fn captions_of_svg(svg: &str) -> Vec<(String, f64)> {
     let length: f64 = between(svg, "animation:", "ms").unwrap().parse().unwrap();
 
-    // Each line with its position, and the percentages at which it appears and disappears.
-    let mut lines: Vec<(u32, String, Vec<(f64, bool)>)> = Vec::new();
+    // Each line with its vertical position.
+    let mut lines: Vec<(u32, String, Changes)> = Vec::new();
     let mut open_groups: Vec<Option<&str>> = Vec::new();
     for element in svg.lines() {
         if element == "</g>" {
@@ -51,7 +54,7 @@ fn captions_of_svg(svg: &str) -> Vec<(String, f64)> {
 }
 
 /// Reads keyframes such as `0%{opacity:0}12.5%{opacity:1}`.
-fn changes_of(svg: &str, name: &str) -> Vec<(f64, bool)> {
+fn changes_of(svg: &str, name: &str) -> Changes {
     let keyframes = between(svg, &format!("@keyframes {name}{{"), "}}").unwrap().split('}');
     keyframes.map(|keyframe| (keyframe.split('%').next().unwrap().parse().unwrap(), keyframe.ends_with('1'))).collect()
 }

@@ -11,6 +11,9 @@ use raft_sim::world::event_log::Trip;
 use super::stories::{MAX_EVENTS, Story};
 use super::{Faults, between, texts};
 
+/// A function that counts the messages of an export that look like one.
+type Count<'c> = &'c dyn Fn(&Trip) -> usize;
+
 pub fn check(story: &Story, faults: &mut Faults) {
     let excerpt = Excerpt::of(story.scenario.clone(), Time::ZERO, None, MAX_EVENTS).unwrap();
     let mut fault = |kind: String, example: String| faults.add(kind, story.example(&example));
@@ -36,7 +39,7 @@ pub fn check(story: &Story, faults: &mut Faults) {
     };
     let link = |trip: &Trip| (trip.from.to_string(), trip.to.to_string());
 
-    let formats: [(&str, bool, &dyn Fn(&Trip) -> usize); 6] = [
+    let formats: [(&str, bool, Count<'_>); 6] = [
         ("mermaid", names_load(&mermaid), &|it| count_lines(&mermaid, format!("{}->>{}:", it.from, it.to), it)),
         ("plantuml", names_load(&plantuml), &|it| count_lines(&plantuml, format!("{} -> {} :", it.from, it.to), it)),
         ("json", !json.contains("\"leftOut\":0,"), &count_in_json),
