@@ -106,11 +106,12 @@ fn read_mail(message: &Message, encoding: Option<&'static Encoding>) -> Vec<Stud
     let is_body = |id: &u32| message.text_body.contains(id) || message.html_body.contains(id);
     for (part, id) in message.parts.iter().zip(0..) {
         let name = part.attachment_name().unwrap_or("an attachment");
+        let is_own_text = is_body(&id) && is_unnamed_text(part);
         if let Some(attached) = part.message() {
             attached_mails.extend(read_mail(attached, encoding));
         } else if part.content_id().is_some() && part.content_type().is_some_and(|kind| kind.ctype() == "image") {
             mail.pictures.push(unread(name, "a picture"));
-        } else if !part.is_multipart() && !(is_body(&id) && is_unnamed_text(part)) {
+        } else if !part.is_multipart() && !is_own_text {
             match read(name, part.contents(), encoding) {
                 Ok(Content { roster, is_mail: true }) => attached_mails.extend(roster.students),
                 Ok(content) => mail.attachments.push(content.roster.or_unreadable(name)),

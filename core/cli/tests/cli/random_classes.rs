@@ -226,9 +226,9 @@ fn fault(seed: u64, exam: &ExamPlan, links: &Links) -> Option<String> {
     let size = 3 + chance.below(u64::from(MAX_STUDENTS) - 2) as u32;
     let person = |sheet: u32| Person {
         sheet,
-        given: *chance.pick(&GIVEN_NAMES),
-        family: *chance.pick(&FAMILY_NAMES),
-        tutor: *chance.pick(&TUTORS),
+        given: chance.pick::<&str>(&GIVEN_NAMES),
+        family: chance.pick::<&str>(&FAMILY_NAMES),
+        tutor: chance.pick::<&str>(&TUTORS),
         attempts: (0..*chance.pick(&[0, 1, 1, 1, 2, 2])).map(|_| chance.below(QUESTIONS as u64 + 1) as usize).collect(),
         is_nameless: !is_clean && chance.below(8) == 0,
     };
