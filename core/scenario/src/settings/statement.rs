@@ -55,7 +55,7 @@ mod tests {
         for statement in [
             "set load 1000/s",
             "set load off",
-            "set group-commit on",
+            "set adaptive-batch on",
             "set never-leads on on S2",
             "set fsync 2ms on S12",
             "set latency 10ms..20ms on S1->S3",
