@@ -23,6 +23,11 @@ pub(super) fn merged(typed: &str, new: &Labelled) -> String {
 
     let typed = Sections::of(typed, &document);
     let [old, new_sections] = [&old_text, &new_text].map(|text| Sections::of_canonical(text));
+    // One typed line can have several steps, as in `at 1s crash S1; at 2s restart S1`.
+    if typed.steps.len() != old.steps.len() {
+        return new_text;
+    }
+
     let common_steps = old.steps.iter().zip(&new_sections.steps).take_while(|(old, new)| old == new).count();
     let steps = [&typed.steps[..common_steps], &new_sections.steps[common_steps..]].concat().concat();
 

@@ -39,6 +39,13 @@ fn an_action_on_the_page_adds_a_line_to_the_text() {
 }
 
 #[test]
+fn a_line_with_two_steps_follows_the_run() {
+    let typed = "raft 1\nservers 3\nat 0ms timeout S1; at 100ms crash S2\n";
+    let longer = run_of("raft 1\nservers 3\nat 0ms timeout S1\nat 100ms crash S2\nat 1s restart S2\n");
+    assert_eq!(run_of(&merged(typed, &longer)).scenario, longer.scenario);
+}
+
+#[test]
 fn the_text_keeps_its_comments_while_programs_are_the_servers() {
     let run = Scenario { programs: raft_sim_scenario::programs::answers::Answers::none(), ..read(TEXT).scenario };
     assert_eq!(text_of(&Labelled::plain(run.clone()), Some(TEXT)), TEXT);
