@@ -210,6 +210,13 @@ test("a link from Sequence opens Sequence, and so do a reload and Back", async (
   await shows(author, "Cluster");
 });
 
+test("the URL has the diagram of a story that was opened from the home page", async (t) => {
+  const page = await openPage(t, { hash: "#home", reducedMotion: "reduce" });
+  await openLink(page, "#demo=leader-crash&stop=2");
+  await page.getByRole("combobox", { name: "View of the story" }).selectOption({ label: "Sequence" });
+  await page.waitForFunction(() => location.hash.includes("diagram=sequence"));
+});
+
 test("only an embed with a diagram fetches their code", { skip: DRAFT }, async (t) => {
   const embeds = [
     ["", "#demo=three-roles", ".picture .server", false],

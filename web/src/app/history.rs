@@ -109,7 +109,11 @@ pub fn follow(page: Page) {
     // A run that plays has a new moment all the time, and its URL waits for the next action or pause.
     let paused_at = Memo::new(move |_| (!page.playing.get()).then(|| page.moment.get()));
     let position = Memo::new(move |_| page.bookmark.with(|bookmark| bookmark.as_ref().map(|mark| mark.position)));
-    let diagram = Memo::new(move |_| page.story_diagram());
+    let diagram = Memo::new(move |_| {
+        // Outside the viewer, `story_diagram` subscribes to nothing.
+        page.layout.track();
+        page.story_diagram()
+    });
 
     react(move || {
         let title = screen_route::title(page);
