@@ -150,6 +150,12 @@ fn execute(page: Page, request: Request, reply: Reply) {
 
 /// Plays up to the next stop. No time passes on the whiteboard, so the run leaves it after the last one.
 fn play(page: Page) {
+    // Unlike Space, this command also goes on at a chapter's question.
+    let is_at_lesson_stop = page.has_lesson() && !page.read(|playback| playback.is_between_stops());
+    if is_at_lesson_stop && page.dispatch(Task::NextStop) {
+        return;
+    }
+
     if page.read(|playback| playback.reader().is_some_and(|reader| reader.is_at_end())) {
         page.unfold_story();
     }
