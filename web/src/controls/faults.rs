@@ -187,11 +187,11 @@ pub fn PartitionCard() -> impl IntoView {
     }
 }
 
-/// The way to draw a wall with the present pointer.
+/// The way to draw a wall. Only a finger needs a button, also beside a mouse.
 #[component]
 fn HowToDraw() -> impl IntoView {
     let page = use_page();
-    if !browser::has_coarse_pointer() {
+    if !browser::has_touchscreen() {
         return view! { <p>{t(texts::DRAW_WITH_MOUSE)}</p> }.into_any();
     }
 

@@ -165,6 +165,11 @@ pub fn has_coarse_pointer() -> bool {
     matches_media("(pointer: coarse)")
 }
 
+/// Returns true if the reader can use a finger, perhaps beside a mouse.
+pub fn has_touchscreen() -> bool {
+    matches_media("(any-pointer: coarse)")
+}
+
 fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
