@@ -54,7 +54,7 @@ impl LogReader {
 
         if let Some(last) = file.last_stamp.replace(at) {
             file.steps_back += u64::from(at.0 + stamp.precision + JITTER < last.0);
-            file.steps_forward += u64::from(at.0 > last.0 + JITTER);
+            file.steps_forward += u64::from(at.0 > last.0);
         }
 
         // The time goes back for the file but not for the writer, so the log of another server begins.

@@ -441,6 +441,11 @@ fn a_log_with_the_newest_line_first_gets_a_note() {
     let reversed: String = log.split_inclusive('\n').rev().collect();
     let has_note = |log| merged(&[("a.log", log)]).notes.iter().any(|note| note.contains("Reverse the lines"));
     assert_eq!([has_note(&log), has_note(&reversed)], [false, true]);
+
+    // Three logs that follow one another, each with small steps.
+    let quick = |id| hashicorp(id, &format!("01.000 candidate {id}; 01.150 leader; 01.300 follower; 01.450 follower"));
+    let joined = [quick(1), quick(2), quick(3)].concat();
+    assert!(!has_note(&joined));
 }
 
 #[test]
