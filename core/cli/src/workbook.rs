@@ -3,20 +3,17 @@
 //! A cell can show "my solution" and hide a link behind these words, so each link's URL is appended to its cell's text.
 //! URLs come from the hyperlinks of an XLSX sheet, from `HYPERLINK` formulas, and from the XML of an OpenDocument file.
 
-use std::io::{Cursor, Read, Write};
+mod open_document;
+
+use std::io::Cursor;
 
 use calamine::{Dimensions, Ods, OdsError, Range, Reader, SheetVisible, Sheets, Xls, XlsError, Xlsx, XlsxError};
-use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, ZipArchive, ZipWriter};
 
 use crate::output::note;
 
-/// The limit for the unpacked content of an OpenDocument file.
-const MAX_XML_BYTES: u64 = 128 * 1024 * 1024;
-
 type Rows = Vec<Vec<String>>;
 
-/// The rows in which a cell appears that covers several rows of an Excel workbook.
+/// The rows in which a cell appears that covers several rows.
 #[derive(Clone, Copy, PartialEq)]
 pub enum MergedCells {
     InFirstRow,
@@ -40,7 +37,8 @@ pub fn read(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String
 }
 
 fn sheets(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, Rows)>, calamine::Error> {
-    let rewritten = inline_ods_links(bytes);
+    let content = open_document::content(bytes);
+    let rewritten = content.as_ref().and_then(|content| open_document::with_inline_links(bytes, content));
     let bytes = rewritten.as_deref().unwrap_or(bytes);
     let mut book = calamine::open_workbook_auto_from_rs(Cursor::new(bytes))?;
     let hidden = book.sheets_metadata().iter().filter(|sheet| sheet.visible != SheetVisible::Visible);
@@ -72,7 +70,7 @@ fn sheets(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, 
             let regions = match &mut book {
                 Sheets::Xlsx(book) => book.merge_cells_by_sheet_name(&name)?,
                 Sheets::Xls(book) => book.merge_cells_by_sheet_name(&name)?,
-                _ => Vec::new(),
+                _ => open_document::merged_cells(content.as_deref().unwrap_or_default(), &name),
             };
             regions.into_iter().for_each(|region| sheet.repeat_downwards(region));
         }
@@ -137,41 +135,4 @@ fn formula_url(formula: &str) -> Option<String> {
         url.push_str(string);
     }
     Some(url)
-}
-
-/// Returns a copy of an OpenDocument file with each URL in the text of its cell, or `None` for other files.
-fn inline_ods_links(bytes: &[u8]) -> Option<Vec<u8>> {
-    const CONTENT: &str = "content.xml";
-    let mut archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
-    // This entry tells OpenDocument from other ZIP files.
-    archive.index_for_name("mimetype")?;
-    let mut content = String::new();
-    archive.by_name(CONTENT).ok()?.take(MAX_XML_BYTES).read_to_string(&mut content).ok()?;
-
-    let mut out = ZipWriter::new(Cursor::new(Vec::new()));
-    let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
-    for index in 0..archive.len() {
-        let file = archive.by_index_raw(index).ok()?;
-        if file.name().ok()? != CONTENT {
-            out.raw_copy_file(file).ok()?;
-        }
-    }
-    out.start_file(CONTENT, stored).ok()?;
-    out.write_all(inline_xml_links(&content).as_bytes()).ok()?;
-    Some(out.finish().ok()?.into_inner())
-}
-
-/// Replaces `<text:a xlink:href="https://…">my solution</text:a>` by `my solution https://…`.
-fn inline_xml_links(content: &str) -> String {
-    let mut out = String::with_capacity(content.len());
-    let mut rest = content;
-    while let Some((before, link)) = rest.split_once("<text:a ") {
-        let Some((tag, after)) = link.split_once('>') else { break };
-        let Some((words, after)) = after.split_once("</text:a>") else { break };
-        let url = tag.split_once("href=\"").and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default();
-        out.extend([before, words, " ", url]);
-        rest = after;
-    }
-    out.push_str(rest);
-    out
 }

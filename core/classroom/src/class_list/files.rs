@@ -97,12 +97,11 @@ impl Roster {
             account => content.of_folder(&in_folder(student_of(stem)), &in_folder(account)),
         };
 
-        // Only the names of Moodle and Blackboard cannot be a coincidence.
-        let is_from_blackboard = stem.contains("_attempt_") && !account_of(stem).is_empty();
-        if let [owner] = &mut *entries
-            && !is_from_blackboard
-        {
-            owner.doubtful_file = path.into();
+        // Blackboard's files are one student's if they agree up to the attempt. The account alone does not show that,
+        // because `Exercise_a_lee` and `Exercise_b_lee` both give `lee`.
+        let from_blackboard = path.split_once("_attempt_").filter(|_| !account_of(stem).is_empty());
+        if let [owner] = &mut *entries {
+            owner.doubtful_file = from_blackboard.map_or(path, |(before_attempt, _)| before_attempt).into();
         }
         entries
     }

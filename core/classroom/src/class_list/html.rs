@@ -9,7 +9,6 @@ const MAX_TAG_BYTES: usize = 32 * 1024;
 /// The maximum numbers of columns and rows of a merged cell. They keep the text of a small file small.
 const MAX_COLSPAN: usize = 20;
 const MAX_ROWSPAN: usize = 100;
-const MAX_REPEATED_BYTES: usize = 100;
 
 /// Returns a text without tags and entities. The URL of a link replaces its tag. A row of a table becomes a line,
 /// and its cells end with a tab. Each line of a quotation starts with `>`. A text without tags and entities does not
@@ -41,15 +40,16 @@ pub fn text(html: &str) -> Cow<'_, str> {
             "td" | "th" => cells.start(tag, &mut out),
             "/td" | "/th" => cells.end(&mut out),
             "/tr" => {
-                cells.end_row();
+                cells.end_row(&mut out);
                 out.push('\n');
             }
             "br" | "br/" | "hr" | "/h1" | "/h2" | "/h3" | "/h4" | "/p" | "/div" | "/li" => out.push('\n'),
             "blockquote" => quotation_starts.push(out.len()),
             "/blockquote" => {
-                // One mark is enough for nested quotations.
+                // One mark is enough for nested quotations. The end of a cell can have removed the start.
                 if let Some(start) = quotation_starts.pop()
                     && quotation_starts.is_empty()
+                    && out.is_char_boundary(start)
                 {
                     let quotation = out.split_off(start);
                     out.extend(quotation.lines().flat_map(|line| ["\n> ", line]));
@@ -65,7 +65,7 @@ pub fn text(html: &str) -> Cow<'_, str> {
 }
 
 /// The cells of a table that cover several rows or columns. HTML leaves out the cells that they cover, but the text
-/// needs a tab for each, or later cells would slip into other columns. A short text is repeated in each of its rows.
+/// needs a tab for each, or later cells would slip into other columns. The text is repeated in each of its rows.
 #[derive(Default)]
 struct MergedCells {
     /// For each column, the number of rows from this one on that an earlier cell covers.
@@ -85,10 +85,8 @@ impl MergedCells {
     fn start(&mut self, tag: &str, out: &mut String) {
         let span = |name| attribute(tag, name).and_then(|count| count.parse().ok()).unwrap_or(1);
         let skipped = self.covered[self.column..].iter().take_while(|rows| **rows > 0).count();
-        let first = self.column + skipped;
-        for text in &self.texts[self.column..first] {
-            out.extend([text, "\t"]);
-        }
+        self.repeat(skipped, out);
+        let first = self.column;
         self.text_start = out.len();
         self.width = span("colspan").clamp(1, MAX_COLSPAN);
         self.column = first + self.width;
@@ -105,14 +103,23 @@ impl MergedCells {
             out.pop();
         }
         if let Some(first) = self.column.checked_sub(self.width).and_then(|first| self.texts.get_mut(first))
-            && let Some(text) = out.get(self.text_start..).filter(|text| text.len() <= MAX_REPEATED_BYTES)
+            && let Some(text) = out.get(self.text_start..)
         {
             *first = text.trim().into();
         }
         *out += &"\t".repeat(self.width.max(1));
     }
 
-    fn end_row(&mut self) {
+    /// Writes the next columns, which cells from earlier rows cover.
+    fn repeat(&mut self, columns: usize, out: &mut String) {
+        for column in self.column..self.column + columns {
+            out.extend([if self.covered[column] > 0 { &self.texts[column] } else { "" }, "\t"]);
+        }
+        self.column += columns;
+    }
+
+    fn end_row(&mut self, out: &mut String) {
+        self.repeat(self.covered.len() - self.column, out);
         self.column = 0;
         for rows in &mut self.covered {
             *rows = rows.saturating_sub(1);

@@ -14,6 +14,7 @@ use raft_sim_engine::share_link::{all_links, find_link};
 use raft_sim_scenario::characters::shown;
 
 use super::doubts::Doubt;
+use super::identity::{Detail, Key};
 use super::timestamp::Timestamp;
 use super::{Roster, Solution, Student, Submission, delimited, html, is_scenario, plain, solutions, table, unread};
 use quotation::{Body, FoundHeader, Header, Person, headers, introduces_quotation, is_marked, sender};
@@ -59,7 +60,7 @@ impl Mail {
         let own_content =
             list.unwrap_or_else(|| if is_scenario(own) { Roster::of_file("", own) } else { plain::read(own) });
 
-        let mut author = entry_of(self.header.author());
+        let mut author = entry_of(&self.header);
         let mut others = Vec::new();
         for content in [&own_content].into_iter().chain(&self.attachments) {
             if content.is_list() {
@@ -96,7 +97,7 @@ impl Mail {
         let lines: Vec<&str> = quoted.lines().map(|line| line.strip_prefix('>').unwrap_or(line)).collect();
         let mut entries = Vec::new();
         for Mail { header, bodies, .. } in split_mails(&lines, headers(&lines)) {
-            let mut entry = entry_of(header.author());
+            let mut entry = entry_of(&header);
             entry.quoted = links(&bodies[0]);
             if !self.header.is_to(header.author()) && entry.quoted.iter().any(Solution::can_be_work) {
                 entries.push(entry);
@@ -116,8 +117,17 @@ impl Mail {
     }
 }
 
-fn entry_of(person: &Person) -> Student {
-    Student::new(&person.address, Submission { name: person.name.clone(), ..Submission::default() })
+/// Returns an empty entry for the author of a mail.
+fn entry_of(header: &Header) -> Student {
+    let author = header.author();
+    let mut entry = Student::new(&author.address, Submission { name: author.name.clone(), ..Submission::default() });
+
+    // Many senders can have one `Reply-To`, such as that of a list.
+    if !author.is(&header.from) {
+        entry.identity.guessed.push(Key::Email);
+        entry.identity.details.push(Detail::new("From".into(), &header.from.address));
+    }
+    entry
 }
 
 fn links(text: &str) -> Vec<Solution> {

@@ -132,7 +132,7 @@ impl Roster {
         }
 
         // The text of an HTML table has tabs between its cells. Other HTML stays for now: it can be inside a CSV cell.
-        let is_html_table = page.contains('\t') && !text.contains('\t');
+        let is_html_table = page.contains('\t') && !text.contains('\t') && !starts_with_header(&text);
         let text = if is_html_table { &*page } else { &*text };
 
         // The commas of a web page or a chat separate no cells.
@@ -165,6 +165,12 @@ impl Roster {
     pub fn of_rows(rows: Vec<Vec<String>>) -> Roster {
         table::read(rows)
     }
+}
+
+/// Returns true if the first line of a text is the header of a table, and has no HTML.
+fn starts_with_header(text: &str) -> bool {
+    let line = text.lines().next().filter(|line| !line.contains('<')).unwrap_or_default();
+    delimited::rows(line).iter().flatten().any(|row| delimited::is_complete_header(row))
 }
 
 /// Returns true if a file is a mailbox, or a mail with all its headers.

@@ -99,6 +99,8 @@ struct TableColumns {
     links: Option<usize>,
     /// The columns with the parts of a name; empty if neither the headings nor the cells show them.
     names: Vec<usize>,
+    /// The same for each further member of a team.
+    members: Vec<Vec<usize>>,
     /// The columns that may say when a solution was handed in, the most likely one first.
     times: Vec<usize>,
 }
@@ -125,7 +127,8 @@ impl TableColumns {
         let by_heading = || headings.iter().position(|heading| headings::is_link(heading));
         let links = main.or_else(|| if worksheet.is_some() { None } else { by_heading() });
         let names = if names.is_empty() { name_like_columns(headings, body, links, &count_names) } else { names };
-        TableColumns { width: headings.len(), links, names, times }
+        let members = member_columns(headings, &names);
+        TableColumns { width: headings.len(), links, names, members, times }
     }
 
     /// Repairs a row in which `Example, Ada` without quotes has become two cells, and has moved the link.
@@ -179,9 +182,23 @@ impl TableColumns {
                 above.doubts.push(Doubt::NoName);
                 student.doubts.push(Doubt::NoName);
             }
+
+            let members = self.members(row, &student);
             students.push(student);
+            students.extend(members);
         }
         students
+    }
+
+    /// Returns an entry with the work of a row for each further member of its team. The row's keys are not theirs.
+    fn members(&self, row: &[TableCell], first: &Student) -> Vec<Student> {
+        let entry = |name: String| Student {
+            submission: Submission { name, ..first.submission.clone() },
+            times: first.times.clone(),
+            is_listed: true,
+            ..Student::default()
+        };
+        self.members.iter().map(|columns| name_in(row, columns)).filter(|name| !is_nobody(name)).map(entry).collect()
     }
 
     /// Returns the time of each row; none if no column has times.
@@ -218,16 +235,7 @@ impl TableColumns {
 
     /// Returns the text of the name columns, or a guess if there are none.
     fn name(&self, row: &[TableCell]) -> String {
-        if self.names.is_empty() {
-            return self.guess_name(row);
-        }
-
-        // A link in the field for the name is no name. `Name` beside `Surname` can also be the whole name.
-        let cells = self.names.iter().filter_map(|column| row.get(*column)).filter(|cell| !cell.is_solution());
-        let parts: Vec<&str> = cells.map(|cell| &*cell.text).filter(|part| !part.is_empty()).collect();
-        let is_within = |part: &str, whole: &str| whole != part && whole.split([' ', ',']).any(|word| word == part);
-        let is_new = |part: &&str| !parts.iter().any(|other| is_within(part, other));
-        clean_name(&parts.iter().copied().filter(is_new).collect::<Vec<_>>().join(" "))
+        if self.names.is_empty() { self.guess_name(row) } else { name_in(row, &self.names) }
     }
 
     /// Returns all words before the link, or else the first cell with words after it, or else any other cell.
@@ -250,6 +258,37 @@ impl TableColumns {
         let is_usable = |cell: &&TableCell| !cell.is_solution() && !cell.text.is_empty() && !has_clock(&cell.text);
         clean_name(after_link.or_else(|| row.iter().find(is_usable)).map_or("", |cell| &cell.text))
     }
+}
+
+/// Returns the name whose parts are in these columns.
+fn name_in(row: &[TableCell], columns: &[usize]) -> String {
+    // A link in the field for the name is no name. `Name` beside `Surname` can also be the whole name.
+    let cells = columns.iter().filter_map(|column| row.get(*column)).filter(|cell| !cell.is_solution());
+    let parts: Vec<&str> = cells.map(|cell| &*cell.text).filter(|part| !part.is_empty()).collect();
+    let is_within = |part: &str, whole: &str| whole != part && whole.split([' ', ',']).any(|word| word == part);
+    let is_new = |part: &&str| !parts.iter().any(|other| is_within(part, other));
+    clean_name(&parts.iter().copied().filter(is_new).collect::<Vec<_>>().join(" "))
+}
+
+/// Finds the further members of a team. Their headings differ from those of the name by a number, and perhaps by a
+/// remark in brackets: `Member 1 (full name)`, `Member 2 (optional)`.
+fn member_columns(headings: &[&str], names: &[usize]) -> Vec<Vec<usize>> {
+    let without_number = |column: usize| {
+        let words = headings.get(column)?.split(['(', '（']).next()?;
+        let letters: String = words.chars().filter(|c| c.is_alphabetic()).collect();
+        words.contains(char::is_numeric).then_some(letters)
+    };
+
+    let mut members: Vec<Vec<usize>> = Vec::new();
+    for name in names {
+        let Some(letters) = without_number(*name) else { continue };
+        let is_alike = |column: &usize| !names.contains(column) && without_number(*column).as_ref() == Some(&letters);
+        for (member, column) in (0..headings.len()).filter(is_alike).enumerate() {
+            members.resize(members.len().max(member + 1), Vec::new());
+            members[member].push(column);
+        }
+    }
+    members
 }
 
 /// Finds the names below unknown headings: the columns with the greatest variety of capitalised words.

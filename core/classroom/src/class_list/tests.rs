@@ -109,6 +109,42 @@ const LISTS: &[(&str, &str, &str)] = &[
         "Student,ID,Section,Exercise 1\n    Points Possible,,,10\n\"Example, Ada\",17,A,{1}\n",
         "Example, Ada 1",
     ),
+    (
+        "two columns like those of a grading worksheet",
+        "Time,Name,Email,Student ID,Group,Partner (name),Partner (email),Link\n\
+         2026-12-01 15:00,Ada,a@example.org,1000017,A,,,{1}\n2026-12-01 15:01,Ben,b@example.org,1000042,A,,,{2}\n",
+        "Ada 1, Ben 2",
+    ),
+    (
+        "words and a colon before a link, as in a chat",
+        "Timestamp,Email Address,Link\n12/1/2026 15:00:05,a@example.org,My solution: {1}\n\
+         12/1/2026 15:01:05,b@example.org,My solution: {2}\n",
+        "a@example.org 1, b@example.org 2",
+    ),
+    ("tags in a wrong order", "Name,Link\nAda,{1}\nBen,x   <blockquote></td></blockquote>\n", "Ada 1, Ben `x`"),
+    (
+        "a link in a cell of two rows",
+        "<table><tr><th>Name</th><th>Link</th></tr><tr><td>Ada</td><td rowspan=\"2\"><a href=\"{1}\">{1}</a></td></tr>\
+         <tr><td>Ben</td></tr></table>",
+        "Ada 1, Ben 1",
+    ),
+    (
+        "teams",
+        "Email,Member 1 (full name),Member 2 (full name),Member 3 (optional),Link\n\
+         a@example.org,Ada,Ben,,{1}\ne@example.org,Eve,Kim,Zoe,{2}\n",
+        "Ada 1, Ben 1, Eve 2, Kim 2, Zoe 2",
+    ),
+    (
+        "numbered questions",
+        "Question 1: your name,Question 2: your tutor,Question 3: link\nAda,Lee,{1}\nBen,Lee,{2}\n",
+        "Ada 1, Ben 2",
+    ),
+    (
+        "mails with one Reply-To",
+        "From: Ada <a@example.org>\nReply-To: Course <raft@example.org>\n\n{1}\n\n\
+         From: Ben <b@example.org>\nReply-To: Course <raft@example.org>\n\n{2}\n",
+        "Course (a@example.org) 1, Course (b@example.org) 2",
+    ),
     ("a title above the header", "Exercise 3,,\n,,\nName,Link,Points\nAda,{1},\nBen,{2},\n", "Ada 1, Ben 2"),
     ("entities", "Name,Link\nJ&uuml;rgen &amp; Zo&#235;,{1}\n", "Jürgen & Zoë 1"),
     ("tabs of a copied table", "Name\tLink\nAda\t{1}\nEve\t\n", "Ada 1, Eve -"),

@@ -46,7 +46,9 @@ pub fn read(text: &str) -> Option<Roster> {
 /// Returns true for `1/12/26, 9:05 - Ada:`, whose comma separates no cells.
 pub fn starts_message(line: &str) -> bool {
     let words: Vec<&str> = line.split_whitespace().collect();
-    words.iter().take(2).position(|word| has_clock(word)).is_some_and(|clock| speaker(&words[clock + 1..]).is_some())
+    // In `9:05,ada@example.org,My link:`, the time is a cell.
+    let is_clock = |word: &&str| has_clock(word) && !word.trim_end_matches(',').contains([',', ';']);
+    words.iter().take(2).position(is_clock).is_some_and(|clock| speaker(&words[clock + 1..]).is_some())
 }
 
 fn author(line: &str, line_above: &str) -> Option<String> {

@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{self, Cursor, Read};
 use std::path::Path;
 
-use raft_sim_classroom::class_list::is_system_file;
+use raft_sim_classroom::class_list::{account_of, is_system_file};
 use zip::ZipArchive;
 
 use crate::output::note;
@@ -94,16 +94,16 @@ fn unpack(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<Fil
         files.push(File { path, bytes: read.map(|_| bytes).map_err(|error| error.to_string()) });
     }
 
-    strip_outer_folder(name, &mut files);
+    strip_outer_folder(&mut files);
     files.sort_by(|a, b| a.path.split('/').cmp(b.path.split('/')));
     Ok(files)
 }
 
-/// Removes the folder with the name of the ZIP file, into which some programs put everything.
-fn strip_outer_folder(zip_name: &str, files: &mut [File]) {
-    let Some(stem) = Path::new(zip_name).file_stem() else { return };
-    let prefix = format!("{}/", stem.to_string_lossy());
-    if files.iter().all(|file| file.path.starts_with(&prefix)) {
+/// Removes the folder that contains all files, because it is that of the class. A platform's folder is a student's.
+fn strip_outer_folder(files: &mut [File]) {
+    let Some((folder, _)) = files.first().and_then(|file| file.path.split_once('/')) else { return };
+    let prefix = format!("{folder}/");
+    if account_of(folder).is_empty() && files.iter().all(|file| file.path.starts_with(&prefix)) {
         for file in files {
             file.path = file.path.split_off(prefix.len());
         }

@@ -79,7 +79,13 @@ fn read_file_argument(
         _ if is_sole_argument || content.is_mail || argument == STDIN => {}
         // The name beside the only link can be a word such as `Result`, which other files have, too.
         [student] => student.keep_apart_from_other_files(argument),
-        _ => return Ok(Roster::from_iter(students).of_path(&file_name)),
+        _ => {
+            students = Roster::from_iter(students).of_path(&file_name);
+            if let [student] = &mut *students {
+                note(format!("{argument} counts as one student's work: if it is a class list, grade it by itself"));
+                student.keep_apart_from_other_files(argument);
+            }
+        }
     }
     Ok(students)
 }

@@ -61,14 +61,16 @@ fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
     zipped(&files.iter().map(|(name, text)| (&**name, &**text)).collect::<Vec<_>>())
 }
 
-/// An OpenDocument table whose second cell has an address behind its words.
+/// An OpenDocument table in which a cell of two rows has an address behind its words.
 fn open_document(link: &str) -> Vec<u8> {
     let cell = |text: &str| {
         format!("<table:table-cell office:value-type=\"string\"><text:p>{text}</text:p></table:table-cell>")
     };
     let row = |cells: [&str; 2]| format!("<table:table-row>{}</table:table-row>", cells.map(cell).concat());
     let words = format!("<text:a xlink:type=\"simple\" xlink:href=\"{link}\">my solution</text:a>");
-    let rows = [row(["Name", "Solution"]), row(["Ada", &words])].concat();
+    let first = row(["Ada", &words]).replace("><text:p><text:a", " table:number-rows-spanned=\"2\"><text:p><text:a");
+    let second = format!("<table:table-row>{}<table:covered-table-cell/></table:table-row>", cell("Ben"));
+    let rows = [row(["Name", "Solution"]), first, second].concat();
     let content = format!(
         "<office:document-content><office:body><office:spreadsheet><table:table table:name=\"a\">{rows}</table:table>\
          </office:spreadsheet></office:body></office:document-content>"
@@ -257,7 +259,7 @@ fn all_visible_sheets_count_with_the_addresses_behind_their_words() {
     assert_eq!(rows, "solved Ada, solved Ben, not-reached , solved Eve", "{notes}");
     assert!(notes.contains("may belong to the row above it: Ben; number 3."), "{notes}");
     assert!(notes.contains("the sheet \"-Old\" is hidden"), "{notes}");
-    assert_eq!(folder.grade("class.ods").0, "solved Ada");
+    assert_eq!(folder.grade("class.ods").0, "solved Ada, solved Ben");
 }
 
 #[test]
@@ -336,4 +338,34 @@ fn a_copied_exercise_keeps_its_demands_under_a_new_title() {
         let graded = raftlab(&["grade", &folder.0.join("copy.raft").to_string_lossy(), "-"], &solution).out;
         assert!(graded.starts_with("not-reached") && graded.contains(demand), "{graded}");
     }
+}
+
+#[test]
+fn files_with_one_name_and_several_links_are_different_students_with_a_note() {
+    let [right, wrong] = links();
+    let two_tries = format!("{wrong}\n{right}\n");
+    let files = ["Ada/answer.txt", "Ben/answer.txt"];
+    let folder = Folder::new("arguments", &files.map(|file| (file, two_tries.as_bytes())));
+
+    let [ada, ben] = files.map(|file| folder.0.join(file).to_string_lossy().into_owned());
+    let Answer { out, err, .. } = raftlab(&["grade", EXERCISE, &ada, &ben], "");
+    assert!(out.contains("2 of 2"), "{out}");
+    assert_eq!(err.matches("counts as one student's work").count(), 2, "{err}");
+}
+
+#[test]
+fn the_only_folder_of_a_zip_file_is_that_of_the_class() {
+    let [right, wrong] = links();
+    let zip = zipped(&[("Exercise 3/Ada.txt", &right), ("Exercise 3/Ben.txt", &wrong)]);
+    let (rows, notes) = Folder::new("outer", &[("download.zip", &zip)]).grade("download.zip");
+    assert_eq!((&*rows, &*notes), ("solved Ada, not-reached Ben", ""));
+}
+
+#[test]
+fn logins_of_blackboard_with_the_same_end_get_a_note() {
+    let [right, wrong] = links();
+    let files =
+        [("HW_a_lee_attempt_2026-12-01.txt", right.as_bytes()), ("HW_b_lee_attempt_2026-12-01.txt", wrong.as_bytes())];
+    let (_, notes) = Folder::new("underscores", &files).grade("");
+    assert!(notes.contains("HW_a_lee; HW_b_lee"), "{notes}");
 }

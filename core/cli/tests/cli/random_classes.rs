@@ -277,7 +277,10 @@ fn fault(seed: u64, exam: &ExamPlan, links: &Links) -> Option<String> {
     };
     let has_own_mark = |person: &Person| {
         rows.iter().any(|row| match person.attempts.last() {
-            Some(points) => row["sheet"] == person.sheet && row["points"] == *points,
+            Some(points) => {
+                let has_own_name = person.is_nameless || is_named(person, &row.to_string());
+                row["sheet"] == person.sheet && row["points"] == *points && has_own_name
+            }
             None => row["points"].is_null() && is_named(person, &row.to_string()),
         })
     };

@@ -29,10 +29,15 @@ impl Worksheet {
     const MIN_TIME_COLUMN: usize = 5;
 
     pub fn find(headings: &[&str], body: &[TableRow]) -> Option<Worksheet> {
+        // Each row starts with an identifier such as `Participant 101`.
+        let is_identifier = |text: &str| text.starts_with(char::is_alphabetic) && text.ends_with(char::is_numeric);
+        if !body.iter().map(|row| text_at(row, 0)).all(|text| is_identifier(text) && !has_clock(text)) {
+            return None;
+        }
+
         let stem = |column: usize| Some(headings.get(column)?.split_once(['(', '（'])?.0);
-        let has_times = |column: usize| {
-            body.iter().map(|row| text_at(row, column)).all(|text| text == "-" || text.is_empty() || has_clock(text))
-        };
+        let has_times =
+            |column: usize| body.iter().map(|row| text_at(row, column)).all(|text| text == "-" || has_clock(text));
 
         let pairs = (Worksheet::MIN_TIME_COLUMN..headings.len()).flat_map(|time| [(time, time + 1), (time, time + 2)]);
         let mut pairs = pairs.filter(|(time, feedback)| stem(*time).is_some() && stem(*time) == stem(*feedback));
