@@ -123,6 +123,8 @@ pub struct View<'a> {
     pub translate: fn(Text) -> String,
     /// True if terms have eight colours, and not six.
     pub(crate) has_eight_hues: bool,
+    /// True if the key says what a ring shows in place of the logs. On the page, a click on a server does that.
+    pub(crate) explains_ring: bool,
 }
 
 impl View<'_> {
@@ -170,6 +172,7 @@ impl View<'_> {
             links: &[],
             translate: String::from,
             has_eight_hues: false,
+            explains_ring: false,
         }
     }
 
@@ -178,6 +181,13 @@ impl View<'_> {
     #[must_use]
     pub fn with_eight_hues(self) -> Self {
         View { has_eight_hues: true, ..self }
+    }
+
+    /// Returns the view of an exported ring, whose key also explains the circles and the votes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_explained_ring(self) -> Self {
+        View { explains_ring: true, ..self }
     }
 
     /// Returns the number of a term's colour.

@@ -42,7 +42,7 @@ fn panel<'b>(stop: &'b Stop, labels: &Labels, translate: fn(Text) -> String) -> 
 
     let message_note = match stop.at.pointed_card() {
         Some(card) => Some(labels.named(card_in_words(card))),
-        None => moment.name_of_arrows().map(|message| text!("(Arrows: {message}.)", message)),
+        None => moment.name_of_arrows().map(|message| labels.named(text!("(Arrows: {message}.)", message))),
     };
     let caption = [printed_caption(&stop.text, &translate), message_note.map(translate).unwrap_or_default()].join(" ");
     Panel::new(moment, caption.trim().into(), warning.into_iter().collect())

@@ -9,7 +9,7 @@ use core::ops::Range;
 
 use raft_core::{Note, Time, compact};
 use raft_sim_engine::world::event_log::{Record, Trip, What};
-use raft_sim_engine::world::network::Flight;
+use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::text::Text;
 
 use super::Excerpt;
@@ -41,8 +41,11 @@ impl MessageLog {
             self.waiting.remove(&flight.id);
         }
         for record in &step.records {
-            if let What::Waits(trip) = record.what {
-                self.waiting.insert(trip.id, trip);
+            match record.what {
+                What::Waits(trip) => _ = self.waiting.insert(trip.id, trip),
+                // A crash loses the waiting messages without a record.
+                What::Crashed(id, _) => self.waiting.retain(|_, trip| trip.to != Place::Server(id)),
+                _ => {}
             }
         }
 
@@ -72,6 +75,8 @@ impl Excerpt {
         let hidden = self.hidden_clients();
         trips.retain(|trip| !hidden.contains(&trip.from) && !hidden.contains(&trip.to));
         compact::sort_by_key(&mut trips, |trip| trip.id);
+        // A waiting message is in flight again when its receiver resumes.
+        trips.dedup_by_key(|trip| trip.id);
         trips
     }
 

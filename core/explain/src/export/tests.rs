@@ -419,6 +419,12 @@ fn a_report_has_the_choices_of_a_question_and_a_picture_for_each_pointer() {
 }
 
 #[test]
+fn the_key_of_a_ring_explains_its_values_and_its_votes() {
+    let picture = ring(&excerpt("raft 1\nservers 3\nat 0ms timeout S1\nat 100ms write x=1\n"));
+    assert!(picture.contains("circle: applied value") && picture.contains("dots: votes"), "{picture}");
+}
+
+#[test]
 fn an_animation_and_a_figure_answer_a_question_after_they_ask_it() {
     let text = "raft 1\nservers 3\nat 0ms timeout S1\nask \"Will S2 win?\" = S2 is leader\nat 50ms stop S1 leads.\n";
     let answer = "The answer is: No.";
@@ -444,4 +450,15 @@ fn each_export_for_readers_passes_its_texts_to_the_translation() {
 
     assert!(pictures.iter().all(|picture| picture.contains("<title>«A &lt;b")));
     assert!(texts.iter().chain(&animations).all(|export| export.contains("«over»")));
+}
+
+#[test]
+fn a_message_for_a_paused_server_is_undelivered_only_until_a_crash() {
+    let start = "raft 1\nservers 3\nset latency 10ms\nat 0ms pause S3\ntimeout S1\n";
+    let undelivered = |steps: &str| {
+        let scenario = Arc::new(parse(&[start, steps].concat()).expect("a scenario").scenario);
+        let excerpt = Excerpt::of(scenario, Time::ZERO, Some(Time::millis(25)), 1_000).expect("it ends");
+        mermaid(&excerpt, false).matches("S3: vote request, term 1 (not delivered yet)").count()
+    };
+    assert_eq!(["", "at 22ms crash S3\n"].map(undelivered), [1, 0]);
 }

@@ -102,7 +102,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
 
     // A low picture has no line for the key, which then uses what is free under the rows.
     let y = sheet.seating.legend_y.unwrap_or(sheet.seating.height - 11.0);
-    let items = if sheet.moment.mechanisms.has_basic_key {
+    let mut items = if sheet.moment.mechanisms.has_basic_key {
         Vec::from([
             item(Sign::Entry(EntryState::Stored), text::STORED),
             (Sign::Entry(EntryState::Committed), text::known(sheet.moment.parts)),
@@ -112,6 +112,11 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
     } else {
         items_of_still(sheet, grid, signs)
     };
+    if sheet.view.explains_ring {
+        // Beside a caption about an entry, "no x" reads as a missing copy, and the votes read as copies.
+        items.push(item(Sign::Nothing, text!("circle: applied value")));
+        items.push(item(Sign::Nothing, text!("row of dots: votes")));
+    }
     draw_line(sheet, items, y);
 
     if is_on_lease_axis(sheet)

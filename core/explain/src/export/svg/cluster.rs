@@ -77,7 +77,7 @@ pub fn log(excerpt: &Excerpt) -> String {
 }
 
 pub(super) fn ring_view() -> View<'static> {
-    View::new(RING_WIDTH.into(), RING_HEIGHT.into(), Arrangement::Ring).with_eight_hues()
+    View::new(RING_WIDTH.into(), RING_HEIGHT.into(), Arrangement::Ring).with_eight_hues().with_explained_ring()
 }
 
 #[derive(Clone, Copy)]
