@@ -278,7 +278,9 @@ fn fault(seed: u64, exam: &ExamPlan, links: &Links) -> Option<String> {
     let has_own_mark = |person: &Person| {
         rows.iter().any(|row| match person.attempts.last() {
             Some(points) => {
-                let has_own_name = person.is_nameless || is_named(person, &row.to_string());
+                // The only file in the folder of a group gives a row with the name of this folder.
+                let is_own_group = row["name"] == format!("Group {}", person.tutor);
+                let has_own_name = person.is_nameless || is_own_group || is_named(person, &row.to_string());
                 row["sheet"] == person.sheet && row["points"] == *points && has_own_name
             }
             None => row["points"].is_null() && is_named(person, &row.to_string()),
