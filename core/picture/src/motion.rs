@@ -43,6 +43,8 @@ pub(crate) struct Spot {
     pub opacity: f64,
     /// The token's form, if it rested.
     pub resting_form: Option<Form>,
+    /// True if the message has been in a brief token together with others.
+    pub was_brief_in_queue: bool,
     /// True if the token has appeared in a still, and has not moved since.
     pub is_new: bool,
 }
@@ -59,6 +61,7 @@ impl Spot {
         growth: 0.0,
         opacity: 1.0,
         resting_form: None,
+        was_brief_in_queue: false,
         is_new: true,
     };
 }

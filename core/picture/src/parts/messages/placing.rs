@@ -126,6 +126,10 @@ impl<'m> Placed<'m> {
         {
             form = form.max(resting_form);
         }
+        // The rest of a queue is already at its receiver, where a wider token would have to move back.
+        if earlier.is_some_and(|spot| spot.was_brief_in_queue) {
+            form = form.max(Form::Brief);
+        }
 
         let mut token = Token::of(sheet, &queue, form);
         while token.form != Form::Dot && token.size.x > widest_token(sheet, token.form) {
@@ -204,6 +208,7 @@ impl<'m> Placed<'m> {
 
     /// Returns the place of each of its messages, for the next picture.
     pub fn spots(&self, sheet: &Sheet<'_>) -> impl Iterator<Item = Spot> {
+        let is_brief_queue = self.queue.messages.len() > 1 && self.token.form == Form::Brief;
         let spot = Spot {
             first_of_token: self.queue.first().id,
             track: self.queue.track,
@@ -212,6 +217,7 @@ impl<'m> Placed<'m> {
             growth: self.growth,
             opacity: if self.is_only_a_cross(sheet) { 0.0 } else { self.way.opacity },
             resting_form: self.rests(sheet).then_some(self.token.form),
+            was_brief_in_queue: is_brief_queue || self.earlier.is_some_and(|spot| spot.was_brief_in_queue),
             is_new: self.is_new(sheet),
             ..Spot::START
         };

@@ -254,3 +254,10 @@ fn merged_tokens_of_figure_8_seldom_overlap_and_never_go_back_on_a_phone() {
     println!("{frames_with_overlap} of {frames_with_tokens} frames have an overlap");
     assert!(frames_with_overlap * 20 < frames_with_tokens);
 }
+
+#[test]
+fn the_second_of_two_answers_keeps_its_place_when_the_first_arrives() {
+    let mut watcher = Watcher::new(DESKTOP);
+    watcher.read("leader-key-not-renewed", FRAME);
+    watcher.conclude(100);
+}
