@@ -229,6 +229,8 @@ async function move(walk) {
 /** Returns what the page shows once it has come to rest. */
 async function look(page, view) {
   if (view.last) await keys(page, ...view.last);
+  // A typed text that a move has replaced belongs to this browser, and not to the run.
+  while (await click(page, ".editor-card .with > code ~ button:last-child")) await frames(page);
   await frames(page);
   await page.evaluate(() => document.activeElement?.blur());
   // A timer can start another one: a late update of the story shows its visible lines first.

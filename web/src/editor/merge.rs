@@ -67,13 +67,18 @@ impl<'a> Sections<'a> {
     }
 }
 
-/// Applies the difference between two canonical headers to a typed one. New statements follow its last one.
+/// Applies the difference between two canonical headers to a typed one. A new statement follows the one that is
+/// before it in the canonical header, or else the last one.
 fn edited_header<'a>(typed: &[&'a str], old: &[&str], new: &[&'a str]) -> Vec<&'a str> {
     let is_removed = |line: &str| old.contains(&statement(line)) && !new.contains(&statement(line));
     let mut header: Vec<&str> = typed.iter().copied().filter(|line| !is_removed(line)).collect();
 
-    let end = header.iter().rposition(|line| !statement(line).is_empty()).map_or(0, |last| last + 1);
-    header.splice(end..end, new.iter().copied().filter(|line| !old.contains(line)));
+    for (index, added) in new.iter().enumerate().filter(|(_, line)| !old.contains(line)) {
+        let before = new[..index].iter().rfind(|line| !line.is_empty());
+        let predecessor = header.iter().position(|line| Some(&statement(line)) == before);
+        let last = || header.iter().rposition(|line| !statement(line).is_empty());
+        header.insert(predecessor.or_else(last).map_or(0, |position| position + 1), added);
+    }
     header
 }
 

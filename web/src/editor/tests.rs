@@ -60,8 +60,8 @@ fn a_change_of_the_run_leaves_the_other_lines_as_they_were_written() {
     for (old, new) in [
         ("bug double-vote\n", ""),
         ("# few\n", "# few\nseed 9\n"),
-        ("# few\n", "# few\ntitle Your Raft\n"),
-        ("# few\n", "# few\nname S2 Bob\n"),
+        ("raft 1\n", "raft 1\ntitle Your Raft\n"),
+        ("Alice\n", "Alice\nname S2 Bob\n"),
         ("# her\n", "# her\nat 1s write x=1\n"),
     ] {
         let changed = typed.replace(old, new);
@@ -69,6 +69,11 @@ fn a_change_of_the_run_leaves_the_other_lines_as_they_were_written() {
         assert!(draft.follow(&run_of(&changed), Some(typed)));
         assert_eq!(draft.text, changed);
     }
+
+    // A changed statement keeps its place.
+    let four = "raft 1\nservers 4\nseed 9\nset fsync 2ms\n";
+    let seven = four.replace("servers 4", "servers 7");
+    assert_eq!(merged(four, &run_of(&seven)), seven);
 
     // A line that is not in its canonical form cannot be found, so the header is written anew.
     let text = merged(&TEXT.replace("servers 3", "servers  3"), &run_of(&TEXT.replace("servers 3", "servers 4")));
