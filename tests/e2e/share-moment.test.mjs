@@ -162,8 +162,9 @@ test("Play during a seek plays from its goal", async (t) => {
   const page = await openPage(t, { hash: "#tools&at=1s" });
   await page.locator("#open-more").waitFor();
   const lines = "set load 1000/s\nset replication pipelined";
-  await command(page, "load", { link: linkTo(lines, "at=12s&in=tools") });
-  assert.ok((await command(page, "play")).value.t < 12_000_000, "the seek is under way");
-  assert.match(await page.locator("#clock").innerText(), /^12/);
-  await until(page, "a moment after the goal", (now) => now.t > 12_000_000 && now.playing, LONG_SEEK);
+  // Play does not wait for the reply, because a fast machine could end the seek in the meantime.
+  const [, played] = await Promise.all([command(page, "load", { link: linkTo(lines, "at=60s&in=tools") }), command(page, "play")]);
+  assert.ok(played.value.t < 60_000_000, "the seek is under way");
+  assert.match(await page.locator("#clock").innerText(), /^60/);
+  await until(page, "a moment after the goal", (now) => now.t > 60_000_000 && now.playing, LONG_SEEK);
 });
