@@ -231,8 +231,8 @@ pub(crate) fn majority(count: Counted, noun: Option<CountNoun>) -> Wording {
     let long = match (noun, count.agreed) {
         (None, true) => text!("{have} · a majority", have),
         (None, false) => text!("{have} · no majority", have),
-        (Some(CountNoun::Servers), true) => text!("this side: {have} · a majority", have),
-        (Some(CountNoun::Servers), false) => text!("this side: {have} · no majority", have),
+        (Some(CountNoun::Servers), true) => text!("group: {have} · a majority", have),
+        (Some(CountNoun::Servers), false) => text!("group: {have} · no majority", have),
         (Some(CountNoun::Voters), true) => text!("{have} voters · a majority", have),
         (Some(CountNoun::Voters), false) => text!("{have} voters · no majority", have),
     };

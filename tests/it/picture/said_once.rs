@@ -151,12 +151,12 @@ fn a_duplicated_request_shows_both_copies() {
 
 #[test]
 fn a_side_beside_a_rail_keeps_its_own_count() {
-    assert!(words(&stop("demo=stale-read", 3), "majority").contains(&"this side: 3 of 5 · a majority"));
+    assert!(words(&stop("demo=stale-read", 3), "majority").contains(&"group: 3 of 5 · a majority"));
 }
 
 #[test]
 fn a_side_without_a_count_says_its_size() {
-    assert_eq!(words(&stop("demo=figure-8", 4), "majority"), ["this side: 1 of 5 · no majority"]);
+    assert_eq!(words(&stop("demo=figure-8", 4), "majority"), ["group: 1 of 5 · no majority"]);
 }
 
 #[test]

@@ -171,7 +171,7 @@ mod tests {
         assert_eq!(words(60, &["role", "majority"]).as_deref(), Some("leader"));
         assert_eq!(
             words(250, &["role", "majority"]).as_deref(),
-            Some("this side: 2 of 5 · no majority, this side: 1 of 5 · no majority, leader, paused, crashed")
+            Some("group: 2 of 5 · no majority, group: 1 of 5 · no majority, leader, paused, crashed")
         );
         assert_eq!((words(401, &[]), playback.now()), (None, Time::millis(400)));
     }

@@ -44,8 +44,9 @@ fn majority(case: &Case<'_>, island: &[&Server], members: &Membership) -> [Strin
     let counts: Vec<_> = sets(members).into_iter().map(|set| format!("{} of {}", running(set), set.len())).collect();
     let count = if let [old, new] = &counts[..] { format!("{old} old, {new} new") } else { counts.concat() };
     let word = if sets(members).iter().all(|set| 2 * running(set) > set.len()) { "a majority" } else { "no majority" };
-    let noun = if case.drawn.seating.servers.iter().all(|seat| members.votes(seat.id)) { "servers" } else { "voters" };
-    [format!("{count} {noun} · {word}"), word.into(), count]
+    let all_vote = case.drawn.seating.servers.iter().all(|seat| members.votes(seat.id));
+    let size = if all_vote { format!("group: {count}") } else { format!("{count} voters") };
+    [format!("{size} · {word}"), word.into(), count]
 }
 
 pub fn check_under_logs(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler) {
