@@ -163,7 +163,10 @@ test("Play during a seek plays from its goal", async (t) => {
   await page.locator("#open-more").waitFor();
   const lines = "set load 1000/s\nset replication pipelined";
   // Play does not wait for the reply, because a fast machine could end the seek in the meantime.
-  const [, played] = await Promise.all([command(page, "load", { link: linkTo(lines, "at=60s&in=tools") }), command(page, "play")]);
+  const [, played] = await Promise.all([
+    command(page, "load", { link: linkTo(lines, "at=60s&in=tools") }),
+    command(page, "play"),
+  ]);
   assert.ok(played.value.t < 60_000_000, "the seek is under way");
   assert.match(await page.locator("#clock").innerText(), /^60/);
   await until(page, "a moment after the goal", (now) => now.t > 60_000_000 && now.playing, LONG_SEEK);

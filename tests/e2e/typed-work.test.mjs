@@ -89,7 +89,7 @@ test("a rule, a write and a program leave the comments and the title of a text a
   await pressOnPage(page, "w");
   const written = await shows(page, "the write is a line", (text) => text.startsWith(`${typed}at 500ms write`));
 
-  for (const expected of [written.replace("Alice\n", "Alice\nbug double-vote\n"), written]) {
+  for (const expected of [written.replace("servers 3\n", "servers 3\nbug double-vote\n"), written]) {
     await tab(page, "Rules");
     await page.getByRole("switch", { name: "One vote per term" }).click();
     await tab(page, "Text");
