@@ -1,7 +1,4 @@
-// Every released form of URL opens what it opened in its release. The table was recorded on the page of 0.1.3,
-// from `#home` on, on that of 0.1.4, from `#library` on, on that of 0.1.5, and from `#trial=` on, on that of 0.1.6.
-// The rows from the story "On their way" on are those of 0.1.7, and from "Still waiting" on, those of 0.1.8.
-// "A vote request" is of 0.1.9.
+// Every released form of URL opens what it opened in its release. Each row was recorded on the page of that release.
 // The run of the home page is no promise: the rows that show it have the present one.
 // `#logs=` has the same answers on the whiteboard, and a rule to write has the frame of an exercise.
 // The bare link to a run with stops opens the viewer. The sandbox had the title "Free play".

@@ -1,8 +1,9 @@
 //! `cargo xtask compat`: tests the programs, scenarios and links of earlier releases with the libraries of today.
 //!
-//! The command lines and tests of the releases are type-checked. If a public item is missing, has another type or has
-//! grown, the compiler names it. The `raftlab` of the native tests plays the files, so no library is built a second
-//! time. The list of the released API, `core/cli/tests/released`, belongs to the part `programs`.
+//! The `raftlab` of the native tests plays the files. `core/cli/tests/stored` has samples of the other stored formats,
+//! and belongs to the part `programs`.
+
+mod programs;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,15 +13,13 @@ use std::thread;
 
 use serde_json::Value;
 
-use crate::run::{Outcome, cargo, command, root, run, target_dir};
+use crate::run::{Outcome, command, root, run, target_dir};
 use crate::{files, native};
 
 /// A released version.
 struct Version {
     number: &'static str,
     commit: &'static str,
-    /// The folders of its packages that use only the public API of the libraries.
-    programs: &'static [&'static str],
     /// The folder of its scenarios.
     scenarios: &'static str,
     /// The folders of its lessons, levels and trials.
@@ -30,25 +29,28 @@ struct Version {
 const DOCUMENTS: &[&str] = &["www/course/lessons", "core/library/levels"];
 const WITH_TRIALS: &[&str] = &["www/course/lessons", "core/library/levels", "core/library/trials"];
 
-const VERSIONS: [Version; 13] = [
-    // The programs of these ten use `#[doc(hidden)]` items.
-    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.12", "e98d6a7e") },
-    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.11", "13e3a7c3") },
-    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.10", "3761196c") },
-    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.9", "f5b9abb7") },
-    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.8", "18beeaab") },
-    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.7", "dd130d45") },
-    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.6", "7bc8475c") },
-    Version { programs: &[], documents: DOCUMENTS, ..version("0.1.5", "38223537") },
-    Version { programs: &[], documents: DOCUMENTS, ..version("0.1.4", "871f2d4d") },
-    Version { programs: &[], documents: DOCUMENTS, ..version("0.1.3", "9dc169ba") },
+/// The release whose user docs are a promise: the programs that they show keep working.
+const DOCUMENTED: &str = "0.1.13";
+
+const VERSIONS: [Version; 14] = [
+    Version { documents: WITH_TRIALS, ..version(DOCUMENTED, "a23e09ff") },
+    Version { documents: WITH_TRIALS, ..version("0.1.12", "e98d6a7e") },
+    Version { documents: WITH_TRIALS, ..version("0.1.11", "13e3a7c3") },
+    Version { documents: WITH_TRIALS, ..version("0.1.10", "3761196c") },
+    Version { documents: WITH_TRIALS, ..version("0.1.9", "f5b9abb7") },
+    Version { documents: WITH_TRIALS, ..version("0.1.8", "18beeaab") },
+    Version { documents: WITH_TRIALS, ..version("0.1.7", "dd130d45") },
+    Version { documents: WITH_TRIALS, ..version("0.1.6", "7bc8475c") },
+    Version { documents: DOCUMENTS, ..version("0.1.5", "38223537") },
+    Version { documents: DOCUMENTS, ..version("0.1.4", "871f2d4d") },
+    Version { documents: DOCUMENTS, ..version("0.1.3", "9dc169ba") },
     version("0.1.2", "9cbdee12"),
     version("0.1.1", "a4963ab0"),
     Version { scenarios: "www/scenarios", ..version("0.1.0", "9e36d304") },
 ];
 
 const fn version(number: &'static str, commit: &'static str) -> Version {
-    Version { number, commit, programs: &["core/cli", "tests"], scenarios: "core/library/scenarios", documents: &[] }
+    Version { number, commit, scenarios: "core/library/scenarios", documents: &[] }
 }
 
 /// The list of the released files whose result a correction has changed.
@@ -74,16 +76,12 @@ impl Kind {
     }
 }
 
-/// Fails if a released program no longer compiles, or if the files with another result are not those in [`CORRECTED`].
+/// Fails if a documented program no longer works, or if the files with another result are not those in [`CORRECTED`].
 pub fn compat() -> Outcome {
     let workspace = target_dir().join("compat/workspace");
     unpack(&workspace)?;
-    check_programs(&workspace).map_err(|error| {
-        format!(
-            "{error}\na released program does not work with the libraries of today: \
-             keep the old names, in `compat.rs` of the library if they have moved, \
-             and put new variants and fields into new types"
-        )
+    programs::test(&workspace.join(DOCUMENTED)).map_err(|error| {
+        format!("{error}\na program of the docs of {DOCUMENTED} does not work with today's libraries")
     })?;
 
     let differences = find_differences(&workspace)?;
@@ -273,60 +271,18 @@ fn is_verdict(line: &str, verdict: &str) -> bool {
     line.split_whitespace().next() == Some(word) && (word != "solved" || line.ends_with(reason))
 }
 
-/// Checks the types in the programs of all releases.
-fn check_programs(workspace: &Path) -> Outcome {
-    let check = |packages: &[&str]| {
-        let mut cargo = cargo();
-        cargo.current_dir(workspace).args(["check", "--quiet", "--bins"]).args(packages);
-        // With the profile, folder and lock file of the other parts, cargo can reuse their macros and build scripts.
-        run(cargo.args(["--profile", native::profile(), "--target-dir"]).arg(target_dir()))
-    };
-
-    // The `raftlab` of 0.1.2 is checked alone. It turns on the feature `programs`, whose `serde_json` makes
-    // comparisons in the tests of 0.1.0 ambiguous.
-    // `unpack` has renamed each package to `at-COMMIT-NAME`.
-    let with_programs = "at-9cbdee12-raftlab";
-    check(&["--workspace", "--exclude", with_programs, "--test", "it"])?;
-    check(&["--package", with_programs])
-}
-
-/// Writes one workspace with a folder for each release, so that they share the libraries of today.
+/// Writes the files of each release into a folder of its own.
 fn unpack(workspace: &Path) -> Outcome {
     files::remove(workspace)?;
     let archive = workspace.with_extension("tar");
 
-    let mut members = vec![];
-    for Version { number, commit, programs, .. } in VERSIONS {
+    for Version { number, commit, .. } in VERSIONS {
         let folder = workspace.join(number);
         fs::create_dir_all(&folder).map_err(files::at(&folder))?;
-        run(command("git").args(["archive", "--output"]).arg(&archive).args([commit, "core", "docs", "tests", "www"]))?;
+        run(command("git").args(["archive", "--output"]).arg(&archive).args([commit, "core", "tests", "www"]))?;
         run(command("tar").arg("-xf").arg(&archive).arg("-C").arg(&folder))?;
-
-        for program in programs {
-            let manifest = folder.join(program).join("Cargo.toml");
-            // Package names must be unique in a workspace. The first `name` in a manifest is that of the package.
-            let renamed = files::read(&manifest)?.replacen("\nname = \"", &format!("\nname = \"at-{commit}-"), 1);
-            files::write(&manifest, renamed)?;
-            members.push(format!("{number}/{program}"));
-        }
     }
-
-    files::copy(&root().join("Cargo.lock"), &workspace.join("Cargo.lock"))?;
-    let manifest = files::read(&root().join("Cargo.toml"))?;
-    files::write(&workspace.join("Cargo.toml"), workspace_manifest(&manifest, &members, root()))
-}
-
-/// The manifest of a workspace with other members, and with the libraries below `root`.
-fn workspace_manifest(manifest: &str, members: &[String], root: &Path) -> String {
-    let libraries = format!("path = \"{}/core/", with_forward_slashes(root));
-    let rewrite_line = |line: &str| match line {
-        _ if line.starts_with("members") => format!("members = {members:?}"),
-        _ if line.starts_with("default-members") => String::new(),
-        // The old paths of the libraries are deprecated.
-        "[workspace.lints.rust]" => format!("{line}\ndeprecated = \"allow\""),
-        _ => line.replace("path = \"core/", &libraries),
-    };
-    manifest.lines().map(rewrite_line).collect::<Vec<String>>().join("\n")
+    Ok(())
 }
 
 fn with_forward_slashes(path: &Path) -> String {
@@ -378,13 +334,5 @@ mod tests {
         check("unreadable  2: the link is incomplete", "unreadable: the link was cut off", true);
         check("other-run   2: at 11ms", "solved: at 11ms", false);
         check("nothing", "solved: at 11ms", false);
-    }
-
-    #[test]
-    fn the_old_workspace_has_the_libraries_of_today() {
-        let old = "members = [\"core/raft\", \"web\"]\nraft-core = { path = \"core/raft\" }\n[workspace.lints.rust]";
-        let new = "members = [\"0.1.0/tests\"]\nraft-core = { path = \"/tree/core/raft\" }\n\
-                   [workspace.lints.rust]\ndeprecated = \"allow\"";
-        assert_eq!(workspace_manifest(old, &["0.1.0/tests".into()], Path::new("/tree")), new);
     }
 }

@@ -37,6 +37,11 @@ pub fn profile() -> &'static str {
     Effort::chosen().profile()
 }
 
+/// The folder of the programs that are built with [`profile`].
+pub fn folder() -> PathBuf {
+    Effort::chosen().folder()
+}
+
 /// The build of the tests, and their number of random runs. `Thorough` makes all runs, and only these are worth the
 /// minutes that an optimised build takes: see `tests/effort`.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -145,7 +150,7 @@ fn lab_tests_with_go(version: &str) -> Outcome<Command> {
 /// Builds the `raftlab` of these tests and returns its path, so that other tests need no build of their own.
 pub fn raftlab() -> Outcome<PathBuf> {
     run(Effort::chosen().workspace_tests().args(["--test", "cli", "--no-run"]))?;
-    Ok(Effort::chosen().folder().join(format!("raftlab{}", env::consts::EXE_SUFFIX)))
+    Ok(folder().join(format!("raftlab{}", env::consts::EXE_SUFFIX)))
 }
 
 /// Checks the workspace for this machine, and the page also for browsers.

@@ -10,7 +10,7 @@ use raft_sim_explain::export::escaped;
 
 pub use self::moodle::moodle_xml;
 use crate::possible_logs::exam::{
-    AnswerField, AnswerSheet, Edition, Exam, ExamPlan, Misconception, Question, QuestionKind, Sheet, SheetQuestion,
+    AnswerField, AnswerSheet, Edition, Exam, ExamPlan, Misconception, Sheet, SheetQuestion,
 };
 
 const STYLE: &str = "body{font:11pt/1.4 system-ui,sans-serif;max-width:48rem;margin:1rem auto;padding:0 1rem}\
@@ -82,11 +82,6 @@ pub fn links(exam: &Exam, students: u32, page: &str) -> String {
 /// Returns [`moodle_xml`] for a sheet of edition 1.
 pub fn moodle(sheet: &Sheet, page: &str) -> String {
     moodle_xml(&sheet.into(), page)
-}
-
-/// Returns [`SheetQuestion::link`] for a question of edition 1.
-pub fn proof_link(question: &Question) -> String {
-    SheetQuestion::of(QuestionKind::Mixed, question.clone()).link()
 }
 
 fn head(title: &str, sheet: &AnswerSheet) -> String {

@@ -12,7 +12,7 @@
 //! A seed and an edition give the same exam questions in each version, because a student's link has only these and the
 //! answers.
 //!
-//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+//! This crate is internal: programs depend on `raft-sim`.
 #![no_std]
 
 extern crate alloc;

@@ -28,7 +28,7 @@
 //! - The digest of a state contains defined fields in a fixed order, however the code stores them, so later versions
 //!   can verify today's links.
 //!
-//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+//! This crate is internal: programs depend on `raft-sim`.
 #![no_std]
 
 extern crate alloc;
@@ -41,4 +41,3 @@ pub mod programs;
 pub mod metrics;
 pub mod timeline;
 pub mod share_link;
-mod old_names;

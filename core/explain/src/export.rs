@@ -51,7 +51,7 @@ pub use shortfall::{failure_warning, shortfall};
 #[doc(hidden)]
 pub use svg::escaped;
 pub use svg::{COLOURS, history, log, metrics, moving, moving_rows, ring, rows, space_time};
-pub use transcript::{millis, transcript, transcript_line, transcript_line_at};
+pub use transcript::{millis, transcript, transcript_line};
 
 /// Returns the label of a message on an arrow, such as `vote reply: yes, term 2`. For a client's message it is the
 /// operation.

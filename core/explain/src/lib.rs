@@ -13,7 +13,7 @@
 //! - `warnings`: the lines of a scenario that are valid, but do not do what they seem to.
 //! - [`state`]: a moment as plain data; [`export`]: pictures, diagrams, transcripts and reports.
 //!
-//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+//! This crate is internal: programs depend on `raft-sim`.
 #![no_std]
 
 extern crate alloc;

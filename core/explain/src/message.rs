@@ -41,7 +41,7 @@ pub fn name(world: &World, flight: &Flight) -> Text {
         Parcel::Raft(envelope) if world.protocol() == Protocol::Raft => name_of_rpc(&envelope.message),
         parcel => parcel.of_program().map(|body| Text::verbatim(contract::kind(body))),
     };
-    specific_name.unwrap_or_else(|| Text::from(kind(flight.kind())).ascii_capital())
+    specific_name.unwrap_or_else(|| Text::from(kind(flight.kind())).capital())
 }
 
 fn name_of_rpc(message: &Message) -> Option<Text> {

@@ -12,7 +12,7 @@
 //! A search is a function of its seed. It has no clock and no threads: the caller runs it in slices of events and can
 //! stop at any time.
 //!
-//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+//! This crate is internal: programs depend on `raft-sim`.
 #![no_std]
 
 extern crate alloc;

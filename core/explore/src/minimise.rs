@@ -40,7 +40,7 @@ pub struct Minimiser {
     from: Option<Box<World>>,
     goal: Goal,
     /// The property that each candidate must violate; `None` if the goal is a condition.
-    promise: Option<SafetyProperty>,
+    property: Option<SafetyProperty>,
     /// The world in which the control starts, if it is not the start of the scenario.
     control_from: Option<Box<World>>,
     /// True if the control of each candidate must be safe.
@@ -124,7 +124,7 @@ impl Minimiser {
             control_from,
             needs_bugs: false,
             goal: found.goal,
-            promise: found.promise,
+            property: found.promise,
             current: current.clone(),
             original: None,
             first_result: None,
@@ -169,15 +169,9 @@ impl Minimiser {
         (self.tests, self.events)
     }
 
-    /// The old name of `property`.
-    #[deprecated(note = "`property` is its name")]
-    pub fn promise(&self) -> Option<SafetyProperty> {
-        self.promise
-    }
-
     /// Returns the violated safety property.
     pub fn property(&self) -> Option<SafetyProperty> {
-        self.promise
+        self.property
     }
 
     /// Returns the current schedule as a scenario.
@@ -185,7 +179,7 @@ impl Minimiser {
         let Schedule { scenario, ops, tail } = self.best();
         let mut found = report::scenario(scenario, &self.start(scenario), ops, *tail, &self.goal);
         if scenario.steps.is_empty() {
-            (found.title, found.about) = report::title_and_about(&self.blamed(), self.promise);
+            (found.title, found.about) = report::title_and_about(&self.blamed(), self.property);
         }
         found
     }
@@ -193,7 +187,7 @@ impl Minimiser {
     /// Returns the header of the current schedule with only the bugs and rules that are a cause of its result.
     fn blamed(&self) -> Scenario {
         let Schedule { scenario, ops, .. } = self.best();
-        if self.promise.is_some() && !self.needs_bugs {
+        if self.property.is_some() && !self.needs_bugs {
             return without_bugs(scenario);
         }
 
@@ -349,7 +343,7 @@ impl Minimiser {
         let (play, played) = self.play(self.start(&candidate.scenario), &candidate);
         self.tests += 1;
 
-        let has_same_result = play.has_reached_goal && play.violated == self.promise;
+        let has_same_result = play.has_reached_goal && play.violated == self.property;
         if !has_same_result || (self.needs_bugs && !self.has_safe_control(&played)) {
             return false;
         }

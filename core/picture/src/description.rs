@@ -103,8 +103,7 @@ pub fn message_name(moment: &Moment<'_>, message: &MessageState<'_>) -> Text {
 /// Returns the name of a message with its sender, its receiver and its fate.
 #[doc(hidden)]
 pub fn message_in_words(name: Text, state: &MessageState<'_>) -> Text {
-    let message =
-        text!("{message}, from {from} to {to}", message = name.ascii_capital(), from = state.from, to = state.to);
+    let message = text!("{message}, from {from} to {to}", message = name.capital(), from = state.from, to = state.to);
     if state.was_lost() {
         text!("{message}, lost", message)
     } else if state.meets_cut() {

@@ -59,8 +59,7 @@
 //!
 //! # For other programs
 //!
-//! Unlike the simulator, this crate computes with floating-point numbers. Programs should depend on `raft-sim`, whose
-//! paths stay the same in each version.
+//! Unlike the simulator, this crate computes with floating-point numbers. It is internal: programs depend on `raft-sim`.
 #![no_std]
 
 extern crate alloc;

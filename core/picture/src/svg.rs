@@ -17,8 +17,6 @@ pub use animation::Animation;
 #[doc(hidden)]
 pub use caption::{caption_elements, caption_height};
 pub use export_size::roomy_rows;
-#[doc(hidden)]
-pub use export_size::roomy_rows_from;
 pub(crate) use file::{document, elements_of};
 pub use file::{elements, escaped, size};
 

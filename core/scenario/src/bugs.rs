@@ -6,7 +6,6 @@
 //! A new bug needs a row here, a title in `web/src/rules/title_text.rs`, and a scenario in
 //! `core/library/scenarios/bugs`.
 
-pub mod as_functions;
 mod paxos_bugs;
 
 use alloc::format;

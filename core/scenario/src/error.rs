@@ -69,8 +69,6 @@ pub enum Problem {
     Twice(&'static str),
     /// The scenario has no such server.
     NoServer(ServerId),
-    /// The scenario has no such server, which is to join the cluster. Only versions up to 0.1.3 report this.
-    NoSpare(ServerId),
     /// The scenario has no such client.
     NoClient(ClientId),
     /// A link from a server to itself, or between two clients.
@@ -182,7 +180,7 @@ impl Problem {
             Problem::BeforeSteps => text!("the action \"{found}\" has no time", found),
             Problem::AfterHeader => text!("\"{found}\" belongs to the header", found),
             Problem::Twice(what) => text!("{what} \"{found}\" is given twice", what = *what, found),
-            Problem::NoServer(_) | Problem::NoSpare(_) => {
+            Problem::NoServer(_) => {
                 text!("there is no server \"{found}\" in this scenario", found)
             }
             Problem::NoClient(_) => text!("there is no client \"{found}\" in this scenario", found),
@@ -228,7 +226,6 @@ impl Problem {
             Problem::NoServer(ServerId(number)) if *number as usize <= MAX_SERVERS => {
                 text!("write \"servers {number}\" in the header", number)
             }
-            Problem::NoSpare(ServerId(number)) => text!("write \"spares S{number}\" in the header", number),
             Problem::NoServer(_) => "add its name to the line \"servers\"".into(),
             Problem::NoClient(ClientId(number)) => text!("write \"clients {number}\" in the header", number),
             Problem::NoLink => "write two different servers, or a server and a client".into(),
@@ -249,8 +246,7 @@ impl Problem {
     }
 }
 
-/// Returns a valid example for the text of a [`Problem::Unknown`]. That text is released, and must match exactly: a
-/// kind that is missing here gets no example.
+/// Returns a valid example for the text of a [`Problem::Unknown`]. A kind that is missing here gets no example.
 fn example(what: &str) -> Option<&'static str> {
     Some(match what {
         "statement" => "servers 3",

@@ -26,7 +26,7 @@
 //! );
 //! ```
 //!
-//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+//! This crate is internal: programs depend on `raft-sim`.
 #![no_std]
 
 extern crate alloc;
@@ -91,10 +91,7 @@ mod tests;
 use raft_core::Time;
 
 pub use self::effective::{Scoped, Settings};
-// The names of version 0.1.
 pub use self::highlighting::{Class, Token, tokens};
-#[doc(hidden)]
-pub use self::{effective as values, highlighting as tokens};
 pub use ast::*;
 pub use error::{ParseError, Problem};
 pub use format::{clean_text, format, format_action, format_predicate, format_step, whole_clean_text};

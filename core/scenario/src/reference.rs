@@ -44,18 +44,6 @@ pub fn examples() -> (Vec<&'static str>, Vec<&'static str>, Vec<&'static str>) {
     (HEADER.iter().map(|row| row.example).collect(), actions, of_predicates)
 }
 
-/// Returns the description of each word, one per line. An action has priority over other tables.
-#[deprecated(note = "`complete` has the description of each word that it offers")]
-pub fn explained() -> String {
-    let statements = parse::statements().map(|row| ("action", row));
-    let settings = TABLE.iter().map(|row| ("setting", (row.name, row.does)));
-    let kinds = KINDS.iter().map(|(_, name, means)| ("kind", (*name, *means)));
-    let states = STATES.iter().map(|(_, name, means)| ("state", (*name, *means)));
-
-    let all = statements.chain(settings).chain(kinds).chain(states);
-    all.map(|(table, (word, means))| format!("{table} {word}: {means}\n")).collect()
-}
-
 fn statements<P>(table: &[Statement<P>]) -> String {
     let row = |statement: &Statement<P>| {
         [

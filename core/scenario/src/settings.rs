@@ -5,7 +5,6 @@
 //! ([`Settings::config`]), the control on the page, the comparisons of two clusters, and the random schedules.
 //! `settings/define.rs` explains each line of a row.
 //!
-//! [`Settings`] is released and cannot grow, so a new setting is a statement: see `document/statements.rs`.
 //!
 //! The `config` functions run in the order of the rows, so `never-leads` must follow `pre-vote`, which it overrides.
 

@@ -118,20 +118,9 @@ impl Text {
         }
     }
 
-    /// Returns the text with a capital letter at its start.
+    /// Returns the text with a [`capital`] letter at its start.
     #[must_use]
     pub fn capital(self) -> Text {
-        self.capital_by(capital)
-    }
-
-    /// Does the same with [`ascii_capital`], which is enough for our own sentences.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn ascii_capital(self) -> Text {
-        self.capital_by(ascii_capital)
-    }
-
-    fn capital_by(self, capital: fn(&str) -> Option<String>) -> Text {
         match capital(&self) {
             Some(english) => Text { english: Cow::Owned(english), form: Form::Capital(Box::new(self)) },
             None => self,
@@ -171,7 +160,7 @@ impl Text {
             Form::Words | Form::Verbatim | Form::Template(LITERAL, _) => self.clone(),
             Form::Template(template, arguments) => filled(template, replace_all(arguments).into()),
             Form::Sentences(sentences) => Text::sentences(replace_all(sentences)),
-            Form::Capital(clause) => clause.replacing(replace).ascii_capital(),
+            Form::Capital(clause) => clause.replacing(replace).capital(),
         }
     }
 
@@ -194,18 +183,9 @@ impl Text {
     }
 }
 
-/// Returns the text with a capital letter at its start; `None` if it already has one.
+/// Returns the text with a capital letter at its start; `None` if it already has one. It knows only the letters of ASCII,
+/// which is enough for our own sentences, and keeps the table of all others out of the page's first download.
 pub fn capital(text: &str) -> Option<String> {
-    let first = text.chars().next().filter(|first| first.is_lowercase())?;
-    let mut capital: String = first.to_uppercase().collect();
-    capital.push_str(&text[first.len_utf8()..]);
-    Some(capital)
-}
-
-/// Does the same as [`capital`] for the letters of ASCII, and keeps the table of all others out of the page's first
-/// download.
-#[doc(hidden)]
-pub fn ascii_capital(text: &str) -> Option<String> {
     let first = text.chars().next().filter(char::is_ascii_lowercase)?;
     let mut capital = String::from(first.to_ascii_uppercase());
     capital.push_str(&text[first.len_utf8()..]);
@@ -506,7 +486,7 @@ mod tests {
         assert_eq!(Text::from(entry), "3@2");
         for (text, in_words) in [
             (text!("Entry {entry} has {value}", entry, value = Text::verbatim("3@2")), "Entry 3 of term 2 has 3@2"),
-            (text!("it counts {entry}", entry).ascii_capital(), "It counts entry 3 of term 2"),
+            (text!("it counts {entry}", entry).capital(), "It counts entry 3 of term 2"),
             (text!("an empty entry ({entry})", entry), "an empty entry (3 of term 2)"),
             (text!("{fact}.", fact = text!("the last entry is {entry}", entry)), "the last entry is 3 of term 2."),
         ] {
@@ -517,17 +497,14 @@ mod tests {
     #[test]
     fn sentences_and_capitals() {
         let clause = text!("the log of {server} is empty.", server = ServerId(1));
-        let all = Text::sentences([clause.ascii_capital(), Text::default(), Text::from("Nothing follows.")]);
+        let all = Text::sentences([clause.capital(), Text::default(), Text::from("Nothing follows.")]);
         assert_eq!(all, "The log of S1 is empty. Nothing follows.");
     }
 
     #[test]
-    fn only_the_released_capital_knows_letters_beyond_ascii() {
-        for (text, full, ascii) in
-            [("entry", "Entry", "Entry"), ("élan", "Élan", "élan"), ("S1", "S1", "S1"), ("", "", "")]
-        {
-            assert_eq!(Text::from(text).capital(), full);
-            assert_eq!(Text::from(text).ascii_capital(), ascii);
+    fn a_capital_changes_only_a_small_letter_of_ascii() {
+        for (text, capital) in [("entry", "Entry"), ("élan", "élan"), ("S1", "S1"), ("", "")] {
+            assert_eq!(Text::from(text).capital(), capital);
         }
     }
 }

@@ -12,11 +12,9 @@
 //! - [`programs`]: servers that are programs in any language.
 //! - [`formats`]: share links, exports, and traces of other implementations.
 //!
-//! The code is in the crates `raft-sim-…`, and can move between them. The paths of this crate stay, also those of
-//! version 0.1.
+//! The code is in the internal crates `raft-sim-…`. The names that the README shows are stable, and any other can
+//! change in a new version.
 #![no_std]
-
-extern crate alloc;
 
 /// The protocol. Its types are in the interface of this crate.
 pub use raft_core;
@@ -51,11 +49,6 @@ pub mod formats {
     #[doc(inline)]
     pub use raft_sim_traces::{self as foreign_traces, decode};
 }
-
-mod compat;
-
-#[allow(deprecated, reason = "the old paths stay usable")]
-pub use compat::*;
 
 /// The program in README.md is a test.
 #[cfg(doctest)]

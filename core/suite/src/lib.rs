@@ -15,7 +15,7 @@
 //! - `runner`: the tests of a stage, and their verdicts; `prerequisites`: those to skip (feature `programs`).
 //! - `readable`: a run as a person reads it (feature `programs`).
 //!
-//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+//! This crate is internal: programs depend on `raft-sim`.
 #![no_std]
 
 extern crate alloc;

@@ -47,10 +47,3 @@ pub enum What {
     /// A server crashes.
     Crashes(ServerId),
 }
-
-impl What {
-    /// Returns true for the events that only a picture of the run needs.
-    pub fn is_of_picture(&self) -> bool {
-        matches!(self, What::Sends { .. } | What::Arrives(_) | What::Crashes(_))
-    }
-}

@@ -12,7 +12,7 @@
 //! The log of a real cluster also tells who led ([`leadership`]), why each leader was lost ([`endings`]), and which
 //! known [`problems`] the servers had.
 //!
-//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+//! This crate is internal: programs depend on `raft-sim`.
 #![no_std]
 
 extern crate alloc;

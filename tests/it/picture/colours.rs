@@ -28,7 +28,7 @@ fn terms_7_and_8_repeat_the_first_colours_unless_a_view_asks_for_eight() {
     assert_eq!([0, 1, 6, 7, 8, 13].map(|term| hue(Term(term))), [0, 1, 6, 1, 2, 1]);
     let mut of_eight = BTreeSet::new();
     visit_stops(&|name| name == "demo=figure-7", &mut |stop| {
-        for view in [View::new(1_200.0, 600.0, Arrangement::Rows), roomy_rows(&stop.moment, true)] {
+        for view in [View::new(1_200.0, 600.0, Arrangement::Rows), roomy_rows(&stop.moment, true, 1)] {
             assert_eq!(hues(&picture(&stop.moment, &view)).last(), Some(&6), "stop {}", stop.number);
             of_eight.extend(hues(&picture(&stop.moment, &view.with_eight_hues())));
         }

@@ -115,7 +115,7 @@ fn ContrastChoices(contrast: Contrast) -> impl IntoView {
     let set_load = move |load| show(page, Pairing::Contrast(Contrast { load, ..current() }));
 
     let value_select = move |side: usize| {
-        let values = (0..knob.values().len()).map(|value| (value, texts::value(knob, value).ascii_capital()));
+        let values = (0..knob.values().len()).map(|value| (value, texts::value(knob, value).capital()));
         select(texts::SIDES[side], values.collect(), &contrast.sides[side], move |value| set_value(side, value))
     };
     // The protocols need no such choice, because the name of their kind already lists both.

@@ -78,7 +78,7 @@ pub struct Name {
 impl Name {
     /// Returns a name that fits a sentence as it is.
     pub fn of(subject: Text) -> Name {
-        Name { title: subject.clone().ascii_capital(), subject }
+        Name { title: subject.clone().capital(), subject }
     }
 
     /// Returns a name that can be any words.
@@ -209,10 +209,9 @@ pub fn cluster(knob: Knob, index: usize) -> Name {
     match knob.setting() {
         _ if knob == Knob::PROTOCOL || knob == Knob::REPLICATION => Name::of(value),
         None => Name { subject: text!("the cluster of {servers}", servers = &value), title: value },
-        Some(setting) if matches!(setting.takes, Takes::Switch(_)) => Name {
-            subject: text!("the cluster {with_or_without}", with_or_without = &value),
-            title: value.ascii_capital(),
-        },
+        Some(setting) if matches!(setting.takes, Takes::Switch(_)) => {
+            Name { subject: text!("the cluster {with_or_without}", with_or_without = &value), title: value.capital() }
+        }
         Some(setting) => Name::quoted(text!("{side}: {name}", side = setting.title, name = value)),
     }
 }

@@ -65,7 +65,7 @@ pub fn scope(comparison: &Comparison) -> Text {
 fn violation_only_in(side: &Side, other: &Side) -> Option<Text> {
     let property = violated_properties(side).find(|own| violated_properties(other).all(|theirs| theirs != *own))?;
     let (run, other) = (&side.name.subject, &other.name.subject);
-    Some(text!("{run} violates {property}, and {other} does not.", run, property, other).ascii_capital())
+    Some(text!("{run} violates {property}, and {other} does not.", run, property, other).capital())
 }
 
 fn violated_properties(side: &Side) -> impl Iterator<Item = &'static str> {
@@ -139,7 +139,7 @@ impl Figure {
         for score in middle {
             clauses = text!("{list}, {s}", list = clauses, s = short_clause(score));
         }
-        Some(text!("{clauses}, and {last}.", clauses, last = short_clause(worst)).ascii_capital())
+        Some(text!("{clauses}, and {last}.", clauses, last = short_clause(worst)).capital())
     }
 
     fn clause(self, run: &Text, count: u64) -> Text {

@@ -35,7 +35,7 @@ pub fn choices(nearly: &Nearly) -> Vec<String> {
 
 /// Reads a typed expression.
 pub fn read(rule: Rule, text: &str) -> Result<EditedRule, Text> {
-    EditedRule::typed(rule, text).map_err(|error| error.text().ascii_capital())
+    EditedRule::typed(rule, text).map_err(|error| error.text().capital())
 }
 
 /// Returns the inputs of a rule, and the words and signs that its expression can have.

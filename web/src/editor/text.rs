@@ -92,7 +92,7 @@ pub fn warning_in(line: u32) -> Text {
 
 /// Returns a warning as a sentence.
 pub fn warning(clause: Text) -> Text {
-    text!("{fact}.", fact = clause.ascii_capital())
+    text!("{fact}.", fact = clause.capital())
 }
 
 /// Returns the number of warnings that are not shown.

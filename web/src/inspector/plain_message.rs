@@ -76,7 +76,7 @@ pub fn of(id: u64, lesson: &OpenLesson, playback: &Playback, moment: &Moment<'_>
     let flight = paused_message::flight(playback, id)?;
     let known_checks = plain_checks(flight.kind(), facts.checks, &knowledge);
     Some(Facts {
-        name: message_name(moment, shown).ascii_capital(),
+        name: message_name(moment, shown).capital(),
         detail: facts.detail,
         term: facts.term,
         fields: plain_fields(playback.world(), flight, moment, &knowledge),

@@ -135,7 +135,7 @@ pub fn offers(library: &Library, query: &str, translate: fn(Text) -> String) -> 
 fn diagnosis_offer(hit: &Hit<'_>, query: &str) -> Option<Offer> {
     let diagnosis = hit.diagnosis.as_ref()?;
     Some(Offer {
-        title: diagnosis.meaning.clone().ascii_capital(),
+        title: diagnosis.meaning.clone().capital(),
         text: hit.found.map(|found| texts::mechanism(&found.entry.title)).unwrap_or_default(),
         line: hit.quoted_line(query),
         advice: Some(diagnosis.advice.clone()),

@@ -34,7 +34,7 @@ pub fn with_edit(edited: &[EditedRule], new: EditedRule) -> Vec<EditedRule> {
 /// Returns the feedback on a typed rule: an error, or the comparison with the paper's rule.
 pub fn verdict(rule: Rule, text: &str) -> Text {
     match parse(rule, text) {
-        Err(error) => error.ascii_capital(),
+        Err(error) => error.capital(),
         Ok(new) => match new.compare() {
             Comparison::Same if new == rule.paper() => Text::default(),
             comparison => comparison.text(rule),

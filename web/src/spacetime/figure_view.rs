@@ -150,6 +150,6 @@ fn description(sequence: &Sequence) -> Text {
     };
 
     let latest = &sequence.messages[sequence.messages.len().saturating_sub(DESCRIBED_MESSAGES)..];
-    let messages = latest.iter().map(|message| text!("{message}.", message = describe(message).ascii_capital()));
+    let messages = latest.iter().map(|message| text!("{message}.", message = describe(message).capital()));
     Text::sentences([text!("Sequence diagram.")].into_iter().chain(messages))
 }

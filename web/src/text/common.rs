@@ -290,7 +290,7 @@ pub fn section(sections: &'static str) -> Text {
 
 /// Returns the error of a library as a sentence.
 pub fn error(text: Text) -> Text {
-    let sentence = text.ascii_capital();
+    let sentence = text.capital();
     if sentence.ends_with('?') { sentence } else { text!("{sentence}.", sentence) }
 }
 

@@ -13,7 +13,7 @@
 
 use std::collections::HashMap;
 
-use raft_sim_scenario::text::{Form, Piece, Text, argument, ascii_capital, pieces};
+use raft_sim_scenario::text::{Form, Piece, Text, argument, capital, pieces};
 
 /// The translations of one language.
 #[derive(Debug, Default)]
@@ -63,7 +63,7 @@ impl Table {
             Form::Sentences(sentences) => sentences.iter().map(|sentence| self.say(sentence)).fold(String::new(), join),
             Form::Capital(clause) => {
                 let translation = self.say(clause);
-                ascii_capital(&translation).unwrap_or(translation)
+                capital(&translation).unwrap_or(translation)
             }
         }
     }

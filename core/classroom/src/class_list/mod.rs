@@ -42,7 +42,7 @@ pub use identity::Identity;
 pub use mail::Mail;
 pub use results::{Count, Results, Row};
 pub use roster::{Roster, Student};
-pub use students::{account_of, of_each_student, of_student, student_of};
+pub use students::{account_of, student_of};
 
 /// The number of bytes in which the headers of a mail are searched.
 const MAX_MAIL_HEADERS: usize = 64 * 1024;

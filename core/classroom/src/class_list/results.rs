@@ -18,7 +18,7 @@ use super::doubts::{self, Doubt, name_or_number};
 use super::{Homework, Identity, LevelMark, Solution, Student, Submission};
 use crate::exercise::{Exercise, Graded, Verdict, Written};
 use crate::game::Solutions;
-use crate::possible_logs::exam::{Exam, ExamPlan, Marks, Misconception, SheetMarks};
+use crate::possible_logs::exam::{ExamPlan, Marks, Misconception, SheetMarks};
 
 /// The maximum number of names for equal runs in one row.
 const MAX_NAMES: usize = 5;
@@ -126,11 +126,6 @@ impl Results {
         let Graded { author, verdict, run, written } = all.swap_remove(best);
         let row = Row { verdict: Some(verdict), best, written, run, rivals, skipped, ..Row::default() };
         self.push(submission, author, row);
-    }
-
-    /// Does the same as [`Results::add_answers`] for an exam of edition 1.
-    pub fn add_sheet(&mut self, exam: &Exam, submission: &Submission) {
-        self.add_answers(&exam.into(), submission);
     }
 
     /// Grades the sheet of a student and adds its row. Of several sheets, the last one with the most answers counts: if

@@ -5,10 +5,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::compact;
-
 use super::timestamp::has_year;
-use super::{ClassList, Roster, Solution, Student, Submission};
 
 /// Names that forms write for everyone who is not logged in.
 const NOBODY: [&str; 8] = ["anonymous", "anonym", "anonyme", "anónimo", "guest", "unknown", "n/a", "匿名"];
@@ -25,13 +22,6 @@ pub(super) fn is_like_name(text: &str) -> bool {
 /// Returns true if a text names nobody.
 pub(super) fn is_nobody(name: &str) -> bool {
     !name.contains(char::is_alphanumeric) || NOBODY.contains(&name.trim().to_lowercase().as_str())
-}
-
-/// Joins the submissions of each student. The first value of a pair is the account: an address, a login or a number,
-/// which is empty if it is not known. Two students with the same name have different accounts.
-pub fn of_each_student(all: impl IntoIterator<Item = (String, Submission)>) -> Vec<Submission> {
-    let roster: Roster = all.into_iter().map(|(account, submission)| Student::new(&account, submission)).collect();
-    ClassList::from(roster).submissions
 }
 
 /// Returns a name in a form that is the same for `Example, Ada` and `ada example`; empty if it names nobody.
@@ -100,18 +90,4 @@ pub fn account_of(name: &str) -> &str {
         _ => false,
     };
     if is_from_canvas { &name[..parts[..=id_position].join("_").len()] } else { "" }
-}
-
-/// Makes one submission of the file of one student. A file with the solutions of several students is a list.
-pub fn of_student(found: Vec<Submission>, student: &str) -> Vec<Submission> {
-    let mut names: Vec<String> =
-        found.iter().map(|one| comparable(&one.name)).filter(|name| !name.is_empty()).collect();
-    compact::sort(&mut names);
-    names.dedup();
-
-    let solutions: Vec<Solution> = found.iter().flat_map(|submission| submission.solutions.iter().cloned()).collect();
-    if names.len() > 1 && solutions.len() > 1 {
-        return found;
-    }
-    [Submission { name: student.into(), solutions, file: String::new() }].into()
 }

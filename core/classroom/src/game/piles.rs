@@ -79,7 +79,7 @@ pub(crate) fn card(flight: &Flight) -> Option<MessageCard> {
         Message::AppendRefused { .. } => reply(text!("“I reject your AppendEntries.”")),
         Message::HeartbeatReply { .. } => reply(text!("“I have your heartbeat.”")),
         _ => {
-            let name = Text::from(raft_sim_explain::narration::kind(flight.kind())).ascii_capital();
+            let name = Text::from(raft_sim_explain::narration::kind(flight.kind())).capital();
             MessageCard { name, is_reply: false, term: *term, says: Text::default() }
         }
     })

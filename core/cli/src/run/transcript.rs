@@ -1,6 +1,6 @@
 //! The default output of `raftlab run`: a line for each event, with warnings at the time at which they arise.
 //!
-//! The first 12 columns of a line are for its time, as in the lines of `transcript_line_at`.
+//! The first 12 columns of a line are for its time, as in the lines of `transcript_line`.
 
 use std::io::{self, BufWriter, Write};
 
@@ -11,7 +11,7 @@ use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::run::Run;
-use raft_sim_explain::export::{millis, transcript_line_at};
+use raft_sim_explain::export::{millis, transcript_line};
 use raft_sim_explain::narration::{stalls, violations};
 use raft_sim_scenario::{Quiz, Scenario};
 
@@ -62,7 +62,7 @@ struct Transcript<'a> {
 impl Transcript<'_> {
     fn print_records(&mut self, records: &[Record], scenario: &Scenario) -> io::Result<()> {
         for (index, record) in records.iter().enumerate().filter(|(_, record)| record.at >= self.from) {
-            let Some(line) = transcript_line_at(records, index, self.shows_all_events) else { continue };
+            let Some(line) = transcript_line(records, index, self.shows_all_events) else { continue };
             self.out.write_all(line.as_bytes())?;
 
             if let What::Poses(quiz) = &record.what

@@ -134,7 +134,7 @@ fn the_recording_of_a_failure_plays_with_its_wake_ups_and_log_lines() {
 fn the_metrics_count_the_commits_of_a_program() {
     // The run commits an empty entry and two commands. Only a reported log shows the empty entry.
     for (hidden, commits) in [(&[][..], 3), (&["log", "log_first"], 2)] {
-        let lines = include_str!("../released/files/answers.jsonl").lines().map(|line| {
+        let lines = include_str!("../stored/files/answers.jsonl").lines().map(|line| {
             let mut line: Value = serde_json::from_str(line).expect("JSON");
             if let Some(Value::Object(answer)) = line.get_mut("answer") {
                 answer.retain(|name, _| !hidden.contains(&name.as_str()));

@@ -22,10 +22,6 @@ mod scout;
 mod versions;
 pub mod go_to;
 
-// The name in version 0.1.
-#[doc(hidden)]
-pub use go_to as search;
-
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

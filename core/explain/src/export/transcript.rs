@@ -2,7 +2,6 @@
 
 use alloc::format;
 use alloc::string::String;
-use core::slice;
 
 use raft_core::Time;
 use raft_sim_engine::world::event_log::Record;
@@ -19,14 +18,9 @@ pub fn transcript(excerpt: &Excerpt, all: bool) -> String {
     lines.chain(remarks).collect()
 }
 
-/// Returns a record alone in words with a line end; `None` for a record that is left out.
-pub fn transcript_line(record: &Record, all: bool) -> Option<String> {
-    transcript_line_at(slice::from_ref(record), 0, all)
-}
-
 /// Returns a record of a run in words with a line end; `None` for a record that is left out, or that another line
 /// tells. `>` marks the texts of the scenario's author.
-pub fn transcript_line_at(records: &[Record], index: usize, all: bool) -> Option<String> {
+pub fn transcript_line(records: &[Record], index: usize, all: bool) -> Option<String> {
     said_line(records, index, all, &String::from)
 }
 

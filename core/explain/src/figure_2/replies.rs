@@ -313,7 +313,7 @@ fn refusal_in_words(voter: ServerId, reason: VoteRefusal) -> Text {
             index = ours.index,
             term = ours.term
         ),
-        _ => text!("{fact}.", fact = vote_refusal(voter, &reason).0.ascii_capital()),
+        _ => text!("{fact}.", fact = vote_refusal(voter, &reason).0.capital()),
     }
 }
 

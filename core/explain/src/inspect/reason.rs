@@ -138,5 +138,5 @@ fn sentences_of(text: &Text) -> &[Text] {
 
 /// Turns a clause into a sentence.
 pub(super) fn sentence(clause: Text) -> Text {
-    text!("{fact}.", fact = clause.ascii_capital())
+    text!("{fact}.", fact = clause.capital())
 }

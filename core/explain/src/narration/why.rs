@@ -284,12 +284,10 @@ pub fn step(world: &World, step: &Step) -> Text {
         Step::Wait(until) => {
             text!("Let the cluster run for {time}.", time = time(until.since(world.now())))
         }
-        Step::Do(Action::Timeout(who)) => {
-            text!("{server}'s election timer expires.", server = server(*who)).ascii_capital()
-        }
-        Step::Do(Action::Heartbeat(who)) => text!("{server} sends heartbeats.", server = server(*who)).ascii_capital(),
-        Step::Do(Action::Restart(who)) => text!("{server} restarts.", server = server(*who)).ascii_capital(),
-        Step::Do(Action::Resume(who)) => text!("{server} resumes.", server = server(*who)).ascii_capital(),
+        Step::Do(Action::Timeout(who)) => text!("{server}'s election timer expires.", server = server(*who)).capital(),
+        Step::Do(Action::Heartbeat(who)) => text!("{server} sends heartbeats.", server = server(*who)).capital(),
+        Step::Do(Action::Restart(who)) => text!("{server} restarts.", server = server(*who)).capital(),
+        Step::Do(Action::Resume(who)) => text!("{server} resumes.", server = server(*who)).capital(),
         Step::Do(Action::Request { operation, by: Some(client), .. }) => {
             text!("{client} makes one more request: {operation}.", client, operation)
         }
@@ -302,7 +300,7 @@ pub fn step(world: &World, step: &Step) -> Text {
             (Some((from, to)), Some(message)) => {
                 let (sender, receiver) = (endpoint(from), endpoint(to));
                 text!("{sender}'s {message} arrives at {receiver}.", sender, message = kind(message), receiver)
-                    .ascii_capital()
+                    .capital()
             }
             _ => Text::verbatim(format_action(&Action::Deliver(select.clone()))),
         },

@@ -276,12 +276,6 @@ impl fmt::Display for Question {
 }
 
 impl Question {
-    /// Returns the question in English.
-    #[deprecated(note = "`sentence` has it in each language")]
-    pub fn text(self) -> alloc::string::String {
-        self.sentence().into()
-    }
-
     /// Returns the question as a sentence. [`ask`] reads the English one.
     pub fn sentence(self) -> Text {
         match self {

@@ -210,11 +210,7 @@ impl RemedyList<'_> {
         }
 
         if is_full && all.window > 1 && all.batch > 1 {
-            self.set(
-                Subject::AdaptiveBatch,
-                Subject::AdaptiveBatch.name().ascii_capital(),
-                Change::AdaptiveBatch(true),
-            );
+            self.set(Subject::AdaptiveBatch, Subject::AdaptiveBatch.name().capital(), Change::AdaptiveBatch(true));
         }
     }
 
@@ -249,7 +245,7 @@ impl RemedyList<'_> {
         if lacks_candidate(self.world) {
             self.set(Subject::Elections, text!("Allow elections"), Change::NeverLeads(false));
         }
-        self.set(Subject::LogRepair, Subject::LogRepair.name().ascii_capital(), Change::Backtrack(Backtrack::Term));
+        self.set(Subject::LogRepair, Subject::LogRepair.name().capital(), Change::Backtrack(Backtrack::Term));
         if everywhere(self.world).any(has_disk_time) {
             self.set(Subject::GroupCommit, text!("Group commit"), GROUP_COMMIT);
             self.set(Subject::GroupCommit, text!("Non-blocking disks, no group commit"), Change::DiskBlocks(false));

@@ -169,7 +169,7 @@ impl Wording<'_> {
                 text!("{condition}, p99 would be {time}.", condition, time = duration(figures.writes.p99))
             }
         };
-        sentence.ascii_capital()
+        sentence.capital()
     }
 
     /// Says what the replays without the causes have measured.

@@ -7,13 +7,9 @@ use crate::seating::reserved::{Reserved, lease_height};
 use crate::view::{Arrangement, View};
 
 /// Returns a view of rows in which a moment has room: the servers are discs, and the logs show the content of about 25
-/// entries, or without messages 50. Longer logs show only terms, and then fold.
-pub fn roomy_rows(moment: &Moment<'_>, has_messages: bool) -> View<'static> {
-    roomy_rows_from(moment, has_messages, 1)
-}
-
-/// Returns such a view for logs that are folded before an index.
-pub fn roomy_rows_from(moment: &Moment<'_>, has_messages: bool, first_index: u64) -> View<'static> {
+/// entries, or without messages 50. Longer logs show only terms, and then fold. The entries before
+/// `first_index` are folded from the start.
+pub fn roomy_rows(moment: &Moment<'_>, has_messages: bool, first_index: u64) -> View<'static> {
     const BASE_HEIGHT: f64 = 50.0;
     const HEIGHT_PER_SIDE: f64 = 70.0;
 

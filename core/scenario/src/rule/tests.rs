@@ -21,23 +21,6 @@ fn the_papers_expressions_give_the_answers_of_the_core() {
     }
 }
 
-#[test]
-fn a_bug_has_the_same_rule_as_a_function_and_as_text() {
-    use crate::bugs::Bug;
-    use crate::bugs::as_functions::InForce;
-    for bug in Bug::all() {
-        let by_function = table::answers_of(&InForce::new(&[bug]).rules);
-        let changed = by_function != table::answers_of(&Rules::PAPER);
-        assert_eq!(changed, bug.row().as_rule().is_some(), "{}", bug.name());
-        let Some(line) = bug.row().as_rule() else { continue };
-        let edited = EditedRule::parse(line).expect("a rule");
-        let place = Rule::all().position(|rule| rule == edited.rule).expect("a place");
-        for (inputs, answer) in &by_function[place] {
-            assert_eq!(edited.expression.result(inputs), *answer, "{line} for {inputs:?}");
-        }
-    }
-}
-
 #[track_caller]
 fn result(text: &str, inputs: &[Value]) -> Value {
     EditedRule::parse(text).expect("a rule").expression.result(inputs)

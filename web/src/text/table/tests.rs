@@ -17,7 +17,7 @@ fn table() -> Table {
 #[test]
 fn texts_templates_and_sentences() {
     let leads = |n| text!("{leader} leads term {term}.", leader = ServerId(n), term = 4_u64);
-    let because = text!("{what}, because {why}.", what = "nobody leads", why = "S1 sleeps").ascii_capital();
+    let because = text!("{what}, because {why}.", what = "nobody leads", why = "S1 sleeps").capital();
     for (english, translation) in [
         ("Crash".into(), "崩溃"),
         (" Crash ".into(), " 崩溃 "),

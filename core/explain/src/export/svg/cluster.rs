@@ -88,7 +88,7 @@ pub(super) enum Rows {
 
 pub(super) fn rows_view(excerpt: &Excerpt, moment: &Moment<'_>, rows: Rows) -> View<'static> {
     let has_messages = matches!(rows, Rows::WithMessages);
-    svg::roomy_rows_from(moment, has_messages, excerpt.labels().first_index()).with_eight_hues()
+    svg::roomy_rows(moment, has_messages, excerpt.labels().first_index()).with_eight_hues()
 }
 
 fn still<'e>(excerpt: &'e Excerpt, subject: Text, mut view: View<'e>) -> String {

@@ -1,14 +1,9 @@
-//! Versions 0.1.2 to 0.1.9: their API, and links and files that they wrote.
+//! Links and files that released versions wrote.
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
 #![allow(missing_docs)]
 
-#[macro_use]
-mod items;
-#[rustfmt::skip]
-#[allow(deprecated, unused, clippy::all, reason = "it names each item, and never runs")]
-mod api;
 mod urls;
 mod why;
 
@@ -97,13 +92,13 @@ fn retain_keys(value: &mut Value, released: &Value) {
 
 #[test]
 fn a_picture_opens_its_run() {
-    let text = raftlab(["text", "tests/released/files/picture.svg"]);
+    let text = raftlab(["text", "tests/stored/files/picture.svg"]);
     assert_eq!(text, "raft 1\nservers 1\nat 0ms timeout S1\nat 10ms write x=1\n");
 }
 
 #[test]
 fn a_link_to_a_drawn_story_keeps_its_names_its_stops_and_its_last_state() {
-    let link = "tests/released/files/drawn-story.txt";
+    let link = "tests/stored/files/drawn-story.txt";
     assert_eq!(raftlab(["text", link]), include_str!("files/drawn-story.raft"));
     let state: Value = serde_json::from_str(&raftlab(["run", "--state", "--until", "0ms", link])).expect("JSON");
     assert_eq!(state["digest"], "8a70e2cdba760391");
@@ -111,7 +106,7 @@ fn a_link_to_a_drawn_story_keeps_its_names_its_stops_and_its_last_state() {
 
 #[test]
 fn a_link_to_a_lesson_keeps_its_choices() {
-    let text = raftlab(["text", "tests/released/files/lesson-with-choices.txt"]);
+    let text = raftlab(["text", "tests/stored/files/lesson-with-choices.txt"]);
     let lesson = LessonScript::read(&text).expect("a lesson");
     let detours: Vec<_> = lesson.detours().map(|(_, detour)| (&*detour.name, &*detour.words)).collect();
     assert_eq!(detours, [("faster-disk", "Buy a much faster disk")]);
@@ -129,7 +124,7 @@ fn a_short_link_keeps_each_statement_of_a_story_a_lesson_and_a_level() {
         "lesson-with-control",
         "own-level",
     ] {
-        let link = format!("tests/released/files/{name}.txt");
+        let link = format!("tests/stored/files/{name}.txt");
         let text = fs::read_to_string(Path::new(&link).with_extension("raft")).expect(name);
         assert_eq!(raftlab(["text", &link]), text);
         assert!(raftlab(["check", &link]).starts_with("ok"), "{name}");

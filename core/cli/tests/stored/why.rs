@@ -6,7 +6,7 @@ use super::raftlab;
 
 #[test]
 fn the_answer_about_slow_writes_keeps_its_keys_and_their_types() {
-    let printed = raftlab(["why", "tests/released/files/slow-writes.raft", "Why are writes slow?", "--json"]);
+    let printed = raftlab(["why", "tests/stored/files/slow-writes.raft", "Why are writes slow?", "--json"]);
     let answer: Value = serde_json::from_str(&printed).expect("JSON");
     for released in [include_str!("files/slow-writes.json"), include_str!("files/slow-writes-with-causes.json")] {
         check_shape(&answer, &serde_json::from_str(released).expect("JSON"), "answer");
@@ -23,8 +23,7 @@ fn the_flags_of_the_answer_keep_their_values_of_version_0_1_8() {
         ("7900ms", false, false, json!(["limits"])),
         ("8s", false, true, json!(["limits"])),
     ] {
-        let printed =
-            raftlab(["why", "tests/released/files/backlog.raft", "Why are writes slow?", "--json", "--at", at]);
+        let printed = raftlab(["why", "tests/stored/files/backlog.raft", "Why are writes slow?", "--json", "--at", at]);
         let answer: Value = serde_json::from_str(&printed).expect("JSON");
         let flags = json!({
             "load": 200, "keeps_up": keeps_up, "causes": causes, "continues_run": true, "seeds": 1, "cut_short": false,
@@ -43,7 +42,7 @@ fn a_reason_and_its_history_keep_their_keys_and_their_types() {
         ("Why does C1 wait?", include_str!("files/why-client-waits.json")),
         ("Why is entry 1 committed?", include_str!("files/why-committed.json")),
     ] {
-        let printed = raftlab(["why", "tests/released/files/story-ends-at-stop.raft", question, "--json"]);
+        let printed = raftlab(["why", "tests/stored/files/story-ends-at-stop.raft", question, "--json"]);
         let answer: Value = serde_json::from_str(&printed).expect("JSON");
 
         check_shape(&answer, &serde_json::from_str(released).expect("JSON"), question);

@@ -1,4 +1,4 @@
-//! The forms of URLs that versions 0.1.5 to 0.1.8 wrote.
+//! The forms of URLs that released versions wrote.
 
 use raft_core::Time;
 use raft_library::stories::TOPICS;
