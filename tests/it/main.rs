@@ -1,5 +1,5 @@
 //! The tests of the whole project: random schedules, time travel, sentences of the paper, golden scripts, links.
-#![allow(clippy::unwrap_used, missing_docs)]
+#![allow(clippy::unwrap_used)]
 
 mod bottleneck;
 mod bugs;

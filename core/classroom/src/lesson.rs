@@ -69,7 +69,6 @@ pub struct LessonScript {
 
 /// A moment at which a lesson waits for its reader.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct LessonStop {
     /// Its run.
     pub run: Arc<LessonRun>,
@@ -95,7 +94,6 @@ pub struct LessonStop {
 
 /// A button at a stop, with its words.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Button {
     /// `press Crash S1`: the reader causes what the next step does.
     Deed(String),
@@ -155,7 +153,6 @@ impl LessonScript {
     }
 
     /// Plays the runs of a document to find the stops.
-    #[doc(hidden)]
     pub fn of(document: &Document) -> Result<LessonScript, LineMistake> {
         let error_at = |line: u32, why| LineMistake::in_text(document.source(), line, why);
         if let Some(name) = &document.first_run().extras.level_name {
@@ -418,25 +415,21 @@ impl LessonRun {
     }
 
     /// Returns the room that it needs in the picture.
-    #[doc(hidden)]
     pub fn extent(&self) -> Extent {
         self.pictures.extent
     }
 
     /// Returns the highest index in the logs of its stops.
-    #[doc(hidden)]
     pub fn longest_log(&self) -> u64 {
         self.pictures.longest_log
     }
 
     /// Returns the cause of the stop at this moment; `None` between two stops.
-    #[doc(hidden)]
     pub fn cause(&self, world: &World) -> Option<&Cause> {
         self.subject(world).map(|stop| &stop.cause)
     }
 
     /// Returns the entries that the stop at this moment names; none between two stops.
-    #[doc(hidden)]
     pub fn named_entries(&self, world: &World) -> &[Mention] {
         self.subject(world).map_or(&[], |stop| &stop.named)
     }

@@ -65,7 +65,6 @@ pub struct Level {
 
 /// A request that the player gives to a leader, once.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RequestCard {
     /// The client that sends it.
     pub client: ClientId,
@@ -75,7 +74,6 @@ pub struct RequestCard {
 
 /// The rule that a level breaks.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct BrokenRule {
     /// A sentence with the paper's words and the level's in brackets: `A server votes [once in a term|for everybody].`
     pub sentence: Text,
@@ -92,13 +90,11 @@ impl Level {
     }
 
     /// Plays the start and the guide of a document.
-    #[doc(hidden)]
     pub fn of(document: &Document) -> Result<Level, LineMistake> {
         checks::level_of(document)
     }
 
     /// Returns true if its goal is a lost write, and no client ever writes. Such a level opens, but nobody can win it.
-    #[doc(hidden)]
     pub fn lacks_write(&self) -> bool {
         let mut actions = self.start.actions();
         let writes = self.cards.iter().any(|card| !card.operation.is_read())

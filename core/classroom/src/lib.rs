@@ -24,9 +24,7 @@ pub mod lesson;
 pub mod slides;
 pub mod level;
 pub mod game;
-#[doc(hidden)]
 pub mod saved_write;
-#[doc(hidden)]
 pub mod whiteboard;
 pub mod exercise;
 pub mod prediction;

@@ -11,7 +11,6 @@ const MAX_QUOTED_CHARS: usize = 60;
 
 /// A mistake in a lesson or a level, or a claim that is false.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct LineMistake {
     /// Its line, from 1.
     pub line: u32,

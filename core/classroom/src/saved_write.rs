@@ -13,7 +13,6 @@ use raft_sim_engine::world::node_host::Server;
 
 /// A write that its client knows to be successful.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SavedWrite {
     /// The client.
     pub client: ClientId,

@@ -79,7 +79,6 @@ impl Deck {
     }
 
     /// Says whether later runs are stories of the library, whose captions can do without the logs.
-    #[doc(hidden)]
     pub fn set_library_story(&mut self, is_of_library: bool) {
         self.is_of_library = is_of_library;
     }
@@ -95,7 +94,6 @@ impl Deck {
     }
 
     /// Returns the warning about a story that fails.
-    #[doc(hidden)]
     pub fn failure(&self) -> Option<&Text> {
         self.failure.as_ref()
     }

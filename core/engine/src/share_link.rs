@@ -13,10 +13,8 @@
 //!
 //! A new link ends in a letter or a digit, because Markdown and chat tools take a final `_` or `-` for punctuation.
 
-#[doc(hidden)]
 pub mod exam;
 mod in_text;
-#[doc(hidden)]
 pub mod route;
 mod short;
 #[cfg(test)]
@@ -53,10 +51,8 @@ pub const MAX_SRC: usize = 2_000;
 const MAX_DEMO_NAME: usize = 64;
 
 /// The start of the link with a player's solutions of levels.
-#[doc(hidden)]
 pub const SOLVED_LINK: &str = "#solved=";
 /// Its end, by which a link that was cut is noticed.
-#[doc(hidden)]
 pub const SOLVED_END: &str = ".end";
 
 /// The content of a share link.
@@ -220,7 +216,6 @@ fn shortened(text: &str) -> String {
 }
 
 /// Returns the fragment with a text exactly as it is.
-#[doc(hidden)]
 pub fn deflated(text: &str) -> String {
     const TIGHTEST: u8 = 10;
     let mut link = format!("#s1.{}", BASE64.encode(compress_to_vec(text.as_bytes(), TIGHTEST)));
@@ -336,7 +331,6 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
 }
 
 /// Reads a link for a check of its run. Unlike [`decode`], it accepts labels, and leaves them out.
-#[doc(hidden)]
 pub fn decode_ignoring_labels(link: &str) -> Result<Link, LinkError> {
     decode_with(link, |text| {
         let document = Document::parse(text).map_err(|mut mistakes| mistakes.swap_remove(0))?;
@@ -596,7 +590,6 @@ fn first_segment(url: &str) -> &str {
 }
 
 /// Decodes `%41` as `A` and keeps invalid codes. Returns `None` if the bytes are not text.
-#[doc(hidden)]
 pub fn percent_decode(text: &str) -> Option<String> {
     let bytes = text.as_bytes();
     let hex_digit = |at: usize| char::from(*bytes.get(at)?).to_digit(16);
@@ -619,7 +612,6 @@ pub fn percent_decode(text: &str) -> Option<String> {
 }
 
 /// Encodes all characters that are not allowed in a fragment as `%41`, and also a sign at the end.
-#[doc(hidden)]
 pub fn percent_encode(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for (index, byte) in text.bytes().enumerate() {

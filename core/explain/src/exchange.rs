@@ -25,7 +25,6 @@ use raft_sim_picture::moment::is_repeat;
 use raft_sim_scenario::text::Text;
 
 pub(crate) use self::kept::KeptMessage;
-#[doc(hidden)]
 pub use self::kept::PresentMessages;
 use self::replay::Replay;
 use crate::figure_2::{self, Delivery};
@@ -33,7 +32,6 @@ use crate::narration::duration;
 
 /// A message of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Followed {
     /// The number of the message.
     pub id: u64,
@@ -59,7 +57,6 @@ pub struct EventTime {
 
 /// One message of an exchange, from its departure to its effect.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Leg {
     /// The message.
     pub flight: Flight,
@@ -92,7 +89,6 @@ pub enum Fate {
 
 /// The message that continues an exchange.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Next {
     /// Its part in the exchange.
     pub kind: NextKind,

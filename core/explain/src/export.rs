@@ -26,29 +26,21 @@ use raft_sim_engine::world::event_log::Trip;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
-#[doc(hidden)]
 pub use chronicle::Chronicle;
 pub use clocks::{PATTERN, shiviz};
-#[doc(hidden)]
 pub use excerpt::Until;
 pub use excerpt::{Excerpt, MOST_RECORDS};
-#[doc(hidden)]
 pub use figure::{figure, stop_caption};
 #[cfg(feature = "serde")]
 pub use json::{json, to_json};
-#[doc(hidden)]
 pub use one_file::page_with_run;
-#[doc(hidden)]
 pub use quiz::{answer, choices};
 pub use raft_sim_picture::link::{MOST_PICTURE_BYTES, link_in, linked};
 pub use reel::{FRAME, MOST_FRAMES, Reel};
-#[doc(hidden)]
 pub use report::translated_report;
 pub use report::{report, story_report};
 pub use sequence::{mermaid, plantuml};
-#[doc(hidden)]
 pub use shortfall::{failure_warning, shortfall};
-#[doc(hidden)]
 pub use svg::escaped;
 pub use svg::{COLOURS, history, log, metrics, moving, moving_rows, ring, rows, space_time};
 pub use transcript::{millis, transcript, transcript_line};

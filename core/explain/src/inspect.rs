@@ -73,7 +73,6 @@ pub enum Subject {
 
 /// The reason and the history of a subject.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Explanation {
     /// The reason; `None` for a cluster with a leader, and for most subjects outside this project's Raft.
     pub reason: Option<Reason>,

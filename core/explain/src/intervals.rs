@@ -234,7 +234,6 @@ impl Intervals {
 }
 
 /// The moment at which a server becomes the candidate or the leader of a term. A pre-vote has term 0.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct TermStart {
     at: Time,
@@ -286,7 +285,6 @@ pub(crate) fn split_by_term(state: &Stretch<(ServerId, State)>, starts: &[TermSt
 }
 
 /// Returns the bars of a sequence diagram, one for each term of a state.
-#[doc(hidden)]
 pub fn bars(
     states: &mut dyn Iterator<Item = &Stretch<(ServerId, State)>>,
     starts: &[TermStart],

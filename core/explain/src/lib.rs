@@ -22,26 +22,18 @@ extern crate raft_sim_scenario;
 
 mod facts;
 pub mod narration;
-#[doc(hidden)]
 pub mod situation;
-#[doc(hidden)]
 pub mod message;
-#[doc(hidden)]
 pub mod figure_2;
-#[doc(hidden)]
 pub mod exchange;
 pub mod why;
-#[doc(hidden)]
 pub mod inspect;
 pub mod knowledge;
 pub mod intervals;
 pub mod state;
-#[doc(hidden)]
 pub mod storyboard;
 pub mod export;
-#[doc(hidden)]
 pub mod warnings;
 
-#[doc(hidden)]
 pub use facts::votes::is_split;
 pub use raft_sim_engine::checks::verdict;

@@ -20,7 +20,6 @@ const HINT_MEANING: &str = "the last entry at which the logs can match";
 
 /// A field of a message or of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Field {
     /// Its name, from the paper if the paper has the field.
     pub name: &'static str,

@@ -6,7 +6,6 @@
 //! `brief.rs` has the shorter sentences of lessons, the game and the whiteboard, and `headlines.rs` chooses among them.
 //! `tests/it/judge.rs` compares each sentence with random runs. The Chinese sentences are in `www/lang/zh-Hans.po`.
 
-#[doc(hidden)]
 pub mod answer;
 mod brief;
 mod decisions;
@@ -24,14 +23,11 @@ use raft_core::ServerId;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_scenario::text::Text;
 
-#[doc(hidden)]
 pub use self::brief::brief;
 pub(crate) use self::decisions::change_refusal;
 pub use self::decisions::vote_refusal;
-#[doc(hidden)]
 pub use self::events::is_retry;
 pub(crate) use self::events::{outcome, quoted};
-#[doc(hidden)]
 pub use self::headlines::{headline, headline_between, headlines};
 pub use self::joined::{has_line, line_at};
 pub use self::own_rules::own_rule;

@@ -32,7 +32,6 @@ const RECENT: usize = 64;
 
 /// The caption of a moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Caption {
     /// Its sentences.
     pub text: Text,
@@ -44,7 +43,6 @@ pub struct Caption {
 
 /// The subject of a caption.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Situation {
     /// The scenario's author explains the moment.
     Note,
@@ -101,7 +99,6 @@ pub fn caption<'r>(run: &Run, past: impl Iterator<Item = &'r Record> + Clone) ->
 }
 
 /// Like [`caption`], for a position inside a step. Only the notes since the step's last action are about this moment.
-#[doc(hidden)]
 pub fn caption_inside_step(position: &RunByMove, past: &mut dyn Iterator<Item = &Record>) -> Caption {
     let run = position.run();
     let next = position.next_line();

@@ -43,7 +43,6 @@ pub use script::{StopText, followed_in, hidden_steps, stops_in};
 pub use walk::{Ending, MAX_STORY_EVENTS, Move, Reached, Walk};
 
 /// Returns the first stop of a story that no reader reaches, because the viewer ends after [`MAX_STORY_EVENTS`].
-#[doc(hidden)]
 pub fn late_stop(story: &Labelled) -> Option<Line> {
     if !is_story(story) {
         return None;
@@ -63,7 +62,6 @@ pub fn is_story(run: &Labelled) -> bool {
 
 /// A story from its beginning to its end.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Storyboard {
     /// The position after the hidden set-up.
     pub beginning: Walk,
@@ -79,7 +77,6 @@ pub struct Storyboard {
 
 /// A captioned moment.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Stop {
     /// Its caption and its question.
     pub text: StopText,

@@ -24,7 +24,6 @@ use self::rejections::OpenRequests;
 
 /// A line that probably does not do what its author meant.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LineWarning {
     /// The line, from 1.
     pub line: u32,

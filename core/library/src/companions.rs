@@ -28,7 +28,6 @@ pub const SNAPSHOTS: Change = Change::SnapshotEvery(10_000);
 pub(crate) const UNLIMITED_BYTES: u32 = 1 << 30;
 
 /// A setting that belongs to a load.
-#[non_exhaustive]
 pub struct Companion {
     /// The setting and its value.
     pub change: Change,

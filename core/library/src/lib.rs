@@ -26,23 +26,14 @@ pub mod levels;
 pub mod counterexamples;
 pub mod rule_topics;
 pub mod catalogue;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod cover;
-#[doc(hidden)]
 pub mod recognition;
-#[doc(hidden)]
 pub mod variant;
-#[doc(hidden)]
 pub mod trials;
-#[doc(hidden)]
 pub mod bottleneck;
-#[doc(hidden)]
 pub mod throughput;
-#[doc(hidden)]
 pub mod companions;
-#[doc(hidden)]
 pub mod random_faults;
 pub mod symptoms;
 pub mod answers;

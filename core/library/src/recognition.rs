@@ -9,7 +9,6 @@ mod titles;
 use raft_sim_scenario::{Scenario, format, format_action, parse};
 
 use crate::scenarios::{self, Shipped};
-#[doc(hidden)]
 pub use captions::has_library_captions;
 pub use titles::{name_by_title, name_by_title_hash};
 
@@ -17,7 +16,6 @@ const WORDINGS: &str = include_str!("../wordings.txt");
 
 /// The degree to which a scenario matches a story.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Likeness {
     /// It is the story as the library has it now, so the library's pictures show it.
     Identical,
@@ -28,7 +26,6 @@ pub enum Likeness {
 
 /// The story from which a scenario comes.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Recognised {
     /// Its name in `#demo=NAME`.
     pub name: &'static str,

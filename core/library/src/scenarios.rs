@@ -272,7 +272,6 @@ pub fn first() -> Scenario {
 }
 
 /// Returns true for the title that every new sandbox has. Runs that were saved up to 0.1.5 have "Free play".
-#[doc(hidden)]
 pub fn is_default_title(title: &str) -> bool {
     [first().title.as_str(), "Free play"].contains(&title)
 }

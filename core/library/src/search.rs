@@ -75,9 +75,7 @@ pub struct Found<'a> {
 }
 
 /// A result of the search: a known problem, a scenario, or both.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Hit<'a> {
     /// The problem that a line of the text names.
     pub diagnosis: Option<LogDiagnosis>,
@@ -101,7 +99,6 @@ impl Library {
     }
 
     /// Returns the known problems that the lines of a text name, or else the scenarios that fit its words.
-    #[doc(hidden)]
     pub fn search(&self, text: &str) -> Vec<Hit<'_>> {
         let problems = self.phrases.of_lines(text.lines());
         // A frequent question can quote a line of a log, and must still find its own answer by its words.

@@ -12,7 +12,6 @@ const TABLE: &str = include_str!("../stories.txt");
 
 /// A topic of the library.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Topic {
     /// Its name in `#library=NAME`.
     pub name: &'static str,
@@ -82,7 +81,6 @@ pub struct Story {
 
 /// A kind of related item.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Related {
     /// The story whose rule this one breaks.
     Breaks,
@@ -96,7 +94,6 @@ pub enum Related {
 
 /// The way in which a counterpart differs from its story.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Counterpart {
     /// It breaks a rule that the story shows.
     WithoutRule,
@@ -136,7 +133,6 @@ impl Story {
     }
 
     /// Returns true if the page opens it with the diagram of the roles.
-    #[doc(hidden)]
     pub fn is_about_roles(self) -> bool {
         self.line.split(' ').any(|item| item == "view=roles")
     }

@@ -22,7 +22,6 @@ pub const OPENING_TIME: Time = Time::seconds(3);
 
 /// A question about performance, with the run that answers it.
 #[derive(PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Trial {
     /// Its name in `#trial=NAME`.
     pub name: &'static str,

@@ -15,7 +15,6 @@ const MAX_EVENTS: usize = 200_000;
 
 /// The run that takes the place of a story.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Variant {
     /// The actions of the story, without its texts and expectations.
     pub scenario: Scenario,

@@ -63,7 +63,6 @@ const NO: &str = "✕";
 
 /// The arrow of a message.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Arrow {
     /// The message.
     pub trip: Trip,
@@ -105,7 +104,6 @@ pub enum Rank {
 
 /// A name with its place.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Name {
     /// The number of its message.
     pub message: u64,

@@ -50,7 +50,6 @@ pub fn payload(payload: &Payload) -> Text {
 }
 
 /// Returns the text of an entry under the rules of its run; `None` stands for those of the paper.
-#[doc(hidden)]
 pub fn caption_under(entry: &Entry, rules: Option<&RuleTable>) -> Text {
     if only_announces_change(entry, rules) { text!("plan") } else { caption(entry) }
 }

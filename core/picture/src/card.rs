@@ -18,7 +18,6 @@ use crate::view::View;
 
 /// A message with its fields, and what its receiver does with it.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct MessageFacts {
     /// The name of the RPC.
     pub name: Text,
@@ -44,7 +43,6 @@ pub struct MessageFacts {
 
 /// A step of the receiver.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Check {
     /// The question, or the name of the step.
     pub question: Text,

@@ -4,7 +4,6 @@ use raft_core::Term;
 
 /// A colour by its meaning. A theme gives it a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Colour {
     /// The ground of the servers.
     Card,
@@ -31,7 +30,6 @@ pub enum Colour {
 }
 
 /// The number of colours for terms on the page and in exports, which is enough for the eight terms of Figure 7.
-#[doc(hidden)]
 pub const TERM_COLOURS: u8 = 8;
 
 /// Returns the number of a term's colour, from 0 to 6: six colours repeat, and term 0 is grey.
@@ -40,7 +38,6 @@ pub fn hue(term: Term) -> u8 {
 }
 
 /// Returns the number of a term's colour on the page and in exports. The palettes of other programs end at 6.
-#[doc(hidden)]
 pub fn hue_of_eight(term: Term) -> u8 {
     hue_among(TERM_COLOURS, term)
 }

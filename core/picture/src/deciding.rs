@@ -4,7 +4,6 @@ use raft_core::{Index, ServerId};
 
 /// A place in a log that decided about a message. The log can end before it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct DecidingEntry {
     /// The owner of the log.
     pub server: ServerId,

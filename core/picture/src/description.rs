@@ -68,13 +68,11 @@ fn entry_in_words(moment: &Moment<'_>, entry: &Entry) -> Text {
 }
 
 /// Returns the words for the bar that stands for a log under heavy load; `None` if the picture shows entries.
-#[doc(hidden)]
 pub fn log_bar_in_words(moment: &Moment<'_>, server: &ServerState<'_>) -> Option<Text> {
     moment.has_log_bars().then(|| joined(drawn::ends_at(server.last().index.0), moment.lag(server).wording().long))
 }
 
 /// Returns the sentences about the mechanisms in the picture, and about the cause of a stop.
-#[doc(hidden)]
 pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
     let mut facts = moment.mechanisms.in_words();
 
@@ -95,13 +93,11 @@ pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
 }
 
 /// Returns the name that the picture gives a message.
-#[doc(hidden)]
 pub fn message_name(moment: &Moment<'_>, message: &MessageState<'_>) -> Text {
     crate::parts::name_of_message(message, moment.parts)
 }
 
 /// Returns the name of a message with its sender, its receiver and its fate.
-#[doc(hidden)]
 pub fn message_in_words(name: Text, state: &MessageState<'_>) -> Text {
     let message = text!("{message}, from {from} to {to}", message = name.capital(), from = state.from, to = state.to);
     if state.was_lost() {

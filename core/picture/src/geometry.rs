@@ -63,14 +63,12 @@ pub(crate) fn mix(from: f64, to: f64, share: f64) -> f64 {
 
 /// Returns the nearest number between two limits, and `low` if they cross. `f64::clamp` would panic there, and its
 /// message would bring the formatting of floats into the page's first download.
-#[doc(hidden)]
 pub fn bounded(number: f64, low: f64, high: f64) -> f64 {
     number.min(high).max(low)
 }
 
 /// A rectangle.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Rect {
     /// Its left edge.
     pub left: f64,

@@ -23,7 +23,6 @@ const BOLD: [u8; 95] = [
 
 /// The size and weight of a text.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Font {
     /// The size in pixels.
     pub size: f64,

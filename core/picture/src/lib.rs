@@ -67,19 +67,13 @@ extern crate alloc;
 extern crate raft_sim_scenario;
 
 pub mod moment;
-#[doc(hidden)]
 pub mod cause;
-#[doc(hidden)]
 pub mod mechanisms;
 pub mod view;
-#[doc(hidden)]
 pub mod extent;
-#[doc(hidden)]
 pub mod named;
-#[doc(hidden)]
 pub mod setup;
 mod subjects;
-#[doc(hidden)]
 pub mod motion;
 pub mod seating;
 mod parts;
@@ -88,18 +82,12 @@ pub mod svg;
 pub mod mentions;
 pub mod description;
 pub mod card;
-#[doc(hidden)]
 pub mod stop;
 pub mod slide;
-#[doc(hidden)]
 pub mod figure;
-#[doc(hidden)]
 pub mod stroke;
-#[doc(hidden)]
 pub mod arrow_labels;
-#[doc(hidden)]
 pub mod roles;
-#[doc(hidden)]
 pub mod sequence;
 pub mod link;
 pub mod geometry;
@@ -117,7 +105,6 @@ pub use marks::Picture;
 pub use moment::Moment;
 pub use parts::{Layer, draw, move_crowd, samples};
 pub use seating::Seating;
-#[doc(hidden)]
 pub use subjects::is_told_without_logs;
 pub use view::{Arrangement, View};
 

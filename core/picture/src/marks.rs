@@ -7,7 +7,6 @@ use raft_core::{Index, Position, ServerId};
 use raft_sim_engine::world::kv_store::ClientId;
 
 pub use crate::colour::{Colour, hue};
-#[doc(hidden)]
 pub use crate::colour::{TERM_COLOURS, hue_of_eight};
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::Font;
@@ -15,7 +14,6 @@ use crate::seating::Seating;
 
 /// The picture of a moment.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Picture {
     /// Its size, and the positions of its servers and clients.
     pub seating: Seating,
@@ -35,7 +33,6 @@ pub struct Picture {
 
 /// The part of the logs that has one column for each index.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Columns {
     /// The first index with a column. Earlier entries are folded.
     pub first: u64,
@@ -44,13 +41,11 @@ pub struct Columns {
     /// The end of the longest log.
     pub last: u64,
     /// The one index before `first` that still has a column, between folded entries: the first conflict in a sandbox.
-    #[doc(hidden)]
     pub kept: Option<u64>,
 }
 
 impl Columns {
     /// Returns the indexes that have a column.
-    #[doc(hidden)]
     pub fn indexes(self) -> impl Iterator<Item = u64> + Clone {
         self.kept.into_iter().chain(self.first..self.first + self.count)
     }
@@ -93,7 +88,6 @@ impl Picture {
     }
 
     /// Returns the voter whose remark about a refused vote is at a point.
-    #[doc(hidden)]
     pub fn refusal_at(&self, at: Point) -> Option<ServerId> {
         self.refusals.iter().find(|(_, area)| area.contains(Rect::around(at, 0.0, 0.0))).map(|(voter, _)| *voter)
     }
@@ -117,7 +111,6 @@ pub(crate) fn visit<'p>(
 
 /// A part of the picture.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Mark {
     /// Marks that belong together.
     Group(Group),
@@ -130,7 +123,6 @@ pub enum Mark {
 /// Marks that belong together. Their coordinates start at the position of the group, so a thing that only moves keeps
 /// its marks.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Group {
     /// The thing that it shows.
     pub subject: Subject,
@@ -139,7 +131,6 @@ pub struct Group {
     /// Its rotation in degrees, clockwise.
     pub turn: f64,
     /// The factor of its size, which is less than 1 only for a moving token.
-    #[doc(hidden)]
     pub scale: f64,
     /// Its opacity, from 0 to 1.
     pub opacity: f64,
@@ -161,7 +152,6 @@ impl Group {
 
 /// The thing that a group shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Subject {
     /// A part of the picture, by its name.
     Part(&'static str),
@@ -187,7 +177,6 @@ pub enum Subject {
 
 /// The knowledge of a server about one of its entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum EntryState {
     /// The server knows that the entry is committed.
     Committed,
@@ -201,7 +190,6 @@ pub enum EntryState {
 
 /// A line or an area.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Shape {
     /// The name of its kind, or nothing.
     pub name: &'static str,
@@ -215,7 +203,6 @@ pub struct Shape {
 
 /// The outline of a shape.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Outline {
     /// A rectangle, and the radius of its corners.
     Box(Rect, f64),
@@ -249,7 +236,6 @@ impl Shape {
 
 /// The style of a line. Its ends and corners are round.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Pen {
     /// Its colour.
     pub colour: Colour,
@@ -277,7 +263,6 @@ impl Pen {
 
 /// A line of text, in the reader's language.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Label {
     /// The name of its kind, or nothing.
     pub name: &'static str,
@@ -297,7 +282,6 @@ pub struct Label {
 
 /// The place in a text that has a fixed position.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Anchor {
     /// The left end.
     Start,

@@ -19,7 +19,6 @@ use crate::text;
 
 /// A thing that a sentence names.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Mention {
     /// A server: `S3`.
     Server(ServerId),
@@ -134,7 +133,6 @@ impl Mention {
     }
 
     /// Returns that look, unless a value names both a lost write and its retry. A sentence can mean either.
-    #[doc(hidden)]
     pub fn certain_look(&self, moment: &Moment<'_>) -> Option<Look> {
         let look = self.look(moment)?;
         if let (Mention::Value(_), Look::Entry(at, _)) = (self, look)
@@ -198,7 +196,6 @@ impl Mention {
 
 /// The look of a thing in the picture, which its words take on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Look {
     /// A server with its term, role and condition.
     Server(ServerId, Term, RoleName, Condition),

@@ -30,7 +30,6 @@ use crate::moment::{Moment, ServerState};
 
 /// A box of the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Role {
     /// A follower.
     Follower,

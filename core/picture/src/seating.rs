@@ -41,7 +41,6 @@ use widths::LogRoom;
 
 /// The size of a picture, and the positions in it.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Seating {
     /// The width in pixels: that of the view, but at least [`View::NARROWEST`].
     pub width: f64,
@@ -128,7 +127,6 @@ enum Head {
 
 /// The position of a server.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Seat {
     /// The server.
     pub id: ServerId,
@@ -230,7 +228,6 @@ impl Seating {
     }
 
     /// Lays out a moment that follows an earlier picture. In a sandbox, the cards of the clients stay where they were.
-    #[doc(hidden)]
     pub fn after(earlier: &Seating, moment: &Moment<'_>, view: &View<'_>) -> Seating {
         let mut seating = match view.arrangement {
             Arrangement::Ring => Seating::round(moment, view),
@@ -358,13 +355,11 @@ impl Seating {
     }
 
     /// Returns true if the servers stand on a ring, and their logs beside it.
-    #[doc(hidden)]
     pub fn has_ring_beside_logs(&self) -> bool {
         self.is_on_ring && self.arrangement == Arrangement::Rows
     }
 
     /// Returns true if the servers have their roles in words beside them, which they give up for lack of room.
-    #[doc(hidden)]
     pub fn has_role_words(&self) -> bool {
         !self.is_compact && !self.has_brief_words
     }

@@ -55,33 +55,23 @@ const BASELINE_ABOVE_BOTTOM: f64 = 0.27;
 
 /// One slide, in the reader's language. Its fields are for the crate that chooses the slides, and can change.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Slide {
     /// The name of its run or chapter.
-    #[doc(hidden)]
     pub label: String,
-    #[doc(hidden)]
     pub heading: String,
-    #[doc(hidden)]
     pub picture: Option<SlidePicture>,
-    #[doc(hidden)]
     pub paragraphs: Vec<Paragraph>,
     /// The action between this slide and the next one.
-    #[doc(hidden)]
     pub next: String,
     /// The broken rules and violated properties of its run. They take the place of `next`, which only a lesson has.
-    #[doc(hidden)]
     pub warning: String,
-    #[doc(hidden)]
     pub notes: Vec<String>,
     /// The words of its link, and the URL.
-    #[doc(hidden)]
     pub link: (String, String),
 }
 
 /// A paragraph below the picture.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Paragraph {
     /// Its words.
     pub words: String,
@@ -102,7 +92,6 @@ pub struct SlidePicture {
 
 /// The choices about the picture of a slide.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct SlideStyle {
     /// The names of the servers, and the first column.
     pub labels: Labels,
@@ -113,12 +102,10 @@ pub struct SlideStyle {
     /// True if the picture also gets the room of the paragraphs.
     pub has_no_text: bool,
     /// True if the texts of the slide name a violated property, so that the picture does not.
-    #[doc(hidden)]
     pub has_warning: bool,
     /// The message that has just arrived.
     pub card: Option<MessageFacts>,
     /// The things that the stop of a story is about; `None` for those that the sentence names.
-    #[doc(hidden)]
     pub mentions: Option<Vec<Mention>>,
 }
 
@@ -173,7 +160,6 @@ impl SlidePicture {
     }
 
     /// Returns the picture alone as SVG.
-    #[doc(hidden)]
     pub fn svg(&self, title: &str) -> String {
         let area = Rect::new(0.0, 0.0, self.area.width(), self.area.height());
         svg::document(area, title, &self.description, &self.scaled_to(area))
@@ -274,7 +260,6 @@ impl Painter<'_> {
 
 /// The job of a text on a slide.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TextRole {
     /// The first sentence.
     Heading,
@@ -288,7 +273,6 @@ pub enum TextRole {
 
 /// A text of a slide in its place.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct SlideText {
     /// Its job.
     pub role: TextRole,
@@ -392,7 +376,6 @@ impl SlideText {
 
 impl Slide {
     /// Creates a slide with only a label, a heading, and the words and the URL of its link.
-    #[doc(hidden)]
     pub fn new(label: String, heading: String, link: (String, String)) -> Slide {
         Slide { label, heading, link, ..Slide::default() }
     }

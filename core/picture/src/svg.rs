@@ -14,7 +14,6 @@ use crate::geometry::{Point, draw, path, tenths, translate};
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Pen, Shape, TERM_COLOURS};
 
 pub use animation::Animation;
-#[doc(hidden)]
 pub use caption::{caption_elements, caption_height};
 pub use export_size::roomy_rows;
 pub(crate) use file::{document, elements_of};

@@ -11,7 +11,6 @@ use raft_sim_engine::world::kv_store::{Operation, Outcome, Request};
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
-#[doc(hidden)]
 pub use crate::basic_text::caption_under;
 pub(crate) use crate::basic_text::{NO_OP, entry, only_announces_change, term, vote};
 pub use crate::basic_text::{caption, grouped, payload, role};

@@ -22,7 +22,6 @@ use crate::motion::{Motion, NO_MOTION};
 
 /// An arrangement of the servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum Arrangement {
     /// The servers on a ring, with clients and messages, and without logs.
     #[default]
@@ -36,7 +35,6 @@ pub enum Arrangement {
 
 /// The choices about a picture.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct View<'a> {
     /// The width. The picture is at least [`View::NARROWEST`] wide.
     pub width: f64,
@@ -52,7 +50,6 @@ pub struct View<'a> {
     /// these facts hides them.
     pub has_facts: bool,
     /// True if the picture names a violated property. A page that announces it elsewhere turns this off.
-    #[doc(hidden)]
     pub names_violation: bool,
     /// True if the logs show the leader's `nextIndex` and `matchIndex`.
     pub has_progress: bool,
@@ -60,17 +57,13 @@ pub struct View<'a> {
     pub has_idle_clients: bool,
     /// True for a run that its user changes, and that no author has prepared. Its finished clients leave, and its
     /// first conflict keeps a column.
-    #[doc(hidden)]
     pub is_sandbox: bool,
     /// True if routine replication has no marks in the logs: no window, no consistency check, and no `nextIndex` or
     /// `matchIndex`. They keep their room, and return when replication becomes the subject.
-    #[doc(hidden)]
     pub is_calm: bool,
     /// True for a question of the practice exam, which keeps the picture of its release.
-    #[doc(hidden)]
     pub is_exam: bool,
     /// The client that the user has selected, which keeps a card of its own.
-    #[doc(hidden)]
     pub selected_client: Option<ClientId>,
     /// True if the rows leave room for the cards and buttons of the game: see [`Seating::board_rows`](crate::Seating).
     pub is_board: bool,
@@ -85,29 +78,23 @@ pub struct View<'a> {
     /// True if the messages of straight rows take more of the width that the logs do not need.
     pub has_wide_lane: bool,
     /// True if the author has asked for the ring beside the logs, which then fold to make room for it.
-    #[doc(hidden)]
     pub insists_on_ring: bool,
     /// The index that the logs will reach. The ring leaves room for it.
-    #[doc(hidden)]
     pub final_index: u64,
     /// The room that the other moments of a story need.
-    #[doc(hidden)]
     pub extent: Extent,
     /// True while time runs. Each message then keeps one form for its whole flight, even where it passes another one.
     /// In a still, it takes the nearest place on its line where it covers nothing.
     pub is_moving: bool,
     /// True if time runs so slowly that the eye can follow the messages of a heavy load.
-    #[doc(hidden)]
     pub is_slow_motion: bool,
     /// The places of the messages in the previous picture and at the coming stop.
-    #[doc(hidden)]
     pub motion: &'a Motion,
     /// The first index that gets a column; `None` for the latest entries.
     pub first_column: Option<u64>,
     /// The things that a sentence names. They keep their colour, and the rest turns pale.
     pub mentions: &'a [Mention],
     /// The entries that the texts of a stop name. They get readable columns, whether or not they are stressed.
-    #[doc(hidden)]
     pub named: &'a [Mention],
     /// Words beside servers.
     pub server_notes: &'a [(ServerId, String)],
@@ -177,14 +164,12 @@ impl View<'_> {
     }
 
     /// Returns the view with the eight colours for terms that the page and the exports have.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_eight_hues(self) -> Self {
         View { has_eight_hues: true, ..self }
     }
 
     /// Returns the view of an exported ring, whose key also explains the circles and the votes.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_explained_ring(self) -> Self {
         View { explains_ring: true, ..self }

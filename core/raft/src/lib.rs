@@ -109,6 +109,7 @@
 //! assert_eq!(node.view().role, RoleName::Leader);
 //! ```
 #![no_std]
+#![warn(missing_docs)]
 
 extern crate alloc;
 

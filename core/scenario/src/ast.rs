@@ -285,20 +285,17 @@ pub enum Which {
 
 impl Scenario {
     /// Returns the actions of all its steps.
-    #[doc(hidden)]
     pub fn actions(&self) -> impl DoubleEndedIterator<Item = &Action> + Clone {
         self.steps.iter().flat_map(|step| &step.actions)
     }
 
     /// Returns true if the header or a step makes such a change.
-    #[doc(hidden)]
     pub fn sets(&self, is_match: fn(&Change) -> bool) -> bool {
         self.settings.iter().any(|set| is_match(&set.change))
             || self.actions().any(|action| matches!(action, Action::Set(set) if is_match(&set.change)))
     }
 
     /// Returns the writes on its disks, and the requests of its steps.
-    #[doc(hidden)]
     pub fn operations(&self) -> impl DoubleEndedIterator<Item = &Operation> {
         let on_disks = self.starts.iter().flat_map(|start| &start.log).filter_map(|(_, write)| write.as_ref());
         let requested = self.actions().filter_map(|action| match action {
@@ -310,7 +307,6 @@ impl Scenario {
 
     /// Guesses whether a text without the line `drawn` comes from the whiteboard: it has stops, its network is manual,
     /// and no time passes.
-    #[doc(hidden)]
     pub fn is_drawn_story(&self) -> bool {
         let mut actions = self.actions();
         // The whiteboard has no place for notes and questions.
@@ -322,7 +318,6 @@ impl Scenario {
     }
 
     /// Returns the servers that a step starts, because the header does not have them.
-    #[doc(hidden)]
     pub fn newcomers(&self) -> Vec<ServerId> {
         let mut newcomers = Vec::new();
         for id in self.actions().flat_map(Action::joining_servers) {
@@ -338,7 +333,6 @@ impl Scenario {
 
 impl Action {
     /// Returns the servers that `add` or `reconfigure` names as members.
-    #[doc(hidden)]
     pub fn joining_servers(&self) -> Vec<ServerId> {
         let named = match self {
             Action::Reconfigure { change: Reconfiguration::Add(who), .. } => Vec::from([*who]),

@@ -122,7 +122,6 @@ impl Budget {
 
     /// Returns the limits for a solution of an exercise. Actions that are no faults have no limit, unless the exercise
     /// names them.
-    #[doc(hidden)]
     pub fn of_exercise(mut self) -> Budget {
         for kind in NO_FAULTS {
             if self.has_default(kind) && !self.names_default[kind as usize] {

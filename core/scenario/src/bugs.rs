@@ -521,7 +521,6 @@ impl Bug {
     }
 
     /// Returns true if a server with this bug relies on state that its disk does not keep, or does not have yet.
-    #[doc(hidden)]
     pub fn is_about_durability(self) -> bool {
         use HostMistake as H;
         match self.row().change {

@@ -28,7 +28,6 @@ pub(crate) fn is_right_to_left(c: char) -> bool {
 ///
 /// Unicode goes by the first letter, but a caption in any language can begin with `S1`, `x=1` or `RequestVote`. Such
 /// words do not count.
-#[doc(hidden)]
 pub fn reads_right_to_left(text: &str) -> bool {
     if !text.contains(is_right_to_left) {
         return false;
@@ -48,7 +47,6 @@ fn is_identifier(word: &str) -> bool {
 }
 
 /// Gives a line the direction of its paragraph, for a format without a `dir` attribute.
-#[doc(hidden)]
 pub fn in_direction_of(paragraph: &str, line: &str) -> String {
     // RIGHT-TO-LEFT EMBEDDING, and the POP DIRECTIONAL FORMATTING that ends it.
     if reads_right_to_left(paragraph) { ["\u{202B}", line, "\u{202C}"].concat() } else { line.into() }

@@ -39,13 +39,11 @@ impl Pace {
     }
 
     /// Returns the true time in which this clock measures a length of time.
-    #[doc(hidden)]
     pub fn lasts(self, measured: Time) -> Time {
         Pace::TRUE.instead_of(self, measured)
     }
 
     /// Returns the time that a clock with the speed `other` needs for what this clock measures in `length`.
-    #[doc(hidden)]
     pub fn instead_of(self, other: Pace, length: Time) -> Time {
         Time(length.0.saturating_mul(self.0.into()) / u64::from(other.0))
     }

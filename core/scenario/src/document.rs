@@ -25,9 +25,7 @@ mod used_names;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-#[doc(hidden)]
 pub use self::comments::{formatted, has_comments};
-#[doc(hidden)]
 pub use self::parse::lines_of_runs;
 use self::statements::STATEMENTS;
 use crate::labels::{Labelled, Labels};
@@ -43,9 +41,7 @@ pub const PICTURE_PARTS: [&str; 11] = [
 ];
 
 /// A part of Raft beyond roles and logs that the picture can draw.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Mechanism {
     Violations,
     Votes,
@@ -63,7 +59,6 @@ pub enum Mechanism {
 }
 
 /// The further words of `show`. A lesson draws these mechanisms only if it names them.
-#[doc(hidden)]
 pub const PICTURE_MECHANISMS: [(&str, Mechanism); 13] = [
     ("violations", Mechanism::Violations),
     ("votes", Mechanism::Votes),
@@ -91,7 +86,6 @@ pub struct Document {
 
 /// A kind of document.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum DocumentKind {
     /// A run, or an exercise.
     Scenario,
@@ -103,7 +97,6 @@ pub enum DocumentKind {
 
 /// The statements that apply to one run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct DocumentRun {
     /// The scenario.
     pub scenario: Scenario,
@@ -115,7 +108,6 @@ pub struct DocumentRun {
 
 /// The statements of a run beside its scenario.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Extras {
     /// `drawn`, `starts-at-stop`, `ends-at-stop`, `name`, `first-index` and `point`.
     pub labels: Labels,
@@ -159,7 +151,6 @@ pub struct Extras {
 
 /// The button of a step in a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct StepButton {
     /// The index of the step.
     pub step: usize,
@@ -171,7 +162,6 @@ pub struct StepButton {
 
 /// A wrong rule that a step of a lesson offers beside its `switch`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct StepOption {
     /// The index of the step.
     pub step: usize,
@@ -183,7 +173,6 @@ pub struct StepOption {
 
 /// A value with the line that gives it. Comparisons ignore the line.
 #[derive(Clone, Eq, Debug)]
-#[non_exhaustive]
 pub struct OnLine<T> {
     /// The line, from 1.
     pub line: u32,

@@ -76,7 +76,6 @@ impl Scoped {
     }
 
     /// Returns the links with settings of their own, each from its sender to its receiver.
-    #[doc(hidden)]
     pub fn special_links(&self) -> impl Iterator<Item = (ServerId, ServerId)> {
         self.links.iter().map(|(link, _)| *link)
     }

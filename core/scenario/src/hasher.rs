@@ -12,7 +12,6 @@ const SPLITMIX_MULTIPLIER: u64 = 0xbf58_476d_1ce4_e5b9;
 pub struct Digest(u64);
 
 impl Digest {
-    #[doc(hidden)]
     pub fn new() -> Digest {
         Digest(FNV_OFFSET_BASIS)
     }
@@ -24,7 +23,6 @@ impl Digest {
         digest.finish()
     }
 
-    #[doc(hidden)]
     pub fn word(&mut self, word: u64) {
         // A product carries changes only to higher bits. The rotation brings them back to the low ones.
         self.0 = (self.0 ^ word).wrapping_mul(FNV_PRIME).rotate_left(23);

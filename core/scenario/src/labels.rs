@@ -27,7 +27,6 @@ pub static NO_LABELS: Labels = Labels {
 
 /// A scenario with its names and its look. Whatever shows a run to a person takes this value, so it cannot forget them.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Labelled {
     /// The scenario.
     pub scenario: Arc<Scenario>,
@@ -52,7 +51,6 @@ impl Labelled {
     }
 
     /// Returns true if a reader begins at the first stop: the story says so or is drawn, and has no introduction.
-    #[doc(hidden)]
     pub fn opens_at_first_stop(&self) -> bool {
         (self.labels.starts_at_stop || self.is_drawn()) && self.scenario.about.is_empty()
     }

@@ -34,18 +34,13 @@ extern crate alloc;
 #[macro_use]
 pub mod text;
 pub mod value;
-#[doc(hidden)]
 pub mod hasher;
-#[doc(hidden)]
 pub mod characters;
 pub mod units;
 pub mod message_kind;
 pub mod clock;
-#[doc(hidden)]
 pub mod network_limits;
-#[doc(hidden)]
 pub mod operation;
-#[doc(hidden)]
 pub mod property;
 pub mod nodes;
 pub mod protocol;
@@ -53,7 +48,6 @@ pub mod predicate;
 pub mod quiz;
 pub mod budget;
 pub mod rule;
-#[doc(hidden)]
 pub mod bugs;
 pub mod programs;
 pub mod ast;
@@ -68,13 +62,9 @@ pub(crate) mod spelling;
 pub(crate) mod lex;
 pub(crate) mod sites;
 pub mod parse;
-#[doc(hidden)]
 pub mod document;
-#[doc(hidden)]
 pub mod labels;
-#[doc(hidden)]
 pub mod pointer;
-#[doc(hidden)]
 pub mod message_choice;
 mod remark;
 pub mod repair;
@@ -102,7 +92,6 @@ pub use protocol::Protocol;
 pub use quiz::{Answer, Answers, Quiz};
 pub use remark::Remark;
 pub use repair::{has_opening, read, read_condition, repaired};
-#[doc(hidden)]
 pub use spelling::distance;
 pub use units::Speed;
 

@@ -17,7 +17,6 @@ use crate::{End, MessageKind, ParseError, Problem, Who};
 
 /// One line `point messages`. It chooses one matching message on each link, or all that are in flight.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct MessageChoice {
     /// The kind of the messages; `None` chooses no message.
     pub kind: Option<MessageKind>,
@@ -35,7 +34,6 @@ pub struct MessageChoice {
 
 /// The state of a message at a stop.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Fate {
     /// It has reached its receiver.
     Arrived,
@@ -59,13 +57,11 @@ const FATES: [(Fate, &str); 5] = [
 
 impl MessageChoice {
     /// Returns the choice of all messages of a kind that are in flight.
-    #[doc(hidden)]
     pub fn in_flight(kind: MessageKind) -> MessageChoice {
         MessageChoice { kind: Some(kind), fate: Some(Fate::InFlight), ..MessageChoice::default() }
     }
 
     /// Returns true if a message has the kind, a sender and a receiver of this choice.
-    #[doc(hidden)]
     pub fn matches(&self, kind: MessageKind, from: End, to: End) -> bool {
         let has_sender = self.from.is_empty() || self.from.contains(&from);
         let has_receiver = self.to.is_empty() || self.to.contains(&to);

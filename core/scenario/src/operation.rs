@@ -104,7 +104,6 @@ pub struct Token {
 
 impl Operation {
     /// Returns `write _=_`, the write for an entry whose content does not matter. A picture shows only its term.
-    #[doc(hidden)]
     pub fn filler() -> Operation {
         Operation::Set { key: FILLER.into(), value: FILLER.into() }
     }

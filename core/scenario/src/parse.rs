@@ -57,7 +57,6 @@ impl Lines {
     }
 
     /// Returns the lines for the same steps with fewer actions: each action has the line of its trigger.
-    #[doc(hidden)]
     pub fn of_steps(&self) -> Lines {
         Lines { steps: self.steps.iter().map(|(line, actions)| (*line, alloc::vec![*line; actions.len()])).collect() }
     }

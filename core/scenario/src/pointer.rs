@@ -10,7 +10,6 @@ use crate::ast::{Action, Scenario, Select, Step};
 
 /// The target of a `point` line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Pointer {
     /// A server.
     Server(ServerId),

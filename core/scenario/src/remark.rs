@@ -16,7 +16,6 @@ const ESCAPE: char = '\n';
 
 /// An action that speaks to the reader or checks the run, as [`Action::remark`] returns it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Remark<'a> {
     /// `note TEXT`: a caption during which the run continues.
     Note(&'a str),
@@ -72,31 +71,26 @@ impl Action {
     }
 
     /// Returns the action `point messages`.
-    #[doc(hidden)]
     pub fn point_messages(choice: &MessageChoice) -> Action {
         Action::Mark(format!("{ESCAPE}{choice}"))
     }
 
     /// Returns true if it has a [`Remark`].
-    #[doc(hidden)]
     pub fn is_remark(&self) -> bool {
         matches!(self, Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) | Action::Expect { .. })
     }
 
     /// Returns the text of a `note` or a `stop`.
-    #[doc(hidden)]
     pub fn caption(&self) -> Option<&str> {
         if let Remark::Note(text) | Remark::Stop(text) = self.remark()? { Some(text) } else { None }
     }
 
     /// Returns true for a caption or a question, each of which makes its moment a stop of the story.
-    #[doc(hidden)]
     pub fn makes_stop(&self) -> bool {
         matches!(self.remark(), Some(Remark::Note(_) | Remark::Stop(_) | Remark::Question(_)))
     }
 
     /// Returns true for `point messages`.
-    #[doc(hidden)]
     pub fn chooses_messages(&self) -> bool {
         matches!(self.remark(), Some(Remark::Messages(_)))
     }
@@ -105,7 +99,6 @@ impl Action {
 impl Scenario {
     /// Returns the scenario in which the caption at an action of a step has another text. `None` removes the caption,
     /// the choice of messages that only it had, and the step if nothing is left of it.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_caption(&self, step: usize, action: usize, text: Option<String>) -> Scenario {
         let mut edited = self.clone();

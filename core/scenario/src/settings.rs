@@ -5,7 +5,6 @@
 //! ([`Settings::config`]), the control on the page, the comparisons of two clusters, and the random schedules.
 //! `settings/define.rs` explains each line of a row.
 //!
-//!
 //! The `config` functions run in the order of the rows, so `never-leads` must follow `pre-vote`, which it overrides.
 
 #[macro_use]

@@ -80,13 +80,11 @@ impl Text {
     }
 
     /// Creates a key or a value of a user, which is not taken for the name of a server.
-    #[doc(hidden)]
     pub fn literal(value: &str) -> Text {
         Text::new(LITERAL, [Text::verbatim(value)])
     }
 
     /// Returns true if it comes from [`Text::literal`].
-    #[doc(hidden)]
     pub fn is_literal(&self) -> bool {
         self.template() == Some(LITERAL)
     }
@@ -136,7 +134,6 @@ impl Text {
     }
 
     /// Returns the text with each position such as `5@3` spelled out: "entry 5 of term 3".
-    #[doc(hidden)]
     #[must_use]
     pub fn with_positions_in_words(&self) -> Text {
         self.replacing(&|part| match &part.form {
@@ -148,7 +145,6 @@ impl Text {
 
     /// Returns the text with other texts in place of some parts. `replace` gets a part before the parts inside it, and
     /// never gets the inside of a literal.
-    #[doc(hidden)]
     #[must_use]
     pub fn replacing(&self, replace: &dyn Fn(&Text) -> Option<Text>) -> Text {
         if let Some(replacement) = replace(self) {

@@ -12,7 +12,6 @@ use super::MAX_TIME;
 const MAX_NAME_DIGITS: usize = 9;
 
 /// Returns the number in `S3` or `C2`.
-#[doc(hidden)]
 pub fn named(text: &str, letter: char) -> Option<u32> {
     let digits =
         text.strip_prefix(letter).filter(|digits| digits.len() <= MAX_NAME_DIGITS && !digits.starts_with('0'))?;
@@ -20,14 +19,12 @@ pub fn named(text: &str, letter: char) -> Option<u32> {
 }
 
 /// Parses a number that has only decimal digits.
-#[doc(hidden)]
 pub fn number(text: &str) -> Option<u64> {
     if text.bytes().all(|byte| byte.is_ascii_digit()) { text.parse().ok() } else { None }
 }
 
 /// The reason why a word is not a time.
 #[derive(Debug)]
-#[doc(hidden)]
 pub enum NoTime {
     TooFine,
     TooLong,
@@ -35,7 +32,6 @@ pub enum NoTime {
 }
 
 /// Parses `250us`, `20ms`, `1.5s`.
-#[doc(hidden)]
 pub fn time(text: &str) -> core::result::Result<Time, NoTime> {
     let unit_start = text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or(NoTime::Other)?;
     let (amount, unit) = text.split_at(unit_start);
@@ -84,7 +80,6 @@ pub(crate) const BYTE_UNITS: [(u32, &str); 5] =
     [(1 << 20, "MiB"), (1_000_000, "MB"), (1 << 10, "KiB"), (1_000, "KB"), (1, "B")];
 
 /// Multiplies a number such as `12.5` by a factor; `None` unless the product is whole.
-#[doc(hidden)]
 pub fn scaled(amount: &str, factor: u64) -> Option<u64> {
     // `12.5` is 125 / 10.
     let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
@@ -95,7 +90,6 @@ pub fn scaled(amount: &str, factor: u64) -> Option<u64> {
 }
 
 /// Returns the factor of a prefix such as `k` or `Gi`, in upper or lower case.
-#[doc(hidden)]
 pub fn prefix_factor(prefix: &str) -> Option<u64> {
     const DECIMAL: [(&str, u64); 4] = [("", 1), ("k", 1_000), ("M", 1_000_000), ("G", 1_000_000_000)];
     const BINARY: [(&str, u64); 3] = [("Ki", 1 << 10), ("Mi", 1 << 20), ("Gi", 1 << 30)];

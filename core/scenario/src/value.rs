@@ -85,7 +85,6 @@ impl<'a> Value<'a> {
 }
 
 /// Returns true if `name`, in lower case and without the separators of its words, is `plain`.
-#[doc(hidden)]
 pub fn alike(name: &str, plain: &str) -> bool {
     let letters = name.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| byte.to_ascii_lowercase());
     letters.eq(plain.bytes())

@@ -32,7 +32,6 @@ pub mod recording;
 pub(crate) mod records;
 mod refused;
 pub mod run;
-#[doc(hidden)]
 pub mod watch;
 pub mod schedule;
 pub mod stages;
@@ -49,7 +48,6 @@ pub mod readable;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use possible_causes::cause_sentence;
 pub use raft_sim_scenario::programs::contract::{Answer, Effect, Fault, Feature, Input, Programs, Report, Terms};
 pub use records::{Record, What};

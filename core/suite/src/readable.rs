@@ -23,7 +23,6 @@ const LONG_VALUE: usize = 100;
 
 /// A record for the story of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ReadableRecord {
     /// The record, with [readable values](readable_value).
     pub record: Record,

@@ -44,13 +44,11 @@ pub fn step_line(at: Time, server: ServerId, input: &Input, answer: Option<&str>
 }
 
 /// Returns the last line of a recording that `raftlab play` sends for a failed lab. It names a line of the code.
-#[doc(hidden)]
 pub fn diagnosis_line(text: &str) -> String {
     json!({"event": "diagnosis", "text": text}).to_string()
 }
 
 /// Returns the text of the [`diagnosis_line`], if a recording ends with one.
-#[doc(hidden)]
 pub fn diagnosis(recording: &str) -> Option<String> {
     let line: Value = serde_json::from_str(recording.lines().next_back()?).ok()?;
     if line["event"] != "diagnosis" {

@@ -50,7 +50,6 @@ pub struct Played {
 
 impl Played {
     /// Returns true if the check of linearizability has given up.
-    #[doc(hidden)]
     pub fn is_unchecked(&self) -> bool {
         self.records.last().is_some_and(|record| record.what == unchecked())
     }

@@ -28,7 +28,6 @@ enum TestKind {
 /// The result of a test. `F` is the caller's description of a failure.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "result", rename_all = "lowercase"))]
-#[non_exhaustive]
 pub enum Verdict<F> {
     /// No problem was found.
     Passed,

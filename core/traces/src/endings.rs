@@ -7,7 +7,6 @@ use super::leadership::Loss;
 
 /// The end of a leadership.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Ending {
     /// Its reason.
     pub reason: Reason,
@@ -17,7 +16,6 @@ pub struct Ending {
 
 /// The reason why a leadership ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Reason {
     /// The leader transferred its leadership.
     Transfer,
@@ -39,7 +37,6 @@ pub enum Reason {
 
 /// A time without a leader, in whole milliseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Gap {
     /// Lines show its start and its end.
     Exact(Time),

@@ -20,7 +20,6 @@ extern crate alloc;
 extern crate raft_sim_scenario;
 
 pub mod decode;
-#[doc(hidden)]
 pub mod problems;
 mod reading;
 mod reader;
@@ -71,7 +70,6 @@ use alloc::string::String;
 use core::fmt;
 
 pub use clocks::Clock;
-#[doc(hidden)]
 pub use endings::{Ending, Gap, Reason};
 pub use finding::{Certainty, Finding, Rule};
 pub use journal::{Failure, Journal, Message};
@@ -81,7 +79,6 @@ pub use replay::{Replay, Step, value};
 pub use report::Report;
 pub use rerun::rerun;
 pub use server::{Change, Server};
-#[doc(hidden)]
 pub use sightings::Sighting;
 pub use time_stamps::Moment;
 pub use write::write;

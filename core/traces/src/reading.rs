@@ -112,7 +112,6 @@ impl<T: AsRef<str>> Reading<T> {
 
     /// Returns the known problems of real servers in the log, the one that explains most first. They are there after
     /// the last line, even if the log is refused because it has nothing to check.
-    #[doc(hidden)]
     pub fn sightings(&self) -> &[Sighting] {
         &self.reader.server_log.sightings
     }

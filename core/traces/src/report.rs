@@ -56,7 +56,6 @@ pub struct Report {
     /// The lines that explain why the leaders were lost.
     pub causes: Vec<Cause>,
     /// The first of the elections at the end of a real cluster's log, if they repeat and no line shows a winner.
-    #[doc(hidden)]
     pub leaderless: Option<Odd>,
     /// The end of each leadership, by its line and its term.
     endings: BTreeMap<(u64, Option<u64>), Ending>,
@@ -73,7 +72,6 @@ impl Report {
     }
 
     /// Returns why a leadership ended, and how long there was no leader after it.
-    #[doc(hidden)]
     pub fn ending(&self, reign: &LeaderInterval) -> Option<Ending> {
         self.endings.get(&(reign.line, reign.term)).copied()
     }
@@ -84,7 +82,6 @@ impl Report {
     }
 
     /// Returns the first `count` findings, and then the first one of each rule that those lack.
-    #[doc(hidden)]
     pub fn first_findings(&self, count: usize) -> Vec<&Finding> {
         let mut first: Vec<&Finding> = Vec::new();
         for finding in self.all() {

@@ -47,7 +47,6 @@ pub fn rerun(leadership: &Leadership, format: Format) -> Option<Scenario> {
 
 impl Report {
     /// Returns [`rerun`] of the largest Raft group. A report also knows transfers, and leaders that gave up.
-    #[doc(hidden)]
     pub fn rerun(&self) -> Option<Scenario> {
         let reason = |reign: &LeaderInterval| self.ending(reign).map_or(Reason::Unknown, |ending| ending.reason);
         scenario(self.leadership.first()?, self.format, &reason)

@@ -17,7 +17,6 @@ const MAX_PEERS: usize = 4;
 
 /// A known problem in a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Sighting {
     /// The problem.
     pub problem: &'static Problem,

@@ -49,7 +49,6 @@ fn names(drawn: &Picture) -> Vec<&'static str> {
         Mark::Shape(shape) => all.push(shape.name),
         Mark::Label(label) => all.push(label.name),
         Mark::Group(group) => all.extend(if let Subject::Part(name) = group.subject { Some(name) } else { None }),
-        _ => {}
     });
     all
 }

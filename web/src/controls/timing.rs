@@ -84,7 +84,6 @@ fn max_micros(span: &Range<Time>) -> u64 {
 
 /// A problem with the times, and the two times that cause it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "the variants describe their fields")]
 pub enum Warning {
     /// Votes cannot arrive before the candidate's timeout.
     VotesTooSlow { round_trip: Time, min_timeout: Time },

@@ -48,6 +48,5 @@ pub fn counterpart(kind: Counterpart) -> Option<&'static str> {
         Counterpart::WithRule => "With the rule",
         Counterpart::WithFix => "With the fix",
         Counterpart::WithoutFix => "Without the fix",
-        _ => return None,
     })
 }

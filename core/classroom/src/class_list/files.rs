@@ -49,7 +49,6 @@ pub fn is_system_file(name: &str) -> bool {
 
 impl Student {
     /// Says that the name is from this file, and is no reason to join the entry with one of another such file.
-    #[doc(hidden)]
     pub fn keep_apart_from_other_files(&mut self, file: &str) {
         if !self.is_listed {
             self.identity.details.push(Detail::new(String::new(), file));
@@ -59,7 +58,6 @@ impl Student {
 
 impl Roster {
     /// Returns the content of a file that cannot be read.
-    #[doc(hidden)]
     pub fn unreadable(path: &str, why: &str) -> Roster {
         let file = path.rsplit('/').next().unwrap_or(path);
         let submission = Submission { solutions: vec![unread(file, why)], file: file.into(), name: String::new() };
@@ -67,7 +65,6 @@ impl Roster {
     }
 
     /// Returns this content, or a placeholder for its file if it has neither a link nor a list of students.
-    #[doc(hidden)]
     pub fn or_unreadable(self, path: &str) -> Roster {
         let is_empty = |entry: &Student| entry.submission.solutions.is_empty() && entry.quoted.is_empty();
         let has_nothing = self.students.iter().all(is_empty) && !self.is_list();
@@ -75,7 +72,6 @@ impl Roster {
     }
 
     /// Gives the content of a file in the folder of a class to its owner, unless it is a class list.
-    #[doc(hidden)]
     pub fn of_path(self, path: &str) -> Vec<Student> {
         let content = self.or_unreadable(path);
         if let Some(from_moodle) = path.split('/').find(|part| part.contains("_assignsubmission_")) {

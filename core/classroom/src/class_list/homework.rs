@@ -19,7 +19,6 @@ pub struct Homework {
 
 /// The result of a student in one level.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum LevelMark {
     /// These moves win the level.
     Won(Vec<Move>),
@@ -31,7 +30,6 @@ pub enum LevelMark {
 
 impl Homework {
     /// Creates an empty homework for a game with these levels.
-    #[doc(hidden)]
     pub fn of_game(names: &'static [&'static str]) -> Homework {
         Homework { levels: Vec::new(), numbered: names }
     }

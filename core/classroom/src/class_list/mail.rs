@@ -21,7 +21,6 @@ use quotation::{Body, FoundHeader, Header, Person, headers, introduces_quotation
 
 /// A mail after its MIME parts are decoded.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct Mail {
     header: Header,
     /// The forms of its text, such as plain text and HTML. The first one with a solution counts.

@@ -34,11 +34,9 @@ use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::exam::read_sheet;
 use raft_sim_scenario::characters::is_forbidden;
 
-#[doc(hidden)]
 pub use files::{binary_format, is_system_file, looks_binary};
 pub use homework::{Homework, LevelMark};
 pub use identity::Identity;
-#[doc(hidden)]
 pub use mail::Mail;
 pub use results::{Count, Results, Row};
 pub use roster::{Roster, Student};

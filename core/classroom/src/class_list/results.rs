@@ -192,7 +192,6 @@ impl Results {
     }
 
     /// Does the same as [`Results::identify`], and checks that times confirm the order of the student's solutions.
-    #[doc(hidden)]
     pub fn attribute_to(&mut self, student: &Student) {
         self.identify(&student.identity);
         if let Some(row) = self.rows.last_mut() {
@@ -203,7 +202,6 @@ impl Results {
     }
 
     /// Returns the doubts that only the grading shows. [`Roster::notes`](super::Roster::notes) has the others.
-    #[doc(hidden)]
     pub fn notes(&self) -> Vec<Text> {
         let doubts: Vec<Vec<Doubt>> = self.rows.iter().map(Row::doubts).collect();
         doubts::notes(self.rows.iter().zip(&doubts).map(|(row, doubts)| (&*row.name, &**doubts)))
@@ -321,7 +319,6 @@ impl Row {
     }
 
     /// Returns true if another solution with another result may be the student's latest one.
-    #[doc(hidden)]
     pub fn has_unclear_order(&self) -> bool {
         self.has_unclear_order
     }

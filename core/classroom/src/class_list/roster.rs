@@ -21,7 +21,6 @@ use super::{ClassList, Identity, Solution, Submission};
 
 /// A submission with the identity of its student.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Student {
     /// The number and the email address.
     pub identity: Identity,
@@ -47,7 +46,6 @@ pub struct Student {
 
 /// A [`ClassList`] that keeps the identities. A student can have several entries until [`Roster::merged`] joins them.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Roster {
     /// The entries in the order of the list.
     pub students: Vec<Student>,

@@ -25,7 +25,6 @@ use crate::saved_write::SavedWrite;
 
 /// The result of a win in words.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Harm {
     /// The heading.
     pub heading: Text,

@@ -16,7 +16,6 @@ const BUDGET_FROM_START: usize = 40_000;
 
 /// A hint.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Hint {
     /// The next move of a win, and the number of moves of this win from here on.
     Move(Move, usize),

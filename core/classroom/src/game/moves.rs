@@ -15,7 +15,6 @@ use super::{Game, MOST_MOVES};
 
 /// A move, with its letters in a link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Move {
     /// `t1`: S1 starts an election, or sends heartbeats if it is a leader.
     Timer(ServerId),
@@ -49,7 +48,6 @@ pub enum Move {
 
 /// A thing that the network does with a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Handling {
     /// It arrives.
     Deliver,

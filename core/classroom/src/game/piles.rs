@@ -12,7 +12,6 @@ use super::Game;
 
 /// The messages that wait on the link from one server to another.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Pile {
     /// The sender.
     pub from: ServerId,
@@ -24,7 +23,6 @@ pub struct Pile {
 
 /// A message in words.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct MessageCard {
     /// The paper's name of a request, or the word for a reply.
     pub name: Text,

@@ -20,7 +20,6 @@ use crate::level::Level;
 
 /// The comparison of a game with the same moves against correct Raft.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Replay {
     /// The game against correct Raft, up to the first move after which a role, a log, a commit index or a client's
     /// answer differs. It also ends before a move that is not possible there.

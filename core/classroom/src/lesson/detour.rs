@@ -18,7 +18,6 @@ use crate::mistake::LineMistake;
 
 /// A wrong rule, or a trade-off, that the reader can choose.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Detour {
     /// Its name in links.
     pub name: String,

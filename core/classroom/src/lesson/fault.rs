@@ -11,7 +11,6 @@ use super::{Button, LessonStop};
 
 /// A fault, or the repair of one, with its place in the picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum PictureFault {
     /// A server crashes.
     Crash(ServerId),

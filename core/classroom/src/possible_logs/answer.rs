@@ -16,7 +16,6 @@ use super::{Candidate, Cell, Committed, Contradiction, Fate, LogTable, MOST_SERV
 
 /// The past and the future of logs that can exist.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LogAnswer {
     /// A shortest run to the logs. A leader of this run commits each entry that is certainly committed.
     pub origin: Origin,
@@ -34,7 +33,6 @@ pub struct LogAnswer {
 
 /// The answer to "Can this entry be lost?"
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct EntryRisk {
     /// The answer with its condition.
     pub text: Text,
@@ -74,7 +72,6 @@ impl LogTable {
 
     /// Returns a remark if the logs can exist, and have no answer because another server is in a higher term than the
     /// leader. Such a table must not be called impossible.
-    #[doc(hidden)]
     pub fn old_leader(&self) -> Option<Text> {
         let (_, term) = self.leader()?;
         let is_old = term < self.logs.newest_term() && self.logs.objection().is_none();

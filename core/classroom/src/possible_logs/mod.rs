@@ -63,7 +63,6 @@ mod run;
 mod table;
 mod log;
 mod history;
-#[doc(hidden)]
 pub mod start_lines;
 mod backwards;
 

@@ -19,7 +19,6 @@ use super::{LogTable, ReadError};
 
 /// The table of a question, and the lines around it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct PastedQuestion {
     /// The logs.
     pub table: LogTable,

@@ -35,7 +35,6 @@ impl Deck {
     }
 
     /// Does the same with the names and the look of a story.
-    #[doc(hidden)]
     pub fn add_story(&mut self, story: &Labelled, until: Time, link: &str) {
         let walk = Walk::new(story);
         let mut actions = story.scenario.actions();

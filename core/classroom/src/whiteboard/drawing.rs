@@ -22,7 +22,6 @@ use crate::possible_logs::start_lines::add_votes;
 
 /// The moment at which the author works.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Cursor {
     /// The number of finished steps. It locates the moment if an edit has made the time and the event invalid.
     pub steps: usize,

@@ -21,7 +21,6 @@ pub const MAX_FIRST_INDEX: u64 = 1_000;
 
 /// A drawn start. It can be one that no run has, because the author may be in the middle of typing.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Setup {
     /// The servers in ascending order. At most one of them leads.
     pub rows: Vec<SetupRow>,
@@ -33,7 +32,6 @@ pub struct Setup {
 
 /// A server at the start. A value that the author has not typed follows from the rest.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SetupRow {
     /// The server.
     pub id: ServerId,
@@ -51,7 +49,6 @@ pub struct SetupRow {
 
 /// The role of a server at the start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum SetupRole {
     /// A follower.
     Follower,
@@ -105,7 +102,6 @@ impl Setup {
 
     /// Gives the entries the writes that a pasted table prints, such as `x=1` or `x←1`. Returns the other commands,
     /// which no entry can hold.
-    #[doc(hidden)]
     pub fn add_writes_of(&mut self, question: &PastedQuestion) -> Vec<String> {
         let mut others = Vec::new();
         for (entry, command) in &question.commands {

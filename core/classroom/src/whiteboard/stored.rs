@@ -37,7 +37,6 @@ const MAX_INDEX: u64 = MAX_FIRST_INDEX + MOST_ENTRIES as u64;
 
 /// A saved story.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct StoredStory {
     /// The link to the moment of its last edit, from `#` on.
     pub link: String,

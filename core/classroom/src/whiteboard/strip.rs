@@ -24,7 +24,6 @@ const THUMBNAIL_COLUMNS: u64 = 12;
 
 /// The stops of a scenario, and the step at which it fails.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Strip {
     /// The stops in their order, including those that the run does not reach.
     pub stops: Vec<StripStop>,
@@ -34,7 +33,6 @@ pub struct Strip {
 
 /// A moment with a caption.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct StripStop {
     /// The index of its step.
     pub step: usize,
@@ -92,7 +90,6 @@ impl Proposals {
 
 /// The servers and the ends of their logs.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Thumbnail {
     /// A row for each server.
     pub rows: Vec<ThumbnailRow>,
@@ -100,7 +97,6 @@ pub struct Thumbnail {
 
 /// A server in a thumbnail.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct ThumbnailRow {
     /// The term that it leads.
     pub leads: Option<Term>,

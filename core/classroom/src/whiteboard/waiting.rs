@@ -15,7 +15,6 @@ use crate::game::piles::card;
 
 /// The messages that wait on one link, held or in flight.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct WaitingPile {
     /// The sender.
     pub from: Place,
@@ -27,7 +26,6 @@ pub struct WaitingPile {
 
 /// A message in a pile.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct WaitingMessage {
     /// Its number in the run.
     pub id: u64,
@@ -79,7 +77,6 @@ fn other_card(world: &World, flight: &Flight) -> MessageCard {
 
 /// A time that has to pass before the story can go on.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Wait {
     /// Its end.
     pub until: Time,

@@ -1,5 +1,4 @@
 //! The command line as a person meets it: what it prints, and how it exits.
-#![allow(missing_docs)]
 
 mod advice;
 mod classes;

@@ -2,7 +2,6 @@
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
-#![allow(missing_docs)]
 
 mod urls;
 mod why;

@@ -164,7 +164,6 @@ fn has_no_order(history: &[Asked], budget: &mut usize) -> bool {
 
 /// Returns a history without the requests and answers after the answer to the operation at a position. Answers of the
 /// same time count in the order of their positions.
-#[doc(hidden)]
 pub fn known_at(history: &[Asked], (time, last_position): (Time, usize)) -> Vec<Asked> {
     let mut known = Vec::new();
     for (position, asked) in history.iter().enumerate().filter(|(_, asked)| asked.invoked <= time) {

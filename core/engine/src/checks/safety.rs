@@ -253,7 +253,6 @@ impl Checker {
 
     /// Removes and returns the violations so far. The checker then has room for further ones, and can find the same
     /// ones again.
-    #[doc(hidden)]
     pub fn take_violations(&mut self) -> Vec<Violation> {
         core::mem::take(&mut self.violations)
     }
@@ -269,19 +268,16 @@ impl Checker {
     }
 
     /// Returns the term of the committed entry at an index, even if no server has the entry any more.
-    #[doc(hidden)]
     pub fn committed_term(&self, index: Index) -> Option<Term> {
         self.committed_at(index).map(|committed| committed.entry.term)
     }
 
     /// Returns the committed entry at an index, even if no server has the entry any more.
-    #[doc(hidden)]
     pub fn committed_entry(&self, index: Index) -> Option<&Entry> {
         self.committed_at(index).map(|committed| &committed.entry)
     }
 
     /// Returns the content of an entry that a leader has created, even if no server has the entry any more.
-    #[doc(hidden)]
     pub fn created_payload(&self, at: Position) -> Option<&Payload> {
         self.created_at(at).map(|created| &created.payload)
     }
@@ -291,14 +287,12 @@ impl Checker {
     }
 
     /// Returns the index at which a client's request took effect first.
-    #[doc(hidden)]
     pub fn first_applied(&self, client: ClientId, serial: u64) -> Option<Index> {
         let (_, first_indexes) = self.request_indexes.iter().find(|(other, _)| *other == client)?;
         first_indexes.at(offset_of(serial)?).copied().filter(|index| *index != NOT_APPLIED)
     }
 
     /// Records the new leader of a term, and checks Election Safety and Leader Completeness.
-    #[doc(hidden)]
     pub fn elected(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
         match self.leaders.binary_search_by_key(&term, |(term, _)| *term) {
             Ok(position) => {
@@ -368,7 +362,6 @@ impl Checker {
     }
 
     /// Records that a server stored an entry after one of the term `previous`, and checks Log Matching.
-    #[doc(hidden)]
     pub fn stored(&mut self, now: Time, server: ServerId, at: Position, previous: Term, payload: &Payload) {
         let Some(offset) = offset_of(at.index.0) else { return };
         while self.created.end() <= offset {
@@ -392,7 +385,6 @@ impl Checker {
     }
 
     /// Records that a server applied an entry. The first server that applies it shows that it is committed.
-    #[doc(hidden)]
     pub fn applied(&mut self, now: Time, server: ServerId, term: Term, index: Index, entry: &Entry) {
         match self.committed_at(index) {
             Some(CommittedEntry { entry: first, .. }) => {
@@ -538,14 +530,12 @@ impl Checker {
     }
 
     /// Returns the highest index that any server has stored.
-    #[doc(hidden)]
     pub fn stored_up_to(&self) -> Index {
         Index(self.created.end() as u64)
     }
 
     /// Starts the checker in the middle of a run: all entries up to this index count as committed, with unknown
     /// content.
-    #[doc(hidden)]
     pub fn begin_after(&mut self, last: Index) {
         let offset = usize::try_from(last.0).unwrap_or(usize::MAX);
         if self.committed.end() == 0 {

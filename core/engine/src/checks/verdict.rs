@@ -29,7 +29,6 @@ impl Run {
     }
 
     /// Does the same for a caller that has checked linearizability, and so can report a check that gave up.
-    #[doc(hidden)]
     pub fn unexpected_violations_given(&self, order: &linearizability::Verdict) -> Vec<Unexpected> {
         let scenario = self.scenario();
         let world = self.world();

@@ -26,11 +26,9 @@ use raft_sim_scenario::MessageKind;
 
 pub use election_cost::ElectionCost;
 pub use histogram::Histogram;
-#[doc(hidden)]
 pub use report::FullReport;
 pub use report::{ColumnReport, MessageReport, Report, ServerReport, Shape};
 pub use series::{Column, Series, ServerColumn};
-#[doc(hidden)]
 pub use writes::{WriteFigures, Writes};
 
 use crate::world::network::{Flight, Parcel};
@@ -237,7 +235,6 @@ impl Metrics {
     }
 
     /// Returns the writes of the load over time, or `None` if the run has had no load so far.
-    #[doc(hidden)]
     pub fn writes(&self) -> Option<&Writes> {
         self.writes.as_deref()
     }
@@ -250,7 +247,6 @@ impl Metrics {
     }
 
     /// Returns the times from the offer of the load's writes to their commit; `None` in a run without load.
-    #[doc(hidden)]
     pub fn write_latencies(&self) -> Option<&Histogram> {
         self.writes.is_some().then_some(&self.tally.write_latencies)
     }
@@ -282,7 +278,6 @@ impl Metrics {
 
     /// Returns the longest time from the loss of a leader until the next commit. It is longer than the time without a
     /// leader, because a new leader first commits the entries that it had at its election.
-    #[doc(hidden)]
     pub fn longest_until_commit(&self, now: Time) -> Time {
         let open = self.awaits_commit_since.map_or(Time::ZERO, |from| now.since(from));
         self.tally.longest_until_commit.max(open)

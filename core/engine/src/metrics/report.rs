@@ -56,7 +56,6 @@ pub struct Report {
 /// A [`Report`], and the metric for which that released type has no field.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(Serialize), serde(rename_all = "camelCase"))]
-#[non_exhaustive]
 pub struct FullReport {
     /// The metrics of every run.
     #[cfg_attr(feature = "serde", serde(flatten))]

@@ -25,9 +25,7 @@ use serde::Serialize;
 
 pub(crate) use adapt::adapt;
 pub use csv::csv;
-#[doc(hidden)]
 pub use csv::csv_with_extras;
-#[doc(hidden)]
 pub use extra::{ExtraMeasure, ExtraMetrics, NEXT_COMMIT, WRITE_LATENCIES};
 pub use measure::{MEASURES, Measure, OF_PROTOCOLS, Unit};
 pub use summary::{Ranked, Spread, Summary, SummedProblem, SummedViolation};
@@ -170,7 +168,6 @@ impl Plan {
     }
 
     /// Returns the metrics of one run, including those that a [`Sample`] lacks.
-    #[doc(hidden)]
     pub fn sample_with_extras(&self, seed: u64) -> (Sample, ExtraMetrics) {
         let mut run = SeedRun::new(self, seed);
         loop {
@@ -208,7 +205,6 @@ impl Samples {
     }
 
     /// Returns the further metrics of the finished runs.
-    #[doc(hidden)]
     pub fn extras(&self) -> &[ExtraMetrics] {
         &self.extras
     }

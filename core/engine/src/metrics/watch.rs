@@ -20,7 +20,6 @@ impl World {
     }
 
     /// Returns the highest index that is known to be committed.
-    #[doc(hidden)]
     pub fn committed(&self) -> Index {
         self.outside.as_ref().map_or(self.checker.committed(), |outside| outside.committed)
     }
@@ -36,7 +35,6 @@ impl World {
     }
 
     /// Stops the metrics, for callers that try many worlds.
-    #[doc(hidden)]
     pub fn measure_no_more(&mut self) {
         self.metrics = Metrics { is_off: true, ..Metrics::new(core::iter::empty()) };
         self.progress = Progress::default();
@@ -71,13 +69,11 @@ impl World {
     }
 
     /// Returns the time that the busiest link needs for the messages that wait in front of it.
-    #[doc(hidden)]
     pub fn longest_link_queue(&self) -> Time {
         self.network.longest_queue(self.now)
     }
 
     /// Returns the time that the busiest disk needs for its incomplete writes.
-    #[doc(hidden)]
     pub fn longest_disk_queue(&self) -> Time {
         let last_writes = self.servers.iter().filter_map(|server| server.process()?.disk.unsynced.back());
         last_writes.map(|write| write.due.since(self.now)).max().unwrap_or_default()

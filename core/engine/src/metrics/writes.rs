@@ -24,7 +24,6 @@ const KEPT_TICKS: usize = 30;
 
 /// The figures of the load in a span of time.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
 pub struct WriteFigures {
     /// The start of the span.
     pub from: Time,

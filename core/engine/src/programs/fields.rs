@@ -11,7 +11,6 @@ const MAX_FIELDS: usize = 100;
 
 /// The variables of one server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
 pub struct ProgramFields {
     /// The variables, in the order in which the program first reported them.
     pub fields: Vec<ProgramField>,
@@ -25,7 +24,6 @@ pub struct ProgramFields {
 
 /// A variable of a program.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct ProgramField {
     /// Its name.
     pub name: Arc<str>,
@@ -43,7 +41,6 @@ pub struct ProgramField {
 
 /// A value that a restart did not bring back.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct LostValue {
     /// The variable before the crash.
     pub before: ProgramField,

@@ -3,9 +3,7 @@
 pub mod checks;
 pub(crate) mod majority;
 pub(crate) mod elections;
-#[doc(hidden)]
 pub mod fields;
-#[doc(hidden)]
 pub mod lab_words;
 pub mod storm;
 mod unfinished_writes;

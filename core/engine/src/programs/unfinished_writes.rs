@@ -6,7 +6,6 @@ use crate::world::World;
 
 impl World {
     /// Returns the index of a program's oldest unfinished write among all writes since its start, from 0.
-    #[doc(hidden)]
     pub fn first_unfinished_write(&self, id: ServerId) -> Option<usize> {
         let oldest = self.program(id)?.writes.front()?;
         // Tokens count from 1.

@@ -55,7 +55,6 @@ impl Timeline {
 
     /// Executes actions as one step on the world that is shown. Unlike [`Timeline::act`], it also removes the later
     /// steps of the same time, such as an action that the user has stepped back. A refusal changes nothing.
-    #[doc(hidden)]
     pub fn act_here(&mut self, actions: Vec<Action>) -> Result<(), Refused> {
         if self.scenario_until_here().steps.len() >= MAX_STEPS {
             return Err(Refused::TooManySteps);
@@ -77,7 +76,6 @@ impl Timeline {
     }
 
     /// Like [`Timeline::act_here`], but those of the first `given` steps that are due now happen first.
-    #[doc(hidden)]
     pub fn act_after_given(&mut self, given: usize, actions: Vec<Action>) -> Result<(), Refused> {
         if !self.is_given_due(given) {
             return self.act_here(actions);
@@ -91,7 +89,6 @@ impl Timeline {
     }
 
     /// Executes those of the first `given` steps that are due now.
-    #[doc(hidden)]
     pub fn finish_given(&mut self, given: usize) {
         while self.is_given_due(given) && self.execute_event() {}
     }
@@ -151,7 +148,6 @@ impl Timeline {
 
     /// Removes the lines of the script that have not happened, as an action would, and keeps the old run as a branch.
     /// Of a step that is open or has failed, the finished lines stay.
-    #[doc(hidden)]
     pub fn cut_script(&mut self) {
         let scenario = self.scenario_until_here();
         self.keep_branch(&scenario);
@@ -191,7 +187,6 @@ impl Timeline {
     }
 
     /// Adds a text right after the present step, and keeps the later steps. See [`Timeline::annotate`].
-    #[doc(hidden)]
     pub fn annotate_here(&mut self, text: Action) -> Result<Time, Refused> {
         let end = self.end;
         if self.run.is_halted() {

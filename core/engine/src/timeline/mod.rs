@@ -35,7 +35,6 @@ use keyframes::{Keyframe, Keyframes};
 use open_step::OpenStep;
 use recent::Recent;
 use scout::Scout;
-#[doc(hidden)]
 pub use versions::Divergence;
 
 use crate::world::event_log::{Record, Trace, What};
@@ -134,7 +133,6 @@ impl Timeline {
     }
 
     /// Returns the latest stored state of this branch. After a seek into the past, it is close to [`Timeline::end`].
-    #[doc(hidden)]
     pub fn furthest(&self) -> &Run {
         let stored = self.keyframes.last(|_| true);
         if stored.events() > self.events() { &stored.run } else { &self.run }
@@ -178,7 +176,6 @@ impl Timeline {
 
     /// Moves towards a moment among those of one time: the one after `event`. The time bounds the work, so the number
     /// may come from anyone. Returns true at that event, or after all events of the time if there are fewer.
-    #[doc(hidden)]
     pub fn approach_moment(&mut self, time: Time, event: u64, budget: usize) -> bool {
         let time = time.min(LONGEST);
         let is_before = |run: &Run, time: Time| run.world().now() <= time && run.world().events() <= event;
@@ -205,7 +202,6 @@ impl Timeline {
     }
 
     /// Moves towards an event and its time. Returns true there, or at the last event if there are fewer.
-    #[doc(hidden)]
     pub fn approach_event(&mut self, event: u64, budget: usize) -> bool {
         // Only executing the event sets the clock to its time, so the replay starts before it.
         let is_before = |run: &Run, event: u64| run.world().events() < event;
@@ -220,7 +216,6 @@ impl Timeline {
     }
 
     /// Moves towards the moment right after a number of steps. Returns true there, or before the first impossible step.
-    #[doc(hidden)]
     pub fn approach_steps(&mut self, steps: usize, budget: usize) -> bool {
         let steps = steps.min(self.scenario().steps.len());
         let is_before = |run: &Run| run.steps_done() < steps && !run.is_halted();
@@ -241,7 +236,6 @@ impl Timeline {
 
     /// Returns the run at a time, and stays at the current one. Returns `None` if this needs more than `budget`
     /// events, or the answer of a program.
-    #[doc(hidden)]
     pub fn glance(&self, time: Time, budget: usize) -> Option<Run> {
         let keyframe = self.keyframes.last(|run| run.world().now() <= time);
         let is_nearer = self.now() <= time && self.events() >= keyframe.events();
@@ -293,7 +287,6 @@ impl Timeline {
     }
 
     /// Moves the clock to a time before the next event, or to that event's time without executing it.
-    #[doc(hidden)]
     pub fn pass_time(&mut self, time: Time) {
         self.open_step = None;
         self.run.pass_time(time);
@@ -301,7 +294,6 @@ impl Timeline {
     }
 
     /// Returns the run after this many events, and stays at the present moment.
-    #[doc(hidden)]
     pub fn run_at(&self, event: u64) -> Run {
         let mut run = Run::clone(&self.keyframes.last(|run| run.world().events() <= event).run);
         while run.world().events() < event && run.step(&mut Trace::silent()) {}

@@ -15,7 +15,6 @@ pub(super) struct OpenStep {
     records: usize,
 }
 
-#[doc(hidden)]
 impl Timeline {
     /// Moves to a position of the same scenario, which may be inside a step. `records` counts the records of its event
     /// so far.

@@ -20,7 +20,6 @@ pub(super) struct Scout {
     records: usize,
 }
 
-#[doc(hidden)]
 impl Timeline {
     /// Makes a time the end if it is later, because an earlier version of the run has been shown up to there.
     pub fn extend_end(&mut self, end: Time) {

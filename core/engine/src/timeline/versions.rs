@@ -13,7 +13,6 @@ use crate::world::run::Run;
 
 /// The time from which a changed run has other records than before.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Divergence {
     /// The time. Its own records can differ too.
     pub time: Time,
@@ -45,7 +44,6 @@ impl Timeline {
 
     /// Replaces the scenario, without a new branch. If both have the same events, the moment and the end stay.
     /// Otherwise the run ends at a moment that both share, at most the present one, and the caller moves on from there.
-    #[doc(hidden)]
     pub fn adopt(&mut self, scenario: Scenario) {
         let old = self.scenario().clone();
         if !has_same_start(&old, &scenario) {
@@ -91,7 +89,6 @@ impl Timeline {
     }
 
     /// Returns the earliest change of the run since the last call, for a caller that keeps a summary of the records.
-    #[doc(hidden)]
     pub fn take_divergence(&mut self) -> Option<Divergence> {
         self.divergence.take()
     }

@@ -24,7 +24,6 @@ const STRETCHED_STREAM_FACTOR: u64 = 64;
 
 impl World {
     /// Returns the actions after which messages flow and no timer is stretched; none if that is already so.
-    #[doc(hidden)]
     pub fn way_to_auto(&self, scenario: &Scenario) -> Vec<Action> {
         let set_for_all = |change| Action::Set(Set { change, on: Scope::All });
         let mut actions: Vec<Action> = self.ordinary_timing(scenario).into_iter().map(set_for_all).collect();
@@ -44,7 +43,6 @@ impl World {
     }
 
     /// Returns the actions that restart the timers which are too long after these changes of the timing.
-    #[doc(hidden)]
     pub fn timer_restarts(&self, changes: &[Action]) -> Vec<Action> {
         let is_timing = |action: &&Action| {
             matches!(action, Action::Set(Set { change: Change::ElectionTimeout(_) | Change::Heartbeat(_), .. }))
@@ -92,7 +90,6 @@ impl World {
     }
 
     /// Returns the timers of a running server that last longer than its settings allow, each with its right length.
-    #[doc(hidden)]
     pub fn stretched_timers(&self, id: ServerId) -> Vec<(Timer, Range<Time>)> {
         let Some(server) = self.server(id) else { return Vec::new() };
         if !server.runs() || self.has_programs() {

@@ -34,13 +34,10 @@ pub struct Client {
     /// Its name.
     pub id: ClientId,
     /// The number of its operations so far.
-    #[doc(hidden)]
     pub serial: u64,
     /// The next operations, in order.
-    #[doc(hidden)]
     pub wishes: VecDeque<Wish>,
     /// The operation that it has sent and that has no answer yet.
-    #[doc(hidden)]
     pub current: Option<Attempt>,
     /// The server that it considers the leader.
     pub(crate) leader: Option<ServerId>,
@@ -100,7 +97,6 @@ pub struct Attempt {
     pub(crate) tries_before_retry: u32,
     pub(crate) redirects: Redirects,
     /// The time at which the client stops waiting for the answer, and the sequence number of that event in the queue.
-    #[doc(hidden)]
     pub timeout: (Time, u64),
 }
 
@@ -169,13 +165,11 @@ impl Client {
     }
 
     /// Returns the server that it takes for the leader, and asks first.
-    #[doc(hidden)]
     pub fn presumed_leader(&self) -> Option<ServerId> {
         self.leader
     }
 
     /// Returns the outdated leader that it did not ask, although the refusal of attempt number `tries` named it.
-    #[doc(hidden)]
     pub fn avoided_leader(&self, serial: u64, tries: u32) -> Option<ServerId> {
         let ignored =
             self.ignored_redirects.iter().find(|ignored| ignored.serial == serial && ignored.tries == tries)?;

@@ -34,7 +34,6 @@ impl CompactedTerms {
 
 impl World {
     /// Returns the term of a server's entry, also if its snapshot has replaced it; `None` after the end of its log.
-    #[doc(hidden)]
     pub fn term_of_entry(&self, server: &Server, index: Index) -> Option<Term> {
         let log = server.log();
         if index >= log.base().index {

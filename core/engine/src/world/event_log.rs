@@ -205,7 +205,6 @@ impl What {
     }
 
     /// Returns the message whose way ends with this event, and whether it is lost.
-    #[doc(hidden)]
     pub fn ended_trip(&self) -> Option<(&Trip, bool)> {
         match self {
             What::Arrived(trip) => Some((trip, false)),
@@ -272,19 +271,15 @@ pub struct Trace {
     /// The inputs that follow at once from a server's effects. Empty between events.
     pub(crate) inputs: VecDeque<Input>,
     /// The decisions of servers, for the explorer only.
-    #[doc(hidden)]
     pub marks: Marks,
     /// The number of messages that were delivered manually.
-    #[doc(hidden)]
     pub delivered: u64,
     /// The messages whose flights have ended, with their content. `None` turns their collection off.
-    #[doc(hidden)]
     pub ended_flights: Option<Vec<Arc<Flight>>>,
 }
 
 /// The decisions of servers in their order, for the explorer. They are unrelated to a scenario's [`What::Marks`].
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct Marks {
     listening: bool,
     /// Each decision as its server and a hash of its kind.
@@ -336,7 +331,6 @@ impl Trace {
     }
 
     /// Creates a recorder that records only the decisions of servers.
-    #[doc(hidden)]
     pub fn marking() -> Trace {
         let marks = Marks { listening: true, made: Vec::new() };
         Trace { outbox: Outbox::default(), marks, ..Trace::silent() }
@@ -349,7 +343,6 @@ impl Trace {
     }
 
     /// Returns the number of records so far that are missing, because they concern single entries under a load.
-    #[doc(hidden)]
     pub fn skipped(&self) -> usize {
         self.recorder.skipped
     }

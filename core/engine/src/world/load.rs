@@ -94,19 +94,16 @@ impl World {
 
     /// Returns true if there are too many writes to read single entries. Only a change of the load makes it true, and
     /// it stays true until the backlog is gone, so it does not flicker.
-    #[doc(hidden)]
     pub fn is_under_heavy_load(&self) -> bool {
         self.load.rate >= HEAVY_RATE || (self.load.is_draining && self.waiting_writes() > READABLE_BACKLOG)
     }
 
     /// Returns the time of the last change of the load.
-    #[doc(hidden)]
     pub fn load_since(&self) -> Time {
         self.load.since
     }
 
     /// Returns true if the load is refused because the entries have reached the simulator's memory limit.
-    #[doc(hidden)]
     pub fn is_full_of_entries(&self) -> bool {
         self.load.is_full
     }
@@ -227,7 +224,6 @@ impl World {
 
     /// Returns the size of the load's commands. Each contains its serial number, so they grow, most of all in the first
     /// second. This is their size a second from now.
-    #[doc(hidden)]
     pub fn load_command_bytes(&self) -> usize {
         let settings = self.settings.all();
         request_of(self.load.serial + u64::from(settings.load)).encode(settings.entry_size).len()

@@ -22,7 +22,6 @@ impl World {
     ///
     /// The leader's own would not do: a deposed leader may have missed a change, and may have a configuration at a
     /// higher index that will never commit.
-    #[doc(hidden)]
     pub fn latest_members(&self) -> &Membership {
         // A server that waits to join has no configuration.
         let views = self.servers.iter().filter_map(Server::view).filter(|view| !view.members.voters.is_empty());

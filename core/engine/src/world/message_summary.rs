@@ -83,13 +83,11 @@ impl MessageSummary {
     }
 
     /// Returns the serial number of a client's request.
-    #[doc(hidden)]
     pub fn serial(self) -> Option<u64> {
         (self.sort == Sort::ClientRequest).then_some(self.term_or_serial.into())
     }
 
     /// Returns true for a reply that says yes, and false for one that says no.
-    #[doc(hidden)]
     pub fn agrees(self) -> Option<bool> {
         matches!(self.sort, Sort::Yes | Sort::No).then_some(self.sort == Sort::Yes)
     }
@@ -107,7 +105,6 @@ impl MessageSummary {
     }
 
     /// Returns true if the message was delivered by hand to a server that already had its entries.
-    #[doc(hidden)]
     pub fn is_redundant(self) -> bool {
         self.is_redundant
     }

@@ -46,14 +46,12 @@ pub(crate) mod reads;
 pub(crate) mod snapshots;
 mod compacted_terms;
 pub(crate) mod log_sharing;
-#[doc(hidden)]
 pub mod load;
 pub(crate) mod operator;
 mod members;
 mod newcomers;
 pub(crate) mod participant;
 mod paxos;
-#[doc(hidden)]
 pub mod outside;
 pub(crate) mod voter_changes;
 pub mod actions;
@@ -121,7 +119,6 @@ pub struct World {
     pub(crate) clients: Arc<Vec<Client>>,
     pub(crate) network: Network,
     pub(crate) queue: Queue,
-    #[doc(hidden)]
     pub checker: Checker,
     pub(crate) metrics: Metrics,
     pub(crate) progress: Progress,
@@ -218,7 +215,6 @@ impl World {
     }
 
     /// Returns the highest term of the entries that the scenario puts on the disks; 0 without any.
-    #[doc(hidden)]
     pub fn given_term(&self) -> Term {
         self.setup.given_term
     }
@@ -238,7 +234,6 @@ impl World {
         &self.clients
     }
 
-    #[doc(hidden)]
     pub fn client(&self, id: ClientId) -> Option<&Client> {
         self.clients.iter().find(|client| client.id == id)
     }
@@ -254,25 +249,21 @@ impl World {
     }
 
     /// Returns the rules of the run.
-    #[doc(hidden)]
     pub fn in_force(&self) -> &InForce {
         &self.setup.in_force
     }
 
     /// Returns the links and the held messages.
-    #[doc(hidden)]
     pub fn network(&self) -> &Network {
         &self.network
     }
 
     /// Returns the messages that will arrive by themselves.
-    #[doc(hidden)]
     pub fn arrivals(&self) -> impl Iterator<Item = &Flight> {
         self.queue.arrivals().map(|flight| &**flight)
     }
 
     /// Returns the number of all messages so far.
-    #[doc(hidden)]
     pub fn flights_sent(&self) -> u64 {
         self.flights
     }
@@ -302,7 +293,6 @@ impl World {
     }
 
     /// Returns the server that [`World::leader`] names.
-    #[doc(hidden)]
     pub fn leading(&self) -> Option<&Server> {
         self.servers.iter().filter(|server| server.leads()).max_by_key(|server| server.term())
     }
@@ -329,7 +319,6 @@ impl World {
     }
 
     /// Lets the events happen that are due until `time`, but at most `limit` of them.
-    #[doc(hidden)]
     pub fn step_until(&mut self, time: Time, limit: usize, trace: &mut Trace) {
         for _ in 0..limit {
             if self.next_due().is_none_or(|due| due > time) {
@@ -340,7 +329,6 @@ impl World {
     }
 
     /// Moves the time forward to `time`. Never moves it back.
-    #[doc(hidden)]
     pub fn reach(&mut self, time: Time) {
         // Time stands still until a program answers.
         if self.question().is_some() {

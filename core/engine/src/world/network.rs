@@ -90,7 +90,6 @@ impl Parcel {
     }
 
     /// Returns true for a reply that says yes, and false for one that says no.
-    #[doc(hidden)]
     pub fn agrees(&self) -> Option<bool> {
         let message = match self {
             Parcel::Raft(envelope) => &envelope.message,
@@ -306,7 +305,6 @@ impl Network {
 }
 
 /// Returns the links that a partition into `groups` cuts.
-#[doc(hidden)]
 pub fn links_between(groups: &[Vec<ServerId>]) -> BTreeSet<(ServerId, ServerId)> {
     let group_of = |id: &ServerId| groups.iter().position(|group| group.contains(id));
     let all = || groups.iter().flatten().copied();

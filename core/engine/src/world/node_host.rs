@@ -76,7 +76,6 @@ pub enum Condition {
 
 /// The state of a running server.
 #[derive(PartialEq, Eq, Hash, Debug)]
-#[doc(hidden)]
 pub struct Process {
     pub node: Participant,
     pub disk: Disk,
@@ -96,7 +95,6 @@ clone_by_field!(Process { node, disk, timers, store, waiting, applied, reads, me
 
 /// A client that waits for an entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[doc(hidden)]
 pub struct Waiting {
     pub term: Term,
     pub client: ClientId,
@@ -109,7 +107,6 @@ pub(crate) type Reads = SortedMap<ReadId, Reading>;
 
 /// A client's read at a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[doc(hidden)]
 pub struct Reading {
     pub client: ClientId,
     pub serial: u64,
@@ -121,7 +118,6 @@ pub struct Reading {
 
 /// The disk: its data and its incomplete writes.
 #[derive(PartialEq, Eq, Hash, Debug, Default)]
-#[doc(hidden)]
 pub struct Disk {
     pub(crate) durable: Durable,
     pub unsynced: VecDeque<Unsynced>,
@@ -131,7 +127,6 @@ clone_by_field!(Disk { durable, unsynced });
 
 /// A disk write that has started. A crash before `due` loses it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[doc(hidden)]
 pub struct Unsynced {
     pub(crate) token: Token,
     pub(crate) write: Write,
@@ -251,13 +246,11 @@ impl Server {
     }
 
     /// Returns true if the server is up and not paused.
-    #[doc(hidden)]
     pub fn runs(&self) -> bool {
         self.condition() == Condition::Up
     }
 
     /// Returns true if the server is a leader, also a paused one.
-    #[doc(hidden)]
     pub fn leads(&self) -> bool {
         self.process().is_some_and(|process| process.node.role() == RoleName::Leader)
     }
@@ -268,7 +261,6 @@ impl Server {
     }
 
     /// Returns its first incomplete disk write, with the times of its request and of its end.
-    #[doc(hidden)]
     pub fn current_write(&self) -> Option<(&Write, core::ops::Range<Time>)> {
         self.process()?.disk.unsynced.front().map(|first| (&first.write, first.since..first.due))
     }
@@ -278,7 +270,6 @@ impl Server {
         self.pace
     }
 
-    #[doc(hidden)]
     pub fn process(&self) -> Option<&Process> {
         match &self.host {
             Host::Up(process) | Host::Paused(process, _) => Some(process),
@@ -342,7 +333,6 @@ impl Server {
     }
 
     /// Returns the key of the oldest of these reads.
-    #[doc(hidden)]
     pub fn oldest_read_key(&self) -> Option<&str> {
         self.process()?.reads.values().next().map(|read| &*read.key)
     }

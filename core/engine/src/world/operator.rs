@@ -48,7 +48,6 @@ impl World {
     }
 
     /// Returns the servers that wait for a leader that is ready to add them.
-    #[doc(hidden)]
     pub fn waiting_newcomers(&self) -> impl Iterator<Item = ServerId> {
         self.joins.iter().rev().filter(|join| join.term == NOT_SENT).map(|join| join.server)
     }

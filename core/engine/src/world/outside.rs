@@ -101,13 +101,11 @@ impl World {
     }
 
     /// Returns the input without an answer, with its context.
-    #[doc(hidden)]
     pub fn question_in_context(&self) -> Option<(&Question, InputContext)> {
         Some((self.question()?, self.outside.as_ref()?.context))
     }
 
     /// Returns the extensions of the contract that the programs support.
-    #[doc(hidden)]
     pub fn extensions(&self) -> Extensions {
         self.outside.as_ref().map(|outside| outside.extensions).unwrap_or_default()
     }
@@ -159,25 +157,21 @@ impl World {
     }
 
     /// Returns true if a program runs on a server and does not report its log.
-    #[doc(hidden)]
     pub fn hides_log(&self, id: ServerId) -> bool {
         self.program(id).is_some_and(|program| program.report.log.is_none())
     }
 
     /// Returns the variables that the program of a server shows.
-    #[doc(hidden)]
     pub fn program_fields(&self, id: ServerId) -> Option<&ProgramFields> {
         self.outside.as_ref()?.fields.get(&id).map(Arc::as_ref)
     }
 
     /// Returns the state that the running program of a server has reported.
-    #[doc(hidden)]
     pub fn program_report(&self, id: ServerId) -> Option<&Report> {
         self.program(id).map(|program| &program.report)
     }
 
     /// Returns true if the servers are programs.
-    #[doc(hidden)]
     pub fn has_programs(&self) -> bool {
         self.outside.is_some()
     }
@@ -229,7 +223,6 @@ impl World {
 
     /// Returns the latest index of the snapshots on a server's disk, if its state machine lacks it. The state machine
     /// is empty after a restart.
-    #[doc(hidden)]
     pub fn unrestored(&self, id: ServerId) -> Option<Index> {
         let saved = self.server(id)?.stored.as_ref()?.saved;
         (self.program(id)?.progress.index < saved).then_some(saved)

@@ -52,7 +52,6 @@ impl Clone for Participant {
 
 impl Participant {
     /// Returns the Raft of this project.
-    #[doc(hidden)]
     pub fn raft(&self) -> Option<&Node> {
         match self {
             Participant::Raft(node) => Some(node),

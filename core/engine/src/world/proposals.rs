@@ -146,7 +146,6 @@ impl World {
     }
 
     /// Returns true if a client waits for this entry, and not for another one at the same index.
-    #[doc(hidden)]
     pub fn is_awaited(&self, entry: &Entry, waiting: &Waiting) -> bool {
         // In Multi-Paxos, a later leader can have given the entry another term.
         waiting.term == entry.term

@@ -10,7 +10,6 @@
 //!
 //! `by_move.rs` repeats the calls of `step` and `execute_step` with pauses in between, so change both together.
 
-#[doc(hidden)]
 pub mod by_move;
 
 use alloc::string::ToString;
@@ -136,7 +135,6 @@ impl Run {
     }
 
     /// Returns true if nothing more happens until `end`. Without a time, the end is the last step.
-    #[doc(hidden)]
     pub fn has_reached(&self, end: Option<Time>) -> bool {
         match end {
             Some(end) => self.next_due().is_none_or(|due| due > end),
@@ -155,7 +153,6 @@ impl Run {
 
     /// Returns the times of the previous step and of the next one; `None` without a next step, or if that waits for a
     /// condition.
-    #[doc(hidden)]
     pub fn between_steps(&self) -> Option<(Time, Time)> {
         let since = self.cursor.since;
         match self.trigger()? {
@@ -238,7 +235,6 @@ impl Run {
     }
 
     /// Plays `scenario` without records, for at most `budget` events. Returns the run, and whether it has ended.
-    #[doc(hidden)]
     pub fn played(scenario: Scenario, budget: usize) -> (Run, bool) {
         let mut trace = Trace::silent();
         let mut run = Run::new(Arc::new(scenario), &mut trace);
@@ -247,7 +243,6 @@ impl Run {
     }
 
     /// Returns the first question of the next event, with its context and its time. The event happens in a copy.
-    #[doc(hidden)]
     pub fn next_question(&self) -> Option<(Question, InputContext, Time)> {
         let mut copy = self.clone();
         copy.step(&mut Trace::silent());
@@ -256,19 +251,16 @@ impl Run {
     }
 
     /// Adds the answer to a question of a later event.
-    #[doc(hidden)]
     pub fn add_answer(&mut self, question: &Question, reply: ExtendedReply) {
         self.world.add_answer(question, reply);
     }
 
     /// Returns true if the next event can stop at a question, and go on with [`Run::answer_question`].
-    #[doc(hidden)]
     pub fn can_wait_in_next(&self) -> bool {
         self.world.can_wait_in_next() && self.world.next_due().is_some() && !self.is_script_next()
     }
 
     /// Returns true if the next event comes from the script, and not from the queue.
-    #[doc(hidden)]
     pub fn is_script_next(&self) -> bool {
         self.trigger_holds() || self.script_due().is_some_and(|due| self.is_before_queue(due))
     }
@@ -280,14 +272,12 @@ impl Run {
     }
 
     /// Answers the open question, and goes on with its event.
-    #[doc(hidden)]
     pub fn answer_question(&mut self, reply: ExtendedReply, trace: &mut Trace) {
         self.world.answer_question(reply, trace);
         self.close_met_expectations(trace);
     }
 
     /// Replaces the scenario by one with the same steps so far. A halted script continues.
-    #[doc(hidden)]
     pub fn rewrite(&mut self, scenario: Arc<Scenario>) {
         self.cursor.halted = false;
         self.swap_scenario(scenario);

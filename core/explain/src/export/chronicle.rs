@@ -42,7 +42,6 @@ const LEFTOVER_FLIGHTS: u64 = 5;
 
 /// A story with the positions of its events.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Chronicle {
     /// The records, with the times of the run.
     pub records: Vec<Record>,

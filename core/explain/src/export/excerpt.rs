@@ -66,7 +66,6 @@ pub struct Excerpt {
 
 /// The end of a part.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Until {
     /// The end of the story.
     End,
@@ -91,13 +90,11 @@ pub enum Until {
 
 impl Until {
     /// Returns its time, if it names one.
-    #[doc(hidden)]
     pub fn time(self) -> Option<Time> {
         if let Until::Time(at) | Until::Moment { at, .. } = self { Some(at) } else { None }
     }
 
     /// Lowers a budget of states to those up to its event, if it names one. The start of a run is a state too.
-    #[doc(hidden)]
     pub fn states_within(self, budget: usize) -> usize {
         let (Until::Event(event) | Until::Moment { event, .. }) = self else { return budget };
         event.saturating_add(1).min(budget as u64) as usize
@@ -133,7 +130,6 @@ impl Excerpt {
     }
 
     /// Like [`Excerpt::of`], with any end.
-    #[doc(hidden)]
     pub fn of_run(scenario: Arc<Scenario>, from: Time, until: Until, budget: usize) -> Option<Excerpt> {
         let walk = until.prepare(Walk::from_start(&Labelled::plain(scenario)), budget);
         let mut excerpt = Excerpt::at(walk).play(from, until)?;
@@ -149,7 +145,6 @@ impl Excerpt {
 
     /// Returns a part of a story as people read it: with its names, and without its hidden set-up. Without `from`, a
     /// drawn story starts at its first stop. Returns `None` if the run exceeds the budget of events.
-    #[doc(hidden)]
     pub fn of_story(story: &Labelled, from: Option<Time>, until: Until, budget: usize) -> Option<Excerpt> {
         let mut walk = until.prepare(Walk::new(story), budget);
         if from.is_none() && story.is_drawn() {
@@ -163,7 +158,6 @@ impl Excerpt {
     }
 
     /// Returns the part with a function that translates the texts of its exports.
-    #[doc(hidden)]
     #[must_use]
     pub fn translated(self, translate: fn(Text) -> String) -> Excerpt {
         Excerpt { translate, ..self }
@@ -324,13 +318,11 @@ impl Excerpt {
     }
 
     /// Returns the position at the end.
-    #[doc(hidden)]
     pub fn end(&self) -> &Walk {
         &self.end
     }
 
     /// Returns the link to the end.
-    #[doc(hidden)]
     pub fn route(&self) -> Route {
         let to_story = Route::from(route::Place::of_run(self.story()));
         // Only the number of a stop addresses a moment inside a step.

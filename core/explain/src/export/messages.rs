@@ -103,13 +103,11 @@ impl Excerpt {
     }
 
     /// Returns the number of records that a load has hidden.
-    #[doc(hidden)]
     pub fn hidden_by_load(&self) -> usize {
         self.end.skipped_since(&self.start)
     }
 
     /// Returns a sentence for each kind of event that the run has, and the records lack.
-    #[doc(hidden)]
     pub fn omissions(&self) -> Vec<Text> {
         let mut sentences = Vec::new();
         if self.hidden_by_load() > 0 {

@@ -66,7 +66,6 @@ impl Reel {
 
     /// Creates the animation of a part, with its names, its captions and its moves by hand. Each picture is shown for
     /// the time [`FRAME`].
-    #[doc(hidden)]
     pub fn of(excerpt: &Excerpt, slower: u64) -> Reel {
         let slowdown = slower.max(1);
         let film = Film::of(excerpt, slowdown);
@@ -79,7 +78,6 @@ impl Reel {
     }
 
     /// Creates the same animation for a format in which each picture has its own delay.
-    #[doc(hidden)]
     pub fn with_delays(excerpt: &Excerpt, slower: u64) -> Reel {
         let slowdown = slower.max(1);
         let film = Film::of(excerpt, slowdown);
@@ -114,19 +112,16 @@ impl Reel {
     }
 
     /// Returns the time for which each picture is shown.
-    #[doc(hidden)]
     pub fn delays(&self) -> impl Iterator<Item = Time> + '_ {
         self.shots.iter().map(|shot| shot.delay)
     }
 
     /// Returns true if it has too few pictures for the wanted speed.
-    #[doc(hidden)]
     pub fn is_faster(&self) -> bool {
         self.is_faster
     }
 
     /// Returns the time to which it shortens its rests, if it has too few pictures for their reading times.
-    #[doc(hidden)]
     pub fn rest_limit(&self) -> Option<Time> {
         self.rest_limit
     }

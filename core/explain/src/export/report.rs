@@ -32,7 +32,6 @@ pub fn report(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> St
 }
 
 /// Returns the [`report`] of a story, with its names and its look.
-#[doc(hidden)]
 pub fn story_report(story: &Labelled, until: Until, budget: usize) -> String {
     translated_report(story, until, budget, "en", String::from)
 }

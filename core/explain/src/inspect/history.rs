@@ -29,7 +29,6 @@ const MAX_GAP_OF_COPIES: Time = Time::millis(30);
 /// One line of a history. If it joins several events, its time and message are those of the last one. Only a line
 /// about copies prefers the message whose copy has completed the majority.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct HistoryLine {
     /// The time.
     pub at: Time,

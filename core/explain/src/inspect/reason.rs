@@ -34,7 +34,6 @@ pub struct Reason {
 
 /// The kind of statement that a reason makes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Claim {
     /// It describes the present or the past, and promises nothing.
     State,

@@ -15,7 +15,6 @@ use super::{StopText, Walk};
 
 impl Walk {
     /// Returns the choices for the picture of this position alone. Its question counts as open.
-    #[doc(hidden)]
     pub fn stop_picture(&self, arrangement: Arrangement, translate: fn(Text) -> String) -> StopPicture<'_> {
         let stop = self.present_stop.map(|index| &self.stops()[index]);
         let mut extent = Extent::default();
@@ -37,7 +36,6 @@ impl Walk {
     }
 
     /// Adds the room that the picture of this position needs to that of its story.
-    #[doc(hidden)]
     pub fn reserve_room(&self, extent: &mut Extent) {
         extent.include(self.story(), self.world());
 
@@ -49,7 +47,6 @@ impl Walk {
 
     /// Returns the entries that the texts of the present stop name. They come from the author's words, so that a story
     /// has the same columns in each language.
-    #[doc(hidden)]
     pub fn named_entries(&self) -> Vec<Mention> {
         let Some(index) = self.present_stop else { return Vec::new() };
         let stop = &self.stops()[index];
@@ -58,7 +55,6 @@ impl Walk {
 
     /// Returns the things that the question and the caption of the present stop name. They keep their colour while the
     /// rest of the picture turns pale; with an empty list, nothing does.
-    #[doc(hidden)]
     pub fn subject(&self, stop: &StopText, translate: fn(Text) -> String) -> Vec<Mention> {
         // The card of a followed message compares whole logs, whichever entries the caption names.
         if self.followed_message().is_some() {

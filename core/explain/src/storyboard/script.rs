@@ -17,7 +17,6 @@ use raft_sim_scenario::{Action, Answers, MessageChoice, Predicate, Quiz, Remark,
 
 /// The words of a stop.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct StopText {
     /// Its last line. The marks and expectations that directly follow its texts in their step belong to it.
     pub line: Line,
@@ -150,7 +149,6 @@ impl StopReader<'_> {
 }
 
 /// Returns the last line `point messages followed` of a step.
-#[doc(hidden)]
 pub fn followed_in(actions: &[Action]) -> Option<MessageChoice> {
     actions.iter().rev().find_map(|action| match action.remark()? {
         Remark::Messages(choice) if choice.followed.is_some() => Some(choice),

@@ -98,7 +98,6 @@ pub struct Walk {
 
 /// An event of the queue, an action, or one delivery of an action such as `settle`.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Move {
     /// Its time.
     pub at: Time,
@@ -116,7 +115,6 @@ pub struct Move {
 
 /// The reason why a walk has paused.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Reached {
     /// The stop with this index.
     Stop(usize),
@@ -128,7 +126,6 @@ pub enum Reached {
 
 /// The reason why a story ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Ending {
     /// Its script is over, and the pending work has its result.
     Complete,
@@ -151,7 +148,6 @@ impl Walk {
 
     /// Returns a story at the stop with this number, from 1. The number 0 is its beginning. If the run does not reach
     /// the stop, the result is its end.
-    #[doc(hidden)]
     pub fn at_stop(story: &Labelled, number: usize) -> Walk {
         let mut walk = Walk::new(story);
         while walk.stops_reached < number {
@@ -272,25 +268,21 @@ impl Walk {
     }
 
     /// Returns the number of stops up to this position.
-    #[doc(hidden)]
     pub fn stops_reached(&self) -> usize {
         self.stops_reached
     }
 
     /// Returns the first line that is not finished.
-    #[doc(hidden)]
     pub fn next_line(&self) -> Line {
         self.run.next_line()
     }
 
     /// Moves a timeline of the same story to this position, even inside a step.
-    #[doc(hidden)]
     pub fn show_in(&self, timeline: &mut Timeline) {
         timeline.seek_position(&self.run, self.records_of_event);
     }
 
     /// Returns the stop that the last move has reached.
-    #[doc(hidden)]
     pub fn present_stop(&self) -> Option<&StopText> {
         self.stops.get(self.present_stop?)
     }
@@ -380,7 +372,6 @@ impl Walk {
     }
 
     /// Returns the number of the message that the stop follows.
-    #[doc(hidden)]
     pub fn followed_message(&self) -> Option<u64> {
         self.followed.as_ref().map(|followed| followed.flight.id)
     }

@@ -46,7 +46,6 @@ pub enum Counted {
 
 /// A fact about the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "the fields are servers, terms, places of logs and times of the sentence")]
 pub enum Fact {
     /// An event, as the story describes it.
     Told(Box<Record>),

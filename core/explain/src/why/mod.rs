@@ -23,9 +23,7 @@ use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::kv_store::ClientId;
 
 pub use self::ask::{ASKED, AskError, ask};
-#[doc(hidden)]
 pub use self::ask::{ASKED_ABOUT, Asked, ask_about};
-#[doc(hidden)]
 pub use self::ask::{PastEvent, ask_past};
 pub use self::averted::Averting;
 pub use self::causes::Cone;

@@ -13,7 +13,6 @@ pub(super) enum Symptom {
 
 /// A thing that can make writes slow.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Cause {
     /// Crashes, pauses, cut links and the like.
     Faults,

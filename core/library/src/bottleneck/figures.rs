@@ -24,7 +24,6 @@ const TAIL_FACTOR: u64 = 5;
 
 /// The performance of a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Figures {
     /// The committed writes per second, in tenths, so that a light load has a rate too.
     pub tenths_per_second: u64,

@@ -11,7 +11,6 @@ use super::figures::Figures;
 
 /// The first part of the answer: the run's figures and their cause.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Diagnosis {
     /// The offered writes per second.
     pub load: u64,
@@ -33,7 +32,6 @@ pub struct Diagnosis {
 
 /// The whole answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Report {
     /// The figures and their cause.
     pub diagnosis: Diagnosis,
@@ -61,7 +59,6 @@ pub struct Report {
 
 /// A change that helps.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Suggestion {
     /// Its name, such as "512 entries per message".
     pub name: Text,

@@ -21,7 +21,6 @@ const MAX_EVENTS: usize = 300_000;
 
 /// The two periods that a trial compares. A period is `None` while it is too short.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Periods {
     /// The period up to the latest change, or up to now if there is none.
     pub before: Option<Range<Time>>,
@@ -63,7 +62,6 @@ fn period(start: Time, end: Time) -> Option<Range<Time>> {
 
 /// The figures of one period.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Measurement {
     /// The writes of the load; `None` in a run without one.
     pub writes: Option<WriteFigures>,

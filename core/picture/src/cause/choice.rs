@@ -166,7 +166,6 @@ fn is_chosen(message: &MessageState<'_>, choice: &MessageChoice) -> bool {
         Some(Fate::Held) => message.is_held,
         Some(Fate::Refused) => message.agrees == Some(false),
         Some(Fate::InFlight) => !message.has_ended,
-        Some(_) => false,
     };
     has_fate && choice.matches(message.kind, message.from.end(), message.to.end())
 }

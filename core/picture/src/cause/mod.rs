@@ -108,7 +108,6 @@ impl Cause {
 
 impl<'a> Moment<'a> {
     /// Shows the cause of a stop, and tucks the other messages away.
-    #[doc(hidden)]
     pub fn show_cause(&mut self, world: &World, cause: &'a Cause) {
         self.tuck_away(&|message| !cause.has(message.id));
         // A message that has waited at a paused server is in flight again when that resumes.
@@ -146,7 +145,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Adds a message that has just reached its receiver.
-    #[doc(hidden)]
     pub fn show_arrived(&mut self, world: &World, flight: &'a Flight) {
         let mut state = message_state(world, flight);
         // The leader has processed the reply by now, so `message_state` would take any acknowledgement for routine.
@@ -157,7 +155,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Lets one message stand out, if the moment has it. The others become grey dots.
-    #[doc(hidden)]
     pub fn single_out(&mut self, id: u64) {
         let Some(followed) = self.messages.iter().find(|message| message.id == id) else { return };
         self.checks.retain(|check| checker_of(followed) == Some(check.server));
@@ -174,7 +171,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Hides some messages until the reader asks for them.
-    #[doc(hidden)]
     pub fn tuck_away(&mut self, is_other: &dyn Fn(&MessageState<'_>) -> bool) {
         self.tucked_away.extend(self.messages.iter().filter(|message| is_other(message)));
         self.messages.retain(|message| !is_other(message));
@@ -182,7 +178,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Shows the messages that are tucked away, in the background.
-    #[doc(hidden)]
     pub fn show_other_messages(&mut self) {
         for message in core::mem::take(&mut self.tucked_away) {
             self.insert_message(MessageState { is_aside: true, ..message });
@@ -211,7 +206,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the name of the arrows in the panel of a figure.
-    #[doc(hidden)]
     pub fn name_of_arrows(&self) -> Option<Text> {
         let message = *self.figure_arrows().first()?;
         let request = crate::text::request(message.kind);

@@ -97,7 +97,6 @@ pub fn read(world: &World, records: &[Record], set: MechanismSet) -> Option<Quor
 impl Moment<'_> {
     /// Shows the rails of the voters only while these change, unless the run is about them. The usual count of copies
     /// then returns, and the logs get their width back. Call it after `show_mechanisms`.
-    #[doc(hidden)]
     pub fn hide_settled_voters(&mut self, world: &World) {
         let mechanisms = &mut self.mechanisms;
         if !mechanisms.set.has(Mechanism::Voters) || mechanisms.set.is_about(Mechanism::Voters) {

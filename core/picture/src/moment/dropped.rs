@@ -10,7 +10,6 @@ use super::{Load, MessageState, Moment};
 
 impl Moment<'_> {
     /// Adds the messages that were dropped within the time of one flight. Call it after `show_mechanisms`.
-    #[doc(hidden)]
     pub fn show_dropped(&mut self, world: &World, records: &[Record]) {
         for record in recent_records(world, records, world.settings().all().latency.end) {
             let What::Lost(trip, Loss::Dropped) = &record.what else { continue };

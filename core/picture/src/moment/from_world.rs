@@ -94,7 +94,6 @@ impl<'a> Moment<'a> {
     /// Adds mechanisms. Of the records, it needs those with a [`lasting_key`](crate::mechanisms::lasting_key).
     ///
     /// Call it after `read_labelled`, whose sites it reads, and before `hide_verdicts`, which it would partly undo.
-    #[doc(hidden)]
     pub fn show_mechanisms(&mut self, world: &World, records: &[Record], set: MechanismSet) {
         self.mechanisms = Mechanisms::of(world, &records[records.len().saturating_sub(MAX_RECORDS)..], set);
         self.add_missing_votes();
@@ -134,13 +133,11 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the set that `show_mechanisms` was given, without the mechanisms that this world does not report.
-    #[doc(hidden)]
     pub fn mechanism_set(&self) -> MechanismSet {
         self.mechanisms.set
     }
 
     /// Leaves out all mechanisms and votes. The servers keep their `link_speed`, `durable` and `write_time`.
-    #[doc(hidden)]
     pub fn hide_mechanisms(&mut self) {
         self.mechanisms = Mechanisms::default();
         for server in &mut self.servers {
@@ -150,7 +147,6 @@ impl<'a> Moment<'a> {
 
     /// Leaves out what a first visitor does not need: the consistency checks, most of the key, and all mechanisms but
     /// the votes of a new leader, without which an election never shows its majority.
-    #[doc(hidden)]
     pub fn keep_only_basics(&mut self) {
         let winners = core::mem::take(&mut self.mechanisms.election.winners);
         self.hide_mechanisms();
@@ -160,7 +156,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Leaves out the picture's own verdicts, which would answer an open question.
-    #[doc(hidden)]
     pub fn hide_verdicts(&mut self) {
         for client in &mut self.clients {
             client.is_wronged = false;

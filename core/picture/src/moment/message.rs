@@ -12,7 +12,6 @@ use super::share;
 
 /// A message in flight, or one that a stop looks back on.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct MessageState<'a> {
     /// Its number.
     pub id: u64,
@@ -50,30 +49,24 @@ pub struct MessageState<'a> {
     /// True if its link is cut now.
     pub(crate) is_on_cut_link: bool,
     /// True if it plays no part in the story, so that it is only a sign without words.
-    #[doc(hidden)]
     pub is_aside: bool,
     /// True if the reader follows it, so that it rests at its receiver once it has arrived.
     pub(crate) is_followed: bool,
     /// True if the reader follows another message, so that this one is only a dot.
     pub(crate) is_muted: bool,
     /// True if the stop is about it, so that it has words even if it is routine.
-    #[doc(hidden)]
     pub is_cause: bool,
     /// True if a stop shows it as its author saw it in the sandbox.
     pub(crate) is_as_in_sandbox: bool,
     /// True if the stop is about it although it `is_as_in_sandbox`. `Moment::show_cause` sets both.
     pub(crate) is_named: bool,
     /// True if its flight is over, and it comes from the records.
-    #[doc(hidden)]
     pub has_ended: bool,
     /// The entry before those that it carries, or the last entry of a candidate.
-    #[doc(hidden)]
     pub position: Option<Position>,
     /// The index that an accepting reply confirms.
-    #[doc(hidden)]
     pub acknowledged: Option<Index>,
     /// The share of its flight at which its link was cut, so that it will not arrive.
-    #[doc(hidden)]
     pub cut_at: Option<f64>,
 }
 
@@ -112,7 +105,6 @@ impl MessageState<'_> {
     }
 
     /// Puts it on its way between two shares of its flight, after a part of the time for that.
-    #[doc(hidden)]
     pub fn travel(&mut self, shares: core::ops::Range<f64>, passed: Time, whole: Time) {
         self.share = crate::geometry::mix(shares.start, shares.end, share(passed, whole));
         self.is_held = false;
@@ -204,7 +196,6 @@ pub(crate) struct ReadResult<'a> {
 
 /// The content of a message.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Load<'a> {
     /// Nothing that the picture shows.
     Nothing,
@@ -215,7 +206,6 @@ pub enum Load<'a> {
     /// A client's operation.
     Operation(&'a Operation),
     /// The first and the last index of entries whose content is no longer known.
-    #[doc(hidden)]
     Range(Index, Index),
 }
 

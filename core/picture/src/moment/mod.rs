@@ -37,19 +37,15 @@ use crate::basic_text;
 use crate::mechanisms::keywords::captions_name;
 use crate::mechanisms::{Mechanism, Mechanisms};
 use crate::setup::is_request_of_setup;
-#[doc(hidden)]
 pub use conflicts::first_conflict;
 pub(crate) use exchanges::read_request;
-#[doc(hidden)]
 pub use exchanges::{EXCHANGE_RECORDS, is_repeat};
 pub use from_world::members;
 pub(crate) use from_world::message_state;
 pub(crate) use lag::Lag;
 pub(crate) use message::returns_to_asker;
-#[doc(hidden)]
 pub use message::{ConsistencyCheck, request_of};
 pub use message::{Load, MessageState};
-#[doc(hidden)]
 pub use pointed::Pointed;
 pub use shown::{RaftPart, ShownParts};
 pub(crate) use standing::{Counted, Standing};
@@ -58,7 +54,6 @@ pub(crate) use waits::Wait;
 
 /// A moment of a cluster.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Moment<'a> {
     /// The protocol of the servers.
     pub protocol: Protocol,
@@ -69,15 +64,12 @@ pub struct Moment<'a> {
     /// The messages in flight, in the order of sending.
     pub messages: Vec<MessageState<'a>>,
     /// The number of messages in flight that are not the cause of the stop.
-    #[doc(hidden)]
     pub other_messages: usize,
     /// These messages, while they are hidden.
     pub(crate) tucked_away: Vec<MessageState<'a>>,
     /// The latest request between servers that was no heartbeat, for as long as the heading names it.
-    #[doc(hidden)]
     pub latest_request: Option<MessageState<'a>>,
     /// The consistency checks that servers have made a moment ago.
-    #[doc(hidden)]
     pub checks: Vec<ConsistencyCheck>,
     /// The cut links, each from its sender to its receiver.
     pub cuts: Vec<(ServerId, ServerId)>,
@@ -86,7 +78,6 @@ pub struct Moment<'a> {
     /// True if the leader receives a steady load of writes. Their messages move without names.
     pub has_load: bool,
     /// True if the load is too high to show single entries.
-    #[doc(hidden)]
     pub is_heavy_load: bool,
     /// True if the messages of a heavy load are few enough to draw one by one.
     pub(crate) has_few_messages: bool,
@@ -97,7 +88,6 @@ pub struct Moment<'a> {
     /// The sites of the servers. A world does not know them, so they come from its scenario.
     pub sites: &'a [Site],
     /// The thing that the author of a stop points at.
-    #[doc(hidden)]
     pub pointed: Option<Pointed>,
     /// The key whose value the servers show first.
     pub key: &'a str,
@@ -132,7 +122,6 @@ pub struct Moment<'a> {
 
 /// A server at a moment.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ServerState<'a> {
     /// Its id.
     pub id: ServerId,
@@ -241,7 +230,6 @@ impl ServerState<'_> {
 
 /// Entries that a server has removed from its log.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Replaced<'a> {
     /// The first of them.
     pub at: Position,
@@ -255,7 +243,6 @@ pub struct Replaced<'a> {
 
 /// A client at a moment.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct ClientState<'a> {
     /// Its id.
     pub id: ClientId,
@@ -301,7 +288,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Does the same for a scenario with labels, which can give it the look of a drawn story.
-    #[doc(hidden)]
     pub fn read_labelled(&mut self, scenario: &'a Scenario, labels: &Labels) {
         self.sites = &scenario.sites;
 
@@ -393,7 +379,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns true if its servers still show the facts of a violation, which the picture then frames and names.
-    #[doc(hidden)]
     pub fn shows_violation(&self) -> bool {
         self.mechanisms.violation.is_some()
     }
@@ -404,7 +389,6 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns true if a server leads, but another one leads a higher term.
-    #[doc(hidden)]
     pub fn is_outdated_leader(&self, server: &ServerState<'_>) -> bool {
         server.leads() && self.leader().is_some_and(|leader| leader.term > server.term)
     }

@@ -6,7 +6,6 @@ use raft_sim_scenario::pointer::Pointer;
 
 /// A part of a moment that its author points at.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Pointed {
     /// A server.
     Server(ServerId),
@@ -25,7 +24,6 @@ impl Pointed {
                 world.servers().iter().any(|server| server.log().holds(*at)).then_some(Pointed::Entry(*at))
             }
             Pointer::Message(select) => world.one_selected(select).ok().map(Pointed::Message),
-            _ => None,
         }
     }
 

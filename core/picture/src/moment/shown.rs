@@ -7,7 +7,6 @@ use super::{MessageState, Moment, request_of};
 
 /// A part of Raft that a picture can leave out. Servers, their values, clients and walls are always there.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RaftPart {
     /// The values on the disk of each server, where the picture has no logs.
     Disks,

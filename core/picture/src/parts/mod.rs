@@ -81,7 +81,6 @@ const FOOT_INSET: f64 = 13.0;
 
 /// A layer of the picture. The order is that of [`Picture::marks`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Layer {
     /// Islands, walls, sites and the key.
     Ground,

@@ -10,7 +10,6 @@ use super::Role;
 
 /// The reason for a transition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Cause {
     /// The election timer expires (§5.2).
     Timeout,
@@ -38,7 +37,6 @@ pub enum Cause {
 
 /// A change of a server's role, or a new election of a candidate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Transition {
     /// Its number in the run, from 1.
     pub number: usize,

@@ -23,7 +23,6 @@ const GAME_ROW_WIDTH: f64 = 610.0;
 
 /// The free areas of a server's row.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct BoardRow {
     /// The server.
     pub id: ServerId,

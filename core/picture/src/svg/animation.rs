@@ -131,7 +131,6 @@ impl Animation {
     }
 
     /// Returns the animation with the names and the first column of a story.
-    #[doc(hidden)]
     #[must_use]
     pub fn labelled(self, labels: &Labels) -> Animation {
         Animation { labels: labels.clone(), ..self }
@@ -167,7 +166,6 @@ impl Animation {
     }
 
     /// Ends all motion at a moment, and shows a still picture of it until the next one.
-    #[doc(hidden)]
     pub fn add_rest(&mut self, now: Time, moment: &Moment<'_>, still: &Moment<'_>) {
         let tick = self.tick(now);
         self.update_motion(moment);

@@ -23,13 +23,11 @@ pub struct History(u64);
 
 impl History {
     /// Returns the history of a program before its first input. `starts` counts the programs that started before.
-    #[doc(hidden)]
     pub fn new(starts: u64) -> History {
         History(starts)
     }
 
     /// Returns the history after one more input.
-    #[doc(hidden)]
     pub fn after(self, input: &Input, context: InputContext) -> History {
         History(Digest::of(&(self, input, context)))
     }
@@ -53,13 +51,11 @@ impl Answers {
 
     /// Returns programs that have not answered yet, and whose clients keep following redirects to an outdated leader.
     /// The recordings of versions up to 0.1.9 have such clients.
-    #[doc(hidden)]
     pub fn with_looping_clients() -> Answers {
         Answers { has_looping_clients: true, ..Answers::none() }
     }
 
     /// Returns true for the programs of [`Answers::with_looping_clients`].
-    #[doc(hidden)]
     pub fn has_looping_clients(&self) -> bool {
         self.has_looping_clients
     }
@@ -70,13 +66,11 @@ impl Answers {
     }
 
     /// Returns the answer of a program after these inputs.
-    #[doc(hidden)]
     pub fn after(&self, inputs: History) -> Option<Arc<ExtendedReply>> {
         self.replies.as_ref()?.get(&inputs).cloned()
     }
 
     /// Adds an answer.
-    #[doc(hidden)]
     pub fn add(&mut self, inputs: History, reply: ExtendedReply) {
         Arc::make_mut(self.replies.get_or_insert_default()).insert(inputs, Arc::new(reply));
     }
@@ -108,6 +102,5 @@ pub struct Question {
     /// The input.
     pub input: Input,
     /// All inputs, with this one.
-    #[doc(hidden)]
     pub inputs: History,
 }

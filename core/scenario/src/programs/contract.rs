@@ -15,7 +15,6 @@ use crate::message_kind::MessageKind;
 use crate::value::Value;
 
 /// The events of a recording that only its run needs: the first line, and an input with its answer.
-#[doc(hidden)]
 pub const OF_RUN: [&str; 2] = ["run", "step"];
 
 /// The maximum number of characters shown of a message without a type.
@@ -91,7 +90,6 @@ pub fn type_of(body: &str) -> Option<String> {
 }
 
 /// Returns the type of a message in quotation marks.
-#[doc(hidden)]
 pub fn quoted_kind(body: &str) -> String {
     format!("\"{}\"", kind(body))
 }
@@ -237,7 +235,6 @@ pub struct Fault {
 }
 
 /// The kinds of the faults of a program that exceeds a limit. `web/program/interpreter.js` throws the same words.
-#[doc(hidden)]
 impl Fault {
     pub const LATE: &str = "no answer";
     pub const TOO_MUCH_MEMORY: &str = "too much memory";
@@ -261,13 +258,11 @@ pub trait Programs {
 
 impl Terms {
     /// Returns the last index.
-    #[doc(hidden)]
     pub fn last(&self) -> Index {
         Index((self.first.0 + self.terms.len() as u64).saturating_sub(1))
     }
 
     /// Returns the end of the log; `None` if a snapshot replaced all entries, because their terms are unknown.
-    #[doc(hidden)]
     pub fn end(&self) -> Option<Position> {
         let index = self.last();
         match self.terms.last() {

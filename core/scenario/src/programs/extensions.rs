@@ -19,7 +19,6 @@ pub const ELECTION: &str = "election";
 /// The extensions that a program lists under `supports` in its first answer. The optional inputs in that list (`read`,
 /// `change` and `snapshot`) are stored in [`Answer::supports`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
 pub struct Extensions {
     /// True if each input has the time, and an answer can ask for a wake-up.
     pub clock: bool,
@@ -27,7 +26,6 @@ pub struct Extensions {
     pub timeout: bool,
     /// True if the program is the adapter around the Raft of a Go lab. The student never sees this contract, so
     /// problems are reported in the terms of the lab.
-    #[doc(hidden)]
     pub lab: bool,
 }
 
@@ -45,7 +43,6 @@ impl Extensions {
 
 /// The facts that a program gets with an input.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
 pub struct InputContext {
     /// The extensions that the program supports. It has none before its first answer.
     pub extensions: Extensions,
@@ -59,7 +56,6 @@ pub struct InputContext {
 
 /// An answer with all its fields.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
 pub struct ExtendedAnswer {
     /// The effects and the report.
     pub answer: Answer,

@@ -54,7 +54,6 @@ impl Rule {
     }
 
     /// Returns true if a mistake in this rule can make a read outdated, but only with leases.
-    #[doc(hidden)]
     pub fn protects_leases(self) -> bool {
         matches!(self.name(), "lease-ends" | "resets-timer" | "ignores-candidates")
     }
@@ -69,7 +68,6 @@ impl Rule {
     }
 
     /// Names the setting that this rule needs, if no server of the scenario ever has it.
-    #[doc(hidden)]
     pub fn missing_setting(self, scenario: &Scenario) -> Option<Text> {
         let Condition { is_met, sentence } = self.condition()?;
         let actions = scenario.actions();

@@ -29,7 +29,6 @@ use core::fmt;
 pub use self::compare::{Comparison, Difference};
 pub use self::expression::Expression;
 pub(crate) use self::parse::{edited_rule, ends_word, name, tokens};
-#[doc(hidden)]
 pub use self::table::{AskedRule, WatchedRules};
 pub use self::table::{Row, Rule, RuleTable, Safe};
 pub use self::value::{Type, Value};

@@ -419,7 +419,6 @@ impl RuleTable {
 
 /// The rules of a run, which note each question that a server asks them.
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct WatchedRules<'a> {
     table: &'a RuleTable,
     asked: RefCell<Vec<AskedRule>>,
@@ -427,8 +426,6 @@ pub struct WatchedRules<'a> {
 
 /// The answer of a rule to a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-#[doc(hidden)]
 pub struct AskedRule {
     /// The rule.
     pub rule: Rule,

@@ -10,7 +10,6 @@ const ADVICE: &str = "set {setting} {value}";
 
 impl Set {
     /// Reads the statement in the record of a changed setting, such as `set fsync 2ms on S1`.
-    #[doc(hidden)]
     pub fn read_recorded(statement: &str) -> Option<Set> {
         let (name, rest) = statement.strip_prefix("set ")?.split_once(' ')?;
         let (value, on) = match rest.split_once(" on ") {
@@ -32,13 +31,11 @@ fn read_scope(words: &str) -> Option<Scope> {
 
 impl Text {
     /// Creates the statement that a sentence advises. The page names the setting's control in its place.
-    #[doc(hidden)]
     pub fn advised_setting(name: &'static str, value: Text) -> Text {
         Text::new(ADVICE, [Text::verbatim(name), value])
     }
 
     /// Returns the setting and the value of a text from [`Text::advised_setting`].
-    #[doc(hidden)]
     pub fn as_advised_setting(&self) -> Option<(&'static Setting, &Text)> {
         let Form::Template(ADVICE, gaps) = self.form() else { return None };
         Some((Setting::find(gaps.first()?)?, gaps.last()?))

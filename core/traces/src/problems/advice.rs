@@ -11,7 +11,6 @@ use super::{Kind, Problem, Subject};
 
 /// The explanation of a problem in one log.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Advice {
     /// The sentence that says which server the line is about.
     pub about: Text,
@@ -27,7 +26,6 @@ pub struct Advice {
 
 /// A system's own instructions for repairs that can lose data.
 #[derive(PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RecoveryGuide {
     /// The name of the system.
     pub system: &'static str,

@@ -16,7 +16,6 @@ const MAX_UNKNOWN_PER_KNOWN: usize = 2;
 
 /// A problem that some lines show.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LogDiagnosis {
     /// The problem.
     pub problem: &'static Problem,

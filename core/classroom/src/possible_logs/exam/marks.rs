@@ -10,7 +10,6 @@ use super::{AnswerSheet, Edition, ExamPlan, Marks, Misconception};
 
 /// A graded sheet of any edition.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SheetMarks {
     /// The sheet with its answers.
     pub sheet: AnswerSheet,

@@ -7,7 +7,6 @@ macro_rules! misconceptions {
     ($($variant:ident $name:literal $belief:literal,)*) => {
         /// A wrong belief about Raft.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-        #[non_exhaustive]
         pub enum Misconception {
             $(#[doc = $belief] $variant,)*
         }

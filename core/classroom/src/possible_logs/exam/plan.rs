@@ -14,7 +14,6 @@ use super::{Exam, Kind, Level, MOST_QUESTIONS, OwnQuestion, RULES, Sheet, SheetQ
 
 /// A way to draw questions from a seed. The questions of an edition never change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Edition {
     /// Each question has two to four answers.
     First = 1,
@@ -24,7 +23,6 @@ pub enum Edition {
 
 /// The kind of a question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum QuestionKind {
     /// The other kinds of the edition in turn.
     Mixed,
@@ -69,7 +67,6 @@ impl QuestionKind {
 
 /// The choices of an instructor. They determine all sheets.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ExamPlan {
     /// The edition.
     pub edition: Edition,
@@ -87,7 +84,6 @@ pub struct ExamPlan {
 
 /// The questions of one student, and the student's answers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct AnswerSheet {
     /// The exam without its seed.
     pub(super) plan: ExamPlan,

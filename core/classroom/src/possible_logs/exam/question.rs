@@ -17,7 +17,6 @@ pub(super) const NO_SERVER: &str = "No server";
 
 /// A question with its key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SheetQuestion {
     /// Its kind.
     pub kind: QuestionKind,
@@ -39,7 +38,6 @@ pub struct SheetQuestion {
 
 /// The form in which a student answers. Each answer is encoded as one number.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum AnswerField {
     /// Answers with letters. The number is the position of the chosen one, from 0.
     OneOf(Vec<String>),
@@ -51,7 +49,6 @@ pub enum AnswerField {
 
 /// The evidence that a key links to.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Proof {
     /// The scenario of a run.
     Run(String),
@@ -65,7 +62,6 @@ pub enum Proof {
 
 /// A row in the picture of a question.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ShownLog {
     /// The name of the server.
     pub name: String,

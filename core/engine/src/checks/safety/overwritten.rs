@@ -28,7 +28,6 @@ impl Checker {
     }
 
     /// Returns the log that a server had before it last overwrote entries, from the end backwards.
-    #[doc(hidden)]
     pub fn overwritten_log(&self, server: ServerId) -> impl Iterator<Item = (Position, &Payload)> {
         let ends = self.log_ends.iter().find(|ends| ends.server == server);
         let mut next = ends.map(|ends| ends.before_overwrite).unwrap_or_default();

@@ -21,7 +21,6 @@ const MAX_TOTAL_EVENTS: u64 = 2_000_000;
 
 impl Plan {
     /// Changes the steps at which this plan stops and the original one does not, and returns their lines.
-    #[doc(hidden)]
     pub fn adapt_to(&mut self, original: &Plan) -> Vec<u32> {
         let changes = adapt(&mut self.scenario, &original.scenario);
         let mut lines: Vec<u32> = changes.into_iter().map(|change| self.lines.trigger(change.step)).collect();

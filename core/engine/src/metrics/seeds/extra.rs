@@ -10,7 +10,6 @@ use crate::world::World;
 
 /// The further metrics of one run. All times are in microseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ExtraMetrics {
     /// The seed.
     pub seed: u64,
@@ -48,7 +47,6 @@ impl ExtraMetrics {
     }
 
     /// Returns a sentence and the first such seed, if the check of linearizability has given up in some runs.
-    #[doc(hidden)]
     pub fn unchecked(runs: &[ExtraMetrics]) -> Option<(Text, u64)> {
         let mut unchecked = runs.iter().filter(|run| run.is_unchecked);
         let count = unchecked.clone().count();
@@ -61,7 +59,6 @@ impl ExtraMetrics {
 
 /// A time in [`ExtraMetrics`]. A higher value is worse.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct ExtraMeasure {
     /// Its name in JSON and CSV.
     pub name: &'static str,

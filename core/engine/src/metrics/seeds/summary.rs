@@ -143,7 +143,6 @@ impl Spread {
     }
 
     /// Returns the distribution of the values of a metric; `None` if there are none.
-    #[doc(hidden)]
     pub fn of_values(metric: &'static str, mut values: Vec<Ranked>) -> Option<Spread> {
         values.sort_unstable();
         let first_at_least = |value| values.partition_point(|ranked| ranked.value < value);

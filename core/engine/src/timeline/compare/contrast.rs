@@ -149,7 +149,6 @@ impl Contrast {
 
     /// Returns the two scenarios, each with the conditions and actions that it has lost: a step that was written for
     /// one protocol can be impossible with the other one.
-    #[doc(hidden)]
     pub fn adapted(&self, original: &Scenario) -> Result<[(Scenario, Vec<String>); 2], Box<ParseError>> {
         let [first, second] = self.sides;
         let variants = [self.variant(original, first)?, self.variant(original, second)?];

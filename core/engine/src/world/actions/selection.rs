@@ -25,7 +25,6 @@ impl World {
     }
 
     /// Returns the one message that a selection means.
-    #[doc(hidden)]
     pub fn one_selected(&self, select: &Select) -> Result<u64, ActError> {
         let filter = self.filter_of(select)?;
         let matches = |flight: &Flight| filter.matches(flight);

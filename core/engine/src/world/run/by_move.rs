@@ -18,7 +18,6 @@ pub struct RunByMove {
 
 /// The position of an action in a scenario. Earlier lines are smaller.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub struct Line {
     /// The index of its step.
     pub step: usize,
@@ -35,7 +34,6 @@ impl Line {
 
 /// The kind of a move.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Moved {
     /// An event of the queue, or a time limit of the script.
     Event,
