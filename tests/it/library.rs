@@ -11,16 +11,8 @@ use raft_library::scenarios::{self, BROKEN, EXERCISES, FIXES, RULES, SHIPPED};
 use raft_library::stories::{self, Counterpart, Related, Story, TOPICS};
 use raft_sim::explain::storyboard::{Stop, Storyboard};
 use raft_sim::scenario::labels::Labelled;
-use raft_sim::scenario::{Action, Remark, parse};
+use raft_sim::scenario::parse;
 use raft_sim::world::run::Run;
-
-#[test]
-fn a_program_finds_the_four_marks_of_figure_8() {
-    let scenario = parse(scenarios::find("figure-8").unwrap().text).unwrap().scenario;
-    let remarks = scenario.actions().filter_map(Action::remark);
-    assert_eq!(remarks.clone().filter(|remark| matches!(remark, Remark::Mark(_))).count(), 4);
-    assert!(remarks.clone().any(|remark| matches!(remark, Remark::Messages(_))));
-}
 
 #[test]
 fn the_topics_list_every_story_once() {

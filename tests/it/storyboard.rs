@@ -103,7 +103,7 @@ fn each_text_of_a_shipped_story_is_at_one_stop_whose_world_is_that_of_its_line()
         let board = Storyboard::of(&story);
         assert_eq!(board.ending, Ending::Complete, "{name}");
         let actions = story.scenario.actions();
-        let written = actions.filter(|action| action.reason().is_none()).filter_map(|action| match action {
+        let written = actions.filter_map(|action| match action {
             Action::Note(text) | Action::Stop(text) => Some(text),
             Action::Ask(quiz) => Some(&quiz.question),
             _ => None,

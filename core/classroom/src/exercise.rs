@@ -25,7 +25,7 @@ use raft_sim_scenario::budget::{Budget, Fault};
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::rule::{Comparison, Rule};
 use raft_sim_scenario::{
-    Action, Answers, Change, Lines, Predicate, Remark, Scenario, Set, Step, Trigger, format_action, format_predicate,
+    Action, Answers, Change, Lines, Predicate, Scenario, Set, Step, Trigger, format_action, format_predicate,
     format_step,
 };
 
@@ -333,7 +333,7 @@ struct GoalProgress {
 /// Returns a step with empty texts. Solutions of an exercise stay valid when its texts change.
 fn without_texts(step: &Step) -> Step {
     let mut step = step.clone();
-    step.actions.retain(|action| !matches!(action.remark(), Some(Remark::Reason(_) | Remark::Messages(_))));
+    step.actions.retain(|action| !matches!(action, Action::Because(_) | Action::PointMessages(_)));
     for action in &mut step.actions {
         if let Action::Note(text) | Action::Stop(text) | Action::Mark(text) = action {
             text.clear();
@@ -368,8 +368,7 @@ fn normalised_text(scenario: &Scenario) -> String {
     bare.allow = None;
 
     for step in &mut bare.steps {
-        step.actions
-            .retain(|action| matches!(action.remark(), None | Some(Remark::Question(_) | Remark::Expectation(..))));
+        step.actions.retain(|action| !action.is_remark() || matches!(action, Action::Ask(_) | Action::Expect { .. }));
         for action in &mut step.actions {
             remove_answer(action);
         }

@@ -48,7 +48,7 @@ use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_scenario::document::{Document, DocumentKind, DocumentRun, StepButton};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Remark, Scenario, Who, has_opening};
+use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Who, has_opening};
 
 use crate::mistake::LineMistake;
 pub use detour::Detour;
@@ -384,18 +384,16 @@ impl LessonStop {
         };
 
         for action in &run.scenario.steps[step].actions {
-            match action.remark() {
-                Some(Remark::Reason(reason)) => stop.reason = reason.into(),
-                Some(Remark::Stop(text) | Remark::Note(text)) if stop.text.is_empty() => stop.text = text.into(),
-                Some(Remark::Question(quiz))
-                    if stop.question.is_none() && matches!(quiz.answers, Answers::Choice(_)) =>
-                {
-                    stop.question = Some(quiz.clone());
+            match action {
+                Action::Because(reason) => stop.reason = reason.into(),
+                Action::Stop(text) | Action::Note(text) if stop.text.is_empty() => stop.text = text.into(),
+                Action::Ask(quiz) if stop.question.is_none() && matches!(quiz.answers, Answers::Choice(_)) => {
+                    stop.question = Some(Quiz::clone(quiz));
                 }
-                Some(Remark::Stop(_) | Remark::Note(_) | Remark::Question(_)) => {
+                Action::Stop(_) | Action::Note(_) | Action::Ask(_) => {
                     return Err(text!("a stop has one text, and one question with a choice such as Yes (No)"));
                 }
-                Some(Remark::Expectation(_, None)) => stop.claims += 1,
+                Action::Expect { within: None, .. } => stop.claims += 1,
                 _ => {}
             }
         }

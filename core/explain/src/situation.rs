@@ -23,7 +23,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::run::Run;
 use raft_sim_engine::world::run::by_move::RunByMove;
 use raft_sim_scenario::text::{Form, Text};
-use raft_sim_scenario::{Action, Remark, Trigger};
+use raft_sim_scenario::{Action, Trigger};
 
 pub use cluster::Cluster;
 
@@ -131,8 +131,8 @@ pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> 
 
 /// Returns the notes among some actions as one text.
 fn notes_of(actions: &[Action]) -> Option<Text> {
-    let notes = actions.iter().filter_map(|action| match action.remark() {
-        Some(Remark::Note(note)) => Some(Text::from(note.to_owned())),
+    let notes = actions.iter().filter_map(|action| match action {
+        Action::Note(note) => Some(Text::from(note.to_owned())),
         _ => None,
     });
     notes.clone().next().is_some().then(|| Text::sentences(notes))

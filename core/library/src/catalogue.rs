@@ -2,7 +2,7 @@
 
 use raft_core::compact;
 use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_scenario::{self as scenario, Action, Remark, Scenario};
+use raft_sim_scenario::{self as scenario, Action, Scenario};
 
 use crate::rule_topics::TOPICS;
 use crate::scenarios;
@@ -192,9 +192,9 @@ fn texts(scenario: &Scenario) -> Vec<String> {
     texts.extend(scenario.about.iter().cloned());
     for action in scenario.actions() {
         // A reason is left out: it says why a rule holds, and not what the scenario is about.
-        match action.remark() {
-            Some(Remark::Note(text) | Remark::Stop(text)) => texts.push(text.into()),
-            Some(Remark::Question(quiz)) => texts.push(quiz.question.clone()),
+        match action {
+            Action::Note(text) | Action::Stop(text) => texts.push(text.into()),
+            Action::Ask(quiz) => texts.push(quiz.question.clone()),
             _ => {}
         }
     }

@@ -6,7 +6,7 @@
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_explore::Trials;
 use raft_sim_scenario::rule::{EditedRule, Rule};
-use raft_sim_scenario::{Action, Remark, Scenario, parse};
+use raft_sim_scenario::{Action, Scenario, parse};
 
 use crate::scenarios::{BROKEN, RULES};
 
@@ -159,10 +159,10 @@ fn with_rules(text: &str, bug_rule: Option<&str>, rules: &[EditedRule]) -> Scena
     // Remove the questions, which are about the run's own rule. A bug's notes are true only with exactly its rule.
     let keeps_notes = bug_rule.is_none_or(|bug_rule| matches!(rules, [only] if only.to_string() == bug_rule));
     for step in &mut run.steps {
-        step.actions.retain(|action| match action.remark() {
-            None | Some(Remark::Mark(_) | Remark::Expectation(..)) => true,
-            Some(Remark::Note(_)) => keeps_notes,
-            Some(_) => false,
+        step.actions.retain(|action| match action {
+            Action::Mark(_) | Action::Expect { .. } => true,
+            Action::Note(_) => keeps_notes,
+            _ => !action.is_remark(),
         });
     }
     run

@@ -312,7 +312,9 @@ mod tests {
                     let Action::Ask(quiz) = action else { continue };
                     assert!(scenario.reason(quiz).is_some(), "{}: {}", shipped.name, quiz.question);
                     // A step is one event, so its later actions would happen before the reader answers.
-                    let is_check = |action: &Action| matches!(action, Action::Expect { .. } | Action::Mark(_));
+                    let is_check = |action: &Action| {
+                        matches!(action, Action::Expect { .. } | Action::Mark(_) | Action::PointMessages(_))
+                    };
                     let later = actions[place + 2..].iter().find(|action| !is_check(action));
                     assert_eq!(later, None, "{}: write \"after 0ms\" after the question", shipped.name);
                 }

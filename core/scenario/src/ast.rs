@@ -7,12 +7,12 @@ use alloc::vec::Vec;
 use raft_core::{Index, ServerId, Term, Time};
 
 use super::budget::{Budget, Fault};
+use super::message_choice::MessageChoice;
 pub use super::message_kind::MessageKind;
 pub use super::nodes::{End, Site, Who};
 pub use super::predicate::{Compare, Field, Got, On, Predicate, State};
 use super::protocol::Protocol;
 use super::quiz::Quiz;
-use super::remark::Remark;
 use super::rule::{EditedRule, Rule};
 pub use super::settings::{Change, Network, Reads, Replication, Scope, Set};
 use crate::bugs::Bug;
@@ -210,14 +210,18 @@ pub enum Action {
     },
     /// `retry C1`: the client sends its last request again, with the same serial number (thesis §6.3).
     Retry(ClientId),
-    /// `note TEXT`: shows a text. The run continues. Also `because TEXT`: see [`Action::remark`].
+    /// `note TEXT`: shows a text. The run continues.
     Note(String),
     /// `stop TEXT`: shows a text. The run pauses until the reader continues.
     Stop(String),
     /// `ask "QUESTION" S1 (S2)`: asks a question. The run pauses until the reader answers.
     Ask(Box<Quiz>),
-    /// `mark NAME`: marks a moment on the timeline. Also `point messages`: see [`Action::remark`].
+    /// `because TEXT`: the reason for the right answer to the question before it.
+    Because(String),
+    /// `mark NAME`: marks a moment on the timeline.
     Mark(String),
+    /// `point messages …`: the messages that the caption or question before it shows.
+    PointMessages(Box<MessageChoice>),
     /// `expect PREDICATE`
     Expect {
         /// The condition.
@@ -310,7 +314,7 @@ impl Scenario {
     pub fn is_drawn_story(&self) -> bool {
         let mut actions = self.actions();
         // The whiteboard has no place for notes and questions.
-        !actions.clone().any(|action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Question(_))))
+        !actions.clone().any(|action| matches!(action, Action::Note(_) | Action::Ask(_)))
             && self.settings.iter().any(|set| set.change == Change::Network(Network::Manual))
             && self.goals.is_empty()
             && self.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))

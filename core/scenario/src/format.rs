@@ -15,7 +15,7 @@ use super::characters::is_forbidden;
 use super::keywords::{COMPARISONS, FIELDS, KINDS, STATES};
 use super::quiz::{Answer, Answers, Quiz, is_plain};
 use super::text::Text;
-use super::{MAX_ANSWER, MAX_TEXT, MAX_TITLE, Remark};
+use super::{MAX_ANSWER, MAX_TEXT, MAX_TITLE};
 use super::{keywords, sites};
 use crate::operation::Operation;
 use crate::pointer::{Pointer, Pointers};
@@ -254,22 +254,13 @@ pub fn format_action(action: &Action) -> String {
             f!("{word}{operation}{}{}", clause(preposition, to), clause("by", by))
         }
         Action::Retry(client) => f!("retry {client}"),
-        Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) | Action::Expect { .. } => {
-            action.remark().map(format_remark).unwrap_or_default()
-        }
-    }
-}
-
-fn format_remark(remark: Remark<'_>) -> String {
-    use alloc::format as f;
-    match remark {
-        Remark::Note(text) => f!("note {}", clean_text(text, MAX_TEXT)),
-        Remark::Stop(text) => f!("stop {}", clean_text(text, MAX_TEXT)).trim_end().to_string(),
-        Remark::Question(quiz) => f!("ask {quiz}"),
-        Remark::Reason(text) => f!("because {}", clean_text(text, MAX_TEXT)),
-        Remark::Mark(name) => f!("mark {}", clean_text(name, MAX_TITLE)),
-        Remark::Messages(choice) => f!("{choice}"),
-        Remark::Expectation(predicate, within) => f!("expect {}", awaited(predicate, &within)),
+        Action::Note(text) => f!("note {}", clean_text(text, MAX_TEXT)),
+        Action::Stop(text) => f!("stop {}", clean_text(text, MAX_TEXT)).trim_end().to_string(),
+        Action::Ask(quiz) => f!("ask {quiz}"),
+        Action::Because(text) => f!("because {}", clean_text(text, MAX_TEXT)),
+        Action::Mark(name) => f!("mark {}", clean_text(name, MAX_TITLE)),
+        Action::PointMessages(choice) => f!("{choice}"),
+        Action::Expect { predicate, within } => f!("expect {}", awaited(predicate, within)),
     }
 }
 

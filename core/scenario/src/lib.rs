@@ -2,7 +2,6 @@
 //! [`parse`]`(`[`format`]`(s))` returns `s`.
 //!
 //! - [`ast`]: the syntax tree; [`text`](mod@text): sentences that other languages can translate.
-//! - [`Remark`]: the meaning of the actions that only speak to the reader or check the run.
 //! - [`settings`]: the table of settings; [`effective`]: the current settings.
 //! - [`rule`]: rules of Raft that a scenario redefines, as expressions.
 //! - [`error`]: errors with their place and a correction.
@@ -85,12 +84,10 @@ pub use self::highlighting::{Class, Token, tokens};
 pub use ast::*;
 pub use error::{ParseError, Problem};
 pub use format::{clean_text, format, format_action, format_predicate, format_step, whole_clean_text};
-#[doc(inline)]
 pub use message_choice::{Fate, MessageChoice};
 pub use parse::{Help, Lines, MAX_MISTAKES, Offer, Parsed, complete, mistakes, parse, parse_condition};
 pub use protocol::Protocol;
 pub use quiz::{Answer, Answers, Quiz};
-pub use remark::Remark;
 pub use repair::{has_opening, read, read_condition, repaired};
 pub use spelling::distance;
 pub use units::Speed;

@@ -1,7 +1,4 @@
 //! The statement `point messages`: the author's choice of the messages that a stop shows.
-//!
-//! The stories of the library have such lines, and released programs read them with [`parse`](crate::parse()). So the
-//! choice is an action, unlike the other forms of `point`.
 
 use alloc::format;
 use alloc::vec::Vec;
@@ -16,7 +13,7 @@ use crate::units::named;
 use crate::{End, MessageKind, ParseError, Problem, Who};
 
 /// One line `point messages`. It chooses one matching message on each link, or all that are in flight.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct MessageChoice {
     /// The kind of the messages; `None` chooses no message.
     pub kind: Option<MessageKind>,
@@ -33,7 +30,7 @@ pub struct MessageChoice {
 }
 
 /// The state of a message at a stop.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Fate {
     /// It has reached its receiver.
     Arrived,
@@ -93,24 +90,6 @@ impl MessageChoice {
         let to = ends_after("to", line)?;
         Ok(MessageChoice { kind: Some(kind), is_first, fate, from, to, followed })
     }
-
-    /// Reads the output of `Display`, which is how `remark.rs` stores a choice inside an action. A new word must
-    /// therefore be added here, in `parse` and in `Display`.
-    pub(crate) fn of_line(line: &str) -> Option<MessageChoice> {
-        let text = line.strip_prefix("point messages ")?;
-        let (text, to) = text.split_once(" to ").unwrap_or((text, ""));
-        let (text, from) = text.split_once(" from ").unwrap_or((text, ""));
-        let nth = text.split_once(" #").and_then(|(_, digits)| digits.parse().ok());
-
-        Some(MessageChoice {
-            kind: text.split(' ').find_map(|word| keywords::find(KINDS, word)),
-            is_first: text.starts_with("first "),
-            fate: FATES.iter().find(|(_, word)| text.contains(word)).map(|(fate, _)| *fate),
-            from: from.split(' ').filter_map(stored_end).collect(),
-            to: to.split(' ').filter_map(stored_end).collect(),
-            followed: text.starts_with("followed ").then_some(nth.unwrap_or(1)),
-        })
-    }
 }
 
 fn take_fate(line: &mut Line<'_>) -> Option<Fate> {
@@ -126,7 +105,7 @@ fn take_fate(line: &mut Line<'_>) -> Option<Fate> {
 fn link_with_arrow(line: &Line<'_>) -> Option<ParseError> {
     let word = line.peek()?;
     let (from, to) = word.text.split_once("->")?;
-    let nearest = format!("from {} to {}", stored_end(from)?, stored_end(to)?);
+    let nearest = format!("from {} to {}", named_end(from)?, named_end(to)?);
     Some(ParseError { nearest: Some(nearest), ..line.error(word, Problem::Leftover) })
 }
 
@@ -148,7 +127,7 @@ fn ends_after(keyword: &str, line: &mut Line<'_>) -> Result<Vec<End>> {
 }
 
 /// Reads `S1` or `C1` without checking that the scenario has it.
-fn stored_end(word: &str) -> Option<End> {
+fn named_end(word: &str) -> Option<End> {
     match named(word, 'S') {
         Some(number) => Some(End::Server(Who::Server(ServerId(number)))),
         None => Some(End::Client(ClientId(named(word, 'C')?))),

@@ -442,7 +442,7 @@ impl Parser {
         self.allows_because = false;
         let choice = MessageChoice::parse(&mut line)?;
         line.end()?;
-        self.push(Action::point_messages(&choice), &line)
+        self.push(Action::PointMessages(choice.into()), &line)
     }
 
     fn push(&mut self, action: Action, line: &Line<'_>) -> Result<()> {

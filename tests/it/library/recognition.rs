@@ -54,7 +54,7 @@ fn the_link_of_wiped_disk_from_0_1_5_becomes_a_variant_with_seven_servers() {
     assert_ne!(wording(&released), wording(&read(present)));
     let changed = View { servers: Some(7), ..View::default() }.apply(released.clone()).unwrap();
     let variant = Variant::find(&released, &changed).expect("a variant");
-    assert!(variant.scenario.actions().all(|action| action.remark().is_none()));
+    assert!(variant.scenario.actions().all(|action| !action.is_remark()));
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn counterpart(story: Story) -> Option<Card> {
         Counterpart::WithoutFix => text!("The run with the problem"),
         _ => return None,
     };
-    Some(Card { title: texts::counterpart(kind)?, about, place: Place::Demo(name.into()) })
+    Some(Card { title: texts::counterpart(kind), about, place: Place::Demo(name.into()) })
 }
 
 /// Returns the story's level, or else its exercise.

@@ -95,7 +95,7 @@ fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> im
         Some(view! { <StillPicture picture=Box::new(move || picture.clone()) label /> })
     };
 
-    let titled = story.counterpart().and_then(|(kind, name)| Some((texts::counterpart(kind)?, name)));
+    let titled = story.counterpart().map(|(kind, name)| (texts::counterpart(kind), name));
     let counterpart = titled.map(|(title, name)| {
         view! {
             <PlaceLink route=Place::Demo(name.into()).into() class="counterpart">

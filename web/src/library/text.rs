@@ -42,11 +42,11 @@ pub fn stops(count: usize) -> Text {
 }
 
 /// Returns the link to the counterpart of a story.
-pub fn counterpart(kind: Counterpart) -> Option<&'static str> {
-    Some(match kind {
+pub fn counterpart(kind: Counterpart) -> &'static str {
+    match kind {
         Counterpart::WithoutRule => "Without the rule",
         Counterpart::WithRule => "With the rule",
         Counterpart::WithFix => "With the fix",
         Counterpart::WithoutFix => "Without the fix",
-    })
+    }
 }

@@ -1,7 +1,7 @@
 //! Detects the timers, delays and sections that the author of a scenario has set.
 
 use raft_sim_engine::world::run::Run;
-use raft_sim_scenario::{Action, Remark, Scenario};
+use raft_sim_scenario::{Action, Scenario};
 
 /// Returns true if a step sets a timer or the delay of a message, so that not everything is random.
 pub fn is_arranged(scenario: &Scenario) -> bool {
@@ -22,7 +22,7 @@ pub fn is_arranged(scenario: &Scenario) -> bool {
 /// Returns true if a section can start after the present moment.
 pub fn sections_ahead(run: &Run) -> bool {
     let steps = run.scenario().steps.get(run.steps_done()..).unwrap_or_default();
-    steps.iter().flat_map(|step| &step.actions).any(|action| matches!(action.remark(), Some(Remark::Mark(_))))
+    steps.iter().flat_map(|step| &step.actions).any(|action| matches!(action, Action::Mark(_)))
 }
 
 #[cfg(test)]

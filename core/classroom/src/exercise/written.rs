@@ -3,7 +3,7 @@
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_sim_scenario::{Action, Answers, Remark, Scenario};
+use raft_sim_scenario::{Action, Answers, Scenario};
 
 /// The answers and explanations in a solution.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -46,13 +46,13 @@ pub(super) fn questions(scenario: &Scenario) -> impl Iterator<Item = (&str, &str
 fn explanations(actions: &[Action]) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
     let mut follows_mark = false;
-    for remark in actions.iter().filter_map(Action::remark) {
-        match (&remark, all.last_mut()) {
-            (Remark::Note(text), Some(last)) if follows_mark => last.extend([": ", *text]),
-            (Remark::Mark(text) | Remark::Note(text) | Remark::Stop(text), _) => all.push(String::from(*text)),
+    for action in actions {
+        match (action, all.last_mut()) {
+            (Action::Note(text), Some(last)) if follows_mark => last.extend([": ", text]),
+            (Action::Mark(text) | Action::Note(text) | Action::Stop(text), _) => all.push(text.clone()),
             _ => continue,
         }
-        follows_mark = matches!(remark, Remark::Mark(_));
+        follows_mark = matches!(action, Action::Mark(_));
     }
     all
 }

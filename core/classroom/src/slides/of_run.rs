@@ -15,7 +15,7 @@ use raft_sim_picture::Arrangement;
 use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Remark, Scenario};
+use raft_sim_scenario::{Action, Scenario};
 
 use super::{Deck, PLAIN, STRONG, Slide, Solution, TextRole, event_lines, is_routine};
 
@@ -38,8 +38,7 @@ impl Deck {
     pub fn add_story(&mut self, story: &Labelled, until: Time, link: &str) {
         let walk = Walk::new(story);
         let mut actions = story.scenario.actions();
-        let has_chosen_moments =
-            !walk.stops().is_empty() || actions.any(|action| matches!(action.remark(), Some(Remark::Mark(_))));
+        let has_chosen_moments = !walk.stops().is_empty() || actions.any(|action| matches!(action, Action::Mark(_)));
         let deck =
             Deck { labels: story.labels.clone(), is_of_library: self.is_of_library, ..Deck::new(self.translate) };
         // A link with a moment or a layout of its own opens the sandbox, which has no stops.

@@ -18,7 +18,7 @@ use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Remark, Scenario, Step, Trigger};
+use raft_sim_scenario::{Action, Scenario, Step, Trigger};
 
 use super::as_scenario::TEMPLATES;
 use super::drawing::{Cursor, Drawing, StopState};
@@ -182,7 +182,7 @@ impl Editor {
         }
 
         // By hand, time passes only in a step without actions, and nobody adds notes or questions.
-        let is_written = |action: &Action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Question(_)));
+        let is_written = |action: &Action| matches!(action, Action::Note(_) | Action::Ask(_));
         let mut now = self.cursor.now;
         for step in self.later_steps() {
             let Trigger::At(time) = step.trigger else { return false };

@@ -15,7 +15,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{ServerId, Timer};
-use raft_sim_scenario::{self as scenario, Action, Change, Remark, Set, Which, Who, format_action};
+use raft_sim_scenario::{self as scenario, Action, Change, Set, Which, Who, format_action};
 
 use super::client::Wish;
 use super::event_log::{Trace, What};
@@ -103,14 +103,12 @@ impl World {
                 self.enqueue_operation(client, Wish { operation: operation.clone(), server }, trace);
             }
             Action::Retry(client) => self.retry(*client, trace)?,
-            Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) => match action.remark() {
-                Some(Remark::Note(text)) => self.record(&mut trace.recorder, || What::Says(text.into())),
-                Some(Remark::Stop(text)) => self.record(&mut trace.recorder, || What::Stops(text.into())),
-                Some(Remark::Question(quiz)) => self.record(&mut trace.recorder, || What::Poses(quiz.clone().into())),
-                Some(Remark::Mark(name)) => self.record(&mut trace.recorder, || What::Marks(name.into())),
-                // A reason or a choice of messages appears only as a part of its stop.
-                _ => {}
-            },
+            Action::Note(text) => self.record(&mut trace.recorder, || What::Says(text.as_str().into())),
+            Action::Stop(text) => self.record(&mut trace.recorder, || What::Stops(text.as_str().into())),
+            Action::Ask(quiz) => self.record(&mut trace.recorder, || What::Poses(quiz.clone())),
+            Action::Mark(name) => self.record(&mut trace.recorder, || What::Marks(name.as_str().into())),
+            // A reason or a choice of messages appears only as a part of its stop.
+            Action::Because(_) | Action::PointMessages(_) => {}
             // The run checks it, because the run knows the scenario's expectations.
             Action::Expect { .. } => {}
         }

@@ -40,9 +40,9 @@ impl Progress {
     pub(crate) fn acted(&mut self, now: Time, action: &Action) {
         match action {
             // These actions are not faults of the cluster, so they do not postpone the warning about a stall.
-            Action::Request { .. } | Action::Retry(_) | Action::Snapshot(_) | Action::Expect { .. } => {}
+            Action::Request { .. } | Action::Retry(_) | Action::Snapshot(_) => {}
             Action::PauseClient(_) | Action::ResumeClient(_) => {}
-            Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) => {}
+            _ if action.is_remark() => {}
             _ => self.disturbed = now,
         }
     }

@@ -12,7 +12,7 @@ use raft_sim_engine::world::event_log::Failure;
 use raft_sim_picture::cause::{Candidates, Cause};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Fate, MessageChoice, MessageKind, Remark, Scenario};
+use raft_sim_scenario::{Action, Fate, MessageChoice, MessageKind, Scenario};
 
 use super::{Line, StopText, Walk};
 
@@ -59,7 +59,7 @@ pub fn point_at_flights(world: &World) -> Vec<Action> {
         // This is `point messages none`.
         choices.push(MessageChoice::default());
     }
-    choices.iter().map(Action::point_messages).collect()
+    choices.into_iter().map(|choice| Action::PointMessages(choice.into())).collect()
 }
 
 /// Returns the lines `point messages` of a story that find no message.
@@ -77,8 +77,8 @@ pub fn unmet_choices(story: &Labelled) -> Vec<Failure> {
 /// Returns an edited scenario without the lines `in-flight` and `followed` whose messages have left their stop.
 /// Any other line is an author's own, and stays for `raftlab check` to report.
 pub fn without_stale_choices(mut edited: Scenario) -> Scenario {
-    let is_removable = |action: &Action| match action.remark() {
-        Some(Remark::Messages(choice)) => choice.fate == Some(Fate::InFlight) || choice.followed.is_some(),
+    let is_removable = |action: &Action| match action {
+        Action::PointMessages(choice) => choice.fate == Some(Fate::InFlight) || choice.followed.is_some(),
         _ => false,
     };
     if !edited.actions().any(is_removable) {

@@ -13,7 +13,7 @@ use raft_sim_picture::setup::prelude_of;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, MessageChoice, Predicate, Quiz, Remark, Step, Trigger};
+use raft_sim_scenario::{Action, Answers, MessageChoice, Predicate, Quiz, Step, Trigger};
 
 /// The words of a stop.
 #[derive(Clone, PartialEq, Debug)]
@@ -50,11 +50,11 @@ impl StopText {
             self.pointer = Some(pointer.clone());
         }
 
-        match action.remark() {
-            Some(Remark::Note(text) | Remark::Stop(text)) if !text.is_empty() => self.texts.push(text.into()),
-            Some(Remark::Question(quiz)) => self.question = Some(quiz.clone()),
-            Some(Remark::Reason(reason)) => self.reason = reason.into(),
-            Some(Remark::Messages(choice)) => self.message_choices.push((line, choice)),
+        match action {
+            Action::Note(text) | Action::Stop(text) if !text.is_empty() => self.texts.push(text.into()),
+            Action::Ask(quiz) => self.question = Some(Quiz::clone(quiz)),
+            Action::Because(reason) => self.reason = reason.into(),
+            Action::PointMessages(choice) => self.message_choices.push((line, MessageChoice::clone(choice))),
             _ => {}
         }
     }
@@ -149,9 +149,9 @@ impl StopReader<'_> {
 }
 
 /// Returns the last line `point messages followed` of a step.
-pub fn followed_in(actions: &[Action]) -> Option<MessageChoice> {
-    actions.iter().rev().find_map(|action| match action.remark()? {
-        Remark::Messages(choice) if choice.followed.is_some() => Some(choice),
+pub fn followed_in(actions: &[Action]) -> Option<&MessageChoice> {
+    actions.iter().rev().find_map(|action| match action {
+        Action::PointMessages(choice) if choice.followed.is_some() => Some(&**choice),
         _ => None,
     })
 }

@@ -12,7 +12,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Remark, Scenario, Who};
+use raft_sim_scenario::{Action, Scenario, Who};
 
 use crate::narration::change_refusal;
 
@@ -99,7 +99,7 @@ impl Request {
 
 fn is_shown_on_purpose(scenario: &Scenario, line: Line) -> bool {
     let mut later = scenario.steps[line.step].actions[line.action..].iter();
-    later.any(|action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Stop(_) | Remark::Mark(_))))
+    later.any(|action| matches!(action, Action::Note(_) | Action::Stop(_) | Action::Mark(_)))
 }
 
 /// Returns the warning about a decision, if it is a rejection.

@@ -1,6 +1,6 @@
 //! The words with which a caption speaks of the logs.
 
-use raft_sim_scenario::{Action, Remark, Scenario};
+use raft_sim_scenario::{Action, Scenario};
 
 use super::entries::is_about_entries;
 use crate::mechanisms::{Mechanism, MechanismSet};
@@ -12,12 +12,11 @@ const WORDS_OF_LOGS: [&str; 5] = ["entr", "commit", "uncommit", "snapshot", "con
 /// Returns true if a story has captions, and they need no rows: none speaks of an entry, and the run has no disks to
 /// show.
 pub fn is_told_without_logs(scenario: &Scenario) -> bool {
-    let remarks = scenario.actions().filter_map(Action::remark);
     let mut has_texts = false;
-    for remark in remarks {
-        let text: &str = match remark {
-            Remark::Note(text) | Remark::Stop(text) => text,
-            Remark::Question(quiz) => &quiz.question,
+    for action in scenario.actions() {
+        let text: &str = match action {
+            Action::Note(text) | Action::Stop(text) => text,
+            Action::Ask(quiz) => &quiz.question,
             _ => continue,
         };
         if speaks_of_entries(text) {

@@ -386,7 +386,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         takes: "TEXT",
         does: "The reason for the right answer, on the line after `ask`. It appears after any answer, or once the run has decided the answer.",
         example: "because S1 and S2 lack a committed entry",
-        parse: Parse::Text(MAX_TEXT, Action::because),
+        parse: Parse::Text(MAX_TEXT, Action::Because),
     },
     Statement {
         word: "mark",

@@ -12,7 +12,7 @@ fn a_question_can_have_the_reason_for_its_right_answer() {
     let scenario = super::scenario(text);
     assert_eq!(format(&scenario), text);
     let [who, reason, why] = &scenario.steps[0].actions[..] else { panic!("{scenario:?}") };
-    assert_eq!(reason, &Action::because("S1 # = (down).".into()));
+    assert_eq!(reason, &Action::Because("S1 # = (down).".into()));
     let reason_for = |action: &Action| match action {
         Action::Ask(quiz) => scenario.reason(quiz).map(String::from),
         _ => None,

@@ -3,7 +3,7 @@
 
 use raft_core::Time;
 use raft_sim_engine::metrics::Writes;
-use raft_sim_scenario::Remark;
+use raft_sim_scenario::Action;
 
 use super::{Drive, MAX_EVENTS_PER_SEEK, Pace, Playback};
 
@@ -63,7 +63,7 @@ impl Playback {
 
         let from_present_step = self.scenario().steps.iter().skip(self.run().steps_done().saturating_sub(1));
         let mut actions = from_present_step.flat_map(|step| &step.actions);
-        let has_notes = actions.any(|action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Reason(_))));
+        let has_notes = actions.any(|action| matches!(action, Action::Note(_) | Action::Because(_)));
         !has_notes
     }
 

@@ -99,7 +99,7 @@ impl Playback {
         let mut scenario = Scenario::clone(self.scenario());
         let actions = &mut scenario.steps[step].actions;
         if let Some(followed) = &followed {
-            actions.push(Action::point_messages(followed));
+            actions.push(Action::PointMessages(followed.clone().into()));
         }
         // With nothing in flight, this would add `point messages none`, although the stop points at a message.
         if followed.is_none() || !self.world().flights().is_empty() {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use raft_sim_engine::timeline::Timeline;
-use raft_sim_scenario::{Remark, parse};
+use raft_sim_scenario::{Action, parse};
 
 use super::*;
 use crate::state::playback::Playback;
@@ -76,8 +76,7 @@ fn each_shipped_scenario_shows_every_note_and_no_caption_for_less_than_a_second_
         let short = captions.iter().rev().skip(1).filter(|(_, real)| *real < 1_500_000);
         faults.extend(short.map(|(caption, real)| format!("{name}: {real} µs for: {caption}")));
         for action in scenario.actions() {
-            if matches!(action.remark(), Some(Remark::Note(note)) if !captions.iter().any(|(caption, _)| caption.contains(note)))
-            {
+            if matches!(action, Action::Note(note) if !captions.iter().any(|(caption, _)| caption.contains(note))) {
                 faults.push(format!("{name}: never shown: {action:?}"));
             }
         }
