@@ -8,7 +8,6 @@ use raft_sim::explain::narration;
 use raft_sim::formats::foreign_traces;
 use raft_sim::formats::share_link;
 use raft_sim::formats::share_link::{Link, Source, View};
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{self, Scenario};
 use raft_sim::world::event_log::Trace;
 use raft_sim::world::run::Run;
@@ -140,7 +139,7 @@ pub fn trace(bytes: &[u8]) -> String {
 /// One message a line, as JSON; what is no JSON is a text where a message should be.
 pub fn message(bytes: &[u8]) -> String {
     let Ok(text) = core::str::from_utf8(bytes) else { return "no text".into() };
-    let mut playback = Playback::new(Labelled::plain(scenario::parse(SMALL).expect("a scenario").scenario));
+    let mut playback = Playback::new(Arc::new(scenario::parse(SMALL).expect("a scenario").scenario));
     let mut answers = Vec::new();
     for line in text.lines().take(MESSAGES) {
         let said = serde_json::from_str::<Value>(line).unwrap_or(Value::String(line.to_owned()));
@@ -178,13 +177,11 @@ const FRAME: u64 = 16_667;
 fn obey(playback: &mut Playback, request: Request) -> String {
     match request {
         Request::LoadText(text) => match scenario::parse(&text) {
-            Ok(parsed) => *playback = Playback::new(Labelled::plain(parsed.scenario)),
+            Ok(parsed) => *playback = Playback::new(Arc::new(parsed.scenario)),
             Err(error) => return error.to_string(),
         },
         Request::LoadLink(link) => match share_link::decode(&link) {
-            Ok(Link { source: Source::Scenario(scenario, _), .. }) => {
-                *playback = Playback::new(Labelled::plain(*scenario))
-            }
+            Ok(Link { source: Source::Scenario(scenario, _), .. }) => *playback = Playback::new(Arc::new(*scenario)),
             Ok(_) => return "elsewhere".into(),
             Err(error) => return error.to_string(),
         },

@@ -3,6 +3,7 @@
 use raft_sim::formats::share_link::route::{Place, Route};
 use raft_sim::scenario::document::{Document, DocumentKind, PICTURE_PARTS, formatted};
 use raft_sim::scenario::{self, Class, tokens};
+use std::sync::Arc;
 
 use crate::language::{Chance, any_scenario, any_text, mangled};
 use crate::tidy::files;
@@ -81,23 +82,24 @@ fn any_document_reads_back() {
         let chance = &mut Chance::new(seed);
         let text = any_scenario(chance);
         let (document, parsed) = (check_reads_back(&text), scenario::parse(&text).unwrap());
-        assert_eq!((document.format(), document.plain()), (scenario::format(&parsed.scenario), Some(parsed)));
+        assert_eq!((document.format(), document.scenario()), (scenario::format(&parsed.scenario), Some(parsed)));
         let (name, first) = (any_text(chance), 2 + chance.below(20));
         let labelled = text.replacen(
             '\n',
             &format!("\nname S1 {name}\ndrawn\nstarts-at-stop\nends-at-stop\nfirst-index {first}\n"),
             1,
         );
-        let (_, labels) = check_reads_back(&labelled).labelled().unwrap();
+        let labels = check_reads_back(&labelled).scenario().unwrap().scenario.labels;
+        assert_eq!(scenario::parse(&labelled).unwrap().scenario.labels, labels);
         assert_eq!((labels.name(raft_core::ServerId(1)), labels.first_index()), (name.into(), first as u64));
         assert!(labels.says_drawn && labels.starts_at_stop && labels.ends_at_stop);
         let choice = any_message_choice(chance);
         let story = check_reads_back(&format!("{text}after 1ms note Look.\n{choice}"));
-        assert!(scenario::format(&story.plain().unwrap().scenario).ends_with(&choice), "{choice}");
+        assert!(scenario::format(&story.scenario().unwrap().scenario).ends_with(&choice), "{choice}");
         for (text, kind) in [(any_lesson(chance), DocumentKind::Lesson), (any_level(chance), DocumentKind::Level)] {
             let document = check_reads_back(&text);
-            assert_eq!((document.kind(), document.plain()), (kind, None), "{text}");
-            assert!(scenario::parse(&text).is_err(), "a plain scenario drops no statement:\n{text}");
+            assert_eq!((document.kind(), document.scenario()), (kind, None), "{text}");
+            assert!(scenario::parse(&text).is_err(), "a scenario drops no statement:\n{text}");
         }
     }
 }
@@ -130,7 +132,7 @@ fn with_misleading_texts(text: &str, chance: &mut Chance) -> String {
 fn through_link(place: Place) -> Document {
     let text = match Route::parse(&Route::from(place).to_string()).expect("a link").place {
         Place::Text(text) => text,
-        Place::Scenario(run) => run.format(),
+        Place::Scenario(run) => raft_sim::scenario::format(&run),
         other => panic!("{other:?}"),
     };
     Document::parse(&text).expect("a document")
@@ -148,7 +150,10 @@ fn formatting_and_linking_keep_the_meaning_of_a_document() {
         let tidy = formatted(&format!("{text}\n# mine\n")).unwrap();
         assert!(tidy.ends_with("# mine\n") && Document::parse(&tidy).unwrap() == document, "seed {seed}\n{tidy}");
         if document.kind() == DocumentKind::Scenario {
-            assert!(through_link(Place::Scenario(document.first_run().labelled())) == document, "seed {seed}\n{text}");
+            assert!(
+                through_link(Place::Scenario(Arc::new(document.first_run().scenario.clone()))) == document,
+                "seed {seed}\n{text}"
+            );
         }
     }
 }

@@ -5,12 +5,12 @@ mod pins;
 mod recognition;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use raft_library::levels;
 use raft_library::scenarios::{self, BROKEN, EXERCISES, FIXES, RULES, SHIPPED};
 use raft_library::stories::{self, Counterpart, Related, Story, TOPICS};
 use raft_sim::explain::storyboard::{Stop, Storyboard};
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::parse;
 use raft_sim::world::run::Run;
 
@@ -28,11 +28,11 @@ fn the_topics_list_every_story_once() {
 fn every_story_has_an_introduction_a_key_stop_and_a_closing_caption() {
     let mut missing = Vec::new();
     for story in stories::all() {
-        let run = Labelled::plain(parse(scenarios::find(story.name).unwrap().text).unwrap().scenario);
+        let run = Arc::new(parse(scenarios::find(story.name).unwrap().text).unwrap().scenario);
         let board = Storyboard::of(&run);
         let has_caption = |stop: &Stop| !stop.text.texts.is_empty();
         let parts = [
-            ("introduction", !run.scenario.about.is_empty()),
+            ("introduction", !run.about.is_empty()),
             ("caption at its key stop", board.stops.get(story.key_stop - 1).is_some_and(has_caption)),
             ("way to its last stop", board.stops.len() == board.end.stops().len()),
             (

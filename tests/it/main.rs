@@ -21,6 +21,7 @@ mod golden;
 mod guide;
 mod hang;
 mod judge;
+mod labels;
 mod language;
 mod lasting_faults;
 mod laws;

@@ -5,6 +5,7 @@ use std::fmt::{Debug, Display};
 use std::fs::{self, File};
 use std::io::{BufWriter, Write};
 use std::path::Path;
+use std::sync::Arc;
 
 use raft_core::Time;
 use raft_sim::explain::export::{self, Excerpt, Until};
@@ -16,7 +17,6 @@ use raft_sim::explore::Chance;
 use raft_sim::formats::{exam_files, share_link, slides};
 use raft_sim::possible_logs::exam::ExamPlan;
 use raft_sim::scenario::document::Document;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{Scenario, highlighting};
 use raft_sim::timeline::Timeline;
 use raft_sim_picture::mechanisms::MechanismSet;
@@ -42,13 +42,13 @@ fn write_outputs() {
             let mut out = Output::create(&folder, &path);
             write_typos(&text, &mut out);
             for run in Document::read(&text).unwrap().runs() {
-                write_run(&run.labelled(), &mut out);
+                write_run(&Arc::new(run.scenario.clone()), &mut out);
             }
         }
     }
 
     for seed in 0..RANDOM_RUNS {
-        write_run(&Labelled::plain(runs::random(seed)), &mut Output::create(&folder, &format!("random/{seed}")));
+        write_run(&Arc::new(runs::random(seed)), &mut Output::create(&folder, &format!("random/{seed}")));
     }
 
     let mut out = Output::create(&folder, "exams");
@@ -97,9 +97,9 @@ fn write_typos(text: &str, out: &mut Output) {
     out.value("tokens", Vec::from_iter(text.lines().map(highlighting::tokens)));
 }
 
-fn write_run(story: &Labelled, out: &mut Output) {
-    out.text("scenario", story.format());
-    out.text("link", share_link::encode(&story.scenario, &share_link::View::default()));
+fn write_run(story: &Arc<Scenario>, out: &mut Output) {
+    out.text("scenario", raft_sim::scenario::format(&story));
+    out.text("link", share_link::encode(&story, &share_link::View::default()));
 
     let board = Storyboard::of(story);
     for stop in &board.stops {
@@ -112,7 +112,7 @@ fn write_run(story: &Labelled, out: &mut Output) {
     let end = board.end.world().now();
     write_exports(story, end, out);
 
-    let mut timeline = Timeline::new(Scenario::clone(&story.scenario));
+    let mut timeline = Timeline::new(Scenario::clone(&story));
     for number in 1..=MOMENTS_PER_RUN {
         timeline.seek(Time(end.0 * number / MOMENTS_PER_RUN));
         out.value("moment", (timeline.now(), timeline.run().world().digest()));
@@ -132,7 +132,7 @@ fn write_stop(walk: &Walk, out: &mut Output) {
     out.value("card", walk.card());
 }
 
-fn write_exports(story: &Labelled, end: Time, out: &mut Output) {
+fn write_exports(story: &Arc<Scenario>, end: Time, out: &mut Output) {
     let Some(excerpt) = Excerpt::of_story(story, None, Until::End, MAX_EVENTS) else { return };
     for format in [export::transcript, export::mermaid, export::plantuml] {
         out.text("events", format(&excerpt, true));
@@ -141,10 +141,10 @@ fn write_exports(story: &Labelled, end: Time, out: &mut Output) {
         out.text("export", format(&excerpt));
     }
     out.text("animation", export::moving_rows(&excerpt, 1));
-    out.text("report", export::story_report(story, Until::End, MAX_EVENTS));
+    out.text("report", export::report(story, Until::End, MAX_EVENTS, "en", String::from));
 
     let mut deck = slides::Deck::new(String::from);
-    deck.add_story(story, end, "");
+    deck.add_run(story, end, "");
     out.value("slides", deck.slides());
 }
 

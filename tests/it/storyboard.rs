@@ -3,26 +3,26 @@
 use raft_core::{Index, ServerId, Time};
 use raft_library::scenarios::{BROKEN, EXERCISES, FIXES, RULES, SHIPPED, find};
 use raft_sim::explain::storyboard::{Ending, Move, Reached, Storyboard, Walk, stops_in};
-use raft_sim::formats::export::{Until, story_report};
+use raft_sim::formats::export::{Until, report};
 use raft_sim::scenario::document::Document;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::prediction::predict;
 use raft_sim::scenario::{Action, Scenario};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::event_log::{Record, Trace, What};
 use raft_sim::world::run::Run;
+use std::sync::Arc;
 
 use crate::chaos;
 
-fn read(text: &str) -> Labelled {
-    Document::parse(text).expect("a scenario").first_run().labelled()
+fn read(text: &str) -> Arc<Scenario> {
+    Arc::new(Document::parse(text).expect("a scenario").first_run().scenario.clone())
 }
 
-fn story(lines: &str) -> Labelled {
+fn story(lines: &str) -> Arc<Scenario> {
     read(&format!("raft 1\nservers 3\n{lines}\n"))
 }
 
-fn shipped() -> impl Iterator<Item = (&'static str, Labelled)> {
+fn shipped() -> impl Iterator<Item = (&'static str, Arc<Scenario>)> {
     [SHIPPED, BROKEN, EXERCISES, FIXES, RULES].into_iter().flatten().map(|shipped| (shipped.name, read(shipped.text)))
 }
 
@@ -37,7 +37,7 @@ fn arrivals(step: &Move) -> Vec<u64> {
 fn a_timeline_shows_each_stop_of_the_library_as_if_the_scenario_ended_there() {
     let mut stops_inside_steps = 0;
     for (name, story) in shipped() {
-        let mut timeline = Timeline::new(Scenario::clone(&story.scenario));
+        let mut timeline = Timeline::new(Scenario::clone(&story));
         let mut walk = Walk::new(&story);
         while let Reached::Stop(index) = walk.advance(usize::MAX, &mut Vec::new()) {
             let stop = format!("{name}, stop {}", index + 1);
@@ -79,10 +79,10 @@ fn a_stop_is_found_by_its_number() {
 #[test]
 #[ignore = "long: each event of each story"]
 fn the_moves_of_an_event_have_its_records_and_lead_to_its_world() {
-    let random = (0..6).map(|seed| ("chaos", Labelled::plain(chaos::scenario(seed))));
+    let random = (0..6).map(|seed| ("chaos", Arc::new(chaos::scenario(seed))));
     for (name, story) in shipped().chain(random) {
         let mut trace = Trace::new();
-        let mut run = Run::new(story.scenario.clone(), &mut trace);
+        let mut run = Run::new(story.clone(), &mut trace);
         let mut walk = Walk::new(&story).with_max_events(2_000);
         let mut records: Vec<Record> = Vec::new();
         while let Some(step) = walk.next() {
@@ -102,9 +102,9 @@ fn each_text_of_a_shipped_story_is_at_one_stop_whose_world_is_that_of_its_line()
     for (name, story) in shipped() {
         let board = Storyboard::of(&story);
         assert_eq!(board.ending, Ending::Complete, "{name}");
-        let actions = story.scenario.actions();
+        let actions = story.actions();
         let written = actions.filter_map(|action| match action {
-            Action::Note(text) | Action::Stop(text) => Some(text),
+            Action::Note(text) | Action::Stop { caption: text, .. } => Some(text),
             Action::Ask(quiz) => Some(&quiz.question),
             _ => None,
         });
@@ -229,13 +229,13 @@ fn the_report_of_a_drawn_story_has_each_stop_with_the_names_the_broken_rule_and_
          at 0ms timeout S1\nat 0ms timeout S3\n\
          at 0ms stop Two ask.\nat 0ms settle S1 S2\nat 0ms settle S2 S3\nat 0ms stop Both win.",
     );
-    let html = story_report(&drawn, Until::End, 1_000);
+    let html = report(&drawn, Until::End, 1_000, "en", String::from);
     let [head, first, second] = html.split("<h2>").collect::<Vec<_>>()[..] else { panic!("two stops: {html}") };
     assert!(head.contains("Bug: A server votes for every candidate that asks.</strong> Correct rule: A server votes"));
     assert!(first.contains("&lt;Ann&gt;") && !html.contains("<Ann>"));
     assert_eq!([first, second].map(|stop| stop.matches(">leader<").count()), [0, 2]);
     assert!(second.contains("<p>Both win.</p>\n<p><strong>Election Safety is violated: "));
-    assert!(story_report(&drawn, Until::End, 2).contains("too long"));
+    assert!(report(&drawn, Until::End, 2, "en", String::from).contains("too long"));
 }
 
 #[test]

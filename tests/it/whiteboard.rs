@@ -13,8 +13,7 @@ use raft_sim::explain::figure_2::on_arrival;
 use raft_sim::explore::Chance;
 use raft_sim::formats::export::{self, Excerpt};
 use raft_sim::formats::slides::Deck;
-use raft_sim::scenario::document::Document;
-use raft_sim::scenario::labels::{Labelled, Labels, MAX_NAME};
+use raft_sim::scenario::labels::{Labels, MAX_NAME};
 use raft_sim::scenario::{Action, parse};
 use raft_sim::world::World;
 use raft_sim::world::broken_rules::Bug;
@@ -142,15 +141,16 @@ fn names_and_captions_stay_text_in_the_scenario_and_in_all_pictures() {
         parse("raft 1\nservers 3\nset network manual\nat 0ms timeout S1\nat 0ms deliver S1->S2\nat 0ms stop x")
             .unwrap()
             .scenario;
-    scenario.steps[2].actions = vec![Action::Stop(CAPTION.into())];
-    let (parsed, read) = Document::parse(&labels.format(&scenario)).unwrap().labelled().unwrap();
-    assert_eq!((&parsed.scenario, read.name(ServerId(1))), (&scenario, NAME.into()));
+    scenario.steps[2].actions = vec![Action::stop(CAPTION.into())];
+    scenario.labels = labels;
+    let read = parse(&raft_sim::scenario::format(&scenario)).unwrap().scenario;
+    assert_eq!((&read, read.labels.name(ServerId(1))), (&scenario, NAME.into()));
 
     let (scenario, mut deck) = (Arc::new(scenario), Deck::new(String::from));
-    deck.add_story(&Labelled::new(scenario.clone(), labels.clone()), Time::ZERO, "https://example.org/#board");
+    deck.add_run(&scenario, Time::ZERO, "https://example.org/#board");
     let slide = deck.slides().iter().find(|slide| slide.heading() == CAPTION).unwrap().svg();
     assert!(slide.contains("&lt;script&gt;") && slide.contains("RequestVote"), "{slide}");
-    let excerpt = Excerpt::of_story(&Labelled::new(scenario, labels), None, export::Until::End, 1_000).unwrap();
+    let excerpt = Excerpt::of_story(&scenario, None, export::Until::End, 1_000).unwrap();
     for text in [slide, export::space_time(&excerpt), export::mermaid(&excerpt, true), export::plantuml(&excerpt, true)]
     {
         assert!(text.contains("领导") && !text.contains("<b>") && !text.contains("<script"), "{text}");

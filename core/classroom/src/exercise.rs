@@ -22,7 +22,6 @@ use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{Link, LinkError, Source, View};
 use raft_sim_engine::world::run::{PATIENCE, Run};
 use raft_sim_scenario::budget::{Budget, Fault};
-use raft_sim_scenario::document::Document;
 use raft_sim_scenario::rule::{Comparison, Rule};
 use raft_sim_scenario::{
     Action, Answers, Change, Lines, Predicate, Scenario, Set, Step, Trigger, format_action, format_predicate,
@@ -145,7 +144,7 @@ impl Exercise {
 
     /// Judges the run in a link.
     pub fn grade(&self, link: &str) -> Graded {
-        match share_link::decode_ignoring_labels(link) {
+        match share_link::decode(link) {
             Ok(Link { source: Source::Scenario(solution, lines), view }) => self.graded(*solution, &lines, &view),
             Ok(_) => Graded::without_run(Verdict::Elsewhere),
             Err(error) => Graded::without_run(Verdict::Unreadable(error)),
@@ -154,7 +153,7 @@ impl Exercise {
 
     /// Judges the run in the text of a scenario.
     pub fn grade_text(&self, text: &str) -> Graded {
-        match Document::read_ignoring_labels(text) {
+        match raft_sim_scenario::read(text) {
             Ok(parsed) => self.graded(parsed.scenario, &parsed.lines, &View::default()),
             Err(mut mistakes) => {
                 let error = LinkError::Scenario(mistakes.swap_remove(0));
@@ -333,9 +332,10 @@ struct GoalProgress {
 /// Returns a step with empty texts. Solutions of an exercise stay valid when its texts change.
 fn without_texts(step: &Step) -> Step {
     let mut step = step.clone();
+    step.set_pointer(None);
     step.actions.retain(|action| !matches!(action, Action::Because(_) | Action::PointMessages(_)));
     for action in &mut step.actions {
-        if let Action::Note(text) | Action::Stop(text) | Action::Mark(text) = action {
+        if let Action::Note(text) | Action::Stop { caption: text, .. } | Action::Mark(text) = action {
             text.clear();
         }
         remove_answer(action);
@@ -360,9 +360,9 @@ fn required_header(scenario: &Scenario, free: &[Rule]) -> Vec<String> {
     normalised_text(&header).lines().map(ToString::to_string).collect()
 }
 
-/// Returns the text of a scenario without title, author, texts, goals, limits, notes and answers.
+/// Returns the text of a scenario without title, author, labels, texts, goals, limits, notes and answers.
 fn normalised_text(scenario: &Scenario) -> String {
-    let mut bare = Scenario { title: String::new(), author: None, lang: None, ..scenario.clone() };
+    let mut bare = Scenario { title: String::new(), author: None, lang: None, ..scenario.without_labels() };
     bare.about.clear();
     bare.goals.clear();
     bare.allow = None;

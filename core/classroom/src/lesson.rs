@@ -46,7 +46,6 @@ use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_scenario::document::{Document, DocumentKind, DocumentRun, StepButton};
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Who, has_opening};
 
@@ -155,12 +154,12 @@ impl LessonScript {
     /// Plays the runs of a document to find the stops.
     pub fn of(document: &Document) -> Result<LessonScript, LineMistake> {
         let error_at = |line: u32, why| LineMistake::in_text(document.source(), line, why);
-        if let Some(name) = &document.first_run().extras.level_name {
+        if let Some(name) = &document.first_run().level.name {
             return Err(error_at(name.line, text!("a lesson has no line \"level\"")));
         }
 
         // A document lists its main runs first, and then those of its detours.
-        let count = document.runs().iter().take_while(|run| run.extras.detour.is_none()).count();
+        let count = document.runs().iter().take_while(|run| run.lesson.detour.is_none()).count();
         let (main, detours) = document.runs().split_at(count);
 
         let mut script = LessonScript::default();
@@ -188,8 +187,8 @@ impl LessonScript {
     }
 
     /// Plays a run, and records its false claims.
-    fn play(&mut self, DocumentRun { scenario, lines, extras, .. }: &DocumentRun, error_at: ErrorAt<'_>) -> Played {
-        let played = Played::of(scenario, extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default());
+    fn play(&mut self, DocumentRun { scenario, lines, lesson, .. }: &DocumentRun, error_at: ErrorAt<'_>) -> Played {
+        let played = Played::of(scenario, lesson.shown_parts.as_deref().map(shown_parts).unwrap_or_default());
         for failure in played.walk.failures().iter().chain(played.walk.unmet_choices()) {
             let line = failure.line(lines);
             self.false_claims.push((failure.at, error_at(line, failure.text.clone())));
@@ -199,12 +198,12 @@ impl LessonScript {
 
     /// Plays a run, and adds its stops with their buttons.
     fn add_run(&mut self, written: &DocumentRun, end: RunEnd, error_at: ErrorAt<'_>) -> Result<(), LineMistake> {
-        let DocumentRun { scenario, lines, extras, .. } = written;
+        let DocumentRun { scenario, lines, lesson, .. } = written;
         let Played { step_ends, broken_at, is_cut, pictures, .. } = self.play(written, error_at);
         let run = Arc::new(LessonRun {
             scenario: scenario.clone(),
-            parts: extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default(),
-            mechanisms: MechanismSet::named(extras.shown_parts.as_deref().unwrap_or_default()),
+            parts: lesson.shown_parts.as_deref().map(shown_parts).unwrap_or_default(),
+            mechanisms: MechanismSet::named(lesson.shown_parts.as_deref().unwrap_or_default()),
             timeouts: timeouts(scenario, &step_ends),
             broken_at,
             pictures,
@@ -212,7 +211,7 @@ impl LessonScript {
 
         let first_stop = self.stops.len();
         // The buttons are in the order of their steps. One that no stop takes is left over, and is refused below.
-        let mut buttons = extras.buttons.iter().peekable();
+        let mut buttons = lesson.buttons.iter().peekable();
         for step in 0..scenario.steps.len() {
             let line = lines.trigger(step);
             let Some((_, event)) = step_ends.get(step) else { return Err(error_at(line, unreached(is_cut))) };
@@ -232,7 +231,7 @@ impl LessonScript {
         }
         let new_stops = &self.stops[first_stop..];
         if new_stops.is_empty() {
-            let line = extras.detour.as_ref().map_or(1, |name| name.line);
+            let line = lesson.detour.as_ref().map_or(1, |name| name.line);
             return Err(error_at(line, text!("each run of a lesson needs a \"stop\"")));
         }
         check_switches(new_stops, end, error_at)
@@ -352,7 +351,7 @@ impl Played {
 
 /// Returns the start of a lesson's run. A lesson hides no step, and its last stop is its end.
 pub(crate) fn lesson_walk(scenario: &Scenario) -> Walk {
-    Walk::from_start(&Labelled::plain(scenario.clone())).with_max_events(MAX_EVENTS as u64).endless()
+    Walk::from_start(&Arc::new(scenario.clone())).with_max_events(MAX_EVENTS as u64).endless()
 }
 
 fn timeouts(scenario: &Scenario, step_ends: &[(Time, u64)]) -> Vec<(Time, ServerId)> {
@@ -386,11 +385,13 @@ impl LessonStop {
         for action in &run.scenario.steps[step].actions {
             match action {
                 Action::Because(reason) => stop.reason = reason.into(),
-                Action::Stop(text) | Action::Note(text) if stop.text.is_empty() => stop.text = text.into(),
+                Action::Stop { caption: text, .. } | Action::Note(text) if stop.text.is_empty() => {
+                    stop.text = text.into()
+                }
                 Action::Ask(quiz) if stop.question.is_none() && matches!(quiz.answers, Answers::Choice(_)) => {
                     stop.question = Some(Quiz::clone(quiz));
                 }
-                Action::Stop(_) | Action::Note(_) | Action::Ask(_) => {
+                Action::Stop { .. } | Action::Note(_) | Action::Ask(_) => {
                     return Err(text!("a stop has one text, and one question with a choice such as Yes (No)"));
                 }
                 Action::Expect { within: None, .. } => stop.claims += 1,

@@ -6,7 +6,7 @@
 //! let text = "raft 1\nservers 3\nat 0ms timeout S1\nwhen leader\nstop S1 leads. It has two votes.\n";
 //! let scenario = raft_sim_scenario::parse(text).expect("a scenario").scenario;
 //! let mut deck = Deck::new(String::from);
-//! deck.add_run(scenario.into(), Default::default(), "#demo=mine");
+//! deck.add_run(&scenario.into(), Default::default(), "#demo=mine");
 //! assert_eq!(deck.slides()[0].heading(), "S1 leads.");
 //! assert!(deck.slides()[0].svg().contains("It has two votes."));
 //! ```
@@ -18,7 +18,6 @@ mod of_lesson;
 mod of_run;
 
 use alloc::string::String;
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Note;
@@ -47,7 +46,7 @@ pub struct Deck {
     is_cut: bool,
     failure: Option<Text>,
     translate: fn(Text) -> String,
-    labels: Arc<Labels>,
+    labels: Labels,
     is_of_library: bool,
 }
 
@@ -73,7 +72,7 @@ impl Deck {
             is_cut: false,
             failure: None,
             translate,
-            labels: Arc::default(),
+            labels: Labels::default(),
             is_of_library: false,
         }
     }

@@ -186,7 +186,7 @@ fn check(file: &str) -> Result<(FileVerdict, Vec<Warning>), String> {
 
 /// Returns the warnings that need no simulation. `raftlab run` prints them, too.
 pub fn warnings_of_text(open: &OpenDocument, loaded: &Loaded) -> Vec<Warning> {
-    let mut warnings = header::warnings(&open.document, &loaded.labelled);
+    let mut warnings = header::warnings(&open.document, &loaded.story);
     let parsed = loaded.parsed();
     warnings.extend(texts_that_name_servers(&parsed));
     warnings.extend(line_warnings::of_text(&parsed, &open.source).into_iter().map(Warning::from));
@@ -205,7 +205,7 @@ fn check_scenario(open: &OpenDocument, loaded: &Loaded) -> (FileVerdict, Vec<War
     let violations = unexpected_violations(&run, &mut warnings);
     let mut failures = failures_of_run(&run, violations, &loaded.lines);
     // These are the lines `point messages` that find no message.
-    for failure in storyboard::unmet_choices(&loaded.labelled) {
+    for failure in storyboard::unmet_choices(&loaded.story) {
         failures.push(on_its_line(&failure, &loaded.lines));
     }
     if !is_over {
@@ -277,7 +277,7 @@ fn texts_that_name_servers(parsed: &Parsed) -> Vec<Warning> {
     let mut warnings = Vec::new();
     for (step_index, step) in parsed.scenario.steps.iter().enumerate() {
         for (action_index, action) in step.actions.iter().enumerate() {
-            if let Action::Stop(text) = action
+            if let Action::Stop { caption: text, .. } = action
                 && text.split(' ').all(names_server)
             {
                 let text = format!(

@@ -66,7 +66,7 @@ impl Link {
 
         if let Some(at) = open.view.at
             && open.view.event.is_none()
-            && let Some((parsed, _)) = open.document.labelled()
+            && let Some(parsed) = open.document.scenario()
         {
             let mut timeline = Timeline::new(parsed.scenario);
             if !timeline.approach(at, MAX_EVENTS) {

@@ -3,7 +3,9 @@
 //! A link can have parameters besides its document. `&stop`, `&try` (a detour of a lesson) and the moves of a level
 //! choose a moment. `&seed` and `&servers` change the run, and are applied to the document as it is read.
 
+use raft_sim_scenario::Scenario;
 use std::path::Path;
+use std::sync::Arc;
 
 use raft_core::Time;
 use raft_library::trials::Trial;
@@ -19,7 +21,6 @@ use raft_sim_engine::share_link::{LinkError, MAX_LINK, View, only_link};
 use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
 use raft_sim_explain::storyboard::{Walk, without_stale_choices};
 use raft_sim_scenario::document::{Document, DocumentKind};
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, ParseError};
 
 use crate::output::note;
@@ -112,7 +113,7 @@ impl OpenDocument {
 
     /// Rewrites a scenario with the link's `&seed` and `&servers`. A lesson or a level stays as it is.
     fn apply_seed_and_servers(&mut self) -> Result<(), ParseError> {
-        let Some((parsed, labels)) = self.document.labelled() else { return Ok(()) };
+        let Some(parsed) = self.document.scenario() else { return Ok(()) };
         let original = parsed.scenario;
         let applied = self.view.apply(original.clone());
 
@@ -125,7 +126,7 @@ impl OpenDocument {
             // A stop can point to messages that the changed run no longer has at that moment.
             None => without_stale_choices(applied?),
         };
-        self.document = parse_strictly(&labels.format(&scenario))?;
+        self.document = parse_strictly(&raft_sim_scenario::format(&scenario))?;
         Ok(())
     }
 
@@ -177,7 +178,7 @@ impl OpenDocument {
 
     /// Returns the position in a story that the link names, if it does. Stops count from 1: `&stop=0` is the beginning,
     /// and `&stop=end` the end.
-    pub fn position_in(&self, story: &Labelled) -> Result<Option<Walk>, String> {
+    pub fn position_in(&self, story: &Arc<Scenario>) -> Result<Option<Walk>, String> {
         let Some(stop) = &self.stop else { return Ok(None) };
 
         // Any other text leads to the end, where the number of stops is known.
@@ -224,7 +225,7 @@ impl OpenDocument {
                 // The document has the seed and the servers already.
                 view: View { seed: None, servers: None, ..self.view },
                 stop: self.stop.clone(),
-                ..Place::Scenario(self.document.first_run().labelled()).into()
+                ..Place::Scenario(Arc::new(self.document.first_run().scenario.clone())).into()
             },
         };
 
@@ -255,7 +256,7 @@ fn parse_strictly(text: &str) -> Result<Document, ParseError> {
 /// Returns the text of the document that a link contains or names.
 fn text_at(place: Place) -> Result<String, String> {
     match place {
-        Place::Scenario(run) => Ok(run.format()),
+        Place::Scenario(run) => Ok(raft_sim_scenario::format(&run)),
         Place::Text(text) => Ok(text),
         Place::Demo(name) => scenarios::find(&name)
             .map(|shipped| shipped.text.into())
@@ -268,7 +269,7 @@ fn text_at(place: Place) -> Result<String, String> {
             )
         }),
         Place::Board(name) => Setup::template(&name)
-            .map(|(setup, scenario)| setup.labels.format(&scenario))
+            .map(|(_, scenario)| raft_sim_scenario::format(&scenario))
             .ok_or_else(|| format!("the whiteboard has no template `{name}`: write figure-7 or figure-8")),
         Place::Src(address) => Err(format!("it names a file elsewhere; download {address} first")),
         Place::Lesson(_) => {

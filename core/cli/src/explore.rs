@@ -231,6 +231,6 @@ fn minimise(seed: u64, mut minimiser: Minimiser) -> Finding {
         ops: minimiser.ops().len() as u64,
         servers: (scenario.servers.len() + scenario.learners.len() + scenario.spares.len()) as u64,
         tests,
-        scenario: scenario::format(&scenario),
+        scenario: scenario::format(&scenario.without_labels()),
     }
 }

@@ -1,10 +1,12 @@
 //! `raftlab export`: a part of a run in the formats of other tools.
 
+use raft_sim_scenario::Scenario;
 use std::error::Error;
 use std::io::Write;
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use std::sync::Arc;
 
 use clap::{Args, ValueEnum, ValueHint};
 use raft_core::Time;
@@ -13,7 +15,6 @@ use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel, Until};
 use raft_sim_explain::storyboard::Storyboard;
 use raft_sim_scenario::Protocol;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_traces as foreign_traces;
 
 use crate::arguments::{count, time};
@@ -143,7 +144,7 @@ impl Export {
         }
 
         let loaded = Loaded::of_any(&open)?;
-        let story = &loaded.labelled;
+        let story = &loaded.story;
         let chosen_end = loaded.until(self.to);
         let until = chosen_end.unwrap_or(Until::End);
 
@@ -152,7 +153,7 @@ impl Export {
         let story_excerpt = || self.checked(Excerpt::of_story(story, start, until, MAX_EVENTS), start);
         let from = start.unwrap_or_default();
         let raw_end = chosen_end.unwrap_or(Until::LastStep);
-        let raw_excerpt = || self.checked(Excerpt::of_run(story.scenario.clone(), from, raw_end, MAX_EVENTS), start);
+        let raw_excerpt = || self.checked(Excerpt::for_programs(&story, from, raw_end, MAX_EVENTS), start);
 
         // `has_effect` in command_line.rs lists the options that each format uses.
         let text = match format {
@@ -169,13 +170,17 @@ impl Export {
                 export::json(&excerpt)
             }
             Format::Trace => {
-                if story.scenario.protocol != Protocol::Raft {
+                if story.protocol != Protocol::Raft {
                     note("a trace of Multi-Paxos has no entries and commits, because its checks are those of Raft");
                 }
-                foreign_traces::write(story.scenario.clone(), loaded.time(self.to), until.states_within(MAX_EVENTS))
+                foreign_traces::write(
+                    story.without_labels().into(),
+                    loaded.time(self.to),
+                    until.states_within(MAX_EVENTS),
+                )
             }
-            Format::Report => export::story_report(story, until, MAX_EVENTS),
-            Format::Figure => export::linked(&self.figure(story)?, &self.link(Place::of_run(story).into())?),
+            Format::Report => export::report(story, until, MAX_EVENTS, "en", String::from),
+            Format::Figure => export::linked(&self.figure(story)?, &self.link(Place::Scenario(story.clone()).into())?),
             Format::Svg => {
                 let excerpt = story_excerpt()?;
                 export::linked(&self.svg(&excerpt), &self.link(excerpt.route())?)
@@ -186,7 +191,7 @@ impl Export {
 
         // A figure has no end of its own.
         let end = if format == Format::Figure { Until::End } else { until };
-        if let Some(warning) = export::shortfall(story.scenario.clone(), end, MAX_EVENTS) {
+        if let Some(warning) = export::shortfall(story.clone(), end, MAX_EVENTS) {
             note_shortfall(&self.input, &warning);
         }
         out.write_all(text.as_bytes())?;
@@ -205,7 +210,7 @@ impl Export {
             .ok_or_else(|| "--page: this file is not the page raft-playground.html of this version".into())
     }
 
-    fn figure(&self, story: &Labelled) -> Result<String, String> {
+    fn figure(&self, story: &Arc<Scenario>) -> Result<String, String> {
         let file = &self.input.file;
         let board = Storyboard::of(story);
         // A run that fails does not reach all the stops that its text has.
@@ -277,7 +282,12 @@ impl Export {
     }
 
     /// Writes the pictures of a film to the folder of `--out`, and returns a line with their number.
-    fn write_frames(&self, story: &Labelled, excerpt: &Excerpt, out: &mut Output) -> Result<String, Box<dyn Error>> {
+    fn write_frames(
+        &self,
+        story: &Arc<Scenario>,
+        excerpt: &Excerpt,
+        out: &mut Output,
+    ) -> Result<String, Box<dyn Error>> {
         let folder = out.take_folder().ok_or("--as frames writes files: add --out <FOLDER>")?;
         let mut reel = Reel::of(excerpt, self.slower());
         if reel.is_faster() {
@@ -293,7 +303,7 @@ impl Export {
             ));
         }
 
-        let link = self.link(Place::of_run(story).into())?;
+        let link = self.link(Place::Scenario(story.clone()).into())?;
         let frames = (0..).map_while(|number| {
             let svg = reel.next_frame()?;
             Some(export::linked(&svg, &format!("{link}&at={}", reel.moment(number))))

@@ -11,8 +11,8 @@ use raft_sim_engine::timeline::Timeline;
 use raft_sim_explain::export::Until;
 use raft_sim_explain::storyboard::Walk;
 use raft_sim_scenario::document::DocumentKind;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Lines, Parsed, Scenario};
+use std::sync::Arc;
 
 use crate::check::MAX_EVENTS;
 use crate::document::OpenDocument;
@@ -40,8 +40,8 @@ impl Input {
 
 /// A scenario and its source.
 pub struct Loaded {
-    /// The scenario with its names and its look.
-    pub labelled: Labelled,
+    /// The scenario.
+    pub story: Arc<Scenario>,
     /// The lines of its steps.
     pub lines: Lines,
     /// The moment that a link shows.
@@ -53,7 +53,7 @@ pub struct Loaded {
 impl Loaded {
     /// Returns the run of a scenario. A lesson or a level is an error.
     pub fn of_scenario(open: &OpenDocument) -> Result<Loaded, String> {
-        let (parsed, labels) = open.document.labelled().ok_or_else(|| {
+        let parsed = open.document.scenario().ok_or_else(|| {
             let reason = match open.document.kind() {
                 DocumentKind::Level => "the line \"level\" makes this a level",
                 _ => "\"show\", \"press\", \"switch\" and \"only\" make this a lesson",
@@ -64,10 +64,10 @@ impl Loaded {
             )
         })?;
 
-        let labelled = Labelled::new(parsed.scenario, labels);
-        let position = open.position_in(&labelled)?;
+        let story = Arc::new(parsed.scenario);
+        let position = open.position_in(&story)?;
         let event = position.as_ref().map(|position| position.world().events()).or(open.view.event);
-        Ok(Loaded { view: View { event, ..open.view }, position, labelled, lines: parsed.lines })
+        Ok(Loaded { view: View { event, ..open.view }, position, story, lines: parsed.lines })
     }
 
     /// Returns the run of any document: of a lesson up to a stop, and of a level after the moves of its link.
@@ -90,12 +90,12 @@ impl Loaded {
 
     fn up_to(scenario: Scenario, event: Option<u64>) -> Loaded {
         let view = View { event, ..View::default() };
-        Loaded { labelled: Labelled::plain(scenario), lines: Lines::default(), view, position: None }
+        Loaded { story: Arc::new(scenario), lines: Lines::default(), view, position: None }
     }
 
-    /// Returns the scenario alone, for a command that only simulates it.
+    /// Returns a copy of the scenario.
     pub fn scenario(&self) -> Scenario {
-        Scenario::clone(&self.labelled.scenario)
+        Scenario::clone(&self.story)
     }
 
     /// Returns the scenario with the lines of its steps.

@@ -13,6 +13,7 @@ mod watch;
 
 use std::hash::{BuildHasher, Hasher, RandomState};
 use std::path::Path;
+use std::sync::Arc;
 use std::sync::{Mutex, PoisonError};
 
 use clap::{Args, ValueHint};
@@ -20,7 +21,6 @@ use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Scenario, format, parse};
 use raft_sim_suite::run::Until;
 use raft_sim_suite::{Played, What, refused};
@@ -55,36 +55,36 @@ pub struct Play {
 impl Play {
     /// Serves the page until the user ends the program.
     pub fn run(mut self, out: &mut Output) -> Outcome {
-        let labelled = self.first_scenario()?;
+        let story = self.first_scenario()?;
         self.program.build()?;
 
         // A program that cannot start fails the command here, before a page opens.
         // `Until` only extends a run, so all steps of the scenario are played.
-        let played = play_until(&self.program, &labelled.scenario, &mut Until(Time::ZERO))?.played;
+        let played = play_until(&self.program, &story, &mut Until(Time::ZERO))?.played;
         let view = if self.program.lab.is_some() { view_of_failure(&played) } else { View::default() };
 
         let key = format!("{:016x}{:016x}", random(), random());
-        let page = self.prepare_page(&key, &Route { view, ..Place::of_run(&labelled).into() })?;
+        let page = self.prepare_page(&key, &Route { view, ..Place::Scenario(story.clone()).into() })?;
         let files = match &self.program.lab {
             Some(lab) => Files::in_folders(lab.folders.clone()),
             None => Files::of(&self.program.command, Path::new(".")),
         };
         let program = Mutex::new(WatchedProgram { program: self.program, built: None });
 
-        let backend = Backend { page, key, first_scenario: format(&labelled.scenario), files, program };
+        let backend = Backend { page, key, first_scenario: format(&story.without_labels()), files, program };
         self.page.serve("", out, &|request| backend.respond(request))
     }
 
-    fn first_scenario(&self) -> Result<Labelled, String> {
+    fn first_scenario(&self) -> Result<Arc<Scenario>, String> {
         let Some(file) = &self.file else {
             let servers = Scenario::first_servers(3);
-            return Ok(Labelled::plain(Scenario { title: self.program.name(), servers, ..Scenario::default() }));
+            return Ok(Arc::new(Scenario { title: self.program.name(), servers, ..Scenario::default() }));
         };
 
-        let labelled = load(file)?.labelled;
-        match refused(&labelled.scenario) {
+        let story = load(file)?.story;
+        match refused(&story) {
             Some(refusal) => Err(format!("{file}: {}", refusal.reason)),
-            None => Ok(labelled),
+            None => Ok(story),
         }
     }
 

@@ -99,7 +99,7 @@ impl Run {
                 None => note(text),
             }
         }
-        note_missing_settings(&loaded.labelled.scenario);
+        note_missing_settings(&loaded.story);
 
         if let Some(seeds) = self.seeds.clone() {
             return self.run_seeds(loaded, seeds, out);
@@ -165,7 +165,7 @@ impl Run {
 
     fn print_json(&self, loaded: Loaded, from: Time, until: Option<Time>, out: &mut Output) -> Outcome {
         let until = loaded.until(until).unwrap_or(export::Until::LastStep);
-        let excerpt = export::Excerpt::of_run(loaded.labelled.scenario, from, until, MAX_EVENTS)
+        let excerpt = export::Excerpt::for_programs(&loaded.story, from, until, MAX_EVENTS)
             .ok_or_else(|| format!("{}: the run is longer than {MAX_EVENTS} events", self.input.file))?;
         note_late_start(from, excerpt.to);
 

@@ -36,14 +36,14 @@ pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, 
     }
 
     let loaded = Loaded::of_any(&open)?;
-    if until.is_some_and(|until| Walk::new(&loaded.labelled).any(|step| step.at > until)) {
+    if until.is_some_and(|until| Walk::new(&loaded.story).any(|step| step.at > until)) {
         note("without effect here: --to can extend the slides, but they always cover the whole story");
     }
 
     let until = loaded.time(until).unwrap_or_default();
-    let link = format!("{base_url}{}", Route::from(Place::of_run(&loaded.labelled)));
-    deck.set_library_story(has_library_captions(&loaded.labelled.scenario));
-    deck.add_story(&loaded.labelled, until, &link);
+    let link = format!("{base_url}{}", Route::from(Place::Scenario(loaded.story.clone())));
+    deck.set_library_story(has_library_captions(&loaded.story));
+    deck.add_run(&loaded.story, until, &link);
     if let Some(failure) = deck.failure() {
         note_shortfall(input, failure);
     }

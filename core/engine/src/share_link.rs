@@ -33,11 +33,9 @@ use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use raft_core::{ServerId, Time};
-use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{
-    self as scenario, Lines, MAX_BYTES, MAX_SERVER_NUMBER, MAX_SERVERS, ParseError, Parsed, Scenario, Speed,
-    characters, units,
+    self as scenario, Lines, MAX_BYTES, MAX_SERVER_NUMBER, MAX_SERVERS, ParseError, Scenario, Speed, characters, units,
 };
 
 use crate::timeline::compare::Contrast;
@@ -278,7 +276,7 @@ impl View {
         scenario.seed = self.seed.unwrap_or(scenario.seed);
         let Some(count) = self.servers else { return Ok(scenario) };
         scenario.servers = Scenario::first_servers(count);
-        scenario::parse(&scenario::format(&scenario)).map(|parsed| parsed.scenario)
+        scenario.checked()
     }
 
     /// Sets one part by name. Refuses an invalid value, and ignores unknown names.
@@ -327,19 +325,6 @@ enum LinkForm {
 
 /// Reads a link: a URL with a fragment, a fragment, or its content.
 pub fn decode(link: &str) -> Result<Link, LinkError> {
-    decode_with(link, scenario::parse)
-}
-
-/// Reads a link for a check of its run. Unlike [`decode`], it accepts labels, and leaves them out.
-pub fn decode_ignoring_labels(link: &str) -> Result<Link, LinkError> {
-    decode_with(link, |text| {
-        let document = Document::parse(text).map_err(|mut mistakes| mistakes.swap_remove(0))?;
-        // The plain parser names the line that makes the text a lesson or a level.
-        document.labelled().map_or_else(|| scenario::parse(text), |(parsed, _)| Ok(parsed))
-    })
-}
-
-fn decode_with(link: &str, parse: fn(&str) -> Result<Parsed, ParseError>) -> Result<Link, LinkError> {
     if link.len() > MAX_LINK {
         return Err(LinkError::TooLong);
     }
@@ -360,7 +345,7 @@ fn decode_with(link: &str, parse: fn(&str) -> Result<Parsed, ParseError>) -> Res
         LinkForm::Src => return read_src(rest),
     };
 
-    let parsed = parse(&text).map_err(LinkError::Scenario)?;
+    let parsed = scenario::parse(&text).map_err(LinkError::Scenario)?;
     Ok(Link { source: Source::Scenario(Box::new(parsed.scenario), parsed.lines), view })
 }
 

@@ -3,10 +3,10 @@
 //!
 //! ```
 //! use raft_sim_explain::storyboard::Storyboard;
-//! use raft_sim_scenario::{labels::Labelled, parse};
+//! use raft_sim_scenario::parse;
 //!
 //! let text = "raft 1\nset network manual\nat 0ms timeout S1\nsettle\nnote S1 leads.\ncrash S1\n";
-//! let board = Storyboard::of(&Labelled::plain(parse(text).expect("a scenario").scenario));
+//! let board = Storyboard::of(&Arc::new(parse(text).expect("a scenario").scenario));
 //! // A stop shows the world where its line stands, even inside a step.
 //! assert!(board.stops[0].at.world().leader().is_some());
 //! assert!(board.end.world().leader().is_none());
@@ -31,10 +31,11 @@ mod cause;
 mod aftermath;
 mod picture;
 
+use alloc::sync::Arc;
 use alloc::vec::Vec;
+use raft_sim_scenario::Scenario;
 
 pub use raft_sim_engine::world::run::by_move::Line;
-use raft_sim_scenario::labels::Labelled;
 
 pub use aftermath::has_aftermath;
 pub use cause::{point_at_flights, unmet_choices, without_stale_choices};
@@ -43,7 +44,7 @@ pub use script::{StopText, followed_in, hidden_steps, stops_in};
 pub use walk::{Ending, MAX_STORY_EVENTS, Move, Reached, Walk};
 
 /// Returns the first stop of a story that no reader reaches, because the viewer ends after [`MAX_STORY_EVENTS`].
-pub fn late_stop(story: &Labelled) -> Option<Line> {
+pub fn late_stop(story: &Arc<Scenario>) -> Option<Line> {
     if !is_story(story) {
         return None;
     }
@@ -54,8 +55,8 @@ pub fn late_stop(story: &Labelled) -> Option<Line> {
 }
 
 /// Returns true if the viewer can tell a run: it has stops, no task, and needs no program.
-pub fn is_story(run: &Labelled) -> bool {
-    let scenario = &run.scenario;
+pub fn is_story(run: &Scenario) -> bool {
+    let scenario = &run;
     let has_task = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
     !has_task && !scenario.programs.are_needed() && !stops_in(run).is_empty()
 }
@@ -88,7 +89,7 @@ pub struct Stop {
 
 impl Storyboard {
     /// Plays a story to its end.
-    pub fn of(story: &Labelled) -> Storyboard {
+    pub fn of(story: &Arc<Scenario>) -> Storyboard {
         let beginning = Walk::new(story);
         let mut walk = beginning.clone();
         let mut stops = Vec::new();

@@ -195,7 +195,7 @@ fn effect(run: &Run) -> Option<Step> {
 }
 
 fn stop_at(time: Time, text: String) -> Step {
-    Step { trigger: Trigger::At(time), actions: [Action::Stop(text)].into() }
+    Step { trigger: Trigger::At(time), actions: [Action::stop(text)].into() }
 }
 
 /// Returns the scenario up to the current moment, without its own expectations, and with one more step.

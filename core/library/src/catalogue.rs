@@ -193,7 +193,7 @@ fn texts(scenario: &Scenario) -> Vec<String> {
     for action in scenario.actions() {
         // A reason is left out: it says why a rule holds, and not what the scenario is about.
         match action {
-            Action::Note(text) | Action::Stop(text) => texts.push(text.into()),
+            Action::Note(text) | Action::Stop { caption: text, .. } => texts.push(text.into()),
             Action::Ask(quiz) => texts.push(quiz.question.clone()),
             _ => {}
         }

@@ -67,7 +67,7 @@ fn compare(scenario: &Scenario, story: Shipped, wordings: &str) -> Option<Recogn
         return None;
     }
 
-    let likeness = if *scenario == original { Likeness::Identical } else { Likeness::Derived };
+    let likeness = if scenario.eq_without_labels(&original) { Likeness::Identical } else { Likeness::Derived };
     Some(Recognised { name: story.name, original, likeness, has_earlier_wording: !differing.is_empty() })
 }
 
@@ -77,7 +77,7 @@ fn compare(scenario: &Scenario, story: Shipped, wordings: &str) -> Option<Recogn
 pub fn wording(scenario: &Scenario) -> Vec<u32> {
     // Reset the fields in which a derived scenario may differ.
     let Scenario { seed, servers, clients, steps, .. } = Scenario::default();
-    let header = format(&Scenario { seed, servers, clients, steps, ..scenario.clone() });
+    let header = format(&Scenario { seed, servers, clients, steps, ..scenario.without_labels() });
 
     let actions = scenario.actions();
     let remarks = actions.filter(|action| action.is_remark() && !action.chooses_messages()).map(format_action);

@@ -248,10 +248,10 @@ pub fn fix_of(name: &str) -> Option<&'static Shipped> {
     FIXES.iter().find(|fix| fix.name.strip_suffix("-fixed") == Some(name))
 }
 
-/// Returns the story of the page that is equal to this scenario, apart from its lines `point messages`.
+/// Returns the story of the page that is equal to this scenario, apart from its labels and `point` lines.
 pub fn of(scenario: &Scenario) -> Option<&'static Shipped> {
     let story = recognise(scenario)?;
-    if without_choices(story.original) != without_choices(scenario.clone()) {
+    if without_choices(story.original.without_labels()) != without_choices(scenario.without_labels()) {
         return None;
     }
     find(story.name)

@@ -1,9 +1,9 @@
 //! The room that a whole story needs, so that its servers keep their shape and size from the beginning to the end.
 
 use alloc::vec::Vec;
+use raft_sim_scenario::Scenario;
 
 use raft_sim_engine::world::World;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::operation::FILLER;
 
 use crate::mentions::Mention;
@@ -28,7 +28,7 @@ pub struct Extent {
 
 impl Extent {
     /// Reserves the room for one more moment of a story.
-    pub fn include(&mut self, story: &Labelled, world: &World) {
+    pub fn include(&mut self, story: &Scenario, world: &World) {
         let servers: Vec<_> = world.ids().collect();
         let cuts: Vec<_> = world.network().cuts.iter().copied().collect();
         self.servers = self.servers.max(servers.len());
@@ -38,7 +38,7 @@ impl Extent {
         let mut clients = 0;
         for client in world.clients() {
             let Some(call) = client.last_call() else { continue };
-            let is_of_setup = story.is_drawn() && is_request_of_setup(&story.scenario, client.id, call.serial);
+            let is_of_setup = story.is_drawn() && is_request_of_setup(&story, client.id, call.serial);
             if &**call.operation.key() != FILLER && !is_of_setup {
                 clients += 1;
                 self.longest_request = self.longest_request.max(alloc::format!("{}", call.operation).len());

@@ -3,7 +3,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
@@ -28,12 +28,12 @@ pub enum Surface {
 impl Surface {
     /// Chooses between the ring and the rows. Only a story of the library can lose its logs because of its captions,
     /// since that rule knows only English words.
-    pub fn arrangement(self, story: &Labelled, is_of_library: bool) -> Arrangement {
+    pub fn arrangement(self, story: &Scenario, is_of_library: bool) -> Arrangement {
         let has_logs = match self {
             _ if story.is_drawn() => true,
-            _ if is_of_library && is_told_without_logs(&story.scenario) => false,
+            _ if is_of_library && is_told_without_logs(&story) => false,
             // An embed is too small to spend its width on no-ops.
-            Surface::Embed => is_about_logs(&story.scenario),
+            Surface::Embed => is_about_logs(&story),
             Surface::Viewer | Surface::Slide => true,
         };
         if has_logs { Arrangement::Rows } else { Arrangement::Ring }

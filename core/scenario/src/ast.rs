@@ -17,7 +17,9 @@ use super::rule::{EditedRule, Rule};
 pub use super::settings::{Change, Network, Reads, Replication, Scope, Set};
 use crate::bugs::Bug;
 use crate::clock::Pace;
+use crate::labels::Labels;
 use crate::operation::{ClientId, Operation};
+use crate::pointer::Pointer;
 use crate::programs::answers::Answers;
 
 /// A complete run: seed, setup and timed actions.
@@ -61,6 +63,8 @@ pub struct Scenario {
     pub rules_to_write: Vec<Rule>,
     /// The allowed actions; everything if there is no limit.
     pub allow: Option<Budget>,
+    /// The names of its servers, and its look.
+    pub labels: Labels,
     /// The steps.
     pub steps: Vec<Step>,
     /// The programs that are the servers, with their answers so far. The text of the scenario does not contain them.
@@ -213,7 +217,12 @@ pub enum Action {
     /// `note TEXT`: shows a text. The run continues.
     Note(String),
     /// `stop TEXT`: shows a text. The run pauses until the reader continues.
-    Stop(String),
+    Stop {
+        /// The text; may be empty.
+        caption: String,
+        /// The target of the step's line `point`. Only the first `stop` of a step has one.
+        pointer: Option<Pointer>,
+    },
     /// `ask "QUESTION" S1 (S2)`: asks a question. The run pauses until the reader answers.
     Ask(Box<Quiz>),
     /// `because TEXT`: the reason for the right answer to the question before it.
@@ -309,18 +318,6 @@ impl Scenario {
         on_disks.chain(requested)
     }
 
-    /// Guesses whether a text without the line `drawn` comes from the whiteboard: it has stops, its network is manual,
-    /// and no time passes.
-    pub fn is_drawn_story(&self) -> bool {
-        let mut actions = self.actions();
-        // The whiteboard has no place for notes and questions.
-        !actions.clone().any(|action| matches!(action, Action::Note(_) | Action::Ask(_)))
-            && self.settings.iter().any(|set| set.change == Change::Network(Network::Manual))
-            && self.goals.is_empty()
-            && self.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))
-            && actions.any(|action| matches!(action, Action::Stop(_)))
-    }
-
     /// Returns the servers that a step starts, because the header does not have them.
     pub fn newcomers(&self) -> Vec<ServerId> {
         let mut newcomers = Vec::new();
@@ -336,6 +333,11 @@ impl Scenario {
 }
 
 impl Action {
+    /// Returns `stop TEXT`, without a pointer.
+    pub fn stop(caption: String) -> Action {
+        Action::Stop { caption, pointer: None }
+    }
+
     /// Returns the servers that `add` or `reconfigure` names as members.
     pub fn joining_servers(&self) -> Vec<ServerId> {
         let named = match self {

@@ -7,6 +7,7 @@ use raft_core::ServerId;
 
 use super::ast::Scenario;
 use super::protocol::Protocol;
+use crate::labels::Labels;
 use crate::programs::answers::Answers;
 
 impl Default for Scenario {
@@ -31,6 +32,7 @@ impl Default for Scenario {
             goals: Vec::new(),
             rules_to_write: Vec::new(),
             allow: None,
+            labels: Labels::default(),
             steps: Vec::new(),
             programs: Answers::default(),
         }

@@ -1,10 +1,9 @@
 //! A document: a scenario, a lesson or a level. All three have one parser, with its comments, repairs and suggestions.
 //!
-//! [`Scenario`] is released and cannot grow, so each further statement of the language belongs here. The functions
-//! for plain scenarios, such as [`parse`](crate::parse()), refuse these statements. Nothing here plays a run: the
-//! crate of lessons and levels checks what only a run can show.
+//! [`parse`](crate::parse()) and [`read`](crate::read()) are this parser, limited to scenarios. Nothing here plays a
+//! run: the crate of lessons and levels checks what only a run can show.
 //!
-//! - `statements`: the table of the further statements
+//! - `statements`: the table of the statements that only one kind of document has
 //! - `parse`: the lines of each run, `only` and `detour`
 //! - `format`: the canonical text, and `comments`: a tidy text that keeps its comments
 //!
@@ -28,10 +27,8 @@ use alloc::vec::Vec;
 pub use self::comments::{formatted, has_comments};
 pub use self::parse::lines_of_runs;
 use self::statements::STATEMENTS;
-use crate::labels::{Labelled, Labels};
 use crate::operation::{ClientId, Operation};
 use crate::parse::{Statement, complete_in};
-use crate::pointer::Pointer;
 use crate::{Action, Help, Lines, ParseError, Parsed, Scenario, repair};
 
 /// The words for the parts of the picture that a lesson can show.
@@ -102,17 +99,15 @@ pub struct DocumentRun {
     pub scenario: Scenario,
     /// The line numbers of its steps.
     pub lines: Lines,
-    /// The statements that a scenario has no place for.
-    pub extras: Extras,
+    /// The statements of a lesson; empty in another document.
+    pub lesson: LessonLines,
+    /// The statements of a level; empty in another document.
+    pub level: LevelLines,
 }
 
-/// The statements of a run beside its scenario.
+/// The statements that only the run of a lesson has.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Extras {
-    /// `drawn`, `starts-at-stop`, `ends-at-stop`, `name`, `first-index` and `point`.
-    pub labels: Labels,
-    /// The `point` lines with their steps, until the parser knows the stops and moves them into the labels.
-    points: Vec<OnLine<(usize, Pointer)>>,
+pub struct LessonLines {
     /// `show`: some of [`PICTURE_PARTS`]. `None` shows the whole picture.
     pub shown_parts: Option<Vec<&'static str>>,
     /// `press` and `switch`.
@@ -125,8 +120,13 @@ pub struct Extras {
     pub price: Option<OnLine<String>>,
     /// `control`: this run of a detour has the right rule.
     pub control: Option<OnLine<()>>,
+}
+
+/// The statements that only a level has.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct LevelLines {
     /// `level`.
-    pub level_name: Option<OnLine<String>>,
+    pub name: Option<OnLine<String>>,
     /// `broken`.
     pub broken_rule: Option<OnLine<String>>,
     /// `card`.
@@ -183,32 +183,22 @@ pub struct OnLine<T> {
 impl Document {
     /// Parses a text without repairs. The error has the mistakes in the order of their lines, and at least one.
     pub fn parse(text: &str) -> Result<Document, Vec<ParseError>> {
-        Ok(Document { runs: parse::runs(text, &|line| line)?, source: text.into() })
+        Ok(Document { runs: parse::runs(text, None, &|line| line)?, source: text.into() })
     }
 
     /// Reads a text as a person wrote or pasted it, see [`repair`]. Lines and columns refer to this text.
     pub fn read(text: &str) -> Result<Document, Vec<ParseError>> {
-        Ok(Document { runs: repair::document(text)?.0, source: text.into() })
-    }
-
-    /// Reads the text of a scenario for a check of its run. Unlike [`read`](crate::read()), it accepts labels, and
-    /// leaves them out.
-    pub fn read_ignoring_labels(text: &str) -> Result<Parsed, Vec<ParseError>> {
-        match Document::read(text)?.labelled() {
-            Some((parsed, _)) => Ok(parsed),
-            // The reader of plain scenarios reports the statements of a lesson or a level as mistakes.
-            None => crate::read(text),
-        }
+        Ok(Document { runs: repair::document(text, None)?.0, source: text.into() })
     }
 
     /// Returns the repaired text that [`Document::parse`] accepts, with its comments.
     pub fn repaired(text: &str) -> Result<String, Vec<ParseError>> {
-        Ok(repair::document(text)?.1)
+        Ok(repair::document(text, None)?.1)
     }
 
     /// Returns the possible continuations at the cursor, `at` in bytes.
     pub fn complete(text: &str, at: usize) -> Help {
-        complete_in(Some(DocumentKind::of(text)), text, at)
+        complete_in(DocumentKind::of(text), text, at)
     }
 
     /// Returns the canonical text, for which [`Document::parse`] returns an equal document.
@@ -218,10 +208,10 @@ impl Document {
 
     /// Returns its kind.
     pub fn kind(&self) -> DocumentKind {
-        let extras = &self.first_run().extras;
-        if extras.level_name.is_some() {
+        let DocumentRun { lesson, level, .. } = self.first_run();
+        if level.name.is_some() {
             DocumentKind::Level
-        } else if extras.shown_parts.is_some() || !extras.buttons.is_empty() || !extras.options.is_empty() {
+        } else if lesson.shown_parts.is_some() || !lesson.buttons.is_empty() || !lesson.options.is_empty() {
             DocumentKind::Lesson
         } else {
             DocumentKind::Scenario
@@ -238,17 +228,9 @@ impl Document {
         &self.runs[0]
     }
 
-    /// Returns its scenario; `None` if the document says more than a scenario can.
-    pub fn plain(&self) -> Option<Parsed> {
-        let DocumentRun { scenario, lines, extras } = self.first_run();
-        (*extras == Extras::default()).then(|| Parsed { scenario: scenario.clone(), lines: lines.clone() })
-    }
-
-    /// Returns its scenario with its labels; `None` for a lesson or a level.
-    pub fn labelled(&self) -> Option<(Parsed, Labels)> {
-        let DocumentRun { scenario, lines, extras } = self.first_run();
-        let parsed = || Parsed { scenario: scenario.clone(), lines: lines.clone() };
-        (self.kind() == DocumentKind::Scenario).then(|| (parsed(), extras.labels.clone()))
+    /// Returns its scenario; `None` for a lesson or a level.
+    pub fn scenario(&self) -> Option<Parsed> {
+        (self.kind() == DocumentKind::Scenario).then(|| self.first_run().clone().into())
     }
 
     /// Returns the text that it was read from; empty if it was made from a scenario.
@@ -257,19 +239,16 @@ impl Document {
     }
 }
 
-impl DocumentRun {
-    /// Returns its scenario with its names and its look.
-    pub fn labelled(&self) -> Labelled {
-        Labelled::new(self.scenario.clone(), self.extras.labels.clone())
+impl From<DocumentRun> for Parsed {
+    fn from(DocumentRun { scenario, lines, .. }: DocumentRun) -> Parsed {
+        Parsed { scenario, lines }
     }
 }
 
 impl From<Parsed> for Document {
     fn from(Parsed { scenario, lines }: Parsed) -> Document {
-        Document {
-            runs: Vec::from([DocumentRun { scenario, lines, extras: Extras::default() }]),
-            source: String::new(),
-        }
+        let run = DocumentRun { scenario, lines, lesson: LessonLines::default(), level: LevelLines::default() };
+        Document { runs: Vec::from([run]), source: String::new() }
     }
 }
 
@@ -281,8 +260,8 @@ impl DocumentKind {
             return DocumentKind::Level;
         }
 
-        let mut extras = first_words().filter_map(|word| Statement::find(STATEMENTS, word));
-        let has_lesson_statement = extras.any(|row| row.parse.kinds == [DocumentKind::Lesson]);
+        let mut rows = first_words().filter_map(|word| Statement::find(STATEMENTS, word));
+        let has_lesson_statement = rows.any(|row| row.parse.kinds == [DocumentKind::Lesson]);
         // A lesson needs a stop. Without one, a line such as `show logs` is more likely a wrong action in a scenario.
         if has_lesson_statement && text.split_whitespace().any(|word| matches!(word, "stop" | "ask" | "note")) {
             DocumentKind::Lesson
@@ -300,7 +279,7 @@ impl PartialEq for Document {
 
 impl PartialEq for DocumentRun {
     fn eq(&self, other: &DocumentRun) -> bool {
-        self.scenario == other.scenario && self.extras == other.extras
+        self.scenario == other.scenario && self.lesson == other.lesson && self.level == other.level
     }
 }
 

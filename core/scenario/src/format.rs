@@ -18,23 +18,13 @@ use super::text::Text;
 use super::{MAX_ANSWER, MAX_TEXT, MAX_TITLE};
 use super::{keywords, sites};
 use crate::operation::Operation;
-use crate::pointer::{Pointer, Pointers};
 
 /// Returns the canonical text of a scenario. [`parse`](super::parse()) returns the same scenario for it.
 pub fn format(scenario: &Scenario) -> String {
-    with_labels(scenario, &[], &Pointers::NONE)
-}
-
-/// Returns the canonical text with further lines at the end of its header, and with the pointers of its stops.
-pub(crate) fn with_labels(scenario: &Scenario, lines: &[String], pointers: &Pointers) -> String {
     let mut out = String::from("raft 1\n");
     header(scenario, &mut out);
-    for line in lines {
-        out.extend([line, "\n"]);
-    }
-
-    for (index, step) in scenario.steps.iter().enumerate() {
-        out.push_str(&self::step(step, &scenario.sites, pointers.get(scenario, index)));
+    for step in &scenario.steps {
+        out.push_str(&self::step(step, &scenario.sites));
     }
     out
 }
@@ -46,6 +36,9 @@ pub(crate) fn header(scenario: &Scenario, out: &mut String) {
     cluster_lines(scenario, &default, out);
     setup_lines(scenario, &default, out);
     exercise_lines(scenario, out);
+    for line in scenario.labels.lines() {
+        out.extend([&line, "\n"]);
+    }
 }
 
 fn description_lines(scenario: &Scenario, out: &mut String) {
@@ -156,7 +149,7 @@ fn push_text(out: &mut String, text: core::fmt::Arguments<'_>) {
 
 /// Returns the text of a step. A single action is on the line of the trigger; several actions have their own lines.
 pub fn format_step(step: &Step) -> String {
-    self::step(step, &[], None)
+    self::step(step, &[])
 }
 
 pub(crate) fn trigger(trigger: &Trigger) -> String {
@@ -167,10 +160,16 @@ pub(crate) fn trigger(trigger: &Trigger) -> String {
     }
 }
 
-fn step(step: &Step, sites: &[Site], pointer: Option<&Pointer>) -> String {
+/// Returns the statements of a step below its trigger.
+pub(crate) fn step_lines(step: &Step, sites: &[Site]) -> Vec<String> {
+    let mut lines = sites::actions(&step.actions, sites);
+    lines.extend(step.pointer().map(ToString::to_string));
+    lines
+}
+
+fn step(step: &Step, sites: &[Site]) -> String {
     let mut out = trigger(&step.trigger);
-    let mut actions = sites::actions(&step.actions, sites);
-    actions.extend(pointer.map(Pointer::to_string));
+    let actions = step_lines(step, sites);
 
     if let [action] = actions.as_slice()
         && !continues_condition(&out, action)
@@ -255,7 +254,7 @@ pub fn format_action(action: &Action) -> String {
         }
         Action::Retry(client) => f!("retry {client}"),
         Action::Note(text) => f!("note {}", clean_text(text, MAX_TEXT)),
-        Action::Stop(text) => f!("stop {}", clean_text(text, MAX_TEXT)).trim_end().to_string(),
+        Action::Stop { caption, .. } => f!("stop {}", clean_text(caption, MAX_TEXT)).trim_end().to_string(),
         Action::Ask(quiz) => f!("ask {quiz}"),
         Action::Because(text) => f!("because {}", clean_text(text, MAX_TEXT)),
         Action::Mark(name) => f!("mark {}", clean_text(name, MAX_TITLE)),

@@ -1,103 +1,28 @@
 //! The labels of a run: the names of its servers, the first index that its picture shows, its look, its start and its
 //! ending. They change no event, so statements and JSON keep `S1`.
+//!
+//! `==` and [`format`](crate::format()) see the labels, and the pointers of the stops. A mark, a stored key or a
+//! recording must not depend on either, so it starts from [`Scenario::without_labels`].
 
 use alloc::format;
 use alloc::string::{String, ToString};
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::ServerId;
+use raft_core::{ServerId, Time};
 
-use crate::pointer::{Pointer, Pointers};
+use crate::pointer::caption_of;
 use crate::text::Text;
-use crate::{Scenario, units, whole_clean_text};
+use crate::{Action, Change, Network, Scenario, Trigger, units, whole_clean_text};
 
 /// The maximum number of characters in the name of a server.
 pub const MAX_NAME: usize = 20;
 
 /// The labels of a run without any.
-pub static NO_LABELS: Labels = Labels {
-    names: Vec::new(),
-    hidden_entries: 0,
-    says_drawn: false,
-    starts_at_stop: false,
-    ends_at_stop: false,
-    pointers: Pointers::NONE,
-};
+pub static NO_LABELS: Labels =
+    Labels { names: Vec::new(), hidden_entries: 0, says_drawn: false, starts_at_stop: false, ends_at_stop: false };
 
-/// A scenario with its names and its look. Whatever shows a run to a person takes this value, so it cannot forget them.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Labelled {
-    /// The scenario.
-    pub scenario: Arc<Scenario>,
-    /// Its labels.
-    pub labels: Arc<Labels>,
-}
-
-impl Labelled {
-    /// Joins a scenario and its labels.
-    pub fn new(scenario: impl Into<Arc<Scenario>>, labels: impl Into<Arc<Labels>>) -> Labelled {
-        Labelled { scenario: scenario.into(), labels: labels.into() }
-    }
-
-    /// Returns a scenario that has no labels, such as one of the library.
-    pub fn plain(scenario: impl Into<Arc<Scenario>>) -> Labelled {
-        Labelled::new(scenario, Labels::default())
-    }
-
-    /// Returns true for a story of the whiteboard.
-    pub fn is_drawn(&self) -> bool {
-        self.labels.is_drawn(&self.scenario)
-    }
-
-    /// Returns true if a reader begins at the first stop: the story says so or is drawn, and has no introduction.
-    pub fn opens_at_first_stop(&self) -> bool {
-        (self.labels.starts_at_stop || self.is_drawn()) && self.scenario.about.is_empty()
-    }
-
-    /// Returns a variant of this run, with the same names and the same look.
-    #[must_use]
-    pub fn with_scenario(&self, scenario: impl Into<Arc<Scenario>>) -> Labelled {
-        let mut variant = Labelled::new(scenario, self.labels.clone());
-        // An older text is only guessed to be drawn, and the change can spoil the guess.
-        if self.is_drawn() && !variant.is_drawn() {
-            Arc::make_mut(&mut variant.labels).says_drawn = true;
-        }
-        variant
-    }
-
-    /// Returns a variant with other captions. If no step is gone, each keeps its pointer.
-    #[must_use]
-    pub fn reworded(&self, scenario: Scenario) -> Labelled {
-        let mut variant = self.with_scenario(scenario);
-        if variant.scenario.steps.len() == self.scenario.steps.len() {
-            // A pointer is stored under its caption, so each one has to be set again.
-            Arc::make_mut(&mut variant.labels).pointers = Pointers::NONE;
-            for step in 0..self.scenario.steps.len() {
-                variant.set_pointer(step, self.pointer(step).cloned());
-            }
-        }
-        variant
-    }
-
-    /// Returns the pointer of the stop in a step.
-    pub fn pointer(&self, step: usize) -> Option<&Pointer> {
-        self.labels.pointers.get(&self.scenario, step)
-    }
-
-    /// Sets or removes the pointer of the stop in a step.
-    pub fn set_pointer(&mut self, step: usize, pointer: Option<Pointer>) {
-        Arc::make_mut(&mut self.labels).pointers.set(&self.scenario, step, pointer);
-    }
-
-    /// Returns the canonical text.
-    pub fn format(&self) -> String {
-        self.labels.format(&self.scenario)
-    }
-}
-
-/// The statements `drawn`, `starts-at-stop`, `ends-at-stop`, `name`, `first-index` and `point`.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+/// The statements `drawn`, `starts-at-stop`, `ends-at-stop`, `name` and `first-index`.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Labels {
     /// In the order of the servers. No two names are equal.
     names: Vec<(ServerId, String)>,
@@ -109,8 +34,6 @@ pub struct Labels {
     pub starts_at_stop: bool,
     /// True if the text has the line `ends-at-stop`.
     pub ends_at_stop: bool,
-    /// The things that the stops point at.
-    pub pointers: Pointers,
 }
 
 impl Labels {
@@ -119,9 +42,11 @@ impl Labels {
         *self == NO_LABELS
     }
 
-    /// Returns true if a scenario with these labels is a story of the whiteboard.
-    pub fn is_drawn(&self, scenario: &Scenario) -> bool {
-        self.says_drawn || scenario.is_drawn_story()
+    /// Returns the labels for another run of the same servers: without the whiteboard's look, and without a story's
+    /// limits at its first and last stop.
+    #[must_use]
+    pub fn without_look(&self) -> Labels {
+        Labels { says_drawn: false, starts_at_stop: false, ends_at_stop: false, ..self.clone() }
     }
 
     /// Returns the name that the author gave to a server.
@@ -178,12 +103,7 @@ impl Labels {
         Some(renamed)
     }
 
-    /// Returns the canonical text of a scenario with these labels.
-    pub fn format(&self, scenario: &Scenario) -> String {
-        crate::format::with_labels(scenario, &self.lines(), &self.pointers)
-    }
-
-    /// Returns its statements in the header, which are all but `point`.
+    /// Returns its statements in the header.
     pub(crate) fn lines(&self) -> Vec<String> {
         let names = self.names.iter().map(|(server, name)| format!("name {server} {name}"));
         let first_index = (self.hidden_entries > 0).then(|| format!("first-index {}", self.first_index()));
@@ -191,5 +111,71 @@ impl Labels {
         let start = self.starts_at_stop.then(|| "starts-at-stop".into());
         let ending = self.ends_at_stop.then(|| "ends-at-stop".into());
         drawn.into_iter().chain(start).chain(ending).chain(names).chain(first_index).collect()
+    }
+}
+
+impl Scenario {
+    /// Returns true for a story of the whiteboard.
+    pub fn is_drawn(&self) -> bool {
+        self.labels.says_drawn || self.looks_drawn()
+    }
+
+    /// Guesses whether a text without the line `drawn` comes from the whiteboard: it has stops, its network is manual,
+    /// and no time passes.
+    pub fn looks_drawn(&self) -> bool {
+        let mut actions = self.actions();
+        // The whiteboard has no place for notes and questions.
+        !actions.clone().any(|action| matches!(action, Action::Note(_) | Action::Ask(_)))
+            && self.settings.iter().any(|set| set.change == Change::Network(Network::Manual))
+            && self.goals.is_empty()
+            && self.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))
+            && actions.any(|action| matches!(action, Action::Stop { .. }))
+    }
+
+    /// Returns true if a reader begins at the first stop: the story says so or is drawn, and has no introduction.
+    pub fn opens_at_first_stop(&self) -> bool {
+        (self.labels.starts_at_stop || self.is_drawn()) && self.about.is_empty()
+    }
+
+    /// Returns this edited copy of a story, drawn if the story was. An older text is only guessed to be drawn, and the
+    /// edit can spoil the guess.
+    #[must_use]
+    pub fn with_look_of(mut self, story: &Scenario) -> Scenario {
+        self.labels.says_drawn |= story.is_drawn() && !self.is_drawn();
+        self
+    }
+
+    /// Returns the scenario without its labels and pointers.
+    #[must_use]
+    pub fn without_labels(&self) -> Scenario {
+        let mut bare = Scenario { labels: Labels::default(), ..self.clone() };
+        for step in &mut bare.steps {
+            step.set_pointer(None);
+        }
+        bare
+    }
+
+    /// Returns true if at most the labels and pointers of two scenarios differ.
+    pub fn eq_without_labels(&self, other: &Scenario) -> bool {
+        self.without_labels() == other.without_labels()
+    }
+
+    /// Returns the scenario with the labels of a related run, such as another branch. The steps can differ, so the
+    /// second stop with a caption gets the pointer of the other run's second stop with that caption.
+    #[must_use]
+    pub fn with_labels_of(mut self, other: &Scenario) -> Scenario {
+        self.labels.clone_from(&other.labels);
+
+        for (index, step) in other.steps.iter().enumerate() {
+            let Some(pointer) = step.pointer() else { continue };
+            let caption = caption_of(step);
+            let repeats = other.steps[..index].iter().filter(|earlier| caption_of(earlier) == caption).count();
+            if let Some(own) = self.steps.iter_mut().filter(|own| caption_of(own) == caption).nth(repeats) {
+                own.set_pointer(Some(pointer.clone()));
+            }
+        }
+
+        self.drop_stale_pointers();
+        self
     }
 }

@@ -6,7 +6,8 @@
 //! - [`rule`]: rules of Raft that a scenario redefines, as expressions.
 //! - [`error`]: errors with their place and a correction.
 //! - [`parse`](mod@parse): from text to scenario, in linear time. A text with an error is refused completely.
-//! - `document`: a scenario, a lesson or a level, with the statements that [`Scenario`] has no place for.
+//! - [`labels`] and [`pointer`](mod@pointer): the names and the look, which change no event.
+//! - [`document`]: a scenario, a lesson or a level.
 //! - [`repair`]: text as people save, type and paste it.
 //! - [`format`](mod@format): from scenario to its canonical text.
 //! - [`highlighting`]: the class of each word in a line; [`complete`](parse::complete): the completion at the cursor.
@@ -88,7 +89,7 @@ pub use message_choice::{Fate, MessageChoice};
 pub use parse::{Help, Lines, MAX_MISTAKES, Offer, Parsed, complete, mistakes, parse, parse_condition};
 pub use protocol::Protocol;
 pub use quiz::{Answer, Answers, Quiz};
-pub use repair::{has_opening, read, read_condition, repaired};
+pub use repair::{has_opening, read, read_condition};
 pub use spelling::distance;
 pub use units::Speed;
 

@@ -8,7 +8,8 @@
 //!   write x=1           more actions of that step
 //! ```
 //!
-//! The first word of a statement selects a row of `HEADER`, `TRIGGERS` or `ACTIONS`, which parses the rest.
+//! The first word of a statement selects a row of `HEADER`, `TRIGGERS` or `ACTIONS`, which parses the rest. Scenarios,
+//! lessons and levels share these tables, and `document/statements.rs` has the statements of only one kind.
 
 mod action;
 mod ask;
@@ -26,13 +27,14 @@ use raft_core::Time;
 use super::ast::{Action, Predicate, Scenario, Step, Trigger};
 use super::characters::shown;
 use super::document::statements::STATEMENTS;
+use super::document::{self, DocumentKind};
 use super::error::{ParseError, Problem};
 use super::lex::{Line, Result, Roster, Word};
 use super::message_choice::MessageChoice;
 use super::protocol::Protocol;
 use super::remark::ends_in_stop;
 use super::settings::Setting;
-use super::{MAX_ACTIONS, MAX_BYTES, MAX_STEPS, MAX_TIME, parse_time};
+use super::{MAX_ACTIONS, MAX_STEPS, MAX_TIME, parse_time};
 
 /// A scenario with the line numbers of its steps.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,16 +61,6 @@ impl Lines {
     /// Returns the lines for the same steps with fewer actions: each action has the line of its trigger.
     pub fn of_steps(&self) -> Lines {
         Lines { steps: self.steps.iter().map(|(line, actions)| (*line, alloc::vec![*line; actions.len()])).collect() }
-    }
-
-    /// Changes every line number.
-    pub(crate) fn renumber(&mut self, number: impl Fn(u32) -> u32) {
-        for (trigger, actions) in &mut self.steps {
-            *trigger = number(*trigger);
-            for line in actions {
-                *line = number(*line);
-            }
-        }
     }
 
     /// Returns the line of an action, from 1; 0 if there is no such action.
@@ -103,8 +95,8 @@ pub(crate) fn statements() -> impl Iterator<Item = (&'static str, &'static str)>
     let actions = ACTIONS.iter().map(|row| (row.word, row.does));
     let triggers = TRIGGERS.iter().map(|row| (row.word, row.does));
     let header = HEADER.iter().map(|row| (row.word, row.does));
-    let extras = STATEMENTS.iter().map(|row| (row.word, row.does));
-    actions.chain(triggers).chain(header).chain(extras)
+    let own = STATEMENTS.iter().map(|row| (row.word, row.does));
+    actions.chain(triggers).chain(header).chain(own)
 }
 
 pub(crate) use action::Parse as ParseAction;
@@ -154,42 +146,43 @@ pub const MAX_MISTAKES: usize = 20;
 
 /// Parses a scenario. Refuses the whole text at the first mistake and returns its place.
 pub fn parse(text: &str) -> core::result::Result<Parsed, ParseError> {
-    let (text, names) = text_and_roster(text)?;
-    let mut parser = Parser::new(&names);
-    for line in lines(text, &names) {
-        parser.statement(line)?;
+    match document::parse::runs(text, Some(DocumentKind::Scenario), &|line| line) {
+        Ok(mut runs) => Ok(runs.swap_remove(0).into()),
+        Err(mut mistakes) => Err(mistakes.swap_remove(0)),
     }
-    Ok(parser.parsed)
 }
 
 /// Returns all mistakes in a text, at most one per line. The first one is that of [`parse`]. Mistakes that only follow
 /// from an earlier one are left out. A mistake in the list of servers or clients is returned alone, because every name
 /// depends on it.
 pub fn mistakes(text: &str) -> Vec<ParseError> {
-    let (text, names) = match text_and_roster(text) {
-        Ok(opened) => opened,
-        Err(mistake) => return Vec::from([mistake]),
-    };
-
-    let lines: Vec<_> = lines(text, &names).collect();
-    parse_lines(&lines, &names, &mut |_, _| None).err().unwrap_or_default()
+    document::parse::runs(text, Some(DocumentKind::Scenario), &|line| line).err().unwrap_or_default()
 }
 
-/// The parser of a document's extra statements. It sees each line first, with the index of the current step, and
-/// returns `None` to leave the line to the scenario.
-type ExtrasParser<'a> = &'a mut dyn FnMut(Line<'_>, Option<usize>) -> Option<Result<()>>;
+impl Scenario {
+    /// Returns this edited scenario as its own text gives it, or the mistake for which no link could open it, such as
+    /// an action of a server that is gone. A pointer at such a server is dropped instead.
+    pub fn checked(mut self) -> core::result::Result<Scenario, ParseError> {
+        self.drop_stale_pointers();
+        parse(&crate::format(&self)).map(|parsed| parsed.scenario)
+    }
+}
+
+/// The parser of the statements that only one kind of document has. It sees each line first, with the index of the
+/// current step, and returns `None` to leave the line to the tables here.
+type OwnParser<'a> = &'a mut dyn FnMut(Line<'_>, Option<usize>) -> Option<Result<()>>;
 
 /// Parses lines, and continues after a mistake as [`mistakes`] describes.
 pub(crate) fn parse_lines(
     lines: &[Line<'_>],
     names: &Roster,
-    parse_extra: ExtrasParser<'_>,
+    parse_own: OwnParser<'_>,
 ) -> core::result::Result<Parsed, Vec<ParseError>> {
     let mut parser = Parser::new(names);
     let mut mistakes = Vec::new();
     for line in lines.iter().map(|line| line.with(names)) {
         let step = parser.parsed.scenario.steps.len().checked_sub(1);
-        let result = parse_extra(line, step).unwrap_or_else(|| parser.statement(line));
+        let result = parse_own(line, step).unwrap_or_else(|| parser.statement(line));
         let Err(mistake) = result else { continue };
         parser.recover(line, &mistake.problem);
 
@@ -202,17 +195,6 @@ pub(crate) fn parse_lines(
     }
 
     if mistakes.is_empty() { Ok(parser.parsed) } else { Err(mistakes) }
-}
-
-/// Checks the first line, and returns the text and the names that it can use.
-fn text_and_roster(text: &str) -> Result<(&str, Roster)> {
-    if text.len() > MAX_BYTES {
-        return Err(at_start(Problem::TooBig));
-    }
-
-    let text = text.strip_prefix('\u{FEFF}').unwrap_or(text);
-    check_characters(text)?;
-    Ok((text, header::names(text)?))
 }
 
 /// Parses a condition that a run can wait for, with an optional `within TIME`. It can use the names of the scenario.

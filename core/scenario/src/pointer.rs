@@ -1,15 +1,13 @@
 //! The statement `point`: the thing that the author of a stop points at.
 
-use alloc::string::String;
-use alloc::vec::Vec;
 use core::fmt;
 
 use raft_core::{Position, ServerId};
 
-use crate::ast::{Action, Scenario, Select, Step};
+use crate::ast::{Action, End, Scenario, Select, Step, Who};
 
 /// The target of a `point` line.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Pointer {
     /// A server.
     Server(ServerId),
@@ -29,46 +27,50 @@ impl fmt::Display for Pointer {
     }
 }
 
-/// The pointers of a story, sorted by their keys.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Pointers(Vec<(StopKey, Pointer)>);
-
-/// A stop's caption, and the number of equal captions before it. Unlike the index of its step, this stays the same in
-/// all variants and branches of the run.
-type StopKey = (String, usize);
-
-impl Pointers {
-    /// The pointers of a story without any.
-    pub const NONE: Pointers = Pointers(Vec::new());
-
-    /// Returns the pointer of the stop in a step.
-    pub fn get(&self, scenario: &Scenario, step: usize) -> Option<&Pointer> {
-        if self.0.is_empty() {
-            return None;
-        }
-
-        let key = key_of(scenario, step)?;
-        self.0.iter().find(|(stored, _)| *stored == key).map(|(_, pointer)| pointer)
-    }
-
-    /// Sets or removes the pointer of a step. A step without a stop takes none.
-    pub fn set(&mut self, scenario: &Scenario, step: usize, pointer: Option<Pointer>) {
-        let Some(key) = key_of(scenario, step) else { return };
-
-        self.0.retain(|(stored, _)| *stored != key);
-        if let Some(pointer) = pointer {
-            self.0.insert(self.0.partition_point(|(stored, _)| *stored < key), (key, pointer));
+impl Pointer {
+    /// Returns true if it names no server but these.
+    fn is_among(&self, servers: &[ServerId]) -> bool {
+        let is_gone = |end: End| matches!(end, End::Server(Who::Server(id)) if !servers.contains(&id));
+        match self {
+            Pointer::Server(id) => servers.contains(id),
+            Pointer::Entry(_) => true,
+            Pointer::Message(select) => select.link.is_none_or(|(from, to)| !is_gone(from) && !is_gone(to)),
         }
     }
 }
 
-fn key_of(scenario: &Scenario, step: usize) -> Option<StopKey> {
-    let caption = caption_of(scenario.steps.get(step)?)?;
-    let repeats = scenario.steps[..step].iter().filter(|earlier| caption_of(earlier) == Some(caption)).count();
-    Some((caption.into(), repeats))
+impl Step {
+    /// Returns the pointer of its stop.
+    pub fn pointer(&self) -> Option<&Pointer> {
+        self.actions.iter().find_map(|action| match action {
+            Action::Stop { pointer, .. } => pointer.as_ref(),
+            _ => None,
+        })
+    }
+
+    /// Sets or removes the pointer of its stop. A step without a `stop` takes none.
+    pub fn set_pointer(&mut self, mut new: Option<Pointer>) {
+        for action in &mut self.actions {
+            if let Action::Stop { pointer, .. } = action {
+                *pointer = new.take();
+            }
+        }
+    }
+}
+
+impl Scenario {
+    /// Removes each pointer at a server that is gone, which the parser would refuse.
+    pub fn drop_stale_pointers(&mut self) {
+        let servers = [&self.servers[..], &self.learners, &self.spares, &self.newcomers()].concat();
+        for step in &mut self.steps {
+            if step.pointer().is_some_and(|pointer| !pointer.is_among(&servers)) {
+                step.set_pointer(None);
+            }
+        }
+    }
 }
 
 /// Returns the text of a step's first `stop`.
 pub fn caption_of(step: &Step) -> Option<&str> {
-    step.actions.iter().find_map(|action| if let Action::Stop(caption) = action { Some(&**caption) } else { None })
+    step.actions.iter().find(|action| matches!(action, Action::Stop { .. }))?.caption()
 }

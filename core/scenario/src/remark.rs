@@ -13,7 +13,7 @@ impl Action {
 
     /// Returns the text of a `note` or a `stop`.
     pub fn caption(&self) -> Option<&str> {
-        if let Action::Note(text) | Action::Stop(text) = self { Some(text) } else { None }
+        if let Action::Note(text) | Action::Stop { caption: text, .. } = self { Some(text) } else { None }
     }
 
     /// Returns the text of a `because`.
@@ -23,7 +23,7 @@ impl Action {
 
     /// Returns true for a caption or a question, each of which makes its moment a stop of the story.
     pub fn makes_stop(&self) -> bool {
-        matches!(self, Action::Note(_) | Action::Stop(_) | Action::Ask(_))
+        matches!(self, Action::Note(_) | Action::Stop { .. } | Action::Ask(_))
     }
 
     /// Returns true for `point messages`.
@@ -39,10 +39,10 @@ impl Scenario {
     pub fn with_caption(&self, step: usize, action: usize, text: Option<String>) -> Scenario {
         let mut edited = self.clone();
         let Some(Step { actions, .. }) = edited.steps.get_mut(step) else { return edited };
-        let Some(caption) = actions.get_mut(action).filter(|action| action.caption().is_some()) else { return edited };
+        let Some(Action::Note(caption) | Action::Stop { caption, .. }) = actions.get_mut(action) else { return edited };
 
         if let Some(text) = text {
-            *caption = if matches!(caption, Action::Stop(_)) { Action::Stop(text) } else { Action::Note(text) };
+            *caption = text;
             return edited;
         }
 

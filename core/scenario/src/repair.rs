@@ -1,9 +1,9 @@
 //! Reads scenario text as people save, type and paste it.
 //!
-//! [`read`] accepts text that [`parse`] refuses if its meaning is clear: a text in a Markdown fence or a quoted mail,
-//! typographic signs, decimal commas, capital letters, a semicolon after each line. A line that [`parse`] accepts keeps
-//! its meaning, and a repair counts only if [`parse`] can then continue. Share links contain canonical text and are
-//! read by [`parse`] alone.
+//! [`read`] accepts text that [`parse`](crate::parse()) refuses if its meaning is clear: a text in a Markdown fence or a quoted mail,
+//! typographic signs, decimal commas, capital letters, a semicolon after each line. A line that `parse` accepts keeps
+//! its meaning, and a repair counts only if `parse` can then continue. Share links contain canonical text and are
+//! read by `parse` alone.
 //!
 //! - `frame`: finds the lines of the scenario in the surrounding text
 //! - `line`: tries repairs in one line, and stores the origin of each character for the position of an error
@@ -31,12 +31,12 @@ use self::line::{TrackedLine, position_of};
 use self::word::Ambiguity;
 use super::ast::{Predicate, Scenario};
 use super::characters::shown;
-use super::document::{self, DocumentRun};
+use super::document::{self, DocumentKind, DocumentRun};
 use super::error::{ParseError, Problem};
 use super::highlighting::takes_text;
 use super::lex::{Line, Result, Roster};
 use super::parse::{at_start, check_statement, is_trigger, names_in};
-use super::{MAX_BYTES, MAX_MISTAKES, Parsed, mistakes, parse, parse_condition};
+use super::{MAX_BYTES, MAX_MISTAKES, Parsed, parse_condition};
 
 /// Reads a scenario as a person wrote it. The position of an error refers to this text.
 ///
@@ -47,11 +47,8 @@ use super::{MAX_BYTES, MAX_MISTAKES, Parsed, mistakes, parse, parse_condition};
 /// assert_eq!(format(&parsed.scenario), "raft 1\nat 1.5s crash S1\n");
 /// ```
 pub fn read(text: &str) -> core::result::Result<Parsed, Vec<ParseError>> {
-    match parse(text) {
-        Ok(parsed) => Ok(parsed),
-        Err(error) if text.len() > MAX_BYTES => Err(Vec::from([error])),
-        Err(_) => RepairedText::of(text, check_statement).and_then(|repaired| repaired.parse(text)),
-    }
+    let (mut runs, _) = document(text, Some(DocumentKind::Scenario))?;
+    Ok(runs.swap_remove(0).into())
 }
 
 /// The first characters of other file formats, with the name of each format.
@@ -63,19 +60,6 @@ const OTHER_FORMATS: [(&str, &str); 5] = [
     ("<html", "a web page"),
 ];
 
-/// Returns the repaired text that [`parse`] accepts; `None` if it has mistakes. Comments are kept.
-pub fn repaired(text: &str) -> Option<String> {
-    if parse(text).is_ok() {
-        return Some(String::from(text));
-    }
-    if text.len() > MAX_BYTES {
-        return None;
-    }
-
-    let repaired = RepairedText::of(text, check_statement).ok()?.text();
-    parse(&repaired).is_ok().then_some(repaired)
-}
-
 /// Parses a condition as a person wrote it, see [`parse_condition`].
 pub fn read_condition(text: &str, scenario: &Scenario) -> Result<(Predicate, Option<Time>)> {
     parse_condition(text, scenario).or_else(|_| {
@@ -85,20 +69,24 @@ pub fn read_condition(text: &str, scenario: &Scenario) -> Result<(Predicate, Opt
     })
 }
 
-/// Reads a document as a person wrote it. Returns its runs, and its text after the repairs.
-pub(crate) fn document(written: &str) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
-    match document::parse::runs(written, &|line| line) {
+/// Reads a document as a person wrote it. Returns its runs, and its text after the repairs. Without `kind`, the text
+/// decides.
+pub(crate) fn document(
+    written: &str,
+    kind: Option<DocumentKind>,
+) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
+    match document::parse::runs(written, kind, &|line| line) {
         Ok(runs) => return Ok((runs, written.into())),
         Err(mistakes) if written.len() > MAX_BYTES => return Err(mistakes),
         Err(_) => {}
     }
 
     let repaired = RepairedText::of(written, document::parse::check_statement)?;
-    match repaired.document(written) {
+    match repaired.document(written, kind) {
         // The second half of a broken sentence can look like a statement of a document: "won the election". The check
-        // for plain scenarios refuses that line, which then joins the line above.
+        // for the statements of every run refuses that line, which then joins the line above.
         Err(mistakes) if repaired.is_wrapped => {
-            RepairedText::of(written, check_statement)?.document(written).map_err(|_| mistakes)
+            RepairedText::of(written, check_statement)?.document(written, kind).map_err(|_| mistakes)
         }
         read => read,
     }
@@ -132,27 +120,19 @@ impl RepairedText {
         self.lines.iter().flat_map(|line| [line.text(), String::from("\n")]).collect()
     }
 
-    /// Parses the repaired text. The positions of errors refer to the text as the user wrote it.
-    fn parse(&self, written: &str) -> core::result::Result<Parsed, Vec<ParseError>> {
-        let text = self.text();
-        match parse(&text) {
-            Ok(mut parsed) => {
-                parsed.lines.renumber(|line| self.written_number(line));
-                Ok(parsed)
-            }
-            Err(_) => Err(mistakes(&text).into_iter().map(|error| self.locate(error, written)).collect()),
-        }
-    }
-
-    /// Does the same for a document, and returns the repaired text, too.
-    fn document(&self, written: &str) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
+    /// Parses the repaired text, and returns it too. The positions of errors refer to the text as the user wrote it.
+    fn document(
+        &self,
+        written: &str,
+        kind: Option<DocumentKind>,
+    ) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
         let text = self.text();
         // Parse twice: `locate` needs errors with the repaired text's line numbers, but the runs need the user's.
-        if let Err(mistakes) = document::parse::runs(&text, &|line| line) {
+        if let Err(mistakes) = document::parse::runs(&text, kind, &|line| line) {
             return Err(mistakes.into_iter().map(|error| self.locate(error, written)).collect());
         }
 
-        let runs = document::parse::runs(&text, &|line| self.written_number(line))?;
+        let runs = document::parse::runs(&text, kind, &|line| self.written_number(line))?;
         Ok((runs, text))
     }
 

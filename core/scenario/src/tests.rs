@@ -431,8 +431,8 @@ fn actions_of_clients() {
 #[test]
 fn texts() {
     check_action("note a # b", Action::Note("a # b".into()));
-    check_action("stop", Action::Stop(String::new()));
-    check_action("stop who wins?", Action::Stop("who wins?".into()));
+    check_action("stop", Action::stop(String::new()));
+    check_action("stop who wins?", Action::stop("who wins?".into()));
     check_action("mark the split", Action::Mark("the split".into()));
     check_action("note שלום 👩‍🔬", Action::Note("שלום 👩‍🔬".into()));
     check_canonical("raft 1\nat 0ms note \t a\tb  c \t", "raft 1\nat 0ms note a b  c\n");

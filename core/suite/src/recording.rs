@@ -31,8 +31,9 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 /// The kind of fault for an input that differs from the recorded one.
 const OTHER_INPUT: &str = "other input";
 
-/// Returns the first line of a recording.
+/// Returns the first line of a recording. It has no labels, which an earlier `raftlab` would refuse.
 pub fn first_line(scenario: &Scenario) -> String {
+    let scenario = &scenario.without_labels();
     json!({"event": RUN_EVENT, "protocol": protocol::VERSION, "scenario": text_of(scenario)}).to_string()
 }
 

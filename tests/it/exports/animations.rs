@@ -3,8 +3,9 @@
 use raft_library::{scenarios, stories};
 use raft_sim::explain::export::{self, Excerpt, FRAME, MOST_FRAMES, Reel, Until};
 use raft_sim::explain::storyboard::stops_in;
+use raft_sim::scenario::Scenario;
 use raft_sim::scenario::document::Document;
-use raft_sim::scenario::labels::Labelled;
+use std::sync::Arc;
 
 use super::{Faults, between, texts};
 
@@ -67,7 +68,7 @@ fn captions_of_reel(mut reel: Reel) -> Vec<(String, f64)> {
 }
 
 /// Returns the texts of a story that an animation does not show whole for a second.
-fn unreadable(story: &Labelled, shown: &[(String, f64)]) -> Vec<String> {
+fn unreadable(story: &Arc<Scenario>, shown: &[(String, f64)]) -> Vec<String> {
     let stops = stops_in(story).into_iter();
     let written = stops.flat_map(|stop| stop.texts.into_iter().chain(stop.question.map(|quiz| quiz.question)));
     let is_readable = |text: &String| {
@@ -78,8 +79,8 @@ fn unreadable(story: &Labelled, shown: &[(String, f64)]) -> Vec<String> {
     written.filter(|text| !is_readable(text)).collect()
 }
 
-fn read(text: &str) -> (Labelled, Excerpt) {
-    let story = Document::parse(text).unwrap().first_run().labelled();
+fn read(text: &str) -> (Arc<Scenario>, Excerpt) {
+    let story = Arc::new(Document::parse(text).unwrap().first_run().scenario.clone());
     let excerpt = Excerpt::of_story(&story, None, Until::End, 1_000_000).unwrap();
     (story, excerpt)
 }

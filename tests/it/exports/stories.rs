@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use raft_core::{Entry, Index, Position, ServerId, Term};
 use raft_sim::explore::Chance;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{Scenario, parse};
 use raft_sim::world::event_log::{Trace, Trip};
 use raft_sim::world::network::Place;
@@ -74,7 +73,7 @@ impl Story {
 
     /// Returns the text of the story with a remark, for the message of a test.
     pub fn example(&self, remark: &str) -> String {
-        format!("seed {}: {remark}\n{}", self.seed, Labelled::plain(self.scenario.clone()).format())
+        format!("seed {}: {remark}\n{}", self.seed, raft_sim::scenario::format(&self.scenario))
     }
 
     fn played(mut self) -> Story {

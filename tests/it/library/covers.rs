@@ -3,13 +3,14 @@
 use raft_library::cover::Cover;
 use raft_library::{scenarios, stories};
 use raft_sim::explain::storyboard::{Storyboard, Walk};
-use raft_sim::scenario::labels::Labelled;
+use raft_sim::scenario::Scenario;
 use raft_sim::scenario::parse;
 use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, Picture};
+use std::sync::Arc;
 
-fn story_of(text: &str) -> Labelled {
-    Labelled::plain(parse(text).unwrap().scenario)
+fn story_of(text: &str) -> Arc<Scenario> {
+    Arc::new(parse(text).unwrap().scenario)
 }
 
 fn draw(moment: &Moment<'_>, choices: &StopPicture<'_>) -> Picture {

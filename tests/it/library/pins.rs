@@ -1,15 +1,16 @@
 //! The parts of a story that a change of its text must not move, because links, embeds and stored answers rely on it.
 
+use raft_sim::scenario::Scenario;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use raft_library::scenarios::{self, BROKEN, FIXES, SHIPPED};
 use raft_sim::explain::storyboard::{Stop, Storyboard, stops_in};
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::parse;
 use raft_sim_picture::stop::Surface;
 
-fn story(text: &str) -> Labelled {
-    Labelled::plain(parse(text).unwrap().scenario)
+fn story(text: &str) -> Arc<Scenario> {
+    Arc::new(parse(text).unwrap().scenario)
 }
 
 fn rows(table: &str) -> impl Iterator<Item = &str> {
@@ -23,7 +24,7 @@ fn moment(stop: &Stop) -> String {
 }
 
 /// Returns the row of a story in `stops.txt`, without its name.
-fn row_of_stops(story: &Labelled) -> String {
+fn row_of_stops(story: &Arc<Scenario>) -> String {
     let arrangements = [Surface::Viewer, Surface::Embed].map(|surface| surface.arrangement(story, true));
     let moments: Vec<String> = Storyboard::of(story).stops.iter().map(moment).collect();
     format!("{:?} {:?} {}", arrangements[0], arrangements[1], moments.join(" "))

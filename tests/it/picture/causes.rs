@@ -3,7 +3,6 @@
 use raft_sim::explain::export::figure;
 use raft_sim::explain::storyboard::Storyboard;
 use raft_sim::scenario::document::Document;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::parse;
 use raft_sim::world::event_log::What;
 use raft_sim_classroom::lesson::LessonScript;
@@ -11,6 +10,7 @@ use raft_sim_picture::Moment;
 use raft_sim_picture::description::in_words;
 use raft_sim_picture::marks::Colour;
 use raft_sim_picture::moment::MessageState;
+use std::sync::Arc;
 
 use super::Findings;
 use super::stops::{visit_chapter, visit_stops, visit_story};
@@ -32,7 +32,7 @@ fn listed(moment: &Moment<'_>) -> String {
 }
 
 fn board(steps: &str) -> Storyboard {
-    Storyboard::of(&Labelled::plain(parse(&[ELECTION, steps].concat()).unwrap().scenario))
+    Storyboard::of(&Arc::new(parse(&[ELECTION, steps].concat()).unwrap().scenario))
 }
 
 #[track_caller]

@@ -3,11 +3,11 @@
 use raft_core::{Position, Time};
 use raft_sim::explain::export::figure;
 use raft_sim::explain::storyboard::Storyboard;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::parse;
 use raft_sim_picture::marks::{EntryState, Group, Mark, Subject};
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::{Arrangement, Picture, View, picture, text};
+use std::sync::Arc;
 
 use super::runs::Played;
 use super::stops::{ShownStop, visit_stops};
@@ -151,7 +151,7 @@ fn each_removed_entry_is_struck_out_in_its_column() {
     // The log of S3 branches off that of S2, so the first removed entry does not tell the others.
     let run = "raft 1\nservers 3\nset network manual\nset no-op off\nstart S1 term 4 log 1 4\nstart S2 term 4 log 1 2 3 3\n\
         start S3 term 4 log 1 2 2 2\nat 0ms timeout S1\nsettle\nstop The logs match.\n";
-    let board = Storyboard::of(&Labelled::plain(parse(run).unwrap().scenario));
+    let board = Storyboard::of(&Arc::new(parse(run).unwrap().scenario));
     for (width, height) in [DESKTOP, EMBED, PHONE] {
         let mut view = View::new(width, height, Arrangement::Rows);
         view.is_whiteboard = true;

@@ -1,10 +1,10 @@
 //! The picture follows an exchange: its consistency check, what its reply says, and a link that is cut on the way.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use raft_library::scenarios::find;
 use raft_sim::explain::storyboard::Walk;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{MessageKind, parse};
 use raft_sim_picture::geometry::Rect;
 use raft_sim_picture::marks::{Mark, Outline, Subject};
@@ -19,7 +19,7 @@ const SCRIPTED: &str = "set network manual\nat 0ms timeout S1\nsettle\n";
 
 /// Calls a function with the moment after each move.
 fn watch(text: &str, mut look: impl FnMut(Moment<'_>)) {
-    let mut walk = Walk::from_start(&Labelled::plain(parse(text).unwrap().scenario));
+    let mut walk = Walk::from_start(&Arc::new(parse(text).unwrap().scenario));
     while walk.next().is_some() {
         look(walk.moment());
     }

@@ -6,7 +6,6 @@ use raft_sim::explain::storyboard::Walk;
 use raft_sim::explore::Chance;
 use raft_sim::programs::{Answer, Fault, Input, Programs, Report, play};
 use raft_sim::scenario::document::PICTURE_MECHANISMS;
-use raft_sim::scenario::labels::{Labelled, NO_LABELS};
 use raft_sim::scenario::parse;
 use raft_sim::world::World;
 use raft_sim::world::event_log::Record;
@@ -15,6 +14,7 @@ use raft_sim_picture::description::in_words;
 use raft_sim_picture::marks::{Group, Mark, Subject};
 use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture};
+use std::sync::Arc;
 
 use super::{Findings, layout, reading, runs, truth, views};
 
@@ -40,7 +40,7 @@ const DESCRIBED: [(&str, &str); 15] = [
 ];
 
 fn walk(text: &str) -> Walk {
-    Walk::from_start(&Labelled::plain(parse(text).unwrap().scenario)).with_max_events(4_000)
+    Walk::from_start(&Arc::new(parse(text).unwrap().scenario)).with_max_events(4_000)
 }
 
 fn names(drawn: &Picture) -> Vec<&'static str> {
@@ -248,7 +248,7 @@ fn the_run_of_a_program_shows_only_what_it_has_reported() {
     let text = "raft 1\nservers 3\nset fsync 10ms\nat 900ms note See nextIndex, commitIndex and CheckQuorum.";
     let built_in = parse(text).unwrap().scenario;
     let [of_program, built_in] = [play(&built_in, &mut Terse).scenario, built_in].map(|scenario| {
-        let mut walk = Walk::from_start(&Labelled::plain(scenario));
+        let mut walk = Walk::from_start(&Arc::new(scenario));
         walk.by_ref().for_each(drop);
         let mut told = words(&walk.moment(), &View::new(1_280.0, 560.0, Arrangement::Rows));
         told.extend(in_words(&walk.moment()).into_iter().map(String::from));
@@ -298,7 +298,7 @@ fn a_violation_gives_up_its_frames_once_it_is_old_and_the_logs_have_grown() {
         let mut played = runs::Played::new(scenario.clone());
         played.advance(raft_core::Time::millis(millis));
 
-        let mechanisms = MechanismSet::used_by(&scenario, &NO_LABELS, played.world());
+        let mechanisms = MechanismSet::used_by(&scenario, scenario.is_drawn(), played.world());
         let mut moment = Moment::of(played.world(), &played.records);
         moment.show_mechanisms(played.world(), &played.records, mechanisms);
         let drawn = picture(&moment, &View::new(1_280.0, 560.0, Arrangement::Rows));

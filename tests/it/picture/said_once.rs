@@ -1,12 +1,12 @@
 //! The picture says each thing once, and one subject is loud. Nothing is lost by that: each term can still be read.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use raft_core::{Position, Term, Time};
 use raft_library::scenarios::find;
 use raft_sim::explain::export::figure;
 use raft_sim::explain::storyboard::Storyboard;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::parse;
 use raft_sim_picture::marks::{Colour, EntryState, Group, Subject, hue_of_eight};
 use raft_sim_picture::moment::RaftPart;
@@ -261,7 +261,7 @@ at 0ms timeout S1
 #[test]
 fn a_printed_figure_states_terms_in_its_boxes_only_where_the_logs_disagree() {
     let story = parse(find("minority-leader-and-heal").unwrap().text).unwrap().scenario;
-    let board = Storyboard::of(&Labelled::plain(story));
+    let board = Storyboard::of(&Arc::new(story));
     let svg = figure(&board, &[&board.stops[3]], String::from);
     let count = |class: &str| svg.matches(&format!("<text class=\"{class}\"")).count();
     assert_eq!((count("run-term"), count("num")), (2, 5));

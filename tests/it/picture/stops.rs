@@ -2,7 +2,7 @@
 
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED};
 use raft_sim::explain::storyboard::{Storyboard, Walk};
-use raft_sim::scenario::labels::{Labelled, NO_LABELS};
+use raft_sim::scenario::labels::NO_LABELS;
 use raft_sim::scenario::{Quiz, parse};
 use raft_sim::world::World;
 use raft_sim::world::event_log::Record;
@@ -11,6 +11,7 @@ use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, View};
+use std::sync::Arc;
 
 use crate::tidy::files;
 
@@ -61,7 +62,7 @@ pub fn visit_stops(is_wanted: &dyn Fn(&str) -> bool, visit: &mut dyn FnMut(&Show
 
 /// Visits the stops of one story.
 pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)) {
-    let board = Storyboard::of(&Labelled::plain(parse(text).unwrap().scenario));
+    let board = Storyboard::of(&Arc::new(parse(text).unwrap().scenario));
     assert_eq!(board.end.unmet_choices(), [], "{name}");
     let story = board.beginning.story();
     let arrangement = Surface::Viewer.arrangement(story, name.starts_with("demo="));
@@ -114,7 +115,7 @@ pub fn visit_chapter(name: &str, script: &LessonScript, visit: &mut dyn FnMut(&S
 
 fn visit_lesson_stops(name: &str, stops: &[LessonStop], visit: &mut dyn FnMut(&ShownStop<'_>)) {
     for (stop, number) in stops.iter().zip(1..) {
-        let mut walk = Walk::from_start(&Labelled::plain(stop.run.scenario().clone())).endless();
+        let mut walk = Walk::from_start(&Arc::new(stop.run.scenario().clone())).endless();
         let mut records = Vec::new();
         while walk.event() != Some(stop.event) {
             records.extend(walk.next().unwrap().records);

@@ -2,10 +2,10 @@
 
 use raft_library::scenarios::{BROKEN, SHIPPED, find};
 use raft_sim::explain::storyboard::{Storyboard, Walk};
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::parse;
 use raft_sim_picture::geometry::Rect;
 use raft_sim_picture::{Arrangement, Seating, View};
+use std::sync::Arc;
 
 use super::Findings;
 use super::layout::check_layout;
@@ -14,7 +14,7 @@ use super::layout::check_layout;
 const SIZES: [(f64, f64); 3] = [(880.0, 540.0), (624.0, 300.0), (374.0, 480.0)];
 
 fn positions(text: &str) -> Vec<Walk> {
-    let board = Storyboard::of(&Labelled::plain(parse(text).unwrap().scenario));
+    let board = Storyboard::of(&Arc::new(parse(text).unwrap().scenario));
     [board.beginning].into_iter().chain(board.stops.into_iter().map(|stop| stop.at)).chain([board.end]).collect()
 }
 

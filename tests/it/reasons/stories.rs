@@ -3,9 +3,9 @@
 use raft_library::scenarios::find;
 use raft_sim::explain::inspect::explain_in;
 use raft_sim::explain::storyboard::Walk;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::parse;
 use raft_sim::timeline::Timeline;
+use std::sync::Arc;
 
 use super::entry;
 
@@ -14,7 +14,7 @@ use super::entry;
 fn check(story: &str, expected: &[[&str; 2]]) {
     let scenario = parse(find(story).unwrap().text).unwrap().scenario;
     let mut timeline = Timeline::new(scenario.clone());
-    let mut walk = Walk::from_start(&Labelled::plain(scenario));
+    let mut walk = Walk::from_start(&Arc::new(scenario));
     let mut stops = Vec::new();
     while let Some(step) = walk.next() {
         if step.stop.is_some() {

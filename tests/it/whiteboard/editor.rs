@@ -1,6 +1,7 @@
 //! The editor loses no work: moves in the middle, captions, pointers, the history and the saved form.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use raft_core::{Index, Position, ServerId, Term, Time};
 use raft_sim::explain::storyboard::Storyboard;
@@ -8,7 +9,6 @@ use raft_sim::explore::Chance;
 use raft_sim::formats::export;
 use raft_sim::formats::slides::Deck;
 use raft_sim::scenario::document::Document;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::pointer::Pointer;
 use raft_sim::scenario::text::Text;
 use raft_sim::scenario::{Action, Scenario, parse};
@@ -19,8 +19,10 @@ use raft_sim_classroom::whiteboard::{
     Cursor, Editor, MAX_FIRST_INDEX, Setup, SetupRole, StoredStory, has_bare_terms, proposed_caption, with_caption,
 };
 
-pub fn read(text: &str) -> Labelled {
-    Document::parse(text).unwrap_or_else(|mistakes| panic!("{}\n{text}", mistakes[0])).first_run().labelled()
+pub fn read(text: &str) -> Arc<Scenario> {
+    Arc::new(
+        Document::parse(text).unwrap_or_else(|mistakes| panic!("{}\n{text}", mistakes[0])).first_run().scenario.clone(),
+    )
 }
 
 /// An author, who uses the timeline and the editor as the page does.
@@ -28,12 +30,12 @@ pub struct Author(pub Editor);
 
 impl Author {
     pub fn new() -> Author {
-        let (setup, scenario) = Setup::template("").unwrap();
-        Author(Editor::new(Labelled::new(scenario, setup.labels), Cursor::default(), String::from))
+        let (_, scenario) = Setup::template("").unwrap();
+        Author(Editor::new(scenario.into(), Cursor::default(), String::from))
     }
 
     pub fn look(&mut self, steps: usize) -> Timeline {
-        let scenario = Scenario::clone(&self.0.story().scenario);
+        let scenario = Scenario::clone(&self.0.story());
         let end = self.0.strip().impossible.as_ref().map_or(scenario.steps.len(), |(step, _)| *step);
         let steps = steps.max(Setup::steps_in(&scenario)).min(end);
         let mut timeline = Timeline::new(scenario);
@@ -58,9 +60,9 @@ impl Author {
         let mut timeline = self.here();
         let proposal = self.0.story().labels.named(proposed_caption(timeline.scenario(), timeline.records()));
         let caption = self.0.drawing().typed(None).unwrap_or(&proposal).trim().to_owned();
-        timeline.annotate_here(Action::Stop(caption)).unwrap();
+        timeline.annotate_here(Action::stop(caption)).unwrap();
         self.0.keep_stop(
-            self.0.story().with_scenario(timeline.scenario().clone()),
+            Scenario::clone(timeline.scenario()).with_look_of(self.0.story()),
             Cursor::of(timeline.run()),
             pointer,
         );
@@ -98,7 +100,7 @@ fn typed_words(text: &str) -> BTreeSet<String> {
 
 /// Makes a random edit, or only looks. Returns the numbers of added and deleted stops, and notes the typed words.
 fn any_work(author: &mut Author, chance: &mut Chance, word: String, words: &mut BTreeSet<String>) -> (usize, usize) {
-    let scenario = Scenario::clone(&author.0.story().scenario);
+    let scenario = Scenario::clone(&author.0.story());
     let stops = &author.0.strip().stops;
     let stop = (!stops.is_empty()).then(|| chance.pick(stops).clone());
     let step = chance.below(scenario.steps.len() as u64 + 1) as usize;
@@ -125,8 +127,8 @@ fn any_work(author: &mut Author, chance: &mut Chance, word: String, words: &mut 
         (9, Some(stop)) if stop.event.is_some() => {
             let caption = author.0.drawing().typed(Some(stop.step)).unwrap_or(&stop.caption).to_owned();
             author.look(stop.step + 1);
-            let story = author.0.story().reworded(with_caption(&scenario, stop.step, Some(caption)));
-            author.0.keep_stop(story.clone(), author.0.cursor(), story.pointer(stop.step).cloned());
+            let story = with_caption(&scenario, stop.step, Some(caption));
+            author.0.keep_stop(story.clone(), author.0.cursor(), story.steps[stop.step].pointer().cloned());
         }
         (10, Some(stop)) => {
             *words = &*words - &typed_words(author.0.drawing().typed(Some(stop.step)).unwrap_or(&stop.caption));
@@ -145,7 +147,7 @@ fn any_work(author: &mut Author, chance: &mut Chance, word: String, words: &mut 
         (14, _) if row == 0 => author.0.use_template("figure-8"),
         (14, _) => {
             let bugs = Bug::all().take(row - 1).collect();
-            author.0.record(author.0.story().with_scenario(Scenario { bugs, ..scenario }), author.0.cursor());
+            author.0.record(&Scenario { bugs, ..scenario }, author.0.cursor());
         }
         _ => {
             let moves =
@@ -254,7 +256,7 @@ fn logs_are_renumbered_up_to_the_limit_and_still_play() {
     let first = author.text();
     author.change_start(|start| start.renumber(MAX_FIRST_INDEX));
     author.reopen();
-    assert_eq!((author.0.story().pointer(1), &author.0.drawing().refusal), (Some(&entry(1_001)), &None));
+    assert_eq!((author.0.story().steps[1].pointer(), &author.0.drawing().refusal), (Some(&entry(1_001)), &None));
     assert_eq!(author.here().run().world().leading().unwrap().commit(), Index(1_000));
     let mut start = author.0.start().unwrap();
     assert!(!start.can_be_checked() && has_bare_terms(author.0.story()));
@@ -300,12 +302,15 @@ fn a_pointer_appears_only_at_its_stop_on_the_slides_and_in_the_figure() {
     for target in ["S2", "entry 1 term 1", "S1->S2 vote #1"] {
         let text = format!("{head}at 0ms stop Look.\nat 0ms\n  stop Look.\n  point {target}\nat 0ms stop Look.\n");
         let story = read(&text);
-        assert_eq!([story.format(), Document::parse(&text).unwrap().format()], [text.clone(), text.clone()]);
+        assert_eq!(
+            [raft_sim::scenario::format(&story), Document::parse(&text).unwrap().format()],
+            [text.clone(), text.clone()]
+        );
         let board = Storyboard::of(&story);
         let figures: Vec<String> =
             board.stops.iter().map(|stop| export::figure(&board, &[stop], String::from)).collect();
         let mut deck = Deck::new(String::from);
-        deck.add_story(&story, Time::ZERO, "https://example.org/#board");
+        deck.add_run(&story, Time::ZERO, "https://example.org/#board");
         let slides = deck.slides().iter().filter(|slide| slide.heading() == "Look.").map(|slide| slide.svg()).collect();
         for pictures in [figures, slides] {
             // The number of lines in a figure's key depends on its width.
@@ -332,7 +337,7 @@ fn the_strip_of_a_growing_sandbox_run_equals_that_of_a_replay() {
     for (step, stops) in [("at 2s crash S1", 1), ("at 3s restart S1", 1), ("at 4s stop Second.", 2), ("at 5s heal", 2)]
     {
         text = format!("{text}{step}\n");
-        editor.record_run(read(&text), Cursor::default(), None);
+        editor.record_run(&read(&text), Cursor::default(), None);
         assert_eq!(editor.strip().stops.len(), stops, "{step}");
         assert_eq!(editor.strip(), Editor::new(read(&text), Cursor::default(), String::from).strip(), "{step}");
     }

@@ -2,12 +2,12 @@
 
 use raft_core::{Index, ServerId, Term};
 use raft_sim::explore::Chance;
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{Action, MAX_CLIENTS, Scenario, Who, format_action, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::World;
 use raft_sim::world::event_log::Trace;
 use raft_sim_classroom::whiteboard::{Cursor, Editor, Setup, SetupRole, read_write};
+use std::sync::Arc;
 
 use super::editor::{Author, read};
 
@@ -116,7 +116,7 @@ fn after_a_reachable_start_correct_raft_violates_no_property() {
     let mut violations = Vec::new();
     for _ in 0..effort::runs(2_000) {
         let (seed, mut chance, author) = starts.next().unwrap();
-        let scenario = Scenario { clients: MAX_CLIENTS, ..Scenario::clone(&author.0.story().scenario) };
+        let scenario = Scenario { clients: MAX_CLIENTS, ..Scenario::clone(&author.0.story()) };
         let trace = &mut Trace::silent();
         let mut start = World::new(&scenario, trace);
         for action in scenario.actions() {
@@ -153,7 +153,7 @@ fn press_write(author: &mut Author, leader: ServerId) -> bool {
 }
 
 fn make_any_edit(author: &mut Author, chance: &mut Chance) {
-    let scenario = Scenario::clone(&author.0.story().scenario);
+    let scenario = Scenario::clone(&author.0.story());
     let step = chance.below(scenario.steps.len() as u64 + 3) as usize;
     let row = chance.below(3) as usize;
     match chance.below(10) {
@@ -206,7 +206,7 @@ fn after_any_edit_a_write_on_a_leader_appends_an_entry_or_is_named_as_impossible
 
         for _ in 0..6 {
             make_any_edit(&mut author, chance);
-            let Some((step, waiting)) = first_lost_write(&author.0.story().scenario) else { continue };
+            let Some((step, waiting)) = first_lost_write(&author.0.story()) else { continue };
 
             let text = author.text();
             let impossible = author.0.strip().impossible.as_ref().map(|(step, _)| *step);
@@ -220,7 +220,7 @@ fn after_any_edit_a_write_on_a_leader_appends_an_entry_or_is_named_as_impossible
     }
 }
 
-fn stored(lines: &str) -> (Author, Labelled) {
+fn stored(lines: &str) -> (Author, Arc<Scenario>) {
     let story = read(&format!("raft 1\nservers 3\nset network manual\nset no-op off\ndrawn\n{lines}"));
     (Author(Editor::new(story.clone(), Cursor::default(), String::from)), story)
 }
@@ -233,7 +233,7 @@ fn a_stored_story_keeps_its_run_until_its_start_or_its_moves_change() {
     author.look(3);
     author.say("Look.", None);
     author.reopen();
-    assert_eq!(author.text().replace("at 0ms stop Look.\n", ""), story.format());
+    assert_eq!(author.text().replace("at 0ms stop Look.\n", ""), raft_sim::scenario::format(&story));
     assert!(author.0.share_warning().unwrap().as_str().ends_with("is impossible now: C1 still waits for an answer."));
 
     assert!(author.act("heartbeat S1"));

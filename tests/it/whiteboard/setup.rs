@@ -3,10 +3,10 @@
 use raft_core::{Index, Term};
 use raft_sim::explore::Chance;
 use raft_sim::possible_logs::{LogTable, PastedQuestion};
-use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{Scenario, format, parse};
 use raft_sim::world::run::Run;
 use raft_sim_classroom::whiteboard::{Setup, SetupRole, Strip, TEMPLATES};
+use std::sync::Arc;
 
 fn empty() -> Scenario {
     Setup::template("").expect("the empty board").1
@@ -80,7 +80,7 @@ fn a_random_start_is_reached_exactly_or_refused_and_reads_back_from_its_scenario
         );
         let Ok(scenario) = setup.applied_to(&empty()) else { continue };
         check_is_reached(&setup, &scenario);
-        let read = Setup::of_scenario(&scenario, &setup.labels).expect("it was drawn");
+        let read = Setup::of_scenario(&scenario).expect("it was drawn");
         check_is_reached(
             &setup,
             &read.applied_to(&empty()).unwrap_or_else(|why| panic!("{why}\n{}", format(&scenario))),
@@ -113,10 +113,10 @@ fn another_start_keeps_all_captions_and_names_the_first_impossible_move() {
     let moves = "at 0ms stop One.\nat 0ms heartbeat S1\nat 0ms deliver S1->S2\nat 0ms stop Two.\n";
     let start = drawn("S1: 1 leader; S2: 1; S3: 1").applied_to(&empty()).expect("a start");
     let story = parse(&(format(&start) + moves)).expect("a story").scenario;
-    let board = Strip::of(&Labelled::plain(story.clone()));
+    let board = Strip::of(&Arc::new(story.clone()));
     assert!(board.impossible.is_none() && board.stops.iter().all(|stop| stop.event.is_some()));
 
-    let board = Strip::of(&Labelled::plain(drawn("S1: 1; S2: 1; S3: 1").applied_to(&story).expect("a start")));
+    let board = Strip::of(&Arc::new(drawn("S1: 1; S2: 1; S3: 1").applied_to(&story).expect("a start")));
     let stops: Vec<_> = board.stops.iter().map(|stop| (stop.caption.as_str(), stop.event.is_some())).collect();
     assert_eq!(stops, [("One.", true), ("Two.", false)]);
     let (_, says) = board.impossible.expect("S1 does not lead");
@@ -157,7 +157,7 @@ fn a_follower_can_have_entries_beyond_its_commit_index() {
         let scenario = setup.applied_to(&empty()).unwrap_or_else(|why| panic!("{table}, {commits:?}: {why}"));
         check_is_reached(&setup, &scenario);
 
-        let read = Setup::of_scenario(&scenario, &setup.labels).expect("it was drawn");
+        let read = Setup::of_scenario(&scenario).expect("it was drawn");
         check_is_reached(&setup, &read.applied_to(&empty()).expect("the same start"));
     }
 }
@@ -165,6 +165,6 @@ fn a_follower_can_have_entries_beyond_its_commit_index() {
 #[test]
 fn the_typed_term_of_a_leader_reads_back_as_the_leaders() {
     let setup = drawn("S1: 1 1 term 3 leader; S2: 1; S3: 1 1");
-    let read = Setup::of_scenario(&setup.applied_to(&empty()).unwrap(), &setup.labels).unwrap();
+    let read = Setup::of_scenario(&setup.applied_to(&empty()).unwrap()).unwrap();
     assert_eq!(read.rows.iter().map(|row| row.term).collect::<Vec<_>>(), [Some(Term(3)), None, None]);
 }

@@ -15,8 +15,8 @@ use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_engine::timeline::compare::Contrast;
 use raft_sim_explain::why::Question;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
+use std::sync::Arc;
 
 use crate::dom::loading::split_points;
 use crate::drawing::spacetime::Frame;
@@ -86,8 +86,8 @@ split_points! {
     pub(super) static WHITEBOARD: Whiteboard in Whiteboard {
         parts: fn() -> AnyView;
         command: fn(Page, Command) -> Option<bool>;
-        template: fn(&str) -> Option<Labelled>;
-        linked_logs: fn(Page, &str) -> Option<Labelled>;
+        template: fn(&str) -> Option<Arc<Scenario>>;
+        linked_logs: fn(Page, &str) -> Option<Arc<Scenario>>;
     }
 }
 

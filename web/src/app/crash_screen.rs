@@ -1,7 +1,9 @@
 //! The screen after a panic, which stops the module. It keeps the last picture visible and offers a link to the last
 //! moment before the panic.
 
+use raft_sim_scenario::Scenario;
 use std::cell::RefCell;
+use std::sync::Arc;
 
 use leptos::mount::mount_to;
 use leptos::prelude::*;
@@ -9,7 +11,6 @@ use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::Element;
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
-use raft_sim_scenario::labels::Labelled;
 
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, js};
@@ -19,12 +20,12 @@ use crate::text::language::t;
 
 // The panic hook cannot reach the Leptos context, and the page's state may still be borrowed, so it needs copies.
 thread_local! {
-    static LAST_GOOD: RefCell<Option<(Labelled, Time)>> = const { RefCell::new(None) };
+    static LAST_GOOD: RefCell<Option<(Arc<Scenario>, Time)>> = const { RefCell::new(None) };
     static BRANCHES: RefCell<Vec<Branch>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Stores this run and moment as the last good ones.
-pub fn remember_run(run: Labelled, now: Time) {
+pub fn remember_run(run: Arc<Scenario>, now: Time) {
     LAST_GOOD.with_borrow_mut(|last| *last = Some((run, now)));
 }
 
@@ -42,7 +43,7 @@ pub fn install_panic_hook() {
 }
 
 /// Returns the last good run and moment, unless the panic occurred while they were being stored.
-fn last_good() -> Option<(Labelled, Time)> {
+fn last_good() -> Option<(Arc<Scenario>, Time)> {
     LAST_GOOD.try_with(|last| last.try_borrow().ok().and_then(|last| last.clone())).ok().flatten()
 }
 
@@ -109,7 +110,7 @@ fn OtherBranches() -> impl IntoView {
         } else {
             branch.name.clone()
         };
-        let href = link_to(&run.with_scenario(branch.scenario.clone()), branch.end);
+        let href = link_to(&Scenario::clone(&branch.scenario).with_labels_of(&run).into(), branch.end);
         view! {
             <li>
                 <OuterLink href>{name}</OuterLink>

@@ -58,7 +58,7 @@ fn printout(page: Page) -> Option<Printout> {
         return None;
     }
 
-    let story = page.labelled();
+    let story = page.scenario();
     if !is_story(&story) {
         return None;
     }

@@ -6,14 +6,15 @@
 //! A `Route` is a parsed URL fragment. Opening one can take several downloads, so `url.rs` brackets it with
 //! [`begin_opening`] and [`end_opening`], and nothing is written in between.
 
+use raft_sim_scenario::Scenario;
 use std::cell::{Cell, RefCell};
+use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::timeline::Branch;
-use raft_sim_scenario::labels::Labelled;
 
 use super::screen_route::{self, Occasion, dialog_of};
 use crate::dom::signal::react;
@@ -64,7 +65,7 @@ struct Entry {
 pub struct LeftRun {
     fragment: String,
     /// The run, with the answers of a program or a recording.
-    pub run: Labelled,
+    pub run: Arc<Scenario>,
     branch_name: String,
     branches: Vec<Branch>,
     has_live_program: bool,
@@ -354,7 +355,7 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
     }
 
     let text = match &route.place {
-        Place::Scenario(run) => run.format(),
+        Place::Scenario(run) => raft_sim_scenario::format(&run),
         Place::Text(text) => text.clone(),
         _ => return (fragment, String::new()),
     };
@@ -365,7 +366,7 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
 fn keep_run(page: Page) {
     let left = page.read(|playback| LeftRun {
         fragment: history(page).entry.borrow().fragment.clone(),
-        run: playback.labelled(),
+        run: playback.scenario().clone(),
         branch_name: playback.name().into(),
         branches: playback.branches().into(),
         has_live_program: playback.has_live_program,

@@ -17,7 +17,6 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::Pair;
 use raft_sim_explain::narration::line;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, format};
 use raft_sim_suite::run::Played;
@@ -135,9 +134,14 @@ fn halt_at_failure(page: Page) {
         |playback: &Playback| playback.world().problem().is_some() || !playback.run().failures().is_empty();
     let is_at_failure = !is_jumping && page.read(|playback| playback.has_live_program && has_failed(playback));
     let was_at_failure = state(page).was_at_failure.replace(is_at_failure);
-    if is_at_failure && !was_at_failure && format(&page.scenario()) == *failed_run {
+    if is_at_failure && !was_at_failure && text_for_program(&page.scenario()) == *failed_run {
         page.change(|playback| playback.halt_with(Halt::Said(diagnosis.clone())));
     }
+}
+
+/// Returns the text that a program plays. Its recording has no labels, and a new name must not make it play again.
+fn text_for_program(scenario: &Scenario) -> String {
+    format(&scenario.without_labels())
 }
 
 /// Returns the time at which the run opens, if it waits for the first answers of the program.
@@ -171,7 +175,7 @@ pub fn run(page: Page) {
     let has_own_title = !scenario.title.is_empty() && !is_default_title(&scenario.title);
     let scenario = if has_own_title { scenario } else { Scenario { title: texts::FIRST_RUN.into(), ..scenario } };
 
-    play(page, format(&scenario), LOOKAHEAD, move |page, played| match refusal {
+    play(page, text_for_program(&scenario), LOOKAHEAD, move |page, played| match refusal {
         Some(refusal) => begin_instead(page, played, &refusal.reason),
         None => begin(page, played),
     });
@@ -181,13 +185,13 @@ pub fn run(page: Page) {
 pub fn show_recording(page: Page, text: &str) {
     if let Some(played) = recording::read(text) {
         let at = played.end.since(LEAD_IN);
-        open(page, Labelled::plain(recording::shown(played)), at);
+        open(page, Arc::new(recording::shown(played)), at);
         state(page).is_of_test.set(true);
     }
 }
 
 fn begin(page: Page, played: Played) {
-    open(page, page.labelled().with_scenario(played.scenario), Time::ZERO);
+    open(page, played.scenario.with_labels_of(&page.scenario()).into(), Time::ZERO);
     state(page).is_of_test.set(false);
 }
 
@@ -202,7 +206,7 @@ fn begin_instead(page: Page, played: Played, reason: &str) {
     editor::say(page, Text::sentences([texts::PLAYS.into(), texts::new_cluster(reason)]));
 }
 
-fn open(page: Page, run: Labelled, at: Time) {
+fn open(page: Page, run: Arc<Scenario>, at: Time) {
     page.load(run, at, true);
     page.change(|playback| playback.has_live_program = true);
     state(page).has_program.set(true);
@@ -237,7 +241,7 @@ pub fn request_answers(page: Page) {
 
     let asked = page.scenario();
     let start = start_time(page);
-    play(page, format(&asked), start.unwrap_or(page.now()) + LOOKAHEAD, move |page, played| {
+    play(page, text_for_program(&asked), start.unwrap_or(page.now()) + LOOKAHEAD, move |page, played| {
         // The user may have done something while the program played. Then it is asked again.
         if !page.read(|playback| playback.has_live_program && Arc::ptr_eq(playback.scenario(), &asked)) {
             return;
@@ -265,7 +269,7 @@ pub fn rewrite(page: Page, scenario: Scenario) {
 
     let why = match refused(&scenario) {
         None if has_live_program(page) => {
-            return play_edited(page, format(&scenario), state(page).edits.get());
+            return play_edited(page, scenario, state(page).edits.get());
         }
         None => Text::from(texts::ONLY_RECORDED),
         Some(refusal) => texts::cannot_play(&refusal.reason),
@@ -275,18 +279,18 @@ pub fn rewrite(page: Page, scenario: Scenario) {
 }
 
 /// Plays the text of an edit once the program is free, unless a later edit has replaced it by then.
-fn play_edited(page: Page, text: String, edit: u32) {
+fn play_edited(page: Page, edited: Scenario, edit: u32) {
     let is_wanted = move || state(page).edits.get() == edit && has_live_program(page);
     if !is_wanted() {
         return;
     }
     if state(page).is_busy.get() {
-        return scheduler::later(POLL_MILLIS, move || play_edited(page, text, edit));
+        return scheduler::later(POLL_MILLIS, move || play_edited(page, edited, edit));
     }
 
-    play(page, text, page.now() + LOOKAHEAD, move |page, played| {
+    play(page, text_for_program(&edited), page.now() + LOOKAHEAD, move |page, played| {
         if is_wanted() {
-            page.rewrite(played.scenario);
+            page.rewrite(played.scenario.with_labels_of(&edited));
             state(page).is_of_test.set(false);
         }
     });
@@ -295,7 +299,7 @@ fn play_edited(page: Page, text: String, edit: u32) {
 /// Takes the new answers. The steps after a mistake of the program stay: the corrected program needs them.
 fn replace_answers(page: Page, scenario: Scenario) {
     let name = page.read(|playback| playback.name().to_owned());
-    page.change(|playback| playback.replace(scenario));
+    page.change(|playback| playback.replace(scenario.with_labels_of(playback.scenario())));
     page.rename(None, &name);
 }
 
@@ -310,12 +314,12 @@ pub fn replay(page: Page) {
     }
 
     let (before, end) = page.read(|playback| (playback.scenario().clone(), playback.end()));
-    play(page, format(&before), end.max(LOOKAHEAD), move |page, played| {
+    play(page, text_for_program(&before), end.max(LOOKAHEAD), move |page, played| {
         // The user may have done something while the program played, or opened another run.
         if !has_live_program(page) {
             return;
         }
-        if page.read(|playback| format(playback.scenario()) != format(&before)) {
+        if page.read(|playback| text_for_program(playback.scenario()) != text_for_program(&before)) {
             return replay(page);
         }
 

@@ -10,7 +10,6 @@ use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
 use raft_sim_scenario::hasher::Digest;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, Speed, format};
 
@@ -71,7 +70,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
         return Route { overlay, ..route };
     }
 
-    let run = page.labelled();
+    let run = page.scenario();
     let mut route = page.with(|model| {
         let mut route = route_of_run(model, &run, overlay.as_ref(), occasion);
         if let Some(contrast) = page.contrast.get()
@@ -82,7 +81,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
         }
         // A presentation has the URL of the layout behind it.
         if activity.layout(false) == Layout::Tools {
-            route.view.speed = chosen_speed(&model.playback, &run.scenario);
+            route.view.speed = chosen_speed(&model.playback, &run);
         }
         activity.complete(route, first_run::kind_of(&run))
     });
@@ -102,17 +101,17 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
     if matches!(route.place, Place::Src(_)) {
         let expressible = Route { view: route.view, stop: route.stop.clone(), ..route.place.clone().into() };
         if route != expressible {
-            route.place = Place::of_run(&run);
+            route.place = Place::Scenario(run.clone());
         }
     }
     route
 }
 
 /// Returns a route with only the run, and its present stop or moment.
-fn route_of_run(model: &Model, run: &Labelled, overlay: Option<&Overlay>, occasion: Occasion) -> Route {
+fn route_of_run(model: &Model, run: &Arc<Scenario>, overlay: Option<&Overlay>, occasion: Occasion) -> Route {
     let playback = &model.playback;
     // The link that opened the run describes it only until the user changes the scenario.
-    let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run.scenario));
+    let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run));
     let mut route = plain_route(playback, run, origin);
 
     // The URL of an unchanged scenario omits a moment that the user has not chosen: the run is as it opened, is only
@@ -131,16 +130,16 @@ fn route_of_run(model: &Model, run: &Labelled, overlay: Option<&Overlay>, occasi
 }
 
 /// Returns the route of a run without a moment.
-fn plain_route(playback: &Playback, run: &Labelled, origin: Option<&Origin>) -> Route {
+fn plain_route(playback: &Playback, run: &Arc<Scenario>, origin: Option<&Origin>) -> Route {
     let mut route = if playback.is_recording {
-        Route::from(Place::Recording(id_of(&format(&run.scenario))))
+        Route::from(Place::Recording(id_of(&format(&run.without_labels()))))
     } else if let Some(origin) = origin {
         let View { seed, servers, .. } = origin.route.view;
         Route { view: View { seed, servers, ..View::default() }, ..origin.route.place.clone().into() }
     } else {
-        Route::from(Place::of_run(run))
+        Route::from(Place::Scenario(run.clone()))
     };
-    route.needs_program = run.scenario.programs.are_needed() && !playback.is_recording;
+    route.needs_program = run.programs.are_needed() && !playback.is_recording;
     route
 }
 

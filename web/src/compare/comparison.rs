@@ -111,7 +111,7 @@ pub struct Comparison {
     /// The runs.
     pub sides: Vec<Side>,
     /// The names and the look, which the runs share.
-    pub labels: Arc<Labels>,
+    pub labels: Labels,
     /// The common clock.
     pub at: Time,
     /// The time up to which the runs are to be measured. `play` extends it, unless a run has a program.
@@ -142,8 +142,8 @@ impl Comparison {
         };
         let labels = match pairing {
             // The modes have clusters of their own.
-            Pairing::Modes(_) => Arc::default(),
-            _ => playback.labelled().labels,
+            Pairing::Modes(_) => Labels::default(),
+            _ => playback.labels().clone(),
         };
 
         Ok(Comparison {

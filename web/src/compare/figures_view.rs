@@ -5,7 +5,7 @@ use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Sample, WRITE_L
 use raft_sim_engine::timeline::compare::{Aspect, Difference, Knob, Measure, Unit};
 use raft_sim_engine::world::World;
 use raft_sim_explain::narration::line;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::comparison::Comparison;
@@ -59,7 +59,7 @@ fn describe_first_difference(comparison: &Comparison) -> (Text, Vec<Text>) {
         return (Text::default(), listed.map(|difference| texts::both_values(sides, difference)).collect());
     }
 
-    let story = Labelled::new(pair.runs()[0].scenario().clone(), labels.clone());
+    let story = Scenario { labels: labels.clone(), ..Scenario::clone(pair.runs()[0].scenario()) }.into();
     let Some(divergence) = pair.divergence().filter(|divergence| !is_in_setup(divergence, &story)) else {
         return (IN_SETUP.into(), Vec::new());
     };

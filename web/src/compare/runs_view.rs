@@ -86,7 +86,7 @@ fn Pane(player: Player, side: usize) -> impl IntoView {
 fn draw(comparison: &Comparison, side: usize, width: f64, is_moving: bool) -> Picture {
     let timeline = &comparison.sides[side].timeline;
     let mut moment = Moment::of(timeline.run().world(), timeline.records());
-    moment.read_labelled(timeline.scenario(), &comparison.labels);
+    moment.read_scenario_as(timeline.scenario(), comparison.labels.says_drawn || timeline.scenario().looks_drawn());
 
     let is_of_modes = matches!(comparison.pairing, Pairing::Modes(_));
     if is_of_modes {

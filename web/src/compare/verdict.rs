@@ -174,7 +174,7 @@ mod tests {
     use crate::state::playback::Playback;
 
     fn playback(text: &str) -> Playback {
-        Playback::plain(parse(text).expect("a scenario").scenario)
+        Playback::new(parse(text).expect("a scenario").scenario)
     }
 
     fn contrast(link: &str) -> Pairing {

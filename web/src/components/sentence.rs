@@ -238,6 +238,5 @@ fn appearance(look: Look, parts: ShownParts) -> Option<(String, Option<Fact>)> {
         }
         Look::Message(Some((id, term))) => (classes("message", "", term), Some(Fact::Message(id))),
         Look::Message(None) => (classes("message", "", Term(0)), None),
-        _ => return None,
     })
 }

@@ -1,10 +1,10 @@
 //! The menu that starts another run: a new cluster, or the same one with another seed.
 
 use leptos::prelude::*;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::presets::{PRESETS, Preset};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_SERVERS, text};
+use std::sync::Arc;
 
 use super::groups::Group;
 use super::new_cluster::{self, Location};
@@ -90,7 +90,7 @@ fn NewClusterForm(open: RwSignal<bool>) -> impl IntoView {
         }
         open.set(false);
         let is_playing = true;
-        page.load(Labelled::plain(scenario), at, is_playing);
+        page.load(Arc::new(scenario), at, is_playing);
     };
     let reseed = move |_| {
         open.set(false);

@@ -93,7 +93,6 @@ fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
             // Without a wall, the band is short, so that its label stays near the cut link.
             Some(band_on_wall_above(page, b).unwrap_or(band_between(upper, lower, upper.right + OVERHANG)))
         }
-        _ => None,
     };
     faults.iter().copied().filter_map(|fault| Some((fault, area(fault)?))).collect()
 }

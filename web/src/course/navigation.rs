@@ -12,7 +12,6 @@ use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario as scenario;
-use raft_sim_scenario::labels::Labelled;
 
 use super::chunks::COURSE;
 use super::{lesson_link, text as course_text};
@@ -125,7 +124,7 @@ fn show(page: Page, lesson: OpenLesson, motion: Motion) {
     let stop = lesson.stop();
     let is_same_run = page.read(|playback| playback.is_run_of(stop));
     if !is_same_run {
-        page.replace_run(Labelled::plain(stop.run.scenario().clone()), Time::ZERO, false);
+        page.replace_run(Arc::new(stop.run.scenario().clone()), Time::ZERO, false);
     }
 
     page.clear_selection();

@@ -5,12 +5,12 @@
 //! a *nearly right* rule fails.
 
 use std::cell::RefCell;
+use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_core::compact::SortedMap;
 use raft_sim_engine::share_link::route::Place;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::rule::{Comparison, EditedRule, Rule};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
@@ -479,7 +479,7 @@ fn announce(page: Page, feedback: Feedback) {
 /// After a check, call [`announce`] first, because its result decides where the focus goes.
 fn open_run(page: Page, run: Scenario, at: Time) {
     let plays = at == Time::ZERO;
-    page.replace_run(Labelled::plain(run), at, plays);
+    page.replace_run(Arc::new(run), at, plays);
 
     let is_right = work(page).with_untracked(|work| work.is_right);
     browser::focus_soon(if is_right { NEXT } else { FIELD });

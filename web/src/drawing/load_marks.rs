@@ -205,7 +205,7 @@ mod tests {
             ("set loss 5% on S1->S2\nset loss 5% on S1->S3\nset loss 5% on S2->S3", "3 links: Lost messages 5 %"),
         ] {
             let text = format!("raft 1\nservers 3\nat 10ms {actions}");
-            let mut playback = Playback::plain(parse(&text).expect("a scenario").scenario);
+            let mut playback = Playback::new(parse(&text).expect("a scenario").scenario);
             playback.seek(Time::millis(20));
             assert_eq!(marks(&playback.history)[0].name, name);
         }

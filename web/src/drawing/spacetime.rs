@@ -367,7 +367,7 @@ mod tests {
     }
 
     fn drawn_in(text: &str, at: Time, window: Range<Time>, width: f64) -> (Frame, Drawing) {
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         while !playback.seek(at) {}
         let servers: Vec<_> = playback.world().servers().iter().map(|server| server.id).collect();
         let clients: Vec<_> = playback.world().clients().iter().map(|client| client.id).collect();
@@ -380,7 +380,7 @@ mod tests {
     #[test]
     fn under_a_heavy_load_a_link_has_few_arrows_in_flight() {
         let text = "raft 1\nservers 2\nset load 3000/s\nset replication pipelined\nset window 512\nset ordered-links on\nat 0ms timeout S1";
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         while !playback.seek(Time::millis(500)) {}
         let servers: Vec<_> = playback.world().ids().collect();
         let frame = Frame::new(Time::millis(350)..Time::millis(550), &servers, &[], 600.0, 120.0);
@@ -398,7 +398,7 @@ mod tests {
             "at 90ms set disk-blocks on\nset fsync 120ms on S2\nwrite x=1 to S1\n",
             "at 90ms set disk-blocks on\nset fsync 120ms on S2\nwrite x=1 to S1\nat 200ms crash S2\n",
         ] {
-            let mut playback = Playback::plain(parse(&[header, steps].concat()).expect("a scenario").scenario);
+            let mut playback = Playback::new(parse(&[header, steps].concat()).expect("a scenario").scenario);
             while !playback.seek(Time::millis(300)) {}
             let (world, records) = (playback.world(), playback.records());
             assert!(records.iter().any(|record| matches!(record.what, What::Waits(_) | What::WaitsForDisk(_))));
@@ -501,7 +501,7 @@ mod tests {
 
     #[test]
     fn the_note_about_missing_messages_replaces_the_oldest_caption() {
-        let playback = Playback::plain(parse("raft 1\nservers 3\nset load 10/s\n").expect("a scenario").scenario);
+        let playback = Playback::new(parse("raft 1\nservers 3\nset load 10/s\n").expect("a scenario").scenario);
         let frame = Frame::new(Time::ZERO..Time::seconds(1), &[ServerId(1)], &[], 1_018.0, 120.0);
         let caption = |n: usize| Caption { at: Point { x: 0.0, y: 0.0 }, words: Text::verbatim(n.to_string()) };
         let mut drawing = Drawing { gaps: (0..MAX_CAPTIONS).map(caption).collect(), ..Drawing::default() };

@@ -75,7 +75,7 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
 
 /// Saves a text under its own title, because it can differ from the open run.
 fn download(text: &str) {
-    let title = Document::parse(text).map(|document| document.first_run().labelled().scenario.title.clone());
+    let title = Document::parse(text).map(|document| document.first_run().scenario.title.clone());
     save_file(&file_name(&title.unwrap_or_default(), ".raft"), text);
 }
 

@@ -1,13 +1,12 @@
 //! The text in the editor, and how it follows a run that changes.
 //!
-//! A run has only a [`Scenario`] and its labels, without comments or layout. To keep both, the editor starts from the run's *source*,
+//! A run has only a [`Scenario`], without comments or layout. To keep both, the editor starts from the run's *source*,
 //! the text from which it was opened, and merges later changes of the run into that text.
 
 use std::sync::Arc;
 
 use raft_sim_explain::warnings::{self, LineWarning};
 use raft_sim_scenario::document::{Document, DocumentKind};
-use raft_sim_scenario::labels::{Labelled, Labels};
 use raft_sim_scenario::{ParseError, Parsed, Scenario};
 
 use super::merge::{describes, merged};
@@ -23,7 +22,7 @@ pub struct Draft {
     pub text: String,
     content: Content,
     /// The run that the draft has seen last.
-    run: Labelled,
+    run: Arc<Scenario>,
     /// True if the run has changed while the text had errors or edits that were not run yet. [`Draft::follow`] sets it,
     /// and clears it when a new run matches the text. Typing a lesson or a level clears it too.
     pub outdated: bool,
@@ -41,14 +40,14 @@ enum Content {
 
 impl Draft {
     /// Creates a draft that describes a run.
-    pub fn of(run: &Labelled, source: Option<&str>) -> Draft {
+    pub fn of(run: &Arc<Scenario>, source: Option<&str>) -> Draft {
         let text = text_of(run, source);
-        Draft { content: parse_for(&run.scenario, &text), text, run: run.clone(), outdated: false }
+        Draft { content: parse_for(&run, &text), text, run: run.clone(), outdated: false }
     }
 
     /// Replaces the text after typing.
     pub fn write(&mut self, text: String) {
-        self.content = parse_for(&self.run.scenario, &text);
+        self.content = parse_for(&self.run, &text);
         self.text = text;
         if self.standalone_kind().is_some() {
             self.outdated = false;
@@ -71,37 +70,31 @@ impl Draft {
         if let Content::Run(parsed) = &self.content { Some(parsed) } else { None }
     }
 
-    /// Returns the labels in the text of a scenario.
-    pub fn labels(&self) -> Option<Labels> {
-        let (_, labels) = Document::read(&self.text).ok()?.labelled()?;
-        Some(labels)
-    }
-
     /// Returns the kind of the text, if it is a lesson or a level without errors.
     pub fn standalone_kind(&self) -> Option<DocumentKind> {
         if let Content::Standalone(kind) = self.content { Some(kind) } else { None }
     }
 
-    /// Returns the scenario in the text, if it differs from the run.
+    /// Returns the scenario in the text, if it differs from the run in more than its labels.
     pub fn pending_scenario(&self) -> Option<&Scenario> {
         let scenario = &self.parsed()?.scenario;
-        (*scenario != *self.run.scenario).then_some(scenario)
+        (!scenario.eq_without_labels(&self.run)).then_some(scenario)
     }
 
     /// Updates the text for a changed run. If the text described the old run, it then describes the new one. Returns
     /// true if the text has changed.
-    pub fn follow(&mut self, new_run: &Labelled, source: Option<&str>) -> bool {
-        if Arc::ptr_eq(&self.run.scenario, &new_run.scenario) && self.run.labels == new_run.labels {
+    pub fn follow(&mut self, new_run: &Arc<Scenario>, source: Option<&str>) -> bool {
+        if Arc::ptr_eq(&self.run, new_run) {
             return false;
         }
 
         let old_run = std::mem::replace(&mut self.run, new_run.clone());
         // The parsed scenario has the `programs` of the old run (see `parse_for`), so it could never equal the new one.
-        if old_run.scenario.programs != new_run.scenario.programs {
-            self.content = parse_for(&new_run.scenario, &self.text);
+        if old_run.programs != new_run.programs {
+            self.content = parse_for(&new_run, &self.text);
         }
 
-        let is_text_of = |run: &Labelled| self.parsed().is_some() && describes(&self.text, run);
+        let is_text_of = |run: &Arc<Scenario>| self.parsed().is_some() && describes(&self.text, run);
         if is_text_of(new_run) {
             // The run has caught up with the text.
             self.outdated = false;
@@ -109,12 +102,12 @@ impl Draft {
         }
         if !is_text_of(&old_run) {
             // Unfinished edits are never overwritten.
-            self.outdated |= self.standalone_kind().is_none() && old_run.scenario != new_run.scenario;
+            self.outdated |= self.standalone_kind().is_none() && !old_run.eq_without_labels(new_run);
             return false;
         }
 
         // A run with its own source, or with another title and other steps, does not inherit the old comments.
-        let (old, new) = (&old_run.scenario, &new_run.scenario);
+        let [old, new] = [&old_run, new_run].map(|run| run.without_labels());
         let is_other_story = old.title != new.title && (old.steps != new.steps || old.servers != new.servers);
         let is_unrelated = is_other_story || source.is_some_and(|text| describes(text, new_run));
         self.write(if is_unrelated { text_of(new_run, source) } else { merged(&self.text, new_run) });
@@ -128,14 +121,14 @@ fn parse_for(run: &Scenario, text: &str) -> Content {
         Ok(document) => document,
         Err(errors) => return Content::Errors(errors),
     };
-    let Some((mut parsed, _)) = document.labelled() else { return Content::Standalone(document.kind()) };
+    let Some(mut parsed) = document.scenario() else { return Content::Standalone(document.kind()) };
 
     parsed.scenario.programs.clone_from(&run.programs);
     Content::Run(Box::new(parsed))
 }
 
 /// Returns the first of these that describes a run: its source, a text of the library, or the canonical text.
-pub(super) fn text_of(run: &Labelled, source: Option<&str>) -> String {
+pub(super) fn text_of(run: &Scenario, source: Option<&str>) -> String {
     if let Some(source) = source
         && describes(source, run)
     {
@@ -143,7 +136,7 @@ pub(super) fn text_of(run: &Labelled, source: Option<&str>) -> String {
     }
 
     // Only texts with the run's title are worth parsing.
-    let title_line = ["title ", &run.scenario.title].concat();
+    let title_line = ["title ", &run.title].concat();
     for shipped in scenarios::SHIPPED.iter().chain(scenarios::BROKEN).chain(scenarios::EXERCISES) {
         let has_title = shipped.text.lines().any(|line| line == title_line);
         if has_title && describes(shipped.text, run) {
@@ -151,5 +144,5 @@ pub(super) fn text_of(run: &Labelled, source: Option<&str>) -> String {
         }
     }
 
-    run.format()
+    raft_sim_scenario::format(run)
 }

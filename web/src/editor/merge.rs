@@ -1,23 +1,17 @@
 //! Writes the changes of a run into a typed text, and keeps as many of its lines and comments as possible.
 
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::labels::Labelled;
-use raft_sim_scenario::{Class, Scenario, tokens};
+use raft_sim_scenario::{Class, Scenario, format, read, tokens};
 
 /// Returns true if a text means this run. A text cannot express `Scenario::programs`.
-pub(super) fn describes(text: &str, run: &Labelled) -> bool {
-    let Some((parsed, labels)) = Document::read(text).ok().and_then(|document| document.labelled()) else {
-        return false;
-    };
-    let scenario = Scenario { programs: run.scenario.programs.clone(), ..parsed.scenario };
-    // A run keeps the pointers of stops that are gone, and its text does not.
-    scenario == *run.scenario && (labels == *run.labels || labels.format(&scenario) == run.format())
+pub(super) fn describes(text: &str, run: &Scenario) -> bool {
+    read(text).is_ok_and(|parsed| Scenario { programs: run.programs.clone(), ..parsed.scenario } == *run)
 }
 
 /// Returns a text for `new`. It keeps the header of `typed` apart from the statements that differ, and its steps up to
 /// the first one that differs.
-pub(super) fn merged(typed: &str, new: &Labelled) -> String {
-    let new_text = new.format();
+pub(super) fn merged(typed: &str, new: &Scenario) -> String {
+    let new_text = format(new);
     let Ok(document) = Document::read(typed) else { return new_text };
     let old_text = document.format();
 

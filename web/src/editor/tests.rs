@@ -4,8 +4,8 @@ use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Parsed, Scenario, Who, parse};
+use std::sync::Arc;
 
 use super::draft::text_of;
 use super::merge::merged;
@@ -19,22 +19,22 @@ fn read(text: &str) -> Parsed {
     parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn run_of(text: &str) -> Labelled {
-    Document::parse(text).expect(text).first_run().labelled()
+fn run_of(text: &str) -> Arc<Scenario> {
+    Arc::new(Document::parse(text).expect(text).first_run().scenario.clone())
 }
 
 #[test]
 fn an_action_on_the_page_adds_a_line_to_the_text() {
     let parsed = read(TEXT);
-    let mut playback = Playback::plain(parsed.scenario.clone());
+    let mut playback = Playback::new(parsed.scenario.clone());
     playback.seek(Time::seconds(1));
     playback.act(Action::Restart(Who::Server(raft_core::ServerId(1)))).expect("it is down");
-    let text = merged(TEXT, &playback.labelled());
+    let text = merged(TEXT, playback.scenario());
     assert_eq!(text, [TEXT, "at 1s restart S1\n"].concat());
     // A change in the past removes the later steps. Comments before it stay.
     playback.seek(Time::millis(1));
     playback.act(Action::Pause(Who::Server(raft_core::ServerId(2)))).expect("it runs");
-    let text = merged(&text, &playback.labelled());
+    let text = merged(&text, playback.scenario());
     assert_eq!(text, "raft 1\n# Mine.\nservers 3\n\nat 0ms timeout S1 # go\nat 1ms pause S2\n");
 }
 
@@ -42,16 +42,16 @@ fn an_action_on_the_page_adds_a_line_to_the_text() {
 fn a_line_with_two_steps_follows_the_run() {
     let typed = "raft 1\nservers 3\nat 0ms timeout S1; at 100ms crash S2\n";
     let longer = run_of("raft 1\nservers 3\nat 0ms timeout S1\nat 100ms crash S2\nat 1s restart S2\n");
-    assert_eq!(run_of(&merged(typed, &longer)).scenario, longer.scenario);
+    assert_eq!(run_of(&merged(typed, &longer)), longer);
 }
 
 #[test]
 fn the_text_keeps_its_comments_while_programs_are_the_servers() {
     let run = Scenario { programs: raft_sim_scenario::programs::answers::Answers::none(), ..read(TEXT).scenario };
-    assert_eq!(text_of(&Labelled::plain(run.clone()), Some(TEXT)), TEXT);
+    assert_eq!(text_of(&Arc::new(run.clone()), Some(TEXT)), TEXT);
     let longer = [TEXT, "at 1s restart S1\n"].concat();
     let now = Scenario { steps: read(&longer).scenario.steps, ..run.clone() };
-    assert_eq!(merged(TEXT, &Labelled::plain(now)), longer);
+    assert_eq!(merged(TEXT, &Arc::new(now)), longer);
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn a_scenario_of_the_page_keeps_its_text() {
         assert_eq!(text_of(&run_of(shipped.text), None), shipped.text, "{}", shipped.name);
     }
     let other = Scenario { seed: 77, ..read(scenarios::SHIPPED[0].text).scenario };
-    assert_eq!(text_of(&Labelled::plain(other.clone()), None), scenario::format(&other));
+    assert_eq!(text_of(&Arc::new(other.clone()), None), scenario::format(&other));
 }
 
 #[test]
@@ -181,30 +181,30 @@ fn positions_are_converted_between_bytes_letters_and_utf_16() {
 #[test]
 fn a_draft_follows_the_run_and_unfinished_text_stays() {
     let parsed = read(TEXT);
-    let mut playback = Playback::plain(parsed.scenario.clone());
-    let mut draft = Draft::of(&playback.labelled(), None);
+    let mut playback = Playback::new(parsed.scenario.clone());
+    let mut draft = Draft::of(playback.scenario(), None);
     draft.write(TEXT.to_owned());
-    assert!(draft.pending_scenario().is_none() && !draft.follow(&playback.labelled(), None));
+    assert!(draft.pending_scenario().is_none() && !draft.follow(playback.scenario(), None));
     playback.seek(Time::seconds(1));
     playback.act(Action::Restart(Who::Server(raft_core::ServerId(1)))).expect("it is down");
-    assert!(draft.follow(&playback.labelled(), None));
+    assert!(draft.follow(playback.scenario(), None));
     assert_eq!(draft.text, [TEXT, "at 1s restart S1\n"].concat());
 
     let half = [&draft.text, "at 2s cra"].concat();
     draft.write(half.clone());
     playback.act(Action::Pause(Who::Server(raft_core::ServerId(2)))).expect("it runs");
-    assert!(!draft.follow(&playback.labelled(), None) && draft.outdated);
+    assert!(!draft.follow(playback.scenario(), None) && draft.outdated);
     assert_eq!(draft.text, half);
     draft.write([&half, "sh S1"].concat());
     let pending_scenario = draft.pending_scenario().expect("another run").clone();
     playback.replace(pending_scenario);
-    assert!(!draft.follow(&playback.labelled(), None) && !draft.outdated);
+    assert!(!draft.follow(playback.scenario(), None) && !draft.outdated);
     assert_eq!(playback.now(), Time::seconds(1));
 }
 
 #[test]
 fn a_run_plays_on_when_its_title_is_edited() {
-    let mut playback = Playback::plain(read(TEXT).scenario);
+    let mut playback = Playback::new(read(TEXT).scenario);
     playback.play();
     playback.replace(Scenario { title: "Another title".into(), ..Scenario::clone(playback.scenario()) });
     assert!(playback.is_playing());
@@ -213,21 +213,21 @@ fn a_run_plays_on_when_its_title_is_edited() {
 #[test]
 fn comments_belong_to_the_text_and_to_its_link() {
     let run = run_of(TEXT);
-    assert!(has_comments(TEXT) && !has_comments(&run.format()));
+    assert!(has_comments(TEXT) && !has_comments(&raft_sim_scenario::format(&run)));
     let mut draft = Draft::of(&run, Some(TEXT));
     assert_eq!(draft.text, TEXT);
     // The other run has its own text, even with the same title.
     let other = "raft 1\nservers 4 # as many\n";
     assert!(draft.follow(&run_of(other), Some(other)));
     assert_eq!(draft.text, other);
-    assert_eq!(text_of(&run, Some(other)), run.format(), "it came as another one");
+    assert_eq!(text_of(&run, Some(other)), raft_sim_scenario::format(&run), "it came as another one");
 
     let view = View { at: Some(Time::millis(3)), ..View::default() };
     let fragment = fragment_with_comments(TEXT, &view).expect("there are comments");
     let link = raft_sim_engine::share_link::decode(&fragment).expect("it is a link");
     assert_eq!(link.view.at, view.at);
-    assert!(matches!(link.source, raft_sim_engine::share_link::Source::Scenario(says, _) if *says == *run.scenario));
-    assert_eq!(fragment_with_comments(&run.format(), &view), None);
+    assert!(matches!(link.source, raft_sim_engine::share_link::Source::Scenario(says, _) if *says == *run));
+    assert_eq!(fragment_with_comments(&raft_sim_scenario::format(&run), &view), None);
     let long = [TEXT, &"# and so on\n".repeat(2_000)].concat();
     assert_eq!(fragment_with_comments(&long, &view), None);
 }

@@ -6,6 +6,7 @@
 //!
 //! [`EditorTexts`] outlives the panel, whereas [`Editor`] has the signals of one open panel.
 
+use raft_sim_scenario::Scenario;
 use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
@@ -13,7 +14,6 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_sim_explain::warnings::LineWarning;
 use raft_sim_scenario::document::DocumentKind;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{ParseError, text};
 
@@ -53,12 +53,12 @@ impl Default for EditorTexts {
 }
 
 impl EditorTexts {
-    fn draft_of(&self, run: &Labelled) -> Draft {
+    fn draft_of(&self, run: &Arc<Scenario>) -> Draft {
         Draft::of(run, self.opened_text.borrow().as_deref())
     }
 
     /// Returns true if the text of the draft has changed.
-    fn follow_run(&self, draft: &mut Draft, run: &Labelled) -> bool {
+    fn follow_run(&self, draft: &mut Draft, run: &Arc<Scenario>) -> bool {
         let has_changed = draft.follow(run, self.opened_text.borrow().as_deref());
         if has_changed {
             self.stored.follow(&draft.text);
@@ -84,7 +84,7 @@ pub fn set_opened_text(page: Page, text: &str) {
 /// Returns true if the run has comments that a link omits.
 pub fn run_has_comments(page: Page) -> bool {
     let texts = editor_texts(page);
-    let run = page.labelled();
+    let run = page.scenario();
 
     if let Some(draft) = texts.draft.borrow_mut().as_mut() {
         texts.follow_run(draft, &run);
@@ -203,7 +203,7 @@ impl Editor {
     /// Continues with the text of the last panel, or starts with the text of the run.
     fn new(page: Page) -> Editor {
         let texts = editor_texts(page);
-        let run = page.labelled();
+        let run = page.scenario();
         let mut draft = texts.draft.borrow_mut();
         let draft = draft.get_or_insert_with(|| texts.draft_of(&run));
         texts.follow_run(draft, &run);
@@ -248,7 +248,7 @@ impl Editor {
 
     /// Writes the current run into the text, and marks its current line.
     fn follow_run(self) {
-        let run = self.page.labelled();
+        let run = self.page.scenario();
         let steps_done = self.page.read(|playback| playback.run().steps_done());
         let texts = editor_texts(self.page);
 
@@ -366,7 +366,7 @@ impl Editor {
 
     /// Replaces the text by that of the run.
     pub(super) fn reset_to_run(self) {
-        let draft = editor_texts(self.page).draft_of(&self.page.labelled());
+        let draft = editor_texts(self.page).draft_of(&self.page.scenario());
         self.begin_text(&draft.text);
         editor_texts(self.page).draft.replace(Some(draft));
         self.apply();
@@ -408,7 +408,7 @@ fn run_draft(page: Page) {
     if let Some(scenario) = editor_texts(page).with_draft(|draft| draft.pending_scenario().cloned()).flatten() {
         page.dispatch(Task::Rewrite(Box::new(scenario)));
     }
-    if let Some(labels) = editor_texts(page).with_draft(|draft| draft.labels()).flatten() {
-        page.edit_labels(Arc::new(labels));
+    if let Some(parsed) = editor_texts(page).with_draft(|draft| draft.parsed().cloned()).flatten() {
+        page.relabel(&parsed.scenario);
     }
 }

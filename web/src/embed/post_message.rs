@@ -166,7 +166,7 @@ fn play(page: Page) {
             return;
         }
         // A drawn story keeps its steps. Any other run was switched to By hand, and returns to Auto.
-        if page.labelled().is_drawn() { page.show_tools() } else { page.go_auto() }
+        if page.scenario().is_drawn() { page.show_tools() } else { page.go_auto() }
     }
 
     page.play();

@@ -77,7 +77,7 @@ mod tests {
     use raft_sim_scenario as scenario;
 
     fn at(text: &str, to: Time) -> String {
-        let mut playback = Playback::plain(scenario::parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(scenario::parse(text).expect("a scenario").scenario);
         playback.seek(to);
         let world = playback.world();
         summary(&ClusterState::of(world), world).iter().map(|text| text.as_str()).collect::<Vec<_>>().join(" ")

@@ -147,7 +147,7 @@ pub fn proof_of(question: &SheetQuestion) -> Route {
     let mut route = Route::parse(&question.link()).expect("a question links to its proof");
     // The run's own description only lists the logs that its picture shows.
     if let Place::Scenario(run) = &mut route.place {
-        Arc::make_mut(&mut run.scenario).about = vec![PROOF.into()];
+        Arc::make_mut(run).about = vec![PROOF.into()];
     }
     Route { back: Some(Box::new(Overlay::Practice.into())), ..route }
 }

@@ -5,9 +5,10 @@ use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_explain::storyboard::{Reached, Walk, stops_in};
 use raft_sim_picture::Moment;
 use raft_sim_picture::description::in_words;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Quiz, parse};
+use std::sync::Arc;
 
 use crate::drawing::ClusterState;
 use crate::drawing::partition::network;
@@ -49,7 +50,7 @@ pub struct StoryQuestion {
     /// The reason for it.
     pub reason: String,
     name: &'static str,
-    story: Labelled,
+    story: Arc<Scenario>,
     /// The index of its stop.
     stop: usize,
 }
@@ -75,7 +76,7 @@ impl StoryQuestion {
     }
 
     fn of(chapter: &'static str, name: &'static str) -> Option<StoryQuestion> {
-        let story = Labelled::plain(parse(scenarios::find(name)?.text).ok()?.scenario);
+        let story = Arc::new(parse(scenarios::find(name)?.text).ok()?.scenario);
         let stops = stops_in(&story);
         let stop = stops.iter().position(|stop| stop.question.is_some())?;
         let quiz = stops[stop].question.clone()?;
@@ -144,7 +145,7 @@ mod tests {
     #[test]
     fn the_description_has_the_partition() {
         let source = "raft 1\nservers 3\nat 1ms partition S1 S2 | S3\nat 2ms stop S3 is cut off.\n";
-        let mut walk = Walk::new(&Labelled::plain(parse(source).expect("a story").scenario));
+        let mut walk = Walk::new(&Arc::new(parse(source).expect("a story").scenario));
         while !matches!(walk.advance(1_000, &mut Vec::new()), Reached::Stop(_) | Reached::End(_)) {}
         let sentences = description(&walk);
         assert!(sentences.iter().any(|said| said.as_str() == "S3 is isolated."), "{sentences:?}");

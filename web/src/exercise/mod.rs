@@ -204,7 +204,7 @@ mod tests {
 
     #[test]
     fn the_page_and_the_grader_agree_about_a_reached_goal() {
-        let mut playback = Playback::plain(shipped("two-leaders"));
+        let mut playback = Playback::new(shipped("two-leaders"));
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         assert!(playback.seek(Time::seconds(1)));
         assert_eq!(attempt.at(playback.now()), None);
@@ -223,7 +223,7 @@ mod tests {
 
     #[test]
     fn an_action_beyond_the_limits_is_reported_at_once() {
-        let mut playback = Playback::plain(shipped("two-leaders"));
+        let mut playback = Playback::new(shipped("two-leaders"));
         assert!(playback.seek(Time::seconds(1)));
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
@@ -234,7 +234,7 @@ mod tests {
 
     #[test]
     fn an_action_before_the_given_steps_is_reported() {
-        let mut playback = Playback::plain(shipped("two-leaders"));
+        let mut playback = Playback::new(shipped("two-leaders"));
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
         assert!(attempt.regrade(playback.scenario()));
@@ -254,7 +254,7 @@ mod tests {
         let untouched = Attempt::of(&shipped("two-leaders")).expect("an exercise").start();
         assert!(*untouched.0 == shipped("two-leaders") && untouched.1 > 0);
         for at in [Time::ZERO, Time::seconds(1)] {
-            let mut playback = Playback::plain(shipped("two-leaders"));
+            let mut playback = Playback::new(shipped("two-leaders"));
             playback.seek(at);
             playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
             assert_eq!(Attempt::of(playback.scenario()).expect("an exercise").start(), untouched);

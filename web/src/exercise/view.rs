@@ -5,6 +5,7 @@ use std::cell::RefCell;
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::chunks::COURSE;
@@ -122,7 +123,7 @@ fn StartOverButton(class: &'static str) -> impl IntoView {
 
         // A new history entry lets the browser's Back button return to the attempt.
         page.enter(untrack(|| page.activity()));
-        page.replace_run(page.labelled().with_scenario(scenario), Time::ZERO, false);
+        page.replace_run(Scenario::clone(&scenario).with_labels_of(&page.scenario()).into(), Time::ZERO, false);
         page.seek_event(event);
         page.change(Playback::halt_at_event);
         browser::focus_soon("play");

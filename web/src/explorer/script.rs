@@ -14,7 +14,6 @@ use raft_core::Time;
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::rule::EditedRule;
 
 use super::text as texts;
@@ -38,7 +37,7 @@ struct SearchState {
     /// Kept for another attempt.
     parameters: RefCell<JsValue>,
     /// The labels of the run from which the search began.
-    labels: RefCell<Labels>,
+    labelled: RefCell<Option<Arc<Scenario>>>,
     /// The switched-off and the edited rules that the result is about.
     rules: RefCell<(Vec<Bug>, Vec<EditedRule>)>,
     /// The scenario of the open run when a search began from its present moment.
@@ -76,14 +75,14 @@ pub fn find_violation(page: Page, from: StartFrom, budget: String, milliseconds:
     let scenario = page.read(|playback| playback.run().scenario_until_now());
     let start_time = continues_run.then_some(page.now().0 as f64);
     let parameters = [
-        ("text", scenario::format(&scenario).into()),
+        ("text", scenario::format(&scenario.without_labels()).into()),
         ("at", start_time.into()),
         ("budget", budget.into()),
         ("seed", 0.into()),
         ("milliseconds", (milliseconds as f64).into()),
     ];
 
-    state(page).labels.replace(if continues_run { page.labels_without_look() } else { Labels::default() });
+    state(page).labelled.replace(continues_run.then(|| page.scenario()));
     start(page, Target::Violation, js::object(&parameters));
 }
 
@@ -97,7 +96,7 @@ pub fn check_random_runs(page: Page) {
         ("milliseconds", MAX_RANDOM_RUNS_MILLIS.into()),
     ];
 
-    state(page).labels.take();
+    state(page).labelled.take();
     start(page, Target::RandomRuns, js::object(&parameters));
 }
 
@@ -120,7 +119,8 @@ pub fn reset_when_run_changes(page: Page) {
 
         page.version.track();
         let scenario = page.scenario();
-        let has_other_scenario = continued.borrow().as_ref().is_some_and(|continued| *continued != scenario);
+        let has_other_scenario =
+            continued.borrow().as_ref().is_some_and(|continued| !continued.eq_without_labels(&scenario));
 
         let is_outdated = |search: &Search| {
             search.target == Target::Violation
@@ -137,16 +137,17 @@ pub fn reset_when_run_changes(page: Page) {
 /// Returns true if a scenario is the result of a search.
 fn has_found(search: &Search, scenario: &Scenario) -> bool {
     let Stage::Found(found) = &search.stage else { return false };
-    scenario::parse(&found.scenario).is_ok_and(|parsed| parsed.scenario == *scenario)
+    scenario::parse(&found.scenario).is_ok_and(|parsed| parsed.scenario.eq_without_labels(scenario))
 }
 
 /// Returns the found scenario with the labels of the run from which the search began.
 pub fn labelled_text(page: Page, found: &Finding) -> String {
-    let labels = state(page).labels.borrow();
-    match scenario::parse(&found.scenario) {
-        Ok(parsed) if !labels.is_empty() => labels.format(&parsed.scenario),
-        _ => found.scenario.clone(),
-    }
+    let (Some(run), Ok(parsed)) = (&*state(page).labelled.borrow(), scenario::parse(&found.scenario)) else {
+        return found.scenario.clone();
+    };
+
+    let scenario = Scenario { labels: run.labels.without_look(), ..parsed.scenario.with_labels_of(run) };
+    scenario::format(&scenario)
 }
 
 fn start(page: Page, target: Target, parameters: JsValue) {

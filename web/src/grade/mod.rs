@@ -23,10 +23,11 @@ use raft_sim_classroom::possible_logs::exam::ExamPlan;
 use raft_sim_engine::share_link::exam::{DAMAGED, read_sheet};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::decode::{Encoding, decode};
+use std::sync::Arc;
 
 /// The work that a class has got.
 #[derive(Debug)]
@@ -116,7 +117,7 @@ impl Class {
     }
 
     /// Returns the run of a student; `None` if the solution cannot be read.
-    pub fn run(&self, row: usize) -> Option<Labelled> {
+    pub fn run(&self, row: usize) -> Option<Arc<Scenario>> {
         let text = match self.solution(row)? {
             Solution::Link(link) => match Route::parse(link).ok()?.place {
                 Place::Scenario(run) => return Some(run),
@@ -125,7 +126,7 @@ impl Class {
             },
             Solution::Text(text) => text.clone(),
         };
-        Document::read(&text).ok().map(|document| document.first_run().labelled())
+        Document::read(&text).ok().map(|document| Arc::new(document.first_run().scenario.clone()))
     }
 
     /// Returns the scenario text of a student's run, or what the student submitted if there is no run in it. Without a
@@ -134,7 +135,7 @@ impl Class {
         let Assignment::Exercise(exercise) = &self.assignment else { return String::new() };
         let Some(row) = row else { return scenario::format(exercise.scenario()) };
         if let Some(run) = self.run(row) {
-            return run.format();
+            return raft_sim_scenario::format(&run);
         }
 
         match self.solution(row) {

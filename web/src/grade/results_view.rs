@@ -136,7 +136,10 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
 fn save_report(page: Page, row: usize) {
     let run = with_class(page, |class| class.run(row));
     if let Some(run) = run {
-        save_file(&format!("report-{}.html", row + 1), &export::story_report(&run, export::Until::End, MAX_EVENTS));
+        save_file(
+            &format!("report-{}.html", row + 1),
+            &export::report(&run, export::Until::End, MAX_EVENTS, "en", String::from),
+        );
     }
 }
 

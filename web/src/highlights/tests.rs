@@ -7,7 +7,7 @@ use raft_sim_picture::moment::members;
 use raft_sim_scenario::parse;
 
 fn at_time(text: &str, at: u64) -> Playback {
-    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
     while !playback.seek(Time::millis(at)) {}
     playback
 }
@@ -15,7 +15,7 @@ fn at_time(text: &str, at: u64) -> Playback {
 fn shelf(name: &str, at: u64) -> Playback {
     let text = crate::state::scenarios::find(name).expect("on the shelf").text;
     let scenario = parse(text).expect("a scenario").scenario;
-    let mut playback = Playback::plain(scenario);
+    let mut playback = Playback::new(scenario);
     while !playback.seek(Time::millis(at)) {}
     playback
 }

@@ -27,7 +27,7 @@ mod tests {
     #[test]
     fn each_card_keeps_its_history_in_a_long_run() {
         let text = "raft 1\nset heartbeat 5ms\nat 0ms timeout S1\nat 100ms crash S2";
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         let mut lines_at = |seconds| {
             while !playback.seek(Time::seconds(seconds)) {}
             Vec::from_iter(of(Subject::Cluster, &playback).history.into_iter().map(|line| line.text))

@@ -63,7 +63,7 @@ mod tests {
     #[test]
     fn an_entry_keeps_its_content_after_it_has_left_all_logs() {
         let text = "raft 1\nservers 3\nat 0ms timeout S1\nat 100ms isolate S1\nat 110ms write x=1 to S1\nat 900ms heal";
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         for (millis, index, expected) in [
             (105, 1, "no-op, term 1, on all servers"),
             (105, 2, "term 1, in no log"),

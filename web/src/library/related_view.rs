@@ -67,7 +67,6 @@ fn counterpart(story: Story) -> Option<Card> {
         Counterpart::WithRule => text!("How correct Raft behaves"),
         Counterpart::WithFix => text!("The same run, repaired"),
         Counterpart::WithoutFix => text!("The run with the problem"),
-        _ => return None,
     };
     Some(Card { title: texts::counterpart(kind), about, place: Place::Demo(name.into()) })
 }

@@ -7,8 +7,9 @@ use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_engine::share_link::route::Place;
 use raft_sim_explain::storyboard::{Reached, Walk};
 use raft_sim_picture::Picture;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::{parse, text};
+use std::sync::Arc;
 
 use super::card_picture;
 use super::text as texts;
@@ -39,7 +40,7 @@ struct Pending {
 #[component]
 pub fn StoryCards(stories: Vec<Story>) -> impl IntoView {
     let begin = |story: Story| {
-        let run = Labelled::plain(parse(scenarios::find(story.name)?.text).ok()?.scenario);
+        let run = Arc::new(parse(scenarios::find(story.name)?.text).ok()?.scenario);
         Some(Pending { story, walk: Walk::new(&run), key_stop: RwSignal::new(None) })
     };
     let pending: Vec<Pending> = stories.into_iter().filter_map(begin).collect();
@@ -84,11 +85,11 @@ fn advance(pending: &mut Vec<Pending>) -> bool {
 
 /// A card. The link in its heading covers all of it, except the controls in its last line.
 #[component]
-fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> impl IntoView {
+fn StoryCard(story: Story, run: Arc<Scenario>, stops: usize, key_stop: KeyStop) -> impl IntoView {
     let page = use_page();
     // Unlike `t`, `in_language` does not insert the server names of the run that is open behind the library.
-    let title = in_language(run.scenario.title.clone().into());
-    let about = in_language(run.scenario.about.first().cloned().unwrap_or_default().into());
+    let title = in_language(run.title.clone().into());
+    let about = in_language(run.about.first().cloned().unwrap_or_default().into());
 
     let picture = move || {
         let (picture, label) = key_stop.get()?;
@@ -104,7 +105,7 @@ fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> im
         }
     });
 
-    let embed_label = in_language(text!("Embed: {title}", title = run.scenario.title.clone()));
+    let embed_label = in_language(text!("Embed: {title}", title = run.title.clone()));
     let embed = move |_| {
         page.go(Place::Demo(story.name.into()));
         page.share_as(Form::Frame);

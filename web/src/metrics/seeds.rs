@@ -79,7 +79,7 @@ impl Comparison {
 
     /// Returns true if the runs belong to another scenario. The seed does not matter.
     pub fn is_outdated(&self, scenario: &Scenario) -> bool {
-        self.plan.of_seed(scenario.seed) != *scenario
+        !self.plan.of_seed(scenario.seed).eq_without_labels(scenario)
     }
 
     /// Returns the run with a seed.

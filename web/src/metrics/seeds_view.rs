@@ -7,7 +7,9 @@ use raft_sim_engine::metrics::seeds::{ExtraMetrics, Plan, Samples, csv_with_extr
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
+use std::sync::Arc;
 
 use super::seeds::{BARS, Comparison, Metric, bars};
 use super::text as texts;
@@ -210,7 +212,7 @@ fn SeedResults() -> impl IntoView {
 
 /// Returns the runs as a CSV file, with a link to each.
 fn csv(page: Page, runs: &Comparison) -> String {
-    let scenario = page.labelled().with_scenario(runs.plan.scenario().clone());
+    let scenario = Arc::new(Scenario::clone(runs.plan.scenario()).with_look_of(&page.scenario()));
     let link = link_base::get() + &Route::from(Place::Scenario(scenario)).to_string();
     let link_of_seed = |seed| format!("{link}{}", View { seed: Some(seed), ..View::default() });
     csv_with_extras(&runs.samples, &runs.extras, &runs.summary, link_of_seed)

@@ -95,7 +95,7 @@ pub fn forget(page: Page) {
 
 fn describe(page: Page, pair: &Pair, end: Time) -> (Text, Option<SeekTarget>) {
     let Some(divergence) = pair.divergence() else { return (texts::no_difference(moment(end)), None) };
-    if is_in_setup(divergence, &page.labelled()) {
+    if is_in_setup(divergence, &page.scenario()) {
         return (IN_SETUP.into(), None);
     }
 
@@ -139,10 +139,11 @@ pub fn FirstDifferenceCard() -> impl IntoView {
         // The numbers of the event and of the branch hold only for this run and for this list of branches.
         page.version.track();
         page.branches.track();
-        if page.scenario() != after {
+        if !page.scenario().eq_without_labels(&after) {
             return None;
         }
-        let branch = page.read(|playback| playback.branches().iter().position(|branch| branch.scenario == before));
+        let branch = page
+            .read(|playback| playback.branches().iter().position(|branch| branch.scenario.eq_without_labels(&before)));
 
         Some(view! {
             <div class="run-warning" role="note">

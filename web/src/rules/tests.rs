@@ -79,7 +79,7 @@ fn a_typed_rule_is_read_compared_and_used() {
 fn an_edited_rule_starts_the_run_again_and_stops_it_at_the_violation() {
     let text = scenarios::find("double-vote").expect("shipped").text;
     let scenario = scenario::parse(text).expect("shipped").scenario;
-    let mut playback = Playback::plain(raft_sim_scenario::Scenario { bugs: Vec::new(), ..scenario });
+    let mut playback = Playback::new(raft_sim_scenario::Scenario { bugs: Vec::new(), ..scenario });
     playback.seek(Time::seconds(1));
     let rule = Rule::find("may-vote-for").expect("a rule");
     let edited = expressions::with_edit(&[], expressions::parse(rule, "true").expect("a rule"));
@@ -100,7 +100,7 @@ fn pressing_a_switch_twice_changes_nothing() {
 /// Plays a scenario up to its first violation.
 fn played_to_violation(name: &str) -> Playback {
     let text = scenarios::find(name).expect("shipped").text;
-    let mut playback = Playback::plain(scenario::parse(text).expect("shipped").scenario);
+    let mut playback = Playback::new(scenario::parse(text).expect("shipped").scenario);
     for _ in 0..3_000 {
         if !playback.world().checker().violations().is_empty() || playback.step(1) == 0 {
             break;
@@ -157,7 +157,7 @@ fn a_run_with_other_rules_stops_at_the_same_time_or_at_the_first_violation() {
     let text = scenarios::find("double-vote").expect("shipped").text;
     let scenario = scenario::parse(text).expect("shipped").scenario;
     let off = scenario.bugs.clone();
-    let mut playback = Playback::plain(raft_sim_scenario::Scenario { bugs: Vec::new(), ..scenario });
+    let mut playback = Playback::new(raft_sim_scenario::Scenario { bugs: Vec::new(), ..scenario });
     playback.seek(Time::seconds(1));
     let right = playback.world().digest();
     let end = playback.now();

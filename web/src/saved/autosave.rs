@@ -3,7 +3,7 @@
 //! The user has either *edited* a run or only *watched* it. A watched run never replaces another run that was edited.
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::decode_ignoring_labels;
+use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::{Place, Route};
 
 use crate::dom::{browser, storage};
@@ -20,7 +20,7 @@ pub(super) fn link() -> Option<String> {
 }
 
 fn can_open(link: &str) -> bool {
-    chapter_of(link).is_some() || decode_ignoring_labels(link).is_ok()
+    chapter_of(link).is_some() || decode(link).is_ok()
 }
 
 /// Returns the number of the chapter that a link opens.

@@ -197,7 +197,7 @@ fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
     if !link.starts_with('#') {
         return Err(SavedRunError::Link("it begins with #".into()));
     }
-    share_link::decode_ignoring_labels(link).map_err(|error| SavedRunError::Link(error.text()))?;
+    share_link::decode(link).map_err(|error| SavedRunError::Link(error.text()))?;
 
     let branches = saved_branch::read(link, raw_json::field(text, "futures")).map_err(SavedRunError::Futures)?;
     let branch = string_field("future").map(clean).unwrap_or_default();

@@ -6,7 +6,7 @@ use js_sys::Function;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use leptos::web_sys::Event;
-use raft_sim_engine::share_link::{Source, decode_ignoring_labels};
+use raft_sim_engine::share_link::{Source, decode};
 use raft_sim_scenario::text::Text;
 
 use super::autosave::{self, chapter_of};
@@ -157,7 +157,7 @@ fn describe_link(link: &str) -> Text {
         return lesson_text::title(&Course::first(), number);
     }
 
-    let Ok(link) = decode_ignoring_labels(link) else { return Text::default() };
+    let Ok(link) = decode(link) else { return Text::default() };
     let Source::Scenario(scenario, _) = link.source else { return Text::default() };
     let title = if scenario.title.is_empty() { common::UNTITLED } else { &scenario.title };
     texts::at(title, common::moment(link.view.at.unwrap_or_default()))

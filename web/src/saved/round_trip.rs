@@ -10,10 +10,11 @@ use raft_sim_engine::world::rng::Chance;
 use raft_sim_explain::storyboard::{stops_in, unmet_choices};
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::moment::MessageState;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::parse;
 use raft_sim_scenario::pointer::caption_of;
+use std::sync::Arc;
 
 use super::{SavedBranch, SavedRun, SavedRunList};
 use crate::state::activity::{END, Layout};
@@ -52,7 +53,7 @@ impl Seen {
         Seen { now: playback.now(), digest: playback.world().digest(), messages, card: card_of(playback) }
     }
 
-    fn in_viewer(run: &Labelled, position: usize) -> Seen {
+    fn in_viewer(run: &Arc<Scenario>, position: usize) -> Seen {
         let mut viewer = Playback::new(run.clone());
         viewer.open_in_viewer(position, false);
         while viewer.is_preparing() {
@@ -138,7 +139,12 @@ impl Author {
         self.playback.find_leg();
         let after = Seen::in_picture(&self.playback);
         if keeps_picture {
-            assert_eq!(after, before, "the author's picture has changed\n{}", self.playback.labelled().format());
+            assert_eq!(
+                after,
+                before,
+                "the author's picture has changed\n{}",
+                raft_sim_scenario::format(&self.playback.scenario())
+            );
         }
         self.seen.push((caption, if keeps_picture { before } else { after }));
     }
@@ -177,11 +183,11 @@ impl Author {
         let end = self.playback.end() + Time::millis(1);
         seek(&mut self.playback, end);
         self.write_caption();
-        let text = self.playback.labelled().format();
+        let text = raft_sim_scenario::format(&self.playback.scenario());
         let run = &read(&text);
         assert_eq!(Seen::in_viewer(run, END), Seen::in_picture(&self.playback), "at the end\n{text}");
         let mut deck = Deck::new(String::from);
-        deck.add_story(run, end, "");
+        deck.add_run(run, end, "");
         assert_eq!(deck.slides().len(), stops_in(run).len(), "slides\n{text}");
 
         while let [.., before, last] = &self.playback.scenario().steps[..]
@@ -190,7 +196,7 @@ impl Author {
             let expected = self.seen_at(caption).clone();
             let (line, _) = self.playback.captions().pop().expect("a caption");
             self.playback.edit_caption(line, "").expect("an empty text");
-            let text = self.playback.labelled().format();
+            let text = raft_sim_scenario::format(&self.playback.scenario());
             assert_eq!(Seen::in_viewer(&read(&text), END), expected, "without the last stop\n{text}");
         }
     }
@@ -204,7 +210,12 @@ impl Author {
         if !captions.is_empty() {
             let before = Seen::in_picture(&self.playback);
             self.playback.edit_caption(chance.pick(&captions).0, "").expect("an empty text");
-            assert_eq!(Seen::in_picture(&self.playback), before, "{}", self.playback.labelled().format());
+            assert_eq!(
+                Seen::in_picture(&self.playback),
+                before,
+                "{}",
+                raft_sim_scenario::format(&self.playback.scenario())
+            );
         }
     }
 
@@ -214,9 +225,9 @@ impl Author {
 
     /// Checks each stop of the downloaded file in the viewer. Returns the number of stops with a card.
     fn check_file(&self) -> usize {
-        let text = self.playback.labelled().format();
+        let text = raft_sim_scenario::format(&self.playback.scenario());
         let run = &read(&text);
-        assert_eq!(*run, self.playback.labelled(), "{text}");
+        assert_eq!(*run, self.playback.scenario().clone(), "{text}");
         assert_eq!(unmet_choices(run), [], "{text}");
         if !run.is_drawn() && !stops_in(run).is_empty() {
             assert_eq!(Seen::in_viewer(run, 0), Seen::in_viewer(run, 1), "at the start\n{text}");
@@ -234,8 +245,8 @@ impl Author {
 
     /// Checks a run that has opened at its stored moment. With the same scenario, it has the stops of the file.
     fn check_opened(&self, opened: &Playback, form: &str) {
-        let text = opened.labelled().format();
-        assert_eq!(opened.labelled(), self.playback.labelled(), "through {form}:\n{text}");
+        let text = raft_sim_scenario::format(&opened.scenario());
+        assert_eq!(opened.scenario().clone(), self.playback.scenario().clone(), "through {form}:\n{text}");
         assert_eq!(Seen::in_picture(opened), Seen::in_picture(&self.playback), "through {form}:\n{text}");
     }
 
@@ -251,7 +262,7 @@ impl Author {
         let branches = self.playback.branches().iter().map(SavedBranch::of).collect();
         let run = SavedRun { name: "Run".into(), link: self.link(), branches, ..SavedRun::default() };
         let cursor = Cursor::of(self.playback.run());
-        let stored = Editor::new(self.playback.labelled(), cursor, String::from).stored_for_sandbox();
+        let stored = Editor::new(self.playback.scenario().clone(), cursor, String::from).stored_for_sandbox();
         let story = SavedRun {
             name: "Story".into(),
             link: stored.link,
@@ -263,18 +274,24 @@ impl Author {
             .expect("the saved work");
 
         self.check_link(&list.runs[0].link, "a saved run");
-        let branches = list.runs[0].branches.iter().filter_map(SavedBranch::branch).map(|it| (it.scenario, it.end));
-        assert!(branches.eq(self.playback.branches().iter().map(|it| (it.scenario.clone(), it.end))));
+        let branches = list.runs[0]
+            .branches
+            .iter()
+            .filter_map(SavedBranch::branch)
+            .map(|it| (Scenario::clone(&it.scenario), it.end));
+        assert!(branches.eq(self.playback.branches().iter().map(|it| (it.scenario.without_labels(), it.end))));
 
         let editor = Editor::reopen(&list.runs[1].story().expect("a story"), String::from).expect("a readable story");
         let mut opened = Playback::new(editor.story().clone());
-        opened.show_version((*editor.story().scenario).clone(), editor.cursor());
+        opened.show_version(Scenario::clone(editor.story()), editor.cursor());
         self.check_opened(&opened, "a saved story");
     }
 }
 
-fn read(text: &str) -> Labelled {
-    Document::parse(text).unwrap_or_else(|mistakes| panic!("{}\n{text}", mistakes[0])).first_run().labelled()
+fn read(text: &str) -> Arc<Scenario> {
+    Arc::new(
+        Document::parse(text).unwrap_or_else(|mistakes| panic!("{}\n{text}", mistakes[0])).first_run().scenario.clone(),
+    )
 }
 
 fn seek(playback: &mut Playback, to: Time) {

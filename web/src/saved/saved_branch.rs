@@ -36,7 +36,7 @@ impl SavedBranch {
         SavedBranch {
             name: clean(&branch.name),
             from: branch.from.0,
-            link: share_link::encode(&branch.scenario, &view),
+            link: share_link::encode(&branch.scenario.without_labels(), &view),
             other_fields: String::new(),
         }
     }
@@ -117,6 +117,15 @@ mod tests {
         let notes: String = (0..steps).map(|n| format!("at {n}ms note {}\n", n * 7919 % 104_729)).collect();
         let scenario = scenario::parse(&format!("raft 1\n{notes}at 3s crash S1\n")).expect("a scenario").scenario;
         Branch { scenario: Arc::new(scenario), from: Time::seconds(3), end: Time::seconds(4), name: name.into() }
+    }
+
+    #[test]
+    fn a_saved_branch_has_no_labels_which_an_older_tab_would_refuse() {
+        let link = |text: &str| {
+            let scenario = Arc::new(scenario::parse(text).expect("a scenario").scenario);
+            SavedBranch::of(&Branch { scenario, ..branch("", 0) }).link
+        };
+        assert_eq!(link("raft 1\nname S1 Ann\nat 1s stop Look.\npoint S1"), link("raft 1\nat 1s stop Look."));
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use js_sys::Date;
 use raft_sim_classroom::whiteboard::StoredStory;
-use raft_sim_engine::share_link::decode_ignoring_labels;
+use raft_sim_engine::share_link::decode;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -108,7 +108,7 @@ pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Resu
     let StoredStory { link, draft, .. } = story.clone();
     let run =
         SavedRun { name: clean(name), at: Date::now() as u64, link, id: Some(id.into()), draft, ..SavedRun::default() };
-    if !story.is_readable() || decode_ignoring_labels(&run.own_link()).is_err() {
+    if !story.is_readable() || decode(&run.own_link()).is_err() {
         return Err(text!("It is too long for a link."));
     }
 

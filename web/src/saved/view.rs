@@ -6,7 +6,7 @@
 use js_sys::Date;
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
-use raft_sim_engine::share_link::decode_ignoring_labels;
+use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
@@ -117,7 +117,7 @@ impl DialogState {
         let name = clean(name);
         let name = if name.is_empty() { common::UNTITLED.to_owned() } else { name };
         let link = fragment(self.page);
-        if decode_ignoring_labels(&link).is_err() {
+        if decode(&link).is_err() {
             return self.show_error(texts::TOO_LONG);
         }
 

@@ -4,7 +4,8 @@ use raft_core::Time;
 use raft_library::trials::{OPENING_TIME, Trial};
 use raft_sim_explain::export::Until;
 use raft_sim_explain::storyboard::stops_in;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
+use std::sync::Arc;
 
 use super::embed_snippets::{Run, Theme};
 use super::inline_embed::InlineChoice;
@@ -160,7 +161,7 @@ impl EmbedForm {
 
     /// Returns the moment of the preview. `at` is the time of the chosen moment, and `exact` its position among the
     /// events of that time.
-    pub fn preview_until(&self, at: Time, exact: Until, story: &Labelled) -> Until {
+    pub fn preview_until(&self, at: Time, exact: Until, story: &Arc<Scenario>) -> Until {
         if let Some(stop) = self.stop().and_then(|number| stops_in(story).into_iter().nth(number - 1)) {
             return Until::Stop(stop.line);
         }

@@ -3,7 +3,6 @@
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labelled;
 
 use super::inline_embed::{InlineEmbed, LinkedStop};
 use crate::state::embed_options::dashboard::Dashboard;
@@ -90,7 +89,7 @@ impl Run {
     /// Returns a scenario of the library at its start, on the page with this URL.
     pub fn of_shipped(page: String, name: &str, scenario: &Scenario) -> Run {
         let is_of_library = true;
-        let arrangement = Surface::Embed.arrangement(&Labelled::plain(scenario.clone()), is_of_library);
+        let arrangement = Surface::Embed.arrangement(scenario, is_of_library);
         Run {
             fragment: ["demo=", name].concat(),
             has_logs: arrangement == Arrangement::Rows,

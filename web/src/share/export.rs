@@ -7,9 +7,11 @@ use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, stops_in};
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::parse_time;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{labels, parse_time};
 use raft_sim_traces as foreign_traces;
+use std::sync::Arc;
 
 use super::raster_export::{GifMaker, PngMaker};
 use super::{subject_view, text as texts};
@@ -36,7 +38,7 @@ enum Kind {
     /// A text for people.
     Text(fn(&Excerpt) -> String),
     /// An export of the run from its start.
-    Whole(fn(&labels::Labelled, Until, usize) -> String),
+    Whole(fn(&Arc<Scenario>, Until, usize) -> String),
     /// An animation as GIF.
     Gif,
 }
@@ -85,16 +87,14 @@ const FORMATS: [Format; 16] = [
         texts::TRACE,
         ".jsonl",
         Kind::Whole(|story, until, budget| {
-            foreign_traces::write(story.scenario.clone(), until.time(), until.states_within(budget))
+            foreign_traces::write(story.clone(), until.time(), until.states_within(budget))
         }),
     )
     .without_start(),
     Format::new(
         texts::REPORT,
         "-report.html",
-        Kind::Whole(|story, until, budget| {
-            export::translated_report(story, until, budget, &language::tag(), translated)
-        }),
+        Kind::Whole(|story, until, budget| export::report(story, until, budget, &language::tag(), translated)),
     )
     .without_start(),
 ];
@@ -161,14 +161,14 @@ pub fn ExportForm() -> impl IntoView {
 
 /// Returns the time at which an export ends at first; `None` for the end of the story.
 fn default_end(page: Page) -> Option<Time> {
-    let story = page.labelled();
+    let story = page.scenario();
     if story.is_drawn() || !stops_in(&story).is_empty() {
         return None;
     }
 
     // Any other run has no end of its own, so its reader decides how far it goes.
     match page.read(Playback::goal_or_now) {
-        Time::ZERO => story.scenario.steps.is_empty().then_some(Time::seconds(1)),
+        Time::ZERO => story.steps.is_empty().then_some(Time::seconds(1)),
         now => Some(now),
     }
 }
@@ -224,7 +224,7 @@ fn parse_field(typed: &str) -> Result<Option<Time>, InvalidTime> {
 fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -> impl IntoView {
     let page = use_page();
     let file = untrack(|| page.file_name(format.file_suffix));
-    let story = page.labelled();
+    let story = page.scenario();
 
     // Later events can have the present time too, and the export must not go further than the picture.
     let present = page.read(Playback::goal_or_now);
@@ -242,14 +242,14 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
         Kind::Text(render) => story_excerpt().as_ref().map(render).map(saved_text),
         Kind::Data(render) => {
             let until = to.unwrap_or(Until::LastStep);
-            let excerpt = Excerpt::of_run(story.scenario.clone(), from.unwrap_or_default(), until, MAX_EVENTS);
+            let excerpt = Excerpt::for_programs(&story, from.unwrap_or_default(), until, MAX_EVENTS);
             excerpt.as_ref().map(render).map(saved_text)
         }
         Kind::Whole(render) => Some(saved_text(render(&story, end, MAX_EVENTS))),
     };
     let Some(result) = result else { return view! { <TooLong /> }.into_any() };
 
-    let warning = export::shortfall(story.scenario.clone(), end, MAX_EVENTS);
+    let warning = export::shortfall(story.clone(), end, MAX_EVENTS);
     view! {
         <Shortfall warning />
         {result}
@@ -323,7 +323,7 @@ pub fn picture_link(page: Page, route: Route) -> String {
 }
 
 /// Returns the picture of the cluster and the route to its moment, unless the run is too long for the page.
-pub fn cluster_picture(story: &labels::Labelled, until: Until, has_logs: bool) -> Option<(String, Route)> {
+pub fn cluster_picture(story: &Arc<Scenario>, until: Until, has_logs: bool) -> Option<(String, Route)> {
     let excerpt = Excerpt::of_story(story, None, until, MAX_EVENTS)?.translated(translated);
     let svg = if has_logs { export::rows(&excerpt) } else { export::ring(&excerpt) };
     Some((svg, excerpt.route()))

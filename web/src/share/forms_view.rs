@@ -5,7 +5,7 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export::Until;
-use raft_sim_scenario::labels;
+use std::sync::Arc;
 
 use super::embed_form::{EmbedForm, Opening, Source};
 use super::embed_snippets::{Run, Theme};
@@ -48,7 +48,7 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let ChosenForm(chosen) = *page.state::<ChosenForm>();
     on_cleanup(move || chosen.set(None));
-    let has_logs = RwSignal::new(source(page) == Source::Sandbox || page.embeds_logs_of(&page.labelled()));
+    let has_logs = RwSignal::new(source(page) == Source::Sandbox || page.embeds_logs_of(&page.scenario()));
 
     let button = move |(form, name, purpose)| {
         view! {
@@ -137,7 +137,7 @@ fn EmbedFields(
     let mut first_form = EmbedForm {
         source,
         is_component,
-        has_logs_by_default: page.embeds_logs_of(&page.labelled()),
+        has_logs_by_default: page.embeds_logs_of(&page.scenario()),
         has_charts: page.layout.get_untracked() == Layout::Tools && page.read(Playback::has_load_series),
         has_actions: true,
         restarts_trial: true,
@@ -293,9 +293,9 @@ fn preview_and_code(
     let (story, until) = match page.lesson.get_untracked() {
         Some(lesson) => {
             let stop = if form.is_story { lesson.script.stops().first()? } else { lesson.stop() };
-            (labels::Labelled::plain(stop.run.scenario().clone()), Until::Event(stop.event))
+            (Arc::new(stop.run.scenario().clone()), Until::Event(stop.event))
         }
-        None => (page.labelled(), form.preview_until(moment.at, moment.until, &page.labelled())),
+        None => (page.scenario(), form.preview_until(moment.at, moment.until, &page.scenario())),
     };
 
     let inline = form.inline_choice().map(|choice| InlineEmbed::of(&story, choice, MAX_EVENTS, in_language));

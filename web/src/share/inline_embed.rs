@@ -6,9 +6,10 @@ use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::extent::Extent;
 use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Seating};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
+use std::sync::Arc;
 
 use crate::state::embed_options::{DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS};
 
@@ -76,7 +77,12 @@ impl LinkedStop {
 
 impl InlineEmbed {
     /// Simulates at most `max_events` of a story, and measures its stops.
-    pub fn of(story: &Labelled, choice: InlineChoice, max_events: usize, translate: fn(Text) -> String) -> InlineEmbed {
+    pub fn of(
+        story: &Arc<Scenario>,
+        choice: InlineChoice,
+        max_events: usize,
+        translate: fn(Text) -> String,
+    ) -> InlineEmbed {
         let arrangement = if choice.has_logs { Arrangement::Rows } else { Arrangement::Ring };
         let mut walk = Walk::new(story).with_max_events(max_events as u64);
         let mut stops = Vec::new();
@@ -137,7 +143,7 @@ mod tests {
     use super::*;
 
     fn embed(text: &str) -> InlineEmbed {
-        let story = Labelled::plain(parse(text).expect("a scenario").scenario);
+        let story = Arc::new(parse(text).expect("a scenario").scenario);
         InlineEmbed::of(
             &story,
             InlineChoice { has_logs: true, has_captions: false, is_diagram: false },

@@ -51,7 +51,7 @@ impl Moment {
 
 /// Returns the present moment, the start of the run, its marks, and its end. Only the start is always there.
 pub fn moments(page: Page) -> Vec<Moment> {
-    let whole_run = Excerpt::of_story(&page.labelled(), Some(Time::ZERO), Until::End, MAX_EVENTS_AHEAD);
+    let whole_run = Excerpt::of_story(&page.scenario(), Some(Time::ZERO), Until::End, MAX_EVENTS_AHEAD);
 
     page.read(|playback| {
         let mut moments = Vec::new();

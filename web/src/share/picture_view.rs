@@ -24,7 +24,7 @@ use crate::text::language::t;
 #[component]
 pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
-    let story = page.labelled();
+    let story = page.scenario();
     let storyboard = (!stops_in(&story).is_empty()).then(|| Arc::new(Storyboard::of(&story)));
     let storyboard = storyboard.filter(|storyboard| !storyboard.stops.is_empty());
     let has_stops = storyboard.is_some();
@@ -95,7 +95,7 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
 
         link_base::track();
         let svg = export::figure(&storyboard, &stops, t);
-        let opens = Route::from(Place::of_run(&page.labelled()));
+        let opens = Route::from(Place::Scenario(page.scenario()));
         view! { <PictureResult svg opens file=page.file_name(".svg") /> }.into_any()
     };
 

@@ -5,8 +5,9 @@ use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
+use std::sync::Arc;
 
 use super::inline_embed::InlineEmbed;
 use crate::state::embed_options::INLINE_CONTROLS;
@@ -29,14 +30,14 @@ pub struct Preview {
 
 impl Preview {
     /// Plays a run up to that position. Returns `None` if this takes more than `max_events`.
-    pub fn of(story: &Labelled, until: Until, has_logs: bool, max_events: usize) -> Option<Preview> {
+    pub fn of(story: &Arc<Scenario>, until: Until, has_logs: bool, max_events: usize) -> Option<Preview> {
         let arrangement = if has_logs { Arrangement::Rows } else { Arrangement::Ring };
         let excerpt = Excerpt::of_story(story, None, until, max_events)?;
         Some(Preview { excerpt, arrangement, inline_height: None, covered: None, is_sandbox: false })
     }
 
     /// Makes it the preview of a whole story, which opens on its cover if it has one.
-    pub fn add_cover(&mut self, story: &Labelled) {
+    pub fn add_cover(&mut self, story: &Arc<Scenario>) {
         let reader = Reader::with_cover(story);
         self.covered = reader.cover().is_some().then_some(reader);
     }

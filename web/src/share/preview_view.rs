@@ -3,9 +3,10 @@
 use leptos::prelude::*;
 use raft_library::trials::Trial;
 use raft_sim_explain::export::Until;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::text;
+use std::sync::Arc;
 
 use super::embed_snippets::Run;
 use super::export::MAX_EVENTS;
@@ -29,7 +30,12 @@ const MIN_WIDTH: f64 = 280.0;
 
 /// The first moment of an embed with its dashboard, in its theme, as a link to the embed itself.
 #[component]
-pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] is_thumbnail: bool) -> impl IntoView {
+pub fn EmbedPreview(
+    story: Arc<Scenario>,
+    until: Until,
+    run: Run,
+    #[prop(optional)] is_thumbnail: bool,
+) -> impl IntoView {
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
     let Run { has_logs, has_actions, diagram, theme, dashboard, inline, is_story, stop, .. } = run;

@@ -28,8 +28,8 @@ const PREVIEW_HEIGHT: f64 = 280.0;
 
 /// Returns the stops of the open run; none if its link cannot tell a story.
 pub fn stops(page: Page) -> Vec<StopText> {
-    let tells_story = playback::is_story(&page.labelled()) && !page.has_lesson() && !page.has_level();
-    if tells_story { stops_in(&page.labelled()) } else { Vec::new() }
+    let tells_story = playback::is_story(&page.scenario()) && !page.has_lesson() && !page.has_level();
+    if tells_story { stops_in(&page.scenario()) } else { Vec::new() }
 }
 
 /// Returns true on the whiteboard and in the sandbox's story editor.
@@ -50,12 +50,12 @@ pub fn begins_with_story(page: Page) -> bool {
 
 /// Returns the name of the open run in the library, if it is an unchanged story from there.
 pub fn library_story(page: Page) -> Option<&'static str> {
-    let run = page.labelled();
-    if page.has_lesson() || !run.scenario.goals.is_empty() {
+    let run = page.scenario();
+    if page.has_lesson() || !run.goals.is_empty() {
         return None;
     }
 
-    let story = recognise(&run.scenario)?;
+    let story = recognise(&run)?;
     (story.likeness == Likeness::Identical && run.labels.is_empty()).then_some(story.name)
 }
 
@@ -67,7 +67,7 @@ pub fn link(page: Page, is_story: bool) -> String {
         route.stop.get_or_insert_with(|| "1".into());
         route
     } else if is_story {
-        Place::of_run(&page.labelled()).into()
+        Place::Scenario(page.scenario()).into()
     } else if page.layout.get_untracked() == Layout::Whiteboard {
         page.route_to_whiteboard()
     } else {
@@ -80,7 +80,7 @@ pub fn link(page: Page, is_story: bool) -> String {
 pub fn link_to_screen(page: Page, is_story: bool) -> String {
     match page.diagram_for_link() {
         diagram @ Some(_) if is_story => {
-            link_base::get() + &Route { diagram, ..Place::of_run(&page.labelled()).into() }.to_string()
+            link_base::get() + &Route { diagram, ..Place::Scenario(page.scenario()).into() }.to_string()
         }
         _ => link(page, is_story),
     }
@@ -167,7 +167,7 @@ pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
 }
 
 fn preview_of_story(page: Page) -> (AnyView, Text) {
-    let story = page.labelled();
+    let story = page.scenario();
     let mut walk = Walk::new(&story);
     let words = if story.opens_at_first_stop() {
         for step in walk.by_ref() {
@@ -177,7 +177,7 @@ fn preview_of_story(page: Page) -> (AnyView, Text) {
         }
         walk.stops().first().map(StopText::caption).unwrap_or_default()
     } else {
-        Text::sentences(story.scenario.about.iter().cloned().map(Text::from))
+        Text::sentences(story.about.iter().cloned().map(Text::from))
     };
 
     let reader = Reader::with_cover(&story);

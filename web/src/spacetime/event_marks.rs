@@ -158,7 +158,7 @@ mod tests {
     use raft_sim_scenario::parse;
 
     fn count(text: &str, from: u64, now: u64) -> Vec<(&'static str, usize)> {
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         while !playback.seek(Time::millis(now)) {}
         let servers: Vec<_> = playback.world().servers().iter().map(|server| server.id).collect();
         let frame = Frame::new(Time::millis(from)..Time::seconds(1), &servers, &[], 1_018.0, 120.0);

@@ -57,7 +57,7 @@ impl Page {
 
         // The home page promises that the data is safe, so a fault such as a wiped disk moves the run to the sandbox.
         let is_on_home_page = self.layout.get_untracked() == Layout::Start;
-        if is_on_home_page && first_run::kind_of(&self.labelled()) != RunKind::Home {
+        if is_on_home_page && first_run::kind_of(&self.scenario()) != RunKind::Home {
             self.show_tools();
         }
         true
@@ -149,7 +149,7 @@ impl Page {
     /// Writes the next value, to one server or to the current leader.
     pub fn write_next(&self, to: Option<ServerId>) {
         // Where the drawn entries show only their terms, the new entry gets no visible command either.
-        let shows_only_terms = self.layout.get_untracked() == Layout::Whiteboard && has_bare_terms(&self.labelled());
+        let shows_only_terms = self.layout.get_untracked() == Layout::Whiteboard && has_bare_terms(&self.scenario());
         let operation = if shows_only_terms {
             Operation::filler()
         } else {

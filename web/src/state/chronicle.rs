@@ -23,7 +23,7 @@ impl Page {
         let mut cache = self.state::<Cache>().0.borrow_mut();
         cache.take_if(|(version, _)| *version != playback.version());
         let (_, chronicle) = cache.get_or_insert_with(|| {
-            let run = playback.labelled();
+            let run = playback.scenario().clone();
             (playback.version(), if is_story(&run) { Chronicle::of(&run).map(Rc::new) } else { None })
         });
 

@@ -2,7 +2,6 @@
 
 use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::kv_store::Operation;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Change, Replication, Scenario, Scope, Set, Start};
 
 use super::activity::RunKind;
@@ -32,11 +31,10 @@ pub fn with_value() -> Scenario {
 }
 
 /// Returns the kind of a run, which decides in which layouts it can appear.
-pub fn kind_of(run: &Labelled) -> RunKind {
-    let scenario = &*run.scenario;
+pub fn kind_of(scenario: &Scenario) -> RunKind {
     if !scenario.goals.is_empty() {
         RunKind::Exercise
-    } else if run.is_drawn() {
+    } else if scenario.is_drawn() {
         RunKind::DrawnStory
     } else if !scenario.rules_to_write.is_empty() {
         RunKind::RuleTask
@@ -59,12 +57,12 @@ fn fits_home_page(scenario: &Scenario) -> bool {
     }
 
     // The user's actions add steps and clients. Everything else must be unchanged.
-    *scenario == Scenario { steps: scenario.steps.clone(), clients: scenario.clients, ..with_value() }
+    scenario.eq_without_labels(&Scenario { steps: scenario.steps.clone(), clients: scenario.clients, ..with_value() })
 }
 
 /// Returns the time at which a first visit begins: shortly before the first election, or at zero if none starts soon.
 pub fn opening_time(scenario: &Scenario) -> Time {
-    let mut playback = Playback::plain(scenario.clone());
+    let mut playback = Playback::new(scenario.clone());
     for _ in 0..MAX_EVENTS_TO_ELECTION {
         if playback.history.marks.iter().any(|mark| mark.sign == Sign::Campaigns) {
             return playback.now().since(LEAD_IN);
@@ -84,7 +82,7 @@ mod tests {
     fn every_server_has_the_value_from_the_beginning_also_in_a_share_link() {
         let scenario = parse(&format(&with_value())).expect("a scenario").scenario;
         assert_eq!(scenario, with_value());
-        let playback = Playback::plain(scenario);
+        let playback = Playback::new(scenario);
         let values: Vec<_> = playback.world().servers().iter().map(|server| server.store()?.value("x")).collect();
         assert_eq!(values, [Some("1"); 5]);
     }

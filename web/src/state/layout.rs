@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use raft_library::recognition::has_library_captions;
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::stop::Surface;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 
 use super::activity::Layout;
 use super::app_state::Page;
@@ -97,12 +97,12 @@ impl Page {
     }
 
     /// Returns true if the open run is a story of the library, by its name or by its captions.
-    pub fn is_library_story(&self, run: &Labelled) -> bool {
-        self.library_scenario.get_untracked().is_some() || has_library_captions(&run.scenario)
+    pub fn is_library_story(&self, run: &Scenario) -> bool {
+        self.library_scenario.get_untracked().is_some() || has_library_captions(&run)
     }
 
     /// Returns true if an embed without `view` shows the logs of the run that is open.
-    pub fn embeds_logs_of(&self, run: &Labelled) -> bool {
+    pub fn embeds_logs_of(&self, run: &Scenario) -> bool {
         Surface::Embed.arrangement(run, self.is_library_story(run)) == Arrangement::Rows
     }
 

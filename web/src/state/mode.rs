@@ -19,7 +19,6 @@ use raft_sim_classroom::whiteboard::{Cursor, caption_of};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
@@ -47,10 +46,10 @@ pub struct ReachedMoment {
 /// A story as its author left it for Auto, which plays a copy.
 struct OriginalStory {
     sandbox: Sandbox,
-    story: Labelled,
+    story: Arc<Scenario>,
     cursor: Cursor,
     /// The copy. A change of it is an experiment, which "By hand" continues.
-    copy: Labelled,
+    copy: Arc<Scenario>,
     /// The visit of this copy.
     visit: u32,
 }
@@ -110,7 +109,7 @@ impl Page {
     fn take_original_story(&self) -> Option<OriginalStory> {
         if let Some(original) = self.state::<ByHand>().original_story.take()
             && original.visit == self.visit.get_untracked()
-            && original.copy == self.labelled()
+            && original.copy == self.scenario()
         {
             return Some(original);
         }
@@ -129,7 +128,7 @@ impl Page {
 
         let story = match &back.place {
             Place::Scenario(story) => story.clone(),
-            Place::Text(text) => Document::parse(text).ok()?.first_run().labelled(),
+            Place::Text(text) => Arc::new(Document::parse(text).ok()?.first_run().scenario.clone()),
             _ => return None,
         };
 
@@ -140,12 +139,12 @@ impl Page {
         replay.hurry_seek(self.world(|world| world.events()).max(MAX_LINKED_EVENT));
         let cursor = Cursor::of(replay.run());
         replay.let_flow();
-        if replay.labelled().format() != self.text() {
+        if raft_sim_scenario::format(&replay.scenario()) != self.text() {
             return None;
         }
 
         let sandbox = sandbox.back_on_whiteboard();
-        Some(OriginalStory { sandbox, story, cursor, copy: self.labelled(), visit: self.visit.get_untracked() })
+        Some(OriginalStory { sandbox, story, cursor, copy: self.scenario(), visit: self.visit.get_untracked() })
     }
 
     /// Replaces a copy with its story, at the moment at which the author left it.
@@ -154,8 +153,8 @@ impl Page {
 
         self.enter(original.sandbox.into());
         self.reset_selections();
-        self.change(|playback| playback.show_cursor(&original.story.scenario, original.cursor));
-        self.edit_labels(original.story.labels);
+        self.change(|playback| playback.show_cursor(&original.story, original.cursor));
+        self.relabel(&original.story);
         self.mark_unedited();
 
         let visit = self.visit.get_untracked();
@@ -191,7 +190,7 @@ impl Page {
     }
 
     fn is_at_end_of_sandbox_story(&self) -> bool {
-        self.workspace.get_untracked().edits_story() && !self.labelled().is_drawn() && !self.has_later_steps()
+        self.workspace.get_untracked().edits_story() && !self.scenario().is_drawn() && !self.has_later_steps()
     }
 
     fn has_later_steps(&self) -> bool {
@@ -214,7 +213,7 @@ impl Page {
 
     /// Replaces the run of the whiteboard with a copy in which messages flow and timers run.
     fn open_copy_in_auto(&self, whiteboard: Sandbox) {
-        let story = self.labelled();
+        let story = self.scenario();
         let cursor = self.read(|playback| Cursor::of(playback.run()));
         let is_own_drawing = story.is_drawn() && whiteboard.library_scenario.is_none();
         let is_story = is_own_drawing || whiteboard.saved_story.is_some();
@@ -228,10 +227,10 @@ impl Page {
         self.mark_unedited();
 
         // Any other run has lost nothing, so By hand simply continues its copy.
-        let has_lost_steps = !self.scenario().steps.starts_with(&story.scenario.steps);
+        let has_lost_steps = !self.scenario().steps.starts_with(&story.steps);
         let returns_to_original = is_story || has_lost_steps;
         let visit = self.visit.get_untracked();
-        let original = OriginalStory { sandbox: whiteboard, story, cursor, copy: self.labelled(), visit };
+        let original = OriginalStory { sandbox: whiteboard, story, cursor, copy: self.scenario(), visit };
         self.state::<ByHand>().original_story.replace(returns_to_original.then_some(original));
     }
 

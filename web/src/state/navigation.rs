@@ -11,7 +11,6 @@ use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
 use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_moment};
@@ -78,7 +77,7 @@ impl Page {
 
     /// Returns true if the user has changed the run in this place. Moving through time or a lesson is no change.
     pub fn is_edited(&self) -> bool {
-        !self.has_lesson() && self.with(|model| model.unedited != Some(model.playback.labelled()))
+        !self.has_lesson() && self.with(|model| model.unedited != Some(model.playback.scenario().clone()))
     }
 
     /// Notes an edit that the run does not show, such as a half-typed caption.
@@ -88,7 +87,7 @@ impl Page {
 
     /// Makes the present run the baseline of [`Page::is_edited`], after a change that the user did not make.
     pub fn mark_unedited(&self) {
-        self.update(|model| model.unedited = Some(model.playback.labelled()));
+        self.update(|model| model.unedited = Some(model.playback.scenario().clone()));
     }
 
     /// Goes on within the same place, such as to the next stop of a lesson. This replaces the entry of the history.
@@ -110,7 +109,7 @@ impl Page {
     }
 
     /// Opens a run at a time, as a new place with all tools.
-    pub fn load(&self, run: Labelled, at: Time, playing: bool) {
+    pub fn load(&self, run: Arc<Scenario>, at: Time, playing: bool) {
         self.enter(self.activity.with_untracked(Activity::with_new_run));
         self.replace_run(run, at, playing);
     }
@@ -118,7 +117,7 @@ impl Page {
     /// Opens the present run with another seed or setting. If it comes from pasted logs, it still stays out of the URL.
     pub fn load_variant(&self, scenario: Scenario, at: Time, playing: bool) {
         let is_of_logs = self.read(|playback| playback.is_recording) && !scenario.programs.are_needed();
-        self.load(self.labelled().with_scenario(without_stale_choices(scenario)), at, playing);
+        self.load(without_stale_choices(scenario).with_look_of(&self.scenario()).into(), at, playing);
         self.update(|model| model.playback.is_recording = is_of_logs);
         self.mark_edited();
     }
@@ -201,7 +200,7 @@ impl Page {
         match route.place {
             Place::Home | Place::FreePlay | Place::Board(_) | Place::Trial(_) => return,
             // The back link contains the scenario itself, so the file is not fetched again.
-            Place::Src(_) => route.place = Place::Scenario(self.labelled().with_scenario(scenario)),
+            Place::Src(_) => route.place = Place::Scenario(scenario),
             _ => {}
         }
 

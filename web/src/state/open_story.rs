@@ -28,7 +28,7 @@ impl Page {
 
     /// Returns true if the run is a story, and this page or embed has the viewer.
     pub fn can_open_in_viewer(&self) -> bool {
-        self.embed_options.uses_viewer && self.read(|playback| !playback.is_recording && is_story(&playback.labelled()))
+        self.embed_options.uses_viewer && self.read(|playback| !playback.is_recording && is_story(playback.scenario()))
     }
 
     /// Shows the present run in the viewer, at a position.
@@ -90,7 +90,7 @@ impl Page {
 
     /// Returns true if the viewer offers [`Page::edit_story`].
     pub fn can_edit_story(&self) -> bool {
-        !self.is_embed && (self.labelled().is_drawn() || self.saved_story().is_some())
+        !self.is_embed && (self.scenario().is_drawn() || self.saved_story().is_some())
     }
 
     /// Opens the whole story where it was made: the author's own one, or else a copy.
@@ -101,7 +101,7 @@ impl Page {
 
         // `editing` chooses the whiteboard, which always shows its editor. The sandbox shows one only on request.
         let mut sandbox = Sandbox::editing(saved_story);
-        if !self.labelled().is_drawn() {
+        if !self.scenario().is_drawn() {
             sandbox = sandbox.off_whiteboard();
             self.set_edits_story(true);
         }
@@ -146,11 +146,11 @@ impl Page {
         let diagram = self.diagram_for_link();
         self.with(|model| {
             let stop = Some(stop_name(model.playback.reader()?.bookmark().position));
-            let run = model.playback.labelled();
+            let run = model.playback.scenario().clone();
 
             // An unchanged story of the library keeps its short link, which has its name instead of its text.
             if let Some(origin) = &model.origin
-                && Arc::ptr_eq(&origin.scenario, &run.scenario)
+                && Arc::ptr_eq(&origin.scenario, &run)
                 && matches!(origin.route.place, Place::Demo(_))
             {
                 let View { seed, servers, .. } = origin.route.view;
@@ -158,7 +158,12 @@ impl Page {
                 return Some(Route { view, stop, diagram, ..origin.route.place.clone().into() });
             }
 
-            Some(Route { stop, diagram, saved_story: untrack(|| self.saved_story()), ..Place::of_run(&run).into() })
+            Some(Route {
+                stop,
+                diagram,
+                saved_story: untrack(|| self.saved_story()),
+                ..Place::Scenario(run.clone()).into()
+            })
         })
     }
 }

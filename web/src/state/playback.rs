@@ -59,7 +59,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_scenario::labels::Labels;
 
 use crate::drawing::history::History;
 
@@ -97,8 +97,6 @@ pub struct Playback {
     version: Version,
     /// The summary of the records that the views draw. After a rewind, it includes the future.
     pub history: History,
-    /// The author's names and display options, which all branches share.
-    pub(super) labels: Arc<Labels>,
     /// The versions before and after the present one.
     pub undo: UndoHistory,
     /// The number of steps that an exercise gives. Its grader corrects this for a run that was opened with a solution.
@@ -135,18 +133,14 @@ pub struct Playback {
 impl Default for Playback {
     /// The run of a first visit.
     fn default() -> Playback {
-        Playback::plain(super::scenarios::first())
+        Playback::new(super::scenarios::first())
     }
 }
 
 impl Playback {
-    /// Creates the playback of a scenario that has no labels.
-    pub fn plain(scenario: Scenario) -> Playback {
-        Playback::new(Labelled::plain(scenario))
-    }
-
     /// Creates the playback of a run, paused at its start.
-    pub fn new(Labelled { scenario, labels, .. }: Labelled) -> Playback {
+    pub fn new(scenario: impl Into<Arc<Scenario>>) -> Playback {
+        let scenario = scenario.into();
         let pace = Pace::of_scenario(&scenario);
         let timeline = Timeline::new(Arc::unwrap_or_clone(scenario));
         let mut playback = Playback {
@@ -154,7 +148,6 @@ impl Playback {
             given_steps: Cell::new(timeline.scenario().steps.len()),
             timeline,
             history: History::default(),
-            labels,
             undo: UndoHistory::default(),
             drive: Drive::FREE,
             transport: Transport::default(),
@@ -198,14 +191,9 @@ impl Playback {
         self.timeline.run()
     }
 
-    /// Returns the scenario with its labels, which is what a share link contains.
-    pub fn labelled(&self) -> Labelled {
-        Labelled::new(self.scenario().clone(), self.labels.clone())
-    }
-
     /// Returns the author's names and display options.
     pub fn labels(&self) -> &Labels {
-        &self.labels
+        &self.scenario().labels
     }
 
     /// Returns the scenario.
@@ -256,11 +244,13 @@ impl Playback {
 
     /// Updates the history and the version. Call it after each move of the timeline and each change of its scenario.
     fn sync_history(&mut self) {
-        let scenario = self.timeline.scenario();
-        if let Some(previous) = self.version.update(scenario) {
+        if let Some(previous) = self.version.update(self.timeline.scenario()) {
             if self.is_by_hand() {
-                // No move on the whiteboard may change the look of a story, so the labels are adapted to the new steps.
-                self.labels = Labelled::new(previous, self.labels.clone()).with_scenario(scenario.clone()).labels;
+                // No move on the whiteboard may change the look of a story.
+                if previous.is_drawn() && !self.scenario().is_drawn() {
+                    self.timeline.adopt(Scenario::clone(self.scenario()).with_look_of(&previous));
+                    self.version.update(self.timeline.scenario());
+                }
                 // Undo in the sandbox would take back all moves of the whiteboard at once.
                 self.undo = UndoHistory::default();
             }

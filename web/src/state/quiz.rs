@@ -440,7 +440,7 @@ mod tests {
 
     /// Plays a run until it waits, in frames of 10 ms with one simulated second each.
     fn played(text: &str) -> Playback {
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         playback.play();
         until_it_waits(&mut playback);
         playback

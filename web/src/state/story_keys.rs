@@ -23,14 +23,14 @@ pub const MAX_LINES: usize = 1_500;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StoryKeys {
     names: Vec<String>,
-    /// The digest of its run without the texts.
+    /// The digest of its run without the texts and the labels.
     pub run_digest: u64,
 }
 
 impl StoryKeys {
     /// Returns the keys of a story. `saved_story` is the id of its saved version.
     pub fn of(scenario: &Scenario, saved_story: Option<&str>) -> StoryKeys {
-        let mut run = Scenario { title: String::new(), about: Vec::new(), ..scenario.clone() };
+        let mut run = Scenario { title: String::new(), about: Vec::new(), ..scenario.without_labels() };
         for step in &mut run.steps {
             step.actions.retain(|action| !action.is_remark());
         }
@@ -69,4 +69,15 @@ fn with_lines(stored: &str, keys: &[String], line: &str) -> String {
     let is_own = |line: &str| line.split(' ').next().is_some_and(|first| keys.iter().any(|key| key == first));
     let others = stored.lines().filter(|line| !is_own(line)).map(String::from);
     Vec::from_iter(own.chain(others).take(MAX_LINES)).join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_and_pointers_change_no_key() {
+        let keys = |text: &str| StoryKeys::of(&raft_sim_scenario::parse(text).expect("a scenario").scenario, None);
+        assert_eq!(keys("raft 1\ndrawn\nname S1 Ann\nat 1s stop Look.\npoint S1"), keys("raft 1\nat 1s stop Look."));
+    }
 }

@@ -34,7 +34,7 @@ impl Page {
     pub fn scenario_for_seeds(self) -> Scenario {
         let scenario = self.scenario();
         match self.last_variant().get_untracked() {
-            Some(open) if open.variant.scenario == *scenario => open.given,
+            Some(open) if open.variant.scenario.eq_without_labels(&scenario) => open.given.with_labels_of(&scenario),
             _ => Scenario::clone(&scenario),
         }
     }
@@ -47,7 +47,7 @@ impl Page {
             return self.load_variant(Scenario { seed, ..scenario }, at.unwrap_or_default(), at.is_none());
         }
 
-        let place = Place::of_run(&self.labelled().with_scenario(scenario));
+        let place = Place::Scenario(scenario.with_look_of(&self.scenario()).into());
         let view = View { seed: Some(seed), at, ..View::default() };
         self.go(Route { view, frame: Some(Frame::Tools), ..place.into() });
     }

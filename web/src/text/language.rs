@@ -3,7 +3,6 @@
 
 use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
-use std::sync::Arc;
 
 use leptos::wasm_bindgen::JsValue;
 use raft_sim_scenario::labels::Labels;
@@ -32,7 +31,7 @@ thread_local! {
     static IS_TRANSLATED: Cell<bool> = const { Cell::new(false) };
     static TRANSLATOR: RefCell<Translator> = RefCell::default();
     /// The names with which [`t`] calls the servers. Like the language, they apply to every sentence of the page.
-    static LABELS: RefCell<Arc<Labels>> = RefCell::default();
+    static LABELS: RefCell<Labels> = RefCell::default();
     /// The tag of the wanted language and its table that did not load.
     static MISSING: RefCell<Option<(String, String)>> = const { RefCell::new(None) };
 }
@@ -113,13 +112,16 @@ pub fn in_language(text: Text) -> String {
 }
 
 /// Lets all sentences from now on call the servers by these names. Only `Page::follow_run` calls it.
-pub fn use_names(labels: &Arc<Labels>) {
-    LABELS.set(labels.clone());
+pub fn use_names(labels: &Labels) {
+    // Each picture calls this, and the names rarely change.
+    if LABELS.with_borrow(|known| known != labels) {
+        LABELS.set(labels.clone());
+    }
 }
 
 /// Returns the names that [`use_names`] has set.
-pub fn server_names() -> Arc<Labels> {
-    LABELS.with_borrow(Arc::clone)
+pub fn server_names() -> Labels {
+    LABELS.with_borrow(Labels::clone)
 }
 
 /// Returns true if readers see or hear the value of this attribute.

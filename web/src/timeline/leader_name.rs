@@ -74,7 +74,7 @@ mod tests {
             [(200, 8.0, "term 1 · leader S1"), (100, 8.0, "t1 · S1"), (50, 38.0, "term 1 · leader S1")]
         {
             let scenario = format!("raft 1\nset latency 10ms\nat 0ms timeout S1\nat {crash}ms crash S5\n");
-            let mut playback = Playback::plain(parse(&scenario).expect("a scenario").scenario);
+            let mut playback = Playback::new(parse(&scenario).expect("a scenario").scenario);
             while !playback.seek(Time::millis(320)) {}
             let history = &playback.history;
             let name = LeaderName::of(history, &history.leaders[0], 300.0, &|time| time.0 as f64 / 1_000.0);

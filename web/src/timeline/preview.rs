@@ -134,7 +134,7 @@ mod tests {
         at 150ms pause S4\nat 200ms partition S1 S2 | S3 S4 S5\nat 300ms heal\nat 350ms crash S1\n";
 
     fn played() -> Playback {
-        let mut playback = Playback::plain(parse(SCENARIO).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(SCENARIO).expect("a scenario").scenario);
         while !playback.seek(Time::millis(400)) {}
         playback
     }

@@ -7,12 +7,12 @@
 //! stays in the dialog. If it has messages, it plays there, and [`Walk`] calls it a *recording* too.
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::web_sys::File;
 use raft_core::Time;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_suite::recording;
 use raft_sim_traces::problems::Advice;
@@ -257,7 +257,7 @@ impl TraceDesk {
         let page = self.page;
         page.leave_dialog(move || {
             let is_playing = true;
-            page.load(Labelled::plain(scenario), at, is_playing);
+            page.load(Arc::new(scenario), at, is_playing);
             page.update(|model| model.playback.is_recording = true);
         });
     }

@@ -10,6 +10,7 @@ use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_explain::storyboard::{Line, MAX_STORY_EVENTS};
 use raft_sim_scenario::Action;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::pointer::Pointer;
 
 use super::{sandbox, session};
@@ -35,7 +36,7 @@ impl Caption {
     pub fn all(playback: &Playback) -> Vec<Caption> {
         let of_line = |(line, text): (Line, String)| {
             let actions = &playback.scenario().steps[line.step].actions;
-            let first_stop = actions.iter().position(|action| matches!(action, Action::Stop(_)));
+            let first_stop = actions.iter().position(|action| matches!(action, Action::Stop { .. }));
             if first_stop == Some(line.action) {
                 Some(Caption::Stop(line, text))
             } else if playback.is_by_hand() {
@@ -108,18 +109,18 @@ impl Caption {
             undo::remember(page, checkpoint);
 
             // Each arm gives the run to the editor, and discards this caption's draft.
-            let story = page.labelled();
+            let story = page.scenario();
             let cursor = session::cursor(page);
             match self {
-                Caption::New => editor.keep_stop(story, cursor, selected.cloned()),
+                Caption::New => editor.keep_stop(Scenario::clone(&story), cursor, selected.cloned()),
                 Caption::Stop(line, _) if is_by_hand => {
                     // `keep_stop` overwrites the pointer, so it gets the old one.
-                    let pointer = editor.story().pointer(line.step).cloned();
-                    editor.keep_stop(story, cursor, pointer);
+                    let pointer = story.steps[line.step].pointer().cloned();
+                    editor.keep_stop(Scenario::clone(&story), cursor, pointer);
                 }
-                Caption::Stop(line, _) => editor.record_run(story, cursor, Some(line.step)),
+                Caption::Stop(line, _) => editor.record_run(&story, cursor, Some(line.step)),
                 Caption::Note(_, text) => {
-                    editor.record_run(story, cursor, None);
+                    editor.record_run(&story, cursor, None);
                     editor.type_note(text, None);
                 }
             }
@@ -148,7 +149,7 @@ fn edit(page: Page, change: impl FnMut(&mut Editor)) {
 
     // Open the sandbox's story editor, so that the author can go on there. This excludes exercises, and *drawn*
     // stories, which were made on the whiteboard: the sandbox plays only a copy of those.
-    if !page.labelled().is_drawn() && page.scenario().goals.is_empty() {
+    if !page.scenario().is_drawn() && page.scenario().goals.is_empty() {
         page.set_edits_story(true);
     }
 }

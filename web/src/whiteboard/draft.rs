@@ -7,12 +7,12 @@
 //! A *visit* lasts from entering an activity, such as the whiteboard, until entering the next one.
 
 use std::cell::{Cell, RefCell};
+use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_classroom::possible_logs::{LogTable, QUESTION};
 use raft_sim_classroom::whiteboard::{Setup, SetupRow, steps_before_moves};
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
@@ -53,17 +53,17 @@ pub(super) fn draft(page: Page) -> &'static Draft {
 }
 
 /// Returns the run of a template.
-pub fn template(name: &str) -> Option<Labelled> {
-    Setup::template(name).map(|(setup, scenario)| Labelled::new(scenario, setup.labels))
+pub fn template(name: &str) -> Option<Arc<Scenario>> {
+    Setup::template(name).map(|(_, scenario)| scenario.into())
 }
 
 /// Returns the run of a `#logs=` link. Logs that no scenario can have appear only in the draft.
-pub fn linked_logs(page: Page, link: &str) -> Option<Labelled> {
+pub fn linked_logs(page: Page, link: &str) -> Option<Arc<Scenario>> {
     let mut setup = Setup::of_table(&LogTable::from_link(link)?);
     setup.labels.says_drawn = true;
 
     let (_, empty) = Setup::template("")?;
-    let run = Labelled::new(setup.applied_to(&empty).unwrap_or(empty), setup.labels.clone());
+    let run = Arc::new(Scenario { labels: setup.labels.clone(), ..setup.applied_to(&empty).unwrap_or(empty) });
 
     let is_question = link.trim().ends_with(QUESTION);
     draft(page).linked.replace(Some(LinkedLogs { setup, is_question }));
@@ -85,7 +85,7 @@ pub(super) fn has_moves(page: Page) -> bool {
 pub(super) fn is_drawable(page: Page) -> bool {
     !page.embed_options.readonly
         && !page.embed_options.exam
-        && page.watch(|playback| Setup::can_draw(playback.scenario(), playback.labels()))
+        && page.watch(|playback| Setup::can_draw(playback.scenario()))
 }
 
 /// Shows the editor's start, and subscribes to it. A refused one stays on the screen, because the run has another.

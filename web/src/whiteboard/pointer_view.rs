@@ -71,7 +71,7 @@ fn pointer_to(page: Page, fact: Option<Fact>) -> Option<Pointer> {
 pub(super) fn PointerButton(caption: Memo<Caption>, selected: RwSignal<Option<Pointer>>) -> impl IntoView {
     let page = use_page();
     let stop_pointer = Memo::new(move |_| match caption.with(Caption::stop) {
-        Some(step) => session::read(page, |session| session.editor.story().pointer(step).cloned()),
+        Some(step) => session::read(page, |session| session.editor.story().steps.get(step)?.pointer().cloned()),
         None => selected.get(),
     });
     let target = move || selected.get().or_else(|| stop_pointer.get());

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast as _;
 use leptos::web_sys::{HtmlElement, KeyboardEvent};
 use raft_sim_classroom::whiteboard::{Editor, Setup, caption_of, move_in_words};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Step, Trigger, text};
 
@@ -43,8 +43,8 @@ enum Chip {
 fn chips(page: Page) -> Vec<Chip> {
     page.version.track();
     let steps_done = steps_done(page);
-    let story = page.labelled();
-    let scenario = &story.scenario;
+    let story = page.scenario();
+    let scenario = &story;
     let is_drawn = story.is_drawn();
     let is_exercise = !scenario.goals.is_empty();
 
@@ -83,7 +83,7 @@ fn chips(page: Page) -> Vec<Chip> {
 }
 
 /// Returns the name of the move in a step; `None` if the step has only remarks, such as a caption.
-fn move_name(step: &Step, story: &Labelled) -> Option<Text> {
+fn move_name(step: &Step, story: &Scenario) -> Option<Text> {
     if step.actions.is_empty() {
         return Some(text!("Let time pass"));
     }

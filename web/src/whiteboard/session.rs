@@ -19,7 +19,6 @@ use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{Cursor, Editor, Setup, StoredStory, caption_of};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, Scenario, clean_text, text};
 
@@ -168,7 +167,7 @@ impl Session {
     fn route_to_sandbox(&self) -> Route {
         let Cursor { now, event, .. } = self.editor.cursor();
         let view = View { at: Some(now), event: Some(event), ..View::default() };
-        let place = Place::of_run(self.editor.story());
+        let place = Place::Scenario(self.editor.story().clone());
         Route { view, frame: Some(Frame::Tools), saved_story: self.id_in_url(), ..place.into() }
     }
 }
@@ -178,7 +177,7 @@ fn name_of(editor: &Editor) -> String {
     let has_words = |name: &str| name.contains(char::is_alphanumeric);
 
     // Every new sandbox has the same title.
-    let title = &editor.story().scenario.title;
+    let title = &editor.story().title;
     if !scenarios::is_default_title(title) && has_words(title) {
         return title.clone();
     }
@@ -263,7 +262,7 @@ pub(super) fn begin(page: Page, store: StoryStore, start: Option<Setup>) {
 }
 
 fn session_of_run(page: Page) -> Session {
-    Session::of(Editor::new(page.labelled(), cursor(page), in_language))
+    Session::of(Editor::new(page.scenario(), cursor(page), in_language))
 }
 
 /// Takes the latest parked session that is wanted.
@@ -302,15 +301,18 @@ fn new_id() -> String {
 }
 
 /// Returns true if the run is this story.
-fn is_shown(page: Page, story: &Labelled) -> bool {
-    story.labels == page.labels() && has_scenario_of(page, story)
+fn is_shown(page: Page, story: &Arc<Scenario>) -> bool {
+    Arc::ptr_eq(story, &page.scenario()) || with_shown_programs(page, story) == *page.scenario()
 }
 
-/// Returns true if the run has the scenario of this story, apart from the answers of a program.
-fn has_scenario_of(page: Page, story: &Labelled) -> bool {
-    let shown = page.scenario();
-    let with_shown_programs = || Scenario { programs: shown.programs.clone(), ..Scenario::clone(&story.scenario) };
-    Arc::ptr_eq(&story.scenario, &shown) || with_shown_programs() == *shown
+/// Returns true if the run has the scenario of this story, apart from its labels.
+fn has_scenario_of(page: Page, story: &Arc<Scenario>) -> bool {
+    Arc::ptr_eq(story, &page.scenario()) || with_shown_programs(page, story).eq_without_labels(&page.scenario())
+}
+
+/// Returns a story with the answers that a program has given in the run, which do not make it another story.
+fn with_shown_programs(page: Page, story: &Scenario) -> Scenario {
+    Scenario { programs: page.scenario().programs.clone(), ..story.clone() }
 }
 
 /// Makes a session the open one, and lets the run and the URL follow it.
@@ -319,11 +321,11 @@ fn show(page: Page, mut session: Session) {
     let target = session.editor.cursor();
     if !is_shown(page, &story) || cursor(page) != target {
         if is_on_whiteboard(page) {
-            page.change(|playback| playback.show_cursor(&story.scenario, target));
+            page.change(|playback| playback.show_cursor(&story, target));
         } else if !has_scenario_of(page, &story) || cursor(page) != target {
-            page.change(|playback| playback.show_version(Scenario::clone(&story.scenario), target));
+            page.change(|playback| playback.show_version(Scenario::clone(&story), target));
         }
-        page.edit_labels(story.labels);
+        page.relabel(&story);
         session.editor.look_at(cursor(page));
     }
 
@@ -364,7 +366,7 @@ fn apply(page: Page, kind: EditKind, change: &mut dyn FnMut(&mut Editor)) {
             session.save(page);
 
             if let Some((original, id)) = original.zip(session.id.as_deref()) {
-                inherit_embeds(&original.scenario, id);
+                inherit_embeds(&original, id);
             }
         }
     });
@@ -394,7 +396,7 @@ pub(super) fn follow_run(page: Page) {
             }
         });
     } else if is_on_whiteboard(page) {
-        apply(page, EditKind::Other, &mut |editor| editor.record(page.labelled(), cursor(page)));
+        apply(page, EditKind::Other, &mut |editor| editor.record(&page.scenario(), cursor(page)));
     } else {
         follow_sandbox(page);
     }
@@ -408,7 +410,7 @@ fn follow_sandbox(page: Page) {
     // The author can return to the branch of such a story. Branches share their labels, so the story brings its own.
     let resumed = take_parked(page, &|parked| parked.is_branch && has_scenario_of(page, parked.editor.story()));
     if !loses_captions && resumed.is_none() {
-        return apply(page, EditKind::Other, &mut |editor| editor.record_run(page.labelled(), cursor(page), None));
+        return apply(page, EditKind::Other, &mut |editor| editor.record_run(&page.scenario(), cursor(page), None));
     }
 
     // The run continues in another session.

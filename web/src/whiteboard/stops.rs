@@ -8,7 +8,7 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::Thumbnail;
 use raft_sim_explain::storyboard::{Line, Walk};
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labelled;
+use std::sync::Arc;
 
 use super::caption::Caption;
 use super::{draft, session};
@@ -81,7 +81,7 @@ pub(super) fn follow(page: Page) {
         let last_note = captions.get().iter().rfind(|caption| matches!(caption, Caption::Note(..)))?.line()?;
         let mut scenario = Scenario::clone(&page.scenario());
         scenario.steps.truncate(last_note.step + 1);
-        Some(page.labelled().with_scenario(scenario))
+        Some(scenario.with_look_of(&page.scenario()).into())
     });
     let step_ends = Memo::new(move |_| up_to_notes.get().as_ref().map(replay_steps).unwrap_or_default());
 
@@ -109,10 +109,10 @@ fn locate(page: Page, caption: Caption, step_ends: Memo<Vec<StepEnd>>) -> Option
 }
 
 /// Returns the end of each step that a story reaches.
-fn replay_steps(story: &Labelled) -> Vec<StepEnd> {
+fn replay_steps(story: &Arc<Scenario>) -> Vec<StepEnd> {
     let mut walk = Walk::from_start(story);
     let mut ends = Vec::new();
-    while ends.len() < story.scenario.steps.len() && walk.next().is_some() {
+    while ends.len() < story.steps.len() && walk.next().is_some() {
         if walk.steps_done() > ends.len() {
             let thumbnail = Thumbnail::of(walk.world(), story.labels.first_index());
             ends.push(StepEnd { event: walk.world().events(), thumbnail });

@@ -154,7 +154,8 @@ fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
     let run = answer.origin.scenario.clone();
     let play = move |_| {
         let run = raft_sim_scenario::parse(&run).expect("the run to some logs is a scenario");
-        page.dispatch(Task::OpenText(page.labels_without_look().format(&run.scenario), View::default()));
+        let named = raft_sim_scenario::Scenario { labels: page.labels().without_look(), ..run.scenario };
+        page.dispatch(Task::OpenText(raft_sim_scenario::format(&named), View::default()));
     };
 
     let first_index = table.first();

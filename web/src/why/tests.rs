@@ -8,7 +8,7 @@ use raft_sim_explain::why::{Found, Search, Step};
 use raft_sim_scenario::parse;
 
 fn at_time(text: &str, at: u64) -> Playback {
-    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
     while !playback.seek(Time::millis(at)) {}
     playback
 }

@@ -48,7 +48,7 @@ fn a_solution_is_the_exercise_with_steps_after_its_own() {
 fn labels_are_free() {
     let exercise = Exercise::new(parse(EXERCISE).expect("an exercise").scenario).expect("a goal");
     let text = EXERCISE.replace("seed 3", "seed 3\ndrawn\nname S1 Ada") + "after 0ms isolate S1\n";
-    let run = Document::parse(&text).expect("a solution").first_run().labelled();
+    let run = Arc::new(parse(&text).expect("a solution").scenario);
     assert!(exercise.grade(&Route::from(Place::Scenario(run)).to_string()).verdict.is_solved());
     assert!(exercise.grade_text(&text).verdict.is_solved());
 }

@@ -49,7 +49,7 @@ fn explanations(actions: &[Action]) -> Vec<String> {
     for action in actions {
         match (action, all.last_mut()) {
             (Action::Note(text), Some(last)) if follows_mark => last.extend([": ", text]),
-            (Action::Mark(text) | Action::Note(text) | Action::Stop(text), _) => all.push(text.clone()),
+            (Action::Mark(text) | Action::Note(text) | Action::Stop { caption: text, .. }, _) => all.push(text.clone()),
             _ => continue,
         }
         follows_mark = matches!(action, Action::Mark(_));

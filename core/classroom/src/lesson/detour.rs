@@ -63,7 +63,7 @@ impl LessonScript {
         detours: &[DocumentRun],
         error_at: ErrorAt<'_>,
     ) -> Result<(), LineMistake> {
-        if let Some(option) = detours.iter().find_map(|run| run.extras.options.first()) {
+        if let Some(option) = detours.iter().find_map(|run| run.lesson.options.first()) {
             return Err(error_at(
                 option.line,
                 text!("a detour has no \"option\": offer each rule at the first choice"),
@@ -75,7 +75,7 @@ impl LessonScript {
         let switch_stops: Vec<_> = (0..self.stops.len()).filter(|stop| self.stops[*stop].switch().is_some()).collect();
         let mut unused = Section::all(detours);
         for (run_index, run) in main.iter().enumerate() {
-            for OnLine { line, value: option, .. } in &run.extras.options {
+            for OnLine { line, value: option, .. } in &run.lesson.options {
                 let stop = switch_stops.get(run_index).filter(|stop| self.stops[**stop].step == option.step);
                 let Some(&stop) = stop else {
                     let why = text!("an \"option\" belongs to the step and the run of a \"switch\"");
@@ -103,7 +103,7 @@ impl LessonScript {
         error_at: ErrorAt<'_>,
     ) -> Result<Detour, LineMistake> {
         let price = price_of(runs, error_at)?;
-        let is_control = |run: &DocumentRun| run.extras.control.is_some() || !has_stop(&run.scenario);
+        let is_control = |run: &DocumentRun| run.lesson.control.is_some() || !has_stop(&run.scenario);
         let (rule_runs, control) = match runs {
             [earlier @ .., last] if !earlier.is_empty() && is_control(last) => (earlier, Some(last)),
             _ => (runs, None),
@@ -154,8 +154,8 @@ struct Section<'a> {
 
 impl<'a> Section<'a> {
     fn all(runs: &'a [DocumentRun]) -> Vec<Section<'a>> {
-        let chunks = runs.chunk_by(|one, next| one.extras.detour == next.extras.detour);
-        chunks.filter_map(|runs| Some(Section { name: runs[0].extras.detour.as_ref()?, runs })).collect()
+        let chunks = runs.chunk_by(|one, next| one.lesson.detour == next.lesson.detour);
+        chunks.filter_map(|runs| Some(Section { name: runs[0].lesson.detour.as_ref()?, runs })).collect()
     }
 
     /// Removes the section with this name from a list, so that no second option can use it.
@@ -172,7 +172,7 @@ impl<'a> Section<'a> {
 
 /// Refuses the line `control` in runs that cannot be control runs.
 fn refuse_control(runs: &[DocumentRun], error_at: ErrorAt<'_>) -> Result<(), LineMistake> {
-    let Some(control) = runs.iter().find_map(|run| run.extras.control.as_ref()) else { return Ok(()) };
+    let Some(control) = runs.iter().find_map(|run| run.lesson.control.as_ref()) else { return Ok(()) };
     let why = text!(
         "a control run is the last run of a detour, after those of its wrong rule: give its number, as in \"only 3 control\""
     );
@@ -180,8 +180,8 @@ fn refuse_control(runs: &[DocumentRun], error_at: ErrorAt<'_>) -> Result<(), Lin
 }
 
 fn price_of(runs: &[DocumentRun], error_at: ErrorAt<'_>) -> Result<Option<String>, LineMistake> {
-    let Some(price) = runs.iter().find_map(|run| run.extras.price.as_ref()) else { return Ok(None) };
-    match runs.iter().all(|run| run.extras.price.as_ref() == Some(price)) {
+    let Some(price) = runs.iter().find_map(|run| run.lesson.price.as_ref()) else { return Ok(None) };
+    match runs.iter().all(|run| run.lesson.price.as_ref() == Some(price)) {
         true => Ok(Some(price.value.clone())),
         false => Err(error_at(
             price.line,
@@ -191,8 +191,7 @@ fn price_of(runs: &[DocumentRun], error_at: ErrorAt<'_>) -> Result<Option<String
 }
 
 fn has_stop(scenario: &Scenario) -> bool {
-    use raft_sim_scenario::Action::{Ask, Note, Stop};
-    scenario.actions().any(|action| matches!(action, Stop(_) | Note(_) | Ask(_)))
+    scenario.actions().any(raft_sim_scenario::Action::makes_stop)
 }
 
 impl LessonStop {

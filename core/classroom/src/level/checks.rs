@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_engine::world::run::Run;
-use raft_sim_scenario::document::{Document, Extras, OnLine};
+use raft_sim_scenario::document::{Document, LevelLines, OnLine};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_CLIENTS, Predicate, Protocol, Scenario, Set, parse};
 
@@ -23,7 +23,7 @@ const MAX_CARDS: usize = 3;
 const MAX_EVENTS: usize = 2_000;
 
 pub(super) fn level_of(document: &Document) -> Result<Level, LineMistake> {
-    let reader = Reader { document, extras: &document.first_run().extras };
+    let reader = Reader { document, written: &document.first_run().level };
     let mut level = reader.read_header()?;
     reader.check_start(&level.start)?;
 
@@ -38,32 +38,32 @@ pub(super) fn level_of(document: &Document) -> Result<Level, LineMistake> {
 
 struct Reader<'a> {
     document: &'a Document,
-    extras: &'a Extras,
+    written: &'a LevelLines,
 }
 
 impl Reader<'_> {
     /// Returns the level without its solution.
     fn read_header(&self) -> Result<Level, LineMistake> {
         let mut start = self.document.first_run().scenario.clone();
-        let extras = self.extras.clone();
-        let goal = take_goal(&mut start, extras.goal_is_lost_write).map_err(|why| self.error(why))?;
+        let written = self.written.clone();
+        let goal = take_goal(&mut start, written.goal_is_lost_write).map_err(|why| self.error(why))?;
         self.check_broken_rule(&start)?;
 
         let mut level = Level {
-            name: extras.level_name.map(|name| name.value).unwrap_or_default(),
+            name: written.name.map(|name| name.value).unwrap_or_default(),
             start,
             goal,
             cards: Vec::new(),
-            guide: extras.guide.iter().map(|guide| guide.value.clone()).collect(),
-            won: extras.won,
-            can_give_up: extras.can_give_up,
+            guide: written.guide.iter().map(|guide| guide.value.clone()).collect(),
+            won: written.won,
+            can_give_up: written.can_give_up,
             solution: Vec::new(),
-            broken: extras.broken_rule.map(|broken| broken.value),
-            hints: extras.hints,
-            teaches: extras.teaches,
-            best: extras.fewest_moves,
+            broken: written.broken_rule.map(|broken| broken.value),
+            hints: written.hints,
+            teaches: written.teaches,
+            best: written.fewest_moves,
         };
-        for OnLine { line, value: (client, operation), .. } in extras.cards {
+        for OnLine { line, value: (client, operation), .. } in written.cards {
             level.add_card(client, operation).map_err(|why| self.error_at(line, why))?;
         }
         level.check_header().map_err(|why| self.error(why))?;
@@ -77,7 +77,7 @@ impl Reader<'_> {
     }
 
     fn check_broken_rule(&self, start: &Scenario) -> Result<(), LineMistake> {
-        let Some(broken) = &self.extras.broken_rule else { return Ok(()) };
+        let Some(broken) = &self.written.broken_rule else { return Ok(()) };
         let follows_all_rules = start.bugs.is_empty() && start.rules.is_empty();
         if follows_all_rules || rule_parts(&broken.value).is_none() {
             let why = text!(
@@ -106,7 +106,7 @@ impl Reader<'_> {
     }
 
     fn check_guide(&self, mut game: Game) -> Result<(), LineMistake> {
-        for OnLine { line, .. } in &self.extras.guide {
+        for OnLine { line, .. } in &self.written.guide {
             let is_played = match game.guide() {
                 Some((next, _)) => game.play(next),
                 None => false,
@@ -119,7 +119,7 @@ impl Reader<'_> {
     }
 
     fn read_solution(&self, level: &Arc<Level>) -> Result<Vec<Move>, LineMistake> {
-        let Some(OnLine { line, value: moves, .. }) = &self.extras.solution else { return Ok(Vec::new()) };
+        let Some(OnLine { line, value: moves, .. }) = &self.written.solution else { return Ok(Vec::new()) };
         let game = Game::read(level.clone(), moves).map_err(|why| self.error_at(*line, why))?;
         if !game.is_won() {
             return Err(self.error_at(*line, text!("the moves do not reach the goal")));
@@ -129,7 +129,7 @@ impl Reader<'_> {
 
     /// Returns a mistake of the whole level, which is reported at its line `level`.
     fn error(&self, why: Text) -> LineMistake {
-        self.error_at(self.extras.level_name.as_ref().map_or(1, |name| name.line), why)
+        self.error_at(self.written.name.as_ref().map_or(1, |name| name.line), why)
     }
 
     fn error_at(&self, line: u32, why: Text) -> LineMistake {

@@ -13,7 +13,6 @@ use raft_sim_explain::narration::{headline, headlines, line};
 use raft_sim_explain::storyboard::{Ending, StopText, Walk, is_story};
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::stop::Surface;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
@@ -30,14 +29,9 @@ const MIN_SHARED_SIZE: u8 = 21;
 
 impl Deck {
     /// Adds the slides of a run, up to the end of its story and at least up to a time. `link` opens its start.
-    pub fn add_run(&mut self, scenario: Arc<Scenario>, until: Time, link: &str) {
-        self.add_story(&Labelled::plain(scenario), until, link);
-    }
-
-    /// Does the same with the names and the look of a story.
-    pub fn add_story(&mut self, story: &Labelled, until: Time, link: &str) {
+    pub fn add_run(&mut self, story: &Arc<Scenario>, until: Time, link: &str) {
         let walk = Walk::new(story);
-        let mut actions = story.scenario.actions();
+        let mut actions = story.actions();
         let has_chosen_moments = !walk.stops().is_empty() || actions.any(|action| matches!(action, Action::Mark(_)));
         let deck =
             Deck { labels: story.labels.clone(), is_of_library: self.is_of_library, ..Deck::new(self.translate) };
@@ -182,7 +176,7 @@ impl RunSlides<'_> {
         let is_asked = question.is_some();
         let shown_text = self.deck.localise(if caption.is_empty() && !is_asked { self.latest_news() } else { caption });
         // A title can give the answer away.
-        let title = if is_asked { String::new() } else { self.deck.localise(self.walk.story().scenario.title.clone()) };
+        let title = if is_asked { String::new() } else { self.deck.localise(self.walk.story().title.clone()) };
         let mut slide = self.deck.slide(self.with_marks(title), &shown_text, question, self.link(stop));
         let solution = stop.and_then(|stop| self.solution_of(stop));
         slide.notes.extend(solution.as_ref().map(|solution| self.deck.localise(&solution.answer)));

@@ -2,6 +2,7 @@
 
 use alloc::format;
 use alloc::string::ToString;
+use alloc::sync::Arc;
 
 use raft_core::Time;
 use raft_sim_scenario::document::Document;
@@ -12,7 +13,7 @@ use crate::lesson::LessonScript;
 fn slides(text: &str) -> Deck {
     let mut deck = Deck::new(String::from);
     let document = Document::parse(&["raft 1\nservers 3\n", text].concat()).expect("a scenario");
-    deck.add_story(&document.first_run().labelled(), Time::ZERO, "#run");
+    deck.add_run(&Arc::new(document.first_run().scenario.clone()), Time::ZERO, "#run");
     deck
 }
 

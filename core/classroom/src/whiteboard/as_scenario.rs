@@ -10,7 +10,6 @@ use alloc::vec::Vec;
 use raft_core::{Index, Payload, ServerId};
 use raft_sim_engine::world::kv_store::{Operation, Request};
 use raft_sim_engine::world::node_host::Server;
-use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Change, Network, Protocol, Scenario, Scope, Scoped, Set, Step};
 
@@ -65,8 +64,8 @@ impl Setup {
     }
 
     /// Returns false if the start of a scenario is too large or too special to be drawn.
-    pub fn can_draw(scenario: &Scenario, labels: &Labels) -> bool {
-        let end = labels.first_index().min(MAX_FIRST_INDEX) as usize + MOST_ENTRIES;
+    pub fn can_draw(scenario: &Scenario) -> bool {
+        let end = scenario.labels.first_index().min(MAX_FIRST_INDEX) as usize + MOST_ENTRIES;
         let is_small = |start: &raft_sim_scenario::Start| start.log.len() < end && start.term.0 <= MOST_TERMS;
         let all_vote = scenario.learners.is_empty() && scenario.spares.is_empty() && scenario.sites.is_empty();
         let is_plain =
@@ -75,15 +74,16 @@ impl Setup {
     }
 
     /// Returns the start of a scenario, if it can be drawn.
-    pub fn of_scenario(scenario: &Scenario, labels: &Labels) -> Option<Setup> {
-        if !Setup::can_draw(scenario, labels) {
+    pub fn of_scenario(scenario: &Scenario) -> Option<Setup> {
+        if !Setup::can_draw(scenario) {
             return None;
         }
 
         let world = prelude::world_after(scenario);
         let row = |server: &Server| SetupRow::of_server(server, given_commit(scenario, server.id).unwrap_or_default());
         let rows = world.servers().iter().map(row).collect();
-        let mut setup = Setup { rows, labels: labels.clone(), has_no_op: Scoped::new(&scenario.settings).no_op() };
+        let mut setup =
+            Setup { rows, labels: scenario.labels.clone(), has_no_op: Scoped::new(&scenario.settings).no_op() };
 
         setup.clear_implied_votes();
         setup.clear_added_votes(scenario);
@@ -154,7 +154,8 @@ impl Setup {
     pub fn applied_to(&self, story: &Scenario) -> Result<Scenario, Text> {
         self.rows.iter().try_for_each(|row| self.check(row))?;
 
-        let mut scenario = Scenario { servers: self.rows.iter().map(|row| row.id).collect(), ..story.clone() };
+        let servers = self.rows.iter().map(|row| row.id).collect();
+        let mut scenario = Scenario { servers, labels: self.labels.clone(), ..story.clone() };
         if Scoped::new(&story.settings).no_op() != self.has_no_op {
             scenario.settings.retain(|set| !matches!(set.change, Change::NoOp(_)));
             if !self.has_no_op {
@@ -167,7 +168,7 @@ impl Setup {
         scenario.steps.extend(later);
 
         // A later step or a setting can name a server that is gone.
-        match raft_sim_scenario::parse(&raft_sim_scenario::format(&scenario)) {
+        match scenario.clone().checked() {
             Ok(_) => Ok(scenario),
             Err(mistake) => Err(text!("The story needs another start: {reason}.", reason = mistake.text())),
         }

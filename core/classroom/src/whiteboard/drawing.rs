@@ -10,10 +10,9 @@ use alloc::vec::Vec;
 use raft_core::Time;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::hasher::Digest;
-use raft_sim_scenario::labels::Labelled;
-use raft_sim_scenario::pointer::{Pointer, Pointers, caption_of};
+use raft_sim_scenario::pointer::caption_of;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, End, Scenario, Step, Who};
+use raft_sim_scenario::{Action, Scenario, Step};
 
 use super::setup::Setup;
 use super::strip::{Strip, StripStop, with_caption};
@@ -42,7 +41,7 @@ impl Cursor {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Drawing {
     /// The story.
-    pub story: Labelled,
+    pub story: Arc<Scenario>,
     /// The start as the author has typed it. The story cannot tell which of its terms were typed.
     pub start: Option<Setup>,
     /// The reason why the story does not have this start.
@@ -85,7 +84,7 @@ impl StopState {
 }
 
 impl Drawing {
-    pub(super) fn of(story: Labelled) -> Drawing {
+    pub(super) fn of(story: Arc<Scenario>) -> Drawing {
         Drawing { story, start: None, refusal: None, typed: None, stops: Vec::new(), typed_notes: Vec::new() }
     }
 
@@ -105,7 +104,7 @@ impl Drawing {
 
     /// Returns the text of each `note` and `stop`.
     pub fn captions(&self) -> impl Iterator<Item = &str> {
-        self.story.scenario.actions().filter_map(Action::caption)
+        self.story.actions().filter_map(Action::caption)
     }
 
     /// Returns true if the picture of a stop has changed since its author typed or confirmed the caption.
@@ -121,18 +120,16 @@ impl Drawing {
         self.stops.iter_mut().find(|state| state.step == step)
     }
 
-    /// Replaces the story. Each stop takes its pointer and its state to its new step. Equal steps would make this
-    /// ambiguous, so `first_edited` names the first step that can differ, if the caller knows it.
-    pub(super) fn set_story(&mut self, story: Labelled, first_edited: Option<usize>) {
-        let old = core::mem::replace(&mut self.story, story);
-        let diff = StepDiff::of(&old.scenario.steps, &self.story.scenario.steps, first_edited);
+    /// Replaces the story. Each stop takes its state to its new step. Equal steps would make this ambiguous, so
+    /// `first_edited` names the first step that can differ, if the caller knows it.
+    pub(super) fn set_story(&mut self, mut story: Scenario, first_edited: Option<usize>) {
+        story.drop_stale_pointers();
+        let diff = StepDiff::of(&self.story, &story, first_edited);
+        self.story = Arc::new(story);
 
-        Arc::make_mut(&mut self.story.labels).pointers = Pointers::NONE;
         for state in core::mem::take(&mut self.stops) {
             let Some(step) = diff.new_index(state.step) else { continue };
-            let pointer = carried_pointer(&old, state.step, &self.story);
-            self.story.set_pointer(step, pointer);
-            if caption_of(&self.story.scenario.steps[step]).is_some() {
+            if caption_of(&self.story.steps[step]).is_some() {
                 self.stops.push(StopState { step, ..state });
             }
         }
@@ -146,7 +143,7 @@ impl Drawing {
     /// Completes a story whose start or moves the author has changed since `before`: its start gets the votes that its
     /// logs imply, and each write an idle client. A story that is only opened or reworded must keep its run.
     pub(super) fn complete_edit(&mut self, before: &Scenario) {
-        let mut scenario = self.story.scenario.clone();
+        let mut scenario = self.story.clone();
         let is_move = |action: &&Action| !action.is_remark();
         let has_other_start = scenario.starts != before.starts || scenario.servers != before.servers;
         let has_other_moves = !scenario.actions().filter(is_move).eq(before.actions().filter(is_move));
@@ -157,7 +154,7 @@ impl Drawing {
             if is_drawn {
                 choose_clients(&mut scenario);
             }
-            self.story = self.story.with_scenario(scenario);
+            self.story = Arc::unwrap_or_clone(scenario).with_look_of(&self.story).into();
         }
     }
 
@@ -195,13 +192,13 @@ impl Drawing {
         for (state, stop) in self.stops.iter_mut().zip(&strip.stops) {
             if state.is_proposed && state.is_outdated(stop) {
                 state.mark_up_to_date(stop);
-                let scenario = reworded.as_ref().unwrap_or(&self.story.scenario);
+                let scenario = reworded.as_ref().unwrap_or(&self.story);
                 reworded = Some(with_caption(scenario, stop.step, Some(translate(stop.proposals.current.clone()))));
             }
         }
 
         let Some(scenario) = reworded else { return strip };
-        self.set_story(self.story.with_scenario(scenario), Some(0));
+        self.set_story(scenario, Some(0));
         Strip::of(&self.story)
     }
 }
@@ -215,9 +212,11 @@ struct StepDiff {
 }
 
 impl StepDiff {
-    fn of(old: &[Step], new: &[Step], first_edited: Option<usize>) -> StepDiff {
+    fn of(old: &Scenario, new: &Scenario, first_edited: Option<usize>) -> StepDiff {
+        // A stop with another pointer is still the same stop.
+        let [old, new] = [old, new].map(|story| story.without_labels().steps);
         let is_same = |(a, b): &(&Step, &Step)| a.actions == b.actions;
-        let prefix_len = old.iter().zip(new).take(first_edited.unwrap_or(old.len())).take_while(is_same).count();
+        let prefix_len = old.iter().zip(&new).take(first_edited.unwrap_or(old.len())).take_while(is_same).count();
         let suffix_len = old[prefix_len..].iter().rev().zip(new[prefix_len..].iter().rev()).take_while(is_same).count();
         StepDiff { prefix_len, suffix_len, old_len: old.len(), new_len: new.len() }
     }
@@ -231,26 +230,5 @@ impl StepDiff {
         } else {
             None
         }
-    }
-}
-
-/// Adapts the pointer of an old step to a new story. If the logs were renumbered, it stays on the same column.
-fn carried_pointer(old: &Labelled, step: usize, new: &Labelled) -> Option<Pointer> {
-    let mut pointer = old.pointer(step).filter(|pointer| has_servers_of(&new.scenario, pointer))?.clone();
-    if let Pointer::Entry(entry) = &mut pointer {
-        let renumbered = (entry.index.0 + new.labels.first_index()).saturating_sub(old.labels.first_index());
-        entry.index.0 = renumbered.max(1);
-    }
-    Some(pointer)
-}
-
-/// Returns false if a pointer names a server that is gone, which the parser would refuse.
-fn has_servers_of(scenario: &Scenario, pointer: &Pointer) -> bool {
-    let all = [&scenario.servers[..], &scenario.learners, &scenario.spares, &scenario.newcomers()].concat();
-    let is_gone = |end: End| matches!(end, End::Server(Who::Server(id)) if !all.contains(&id));
-    match pointer {
-        Pointer::Server(id) => all.contains(id),
-        Pointer::Message(select) => select.link.is_none_or(|(from, to)| !is_gone(from) && !is_gone(to)),
-        _ => true,
     }
 }

@@ -9,13 +9,13 @@
 //! scenario can begin with it.
 
 use alloc::string::{String, ToString};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::share_link::route::Frame;
 use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::hasher::Digest;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Step, Trigger};
@@ -43,7 +43,7 @@ pub struct Editor {
 
 impl Editor {
     /// Opens a story. `translate` translates the proposed captions.
-    pub fn new(story: Labelled, cursor: Cursor, translate: fn(Text) -> String) -> Editor {
+    pub fn new(story: Arc<Scenario>, cursor: Cursor, translate: fn(Text) -> String) -> Editor {
         Editor::of(Drawing::of(story), cursor, translate)
     }
 
@@ -69,7 +69,7 @@ impl Editor {
 
     /// Notes the start from which the story was made, or could not be made. That is no edit.
     pub fn assume_start(&mut self, setup: Setup) {
-        self.drawing.refusal = setup.applied_to(&self.story().scenario).err();
+        self.drawing.refusal = setup.applied_to(&self.story()).err();
         self.drawing.start = Some(setup);
     }
 
@@ -79,7 +79,7 @@ impl Editor {
     }
 
     /// Returns its story.
-    pub fn story(&self) -> &Labelled {
+    pub fn story(&self) -> &Arc<Scenario> {
         &self.drawing.story
     }
 
@@ -108,7 +108,7 @@ impl Editor {
 
     /// Returns its start as the author sees it, if it can be drawn.
     pub fn start(&self) -> Option<Setup> {
-        self.drawing.start.clone().or_else(|| Setup::of_scenario(&self.story().scenario, &self.story().labels))
+        self.drawing.start.clone().or_else(|| Setup::of_scenario(self.story()))
     }
 
     /// Returns its saved form.
@@ -133,8 +133,8 @@ impl Editor {
     }
 
     /// Takes a story that was changed as a whole, such as by another rule or title.
-    pub fn record(&mut self, story: Labelled, cursor: Cursor) {
-        self.edit_run(cursor, |drawing| drawing.set_story(story, None));
+    pub fn record(&mut self, story: &Scenario, cursor: Cursor) {
+        self.edit_run(cursor, |drawing| drawing.set_story(story.clone(), None));
 
         // A refused start gets another try, because the old rules can have been the reason.
         if self.drawing.refusal.is_some()
@@ -144,15 +144,12 @@ impl Editor {
         }
     }
 
-    /// Takes a run of the sandbox with its own pointers, which its text can change. `reworded` is the step of a stop
-    /// whose caption the author has just saved or removed.
-    pub fn record_run(&mut self, run: Labelled, cursor: Cursor, reworded: Option<usize>) {
+    /// Takes a run of the sandbox. `reworded` is the step of a stop whose caption the author has just saved or removed.
+    pub fn record_run(&mut self, run: &Scenario, cursor: Cursor, reworded: Option<usize>) {
         self.edit(cursor, |drawing| {
             // The replay gives this stop a new state, in which its caption fits its picture.
             drawing.stops.retain(|state| Some(state.step) != reworded);
             drawing.set_story(run.clone(), reworded);
-            // `set_story` has carried the old pointers over, but those of the run count.
-            drawing.story = run;
 
             // The text can have another start than the one that was drawn.
             if drawing.refusal.is_none() {
@@ -174,7 +171,7 @@ impl Editor {
     /// Returns true if the steps after the cursor were made by hand, so that they can follow a new move. A written
     /// script waits for things that do not happen while the clock stands still.
     pub fn can_insert(&self) -> bool {
-        if !self.story().scenario.goals.is_empty() {
+        if !self.story().goals.is_empty() {
             return false;
         }
         if self.story().is_drawn() {
@@ -197,12 +194,12 @@ impl Editor {
 
     /// Returns the steps after the cursor.
     pub fn later_steps(&self) -> &[Step] {
-        self.story().scenario.steps.get(self.cursor.steps..).unwrap_or_default()
+        self.story().steps.get(self.cursor.steps..).unwrap_or_default()
     }
 
     /// Inserts a move at the cursor. `moved` is the scenario that ends with it, and `cursor` the moment after it.
     pub fn insert_move(&mut self, moved: &Scenario, cursor: Cursor) -> Result<(), Text> {
-        let story = self.story().with_scenario(followed_by(moved, self.later_steps(), self.cursor.now)?);
+        let story = followed_by(moved, self.later_steps(), self.cursor.now)?.with_look_of(self.story());
         let step = self.cursor.steps;
         self.edit_run(cursor, |drawing| drawing.set_story(story, Some(step)));
         Ok(())
@@ -210,19 +207,19 @@ impl Editor {
 
     /// Removes the move in a step.
     pub fn remove_move(&mut self, step: usize) -> Result<(), Text> {
-        let scenario = without_move(&self.story().scenario, step)?;
+        let scenario = without_move(&self.story(), step)?;
         self.apply_removal(scenario, step);
         Ok(())
     }
 
     /// Removes the stop in a step.
     pub fn remove_stop(&mut self, step: usize) {
-        self.apply_removal(with_caption(&self.story().scenario, step, None), step);
+        self.apply_removal(with_caption(&self.story(), step, None), step);
     }
 
     /// Takes a scenario that lacks a step or a part of it. The cursor moves back if a whole step before it is gone.
     fn apply_removal(&mut self, scenario: Scenario, step: usize) {
-        let before = &self.story().scenario.steps;
+        let before = &self.story().steps;
         let mut cursor = self.cursor;
         if step < cursor.steps && scenario.steps.len() < before.len() {
             cursor.steps -= 1;
@@ -233,7 +230,7 @@ impl Editor {
             }
         }
 
-        let story = self.story().with_scenario(scenario);
+        let story = scenario.with_look_of(self.story());
         self.edit_run(cursor, |drawing| drawing.set_story(story, Some(step)));
     }
 
@@ -273,13 +270,15 @@ impl Editor {
     }
 
     /// Takes a story with a new or reworded stop right before `cursor`.
-    pub fn keep_stop(&mut self, story: Labelled, cursor: Cursor, pointer: Option<Pointer>) {
+    pub fn keep_stop(&mut self, mut story: Scenario, cursor: Cursor, pointer: Option<Pointer>) {
         let step = cursor.steps.saturating_sub(1);
-        let is_new = story.scenario.steps.len() != self.story().scenario.steps.len();
+        let is_new = story.steps.len() != self.story().steps.len();
+        if let Some(kept) = story.steps.get_mut(step) {
+            kept.set_pointer(pointer);
+        }
 
         self.edit(cursor, |drawing| {
             drawing.set_story(story, Some(step));
-            drawing.story.set_pointer(step, pointer);
             drawing.stops.retain(|state| state.step != step);
             if is_new {
                 drawing.typed = None;
@@ -297,7 +296,11 @@ impl Editor {
 
     /// Sets or removes the pointer of the stop in a step.
     pub fn point(&mut self, step: usize, pointer: Option<Pointer>) {
-        self.edit(self.cursor, |drawing| drawing.story.set_pointer(step, pointer));
+        self.edit(self.cursor, |drawing| {
+            if let Some(step) = Arc::make_mut(&mut drawing.story).steps.get_mut(step) {
+                step.set_pointer(pointer);
+            }
+        });
     }
 
     /// Notes that the typed caption in a step also fits its changed picture.
@@ -313,13 +316,13 @@ impl Editor {
 
     /// Replaces the start, and goes there. A refused one stays as it was typed.
     pub fn set_start(&mut self, setup: Setup) {
-        self.begin_with(setup, Scenario::clone(&self.story().scenario));
+        self.begin_with(setup, Scenario::clone(&self.story()));
     }
 
     /// Replaces the start by a template. A title that the author has typed stays.
     pub fn use_template(&mut self, name: &str) {
         let Some((setup, template)) = Setup::template(name) else { return };
-        let mut scenario = Scenario::clone(&self.story().scenario);
+        let mut scenario = Scenario::clone(&self.story());
         if TEMPLATES.iter().any(|(_, title, _)| *title == scenario.title) {
             scenario.title = template.title;
         }
@@ -331,14 +334,17 @@ impl Editor {
         setup.labels.says_drawn = self.story().labels.says_drawn;
 
         // Of a refused start, the story takes at least the logs if it can.
-        let (scenario, refusal) = match setup.applied_to(&scenario) {
+        let (mut scenario, refusal) = match setup.applied_to(&scenario) {
             Ok(scenario) => (scenario, None),
             Err(why) => (setup.only_logs().applied_to(&scenario).unwrap_or(scenario), Some(why)),
         };
 
+        scenario.labels.clone_from(&setup.labels);
+        renumber_pointers(&mut scenario, self.story().labels.first_index());
+
         let steps = steps_before_moves(&scenario);
         self.edit_run(Cursor { steps, now: Time::ZERO, event: steps as u64 }, |drawing| {
-            drawing.set_story(Labelled::new(scenario, setup.labels.clone()), Some(0));
+            drawing.set_story(scenario, Some(0));
             drawing.start = Some(setup);
             drawing.refusal = refusal;
         });
@@ -347,10 +353,10 @@ impl Editor {
     /// Returns a copy that ends at the cursor, with a title and a history of its own.
     #[must_use]
     pub fn with_other_ending(&self, title: String) -> Editor {
-        let mut scenario = Scenario { title, ..Scenario::clone(&self.story().scenario) };
+        let mut scenario = Scenario { title, ..Scenario::clone(&self.story()) };
         scenario.steps.truncate(self.cursor.steps);
         let mut drawing = self.drawing.clone();
-        drawing.set_story(self.story().with_scenario(scenario), None);
+        drawing.set_story(scenario.with_look_of(self.story()), None);
         Editor::of(drawing, self.cursor, self.translate)
     }
 
@@ -389,7 +395,7 @@ impl Editor {
     /// Applies a change that can concern the start or the moves.
     fn edit_run(&mut self, cursor: Cursor, change: impl FnOnce(&mut Drawing)) {
         self.edit(cursor, |drawing| {
-            let before = drawing.story.scenario.clone();
+            let before = drawing.story.clone();
             change(drawing);
             drawing.complete_edit(&before);
         });
@@ -403,11 +409,11 @@ impl Editor {
         // Each action in the sandbox is an edit, and replaying a long run for each one would stall the page.
         let keeps_strip = self.drawing.stops == before.stops && only_adds_unplayed_steps(&before.story, self.story());
         if !keeps_strip {
-            if self.story().scenario != before.story.scenario {
+            if *self.story() != before.story {
                 // The `in-flight` and `followed` lines of a stop can name messages that the edit has taken away.
-                let scenario = without_stale_choices(Scenario::clone(&self.story().scenario));
-                if scenario != *self.story().scenario {
-                    self.drawing.story = self.story().with_scenario(scenario);
+                let scenario = without_stale_choices(Scenario::clone(&self.story()));
+                if scenario != **self.story() {
+                    self.drawing.story = scenario.into();
                 }
             }
             self.strip = self.drawing.replay(self.translate);
@@ -428,4 +434,14 @@ impl Editor {
 
 fn length(typed: Option<&str>) -> usize {
     typed.map_or(0, |text| text.chars().count())
+}
+
+/// Keeps each pointer at an entry on its column, after the logs have got another first index.
+fn renumber_pointers(story: &mut Scenario, old_first_index: u64) {
+    let first_index = story.labels.first_index();
+    for action in story.steps.iter_mut().flat_map(|step| &mut step.actions) {
+        if let Action::Stop { pointer: Some(Pointer::Entry(entry)), .. } = action {
+            entry.index.0 = (entry.index.0 + first_index).saturating_sub(old_first_index).max(1);
+        }
+    }
 }

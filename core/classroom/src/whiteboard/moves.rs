@@ -5,9 +5,9 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::world::kv_store::Operation;
-use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Change, Heal, Scenario, Select, Step, Trigger, format, format_action, parse};
+use raft_sim_scenario::{Action, Change, Heal, Scenario, Select, Step, Trigger, format_action};
 
 use super::setup::Setup;
 
@@ -20,8 +20,8 @@ pub fn steps_before_moves(scenario: &Scenario) -> usize {
 }
 
 /// Returns true if a story has drawn entries, and none has a value. A further entry then needs none either.
-pub fn has_bare_terms(story: &Labelled) -> bool {
-    let scenario = &story.scenario;
+pub fn has_bare_terms(story: &Scenario) -> bool {
+    let scenario = &story;
     let has_entries =
         scenario.starts.iter().any(|start| !start.log.is_empty()) || scenario.operations().next().is_some();
     story.is_drawn() && has_entries && scenario.operations().all(|operation| *operation == Operation::filler())
@@ -108,5 +108,5 @@ fn shifted(steps: &[Step], from: Time, to: Time) -> Vec<Step> {
 
 /// Refuses a scenario that no link could open, such as one with a move of a server that nothing adds any more.
 fn checked(scenario: Scenario) -> Result<Scenario, Text> {
-    parse(&format(&scenario)).map(|_| scenario).map_err(|mistake| mistake.text())
+    scenario.clone().checked().map(|_| scenario).map_err(|mistake| mistake.text())
 }

@@ -22,7 +22,6 @@ use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::labels::{Labelled, Labels};
 use raft_sim_scenario::{MAX_SERVER_NUMBER, Scenario};
 
 use super::drawing::{Cursor, Drawing, StopState};
@@ -67,20 +66,20 @@ impl StoredStory {
     /// Returns the link to the same story with another title.
     pub fn link_with_title(&self, title: &str) -> Option<String> {
         let (Drawing { story, .. }, cursor) = self.parse()?;
-        let scenario = Scenario { title: title.into(), ..Scenario::clone(&story.scenario) };
+        let scenario = Scenario { title: title.into(), ..Scenario::clone(&story) };
         let frame = Route::parse(&self.link).ok()?.frame.unwrap_or(Frame::Board);
-        Some(link_to(&story.with_scenario(scenario), cursor, frame))
+        Some(link_to(&scenario, cursor, frame))
     }
 
     pub(super) fn read(&self) -> Option<(Drawing, Cursor)> {
         let (mut drawing, cursor) = self.parse()?;
-        drawing.refusal = drawing.start.as_ref().and_then(|start| start.applied_to(&drawing.story.scenario).err());
+        drawing.refusal = drawing.start.as_ref().and_then(|start| start.applied_to(&drawing.story).err());
         Some((drawing, cursor))
     }
 
     fn parse(&self) -> Option<(Drawing, Cursor)> {
         let Route { place: Place::Text(text), view, .. } = Route::parse(&self.link).ok()? else { return None };
-        let mut drawing = Drawing::of(Document::parse(&text).ok()?.first_run().labelled());
+        let mut drawing = Drawing::of(Document::parse(&text).ok()?.first_run().scenario.clone().into());
         let mut cursor = Cursor { steps: 0, now: view.at?, event: view.event? };
 
         for line in &self.draft {
@@ -99,7 +98,7 @@ impl StoredStory {
                 ["caption", step, text] => drawing.state_mut(step.parse().ok()?)?.typed = Some(text.into()),
                 ["note", digest, text] => drawing.typed_notes.push((digest.parse().ok()?, text.into())),
                 ["start", kind] => {
-                    let labels = Labels::clone(&drawing.story.labels);
+                    let labels = drawing.story.labels.clone();
                     drawing.start = Some(Setup { rows: Vec::new(), labels, has_no_op: kind == "no-op" });
                 }
                 ["server", id, rest] => drawing.start.as_mut()?.rows.push(read_row(id, rest)?),
@@ -116,7 +115,7 @@ impl StoredStory {
 impl Drawing {
     /// Returns the text of the story, with the unfinished work as comments.
     pub fn as_file(&self) -> String {
-        let mut text = self.story.format();
+        let mut text = raft_sim_scenario::format(&self.story);
         for line in self.unfinished_lines() {
             text = text + "# " + &line + "\n";
         }
@@ -148,9 +147,9 @@ impl Drawing {
 }
 
 /// Returns a deflated link. Computing the shorter form after each keystroke would be too slow.
-fn link_to(story: &Labelled, cursor: Cursor, frame: Frame) -> String {
+fn link_to(story: &Scenario, cursor: Cursor, frame: Frame) -> String {
     let view = View { at: Some(cursor.now), event: Some(cursor.event), ..View::default() };
-    Route { view, frame: Some(frame), ..Place::Text(story.format()).into() }.to_string()
+    Route { view, frame: Some(frame), ..Place::Text(raft_sim_scenario::format(story)).into() }.to_string()
 }
 
 /// Returns a line such as `server 2 follower 3 - - 1 3:x=1`.

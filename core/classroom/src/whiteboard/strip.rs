@@ -2,6 +2,7 @@
 //! identified by its event number and not by its time.
 
 use alloc::string::String;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{Index, Term, Time};
@@ -10,7 +11,6 @@ use raft_sim_engine::world::event_log::{Failure, Record};
 use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_explain::storyboard::{Ending, Walk};
 use raft_sim_scenario::hasher::Digest;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::caption_of;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Trigger};
@@ -49,7 +49,7 @@ pub struct StripStop {
 
 impl StripStop {
     /// `walk` must be right after the step, or have ended before it. `records` are all its records so far.
-    fn of(story: &Labelled, step: usize, caption: &str, walk: &Walk, records: &[Record]) -> StripStop {
+    fn of(story: &Scenario, step: usize, caption: &str, walk: &Walk, records: &[Record]) -> StripStop {
         let is_reached = walk.steps_done() > step;
         let world = is_reached.then(|| walk.world());
         StripStop {
@@ -74,11 +74,11 @@ pub(super) struct Proposals {
 }
 
 impl Proposals {
-    fn of(story: &Labelled, records: &[Record]) -> Proposals {
+    fn of(story: &Scenario, records: &[Record]) -> Proposals {
         let named = |text| story.labels.named(text);
         Proposals {
-            current: named(proposed_caption(&story.scenario, records)),
-            without_rounds: named(proposal_without_rounds(&story.scenario, records)),
+            current: named(proposed_caption(&story, records)),
+            without_rounds: named(proposal_without_rounds(&story, records)),
             of_last_move: proposals_of_last_move(records).map(named).collect(),
         }
     }
@@ -125,12 +125,12 @@ impl Thumbnail {
 
 impl Strip {
     /// Plays a drawn story up to its last step, and any other run up to its last caption.
-    pub fn of(story: &Labelled) -> Strip {
+    pub fn of(story: &Arc<Scenario>) -> Strip {
         let mut walk = Walk::new(story);
         let mut stops = Vec::new();
         let mut records = Vec::new();
         let checks_all = checks_all_steps(story);
-        for (step, caption) in story.scenario.steps.iter().map(caption_of).enumerate() {
+        for (step, caption) in story.steps.iter().map(caption_of).enumerate() {
             if caption.is_none() && !checks_all {
                 continue;
             }
@@ -150,7 +150,7 @@ impl Strip {
         let failed = failure.map(|failure| (failure.step, why_it_fails(story, failure)));
 
         // The run goes on after a stuck write, and has none after a failure.
-        let stuck = if story.is_drawn() { StuckWrite::first(&story.scenario) } else { None };
+        let stuck = if story.is_drawn() { StuckWrite::first(&story) } else { None };
         let stuck = stuck.map(|write| (write.line.step, why_impossible(story, write.line, &write.reason())));
         Strip { stops, impossible: stuck.or(failed) }
     }
@@ -158,18 +158,18 @@ impl Strip {
 
 /// Returns true if the steps after the last caption are played too. Each drawn move must be possible, whereas a long
 /// recording needs no such check.
-fn checks_all_steps(story: &Labelled) -> bool {
-    story.is_drawn() || story.scenario.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))
+fn checks_all_steps(story: &Scenario) -> bool {
+    story.is_drawn() || story.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))
 }
 
 /// Returns true if `after` only adds steps that [`Strip::of`] would not play, so that the strip stays the same.
-pub(super) fn only_adds_unplayed_steps(before: &Labelled, after: &Labelled) -> bool {
-    if checks_all_steps(before) || checks_all_steps(after) || before.labels != after.labels {
+pub(super) fn only_adds_unplayed_steps(before: &Scenario, after: &Scenario) -> bool {
+    if checks_all_steps(before) || checks_all_steps(after) {
         return false;
     }
 
-    let Some(added) = after.scenario.steps.strip_prefix(before.scenario.steps.as_slice()) else { return false };
-    let header = |story: &Labelled| Scenario { steps: Vec::new(), ..Scenario::clone(&story.scenario) };
+    let Some(added) = after.steps.strip_prefix(before.steps.as_slice()) else { return false };
+    let header = |story: &Scenario| Scenario { steps: Vec::new(), ..Scenario::clone(&story) };
     !added.is_empty() && added.iter().all(|step| caption_of(step).is_none()) && header(before) == header(after)
 }
 
@@ -192,21 +192,21 @@ fn picture_digest(walk: &Walk, caption: &str) -> u64 {
     Digest::of(&parts)
 }
 
-fn why_it_fails(story: &Labelled, failure: &Failure) -> Text {
+fn why_it_fails(story: &Scenario, failure: &Failure) -> Text {
     match failure.action {
         Some(action) => why_impossible(story, Line::new(failure.step, action), &failure.found),
         None => text!("The scenario fails: {reason}.", reason = &failure.text),
     }
 }
 
-fn why_impossible(story: &Labelled, line: Line, reason: &Text) -> Text {
-    let action = move_in_words(&story.scenario.steps[line.step].actions[line.action], &story.labels);
+fn why_impossible(story: &Scenario, line: Line, reason: &Text) -> Text {
+    let action = move_in_words(&story.steps[line.step].actions[line.action], &story.labels);
     text!("The move “{action}” is impossible now: {reason}.", action, reason)
 }
 
 /// Returns the scenario in which the first `stop` of a step has another caption, or is removed.
 pub fn with_caption(scenario: &Scenario, step: usize, caption: Option<String>) -> Scenario {
-    match scenario.steps[step].actions.iter().position(|action| matches!(action, Action::Stop(_))) {
+    match scenario.steps[step].actions.iter().position(|action| matches!(action, Action::Stop { .. })) {
         Some(action) => scenario.with_caption(step, action, caption),
         None => scenario.clone(),
     }

@@ -2,14 +2,14 @@
 
 use raft_core::ServerId;
 use raft_sim_classroom::possible_logs::start_lines;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, MAX_SERVER_NUMBER};
 
 use super::Warning;
 
 /// Returns the warnings about the names, rules and `start` logs of one run of a document.
-pub fn warnings(document: &Document, run: &Labelled) -> Vec<Warning> {
+pub fn warnings(document: &Document, run: &Scenario) -> Vec<Warning> {
     let mut warnings = Vec::new();
     for server in (1..=MAX_SERVER_NUMBER).map(ServerId) {
         if let Some(text) = name_warning(run, server) {
@@ -17,21 +17,21 @@ pub fn warnings(document: &Document, run: &Labelled) -> Vec<Warning> {
         }
     }
 
-    for rule in run.scenario.rules.iter().map(|edited| edited.rule) {
-        if let Some(advice) = rule.missing_setting(&run.scenario) {
+    for rule in run.rules.iter().map(|edited| edited.rule) {
+        if let Some(advice) = rule.missing_setting(&run) {
             let text = format!("rule {}: {advice}", rule.name());
             warnings.push(Warning { line: line_of(document, "rule", rule.name()), text });
         }
     }
 
-    if let Some(reason) = start_lines::objection(&run.scenario) {
+    if let Some(reason) = start_lines::objection(&run) {
         warnings.push(Warning { line: None, text: reason.at_start().into() });
     }
     warnings
 }
 
-fn name_warning(run: &Labelled, server: ServerId) -> Option<String> {
-    let Labelled { scenario, labels, .. } = run;
+fn name_warning(scenario: &Scenario, server: ServerId) -> Option<String> {
+    let labels = &scenario.labels;
     let name = labels.own_name(server)?;
     // All servers of the run, including those that join later.
     let mut servers = [&scenario.servers[..], &scenario.learners, &scenario.spares].concat();

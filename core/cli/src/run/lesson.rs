@@ -7,6 +7,7 @@ use clap::Args;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::document::{DocumentKind, DocumentRun};
+use std::sync::Arc;
 
 use crate::arguments::count;
 use crate::check::MAX_EVENTS;
@@ -44,7 +45,12 @@ impl RunOfLesson {
         if runs.len() > 1 && self.run.is_none() {
             note_default_choice(runs, chosen);
         }
-        Ok(Loaded { labelled: chosen.labelled(), lines: chosen.lines.clone(), view: View::default(), position: None })
+        Ok(Loaded {
+            story: Arc::new(chosen.scenario.clone()),
+            lines: chosen.lines.clone(),
+            view: View::default(),
+            position: None,
+        })
     }
 
     fn choose<'a>(&self, runs: &'a [DocumentRun]) -> Result<&'a DocumentRun, String> {
@@ -82,7 +88,7 @@ fn fails(run: &DocumentRun) -> bool {
 }
 
 fn detour_of(run: &DocumentRun) -> Option<&str> {
-    run.extras.detour.as_ref().map(|name| name.value.as_str())
+    run.lesson.detour.as_ref().map(|name| name.value.as_str())
 }
 
 fn runs_of<'a>(runs: &'a [DocumentRun], detour: Option<&str>) -> Vec<&'a DocumentRun> {

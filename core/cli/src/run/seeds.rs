@@ -6,9 +6,11 @@
 //! A run gives a `Sample` with the main metrics, and `ExtraMetrics` with further ones, such as the write latencies of a
 //! load. Their lists have the same order. A `Spread` is the distribution of one metric over all runs.
 
+use raft_sim_scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{IsTerminal, Write, stderr};
 use std::ops::Range;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
@@ -19,8 +21,7 @@ use raft_sim_engine::metrics::seeds::{
     ExtraMeasure, ExtraMetrics, MEASURES, Plan, Sample, Spread, Summary, WRITE_LATENCIES, csv_with_extras,
 };
 use raft_sim_engine::share_link::route::{Place, Route};
-use raft_sim_engine::share_link::{View, decode_ignoring_labels};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_engine::share_link::{View, decode};
 use raft_sim_scenario::units::length;
 use serde::Serialize;
 
@@ -51,7 +52,7 @@ impl Run {
             );
         }
 
-        let links = Links::new(&loaded.labelled, self.url.map(convert::base_url).transpose()?);
+        let links = Links::new(&loaded.story, self.url.map(convert::base_url).transpose()?);
         let until = loaded.time(self.until);
         let plan = Plan::new(loaded.parsed(), self.from.unwrap_or_default(), until);
         let threads = threads(self.jobs).min(run_count as usize);
@@ -138,9 +139,9 @@ struct Links {
 }
 
 impl Links {
-    fn new(run: &Labelled, base_url: Option<String>) -> Links {
-        let link = Route::from(Place::of_run(run)).to_string();
-        if let Err(error) = decode_ignoring_labels(&link) {
+    fn new(run: &Arc<Scenario>, base_url: Option<String>) -> Links {
+        let link = Route::from(Place::Scenario(run.clone())).to_string();
+        if let Err(error) = decode(&link) {
             note(format!("the runs have no links: {error}"));
             return Links { base: None };
         }

@@ -13,6 +13,8 @@ use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::run::Run;
 use raft_sim_explain::export::{millis, transcript_line};
 use raft_sim_explain::narration::{stalls, violations};
+use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Quiz, Scenario};
 
 use crate::output::Output;
@@ -21,6 +23,7 @@ use crate::output::Output;
 pub(super) fn print(timeline: &Timeline, from: Time, shows_all_events: bool, out: &mut Output) -> io::Result<()> {
     let mut transcript = Transcript {
         out: BufWriter::new(out),
+        labels: &timeline.scenario().labels,
         from,
         shows_all_events,
         lemmas_seen: 0,
@@ -51,6 +54,7 @@ pub(super) fn print(timeline: &Timeline, from: Time, shows_all_events: bool, out
 
 struct Transcript<'a> {
     out: BufWriter<&'a mut Output>,
+    labels: &'a Labels,
     from: Time,
     shows_all_events: bool,
     // The world reports these again after every event, and the transcript prints only what is new.
@@ -62,13 +66,17 @@ struct Transcript<'a> {
 impl Transcript<'_> {
     fn print_records(&mut self, records: &[Record], scenario: &Scenario) -> io::Result<()> {
         for (index, record) in records.iter().enumerate().filter(|(_, record)| record.at >= self.from) {
-            let Some(line) = transcript_line(records, index, self.shows_all_events) else { continue };
+            let Some(line) =
+                transcript_line(records, index, self.shows_all_events, &|text| self.labels.named(text).into())
+            else {
+                continue;
+            };
             self.out.write_all(line.as_bytes())?;
 
             if let What::Poses(quiz) = &record.what
                 && let Some(reason) = scenario.reason(quiz)
             {
-                writeln!(self.out, "{:>12}  {}{reason}", "", right_answers(quiz))?;
+                writeln!(self.out, "{:>12}  {}{reason}", "", right_answers(quiz, self.labels))?;
             }
         }
         Ok(())
@@ -77,7 +85,7 @@ impl Transcript<'_> {
     fn print_new_broken_lemmas(&mut self, world: &World) -> io::Result<()> {
         let lemmas = world.checker().broken_lemmas();
         for lemma in lemmas.iter().skip(self.lemmas_seen).filter(|lemma| lemma.at >= self.from) {
-            let text = violations::lemma(&lemma.what);
+            let text = self.labels.named(violations::lemma(&lemma.what));
             let section = violations::lemma_section(&lemma.what);
             writeln!(self.out, "{:>12}  rule violated: {text} {section}", millis(lemma.at))?;
         }
@@ -94,7 +102,7 @@ impl Transcript<'_> {
         let stall = world.stall();
         if stall != self.last_stall {
             if let Some(stall) = &stall {
-                writeln!(self.out, "{:>12}  warning: {}", millis(now), stalls::warning(stall, now))?;
+                writeln!(self.out, "{:>12}  warning: {}", millis(now), self.labels.named(stalls::warning(stall, now)))?;
             }
             self.last_stall = stall;
         }
@@ -102,7 +110,7 @@ impl Transcript<'_> {
         let instability = world.unstable();
         if instability != self.last_instability {
             if let Some(cause) = &instability {
-                writeln!(self.out, "{:>12}  warning: {}", millis(now), stalls::unstable(cause))?;
+                writeln!(self.out, "{:>12}  warning: {}", millis(now), self.labels.named(stalls::unstable(cause)))?;
             }
             self.last_instability = instability;
         }
@@ -111,8 +119,8 @@ impl Transcript<'_> {
 }
 
 /// Returns a prefix such as `"S1, S2. "`, which is empty if the quiz lists no right answer.
-fn right_answers(quiz: &Quiz) -> String {
+fn right_answers(quiz: &Quiz, labels: &Labels) -> String {
     let right = quiz.answers.listed().iter().filter(|answer| answer.right);
-    let texts: Vec<&str> = right.map(|answer| answer.text.as_str()).collect();
+    let texts: Vec<String> = right.map(|answer| labels.named(Text::verbatim(&answer.text)).into()).collect();
     if texts.is_empty() { String::new() } else { format!("{}. ", texts.join(", ")) }
 }

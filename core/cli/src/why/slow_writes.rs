@@ -90,7 +90,7 @@ fn json_of(report: &Report, now: Time) -> Value {
             "figures": json_of_figures(suggestion.figures),
             "replayed": report.is_replayed,
             "warning": suggestion.warning.as_deref(),
-            "scenario": format(&suggestion.scenario),
+            "scenario": format(&suggestion.scenario.without_labels()),
         })
     });
     json!({
@@ -105,7 +105,7 @@ fn json_of(report: &Report, now: Time) -> Value {
         "continues_run": true,
         "figures": diagnosis.figures.map(json_of_figures),
         "no_change": report.unchanged.map(json_of_figures),
-        "scenario": format(&report.scenario),
+        "scenario": format(&report.scenario.without_labels()),
         "changes": changes.collect::<Vec<_>>(),
         "no_improvement": report.without_effect.iter().map(Text::as_str).collect::<Vec<_>>(),
         "not_measured": report.not_measured.iter().chain(&report.not_in_effect).map(Text::as_str).collect::<Vec<_>>(),

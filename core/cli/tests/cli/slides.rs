@@ -99,7 +99,7 @@ fn each_shipped_scenario_has_slides_with_a_heading_and_large_type() {
     for file in shipped() {
         let text = fs::read_to_string(format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"))).expect("a file");
         let mut deck = Deck::new(String::from);
-        deck.add_run(raft_sim_scenario::parse(&text).expect("a scenario").scenario.into(), Default::default(), URL);
+        deck.add_run(&raft_sim_scenario::parse(&text).expect("a scenario").scenario.into(), Default::default(), URL);
         assert!(!deck.slides().is_empty() && !deck.is_cut(), "{file}");
         for slide in deck.slides() {
             let is_readable = slide.texts().iter().all(|text| text.size >= 17.0);

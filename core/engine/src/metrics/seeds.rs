@@ -19,7 +19,7 @@ use core::ops::Range;
 
 use raft_core::Time;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Lines, ParseError, Parsed, Protocol, Scenario, format, parse};
+use raft_sim_scenario::{Action, Lines, ParseError, Parsed, Protocol, Scenario};
 #[cfg(feature = "serde")]
 use serde::Serialize;
 
@@ -142,7 +142,7 @@ impl Plan {
 
     /// Returns the plan for a comparison of the protocols, or the first statement that this protocol does not have.
     pub fn with_protocol(&self, protocol: Protocol) -> Result<Plan, ParseError> {
-        let mut scenario = parse(&format(&self.scenario.with_protocol(protocol)))?.scenario;
+        let mut scenario = self.scenario.with_protocol(protocol).checked()?;
         scenario.forget_texts();
         Ok(Plan { scenario, lines: self.lines.of_steps(), ..*self })
     }

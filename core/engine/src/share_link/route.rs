@@ -11,11 +11,12 @@ mod tests;
 
 use alloc::boxed::Box;
 use alloc::string::{String, ToString};
+use alloc::sync::Arc;
 use core::fmt;
+use raft_sim_scenario::Scenario;
 
 use raft_core::Time;
-use raft_sim_scenario::document::{Document, DocumentKind};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::{characters, parse_time};
 
 use super::exam::{EXAM_LINK, SHEET_LINK, from_hex, to_hex};
@@ -76,8 +77,8 @@ pub enum Place {
     Library(String),
     /// `#whiteboard` or `#board`: an empty whiteboard, or with a name such as `#board=figure-7`, a template.
     Board(String),
-    /// `#s2.…`: a scenario with its labels. One that is too long for this form prints as its [`Place::Text`].
-    Scenario(Labelled),
+    /// `#s2.…`: a scenario. One that is too long for this form prints as its [`Place::Text`].
+    Scenario(Arc<Scenario>),
     /// `#s1.…` or `#text=…`: the unchecked text of a scenario, a lesson or a level. The last two print as `#s2.…` if
     /// that form restores their text.
     Text(String),
@@ -224,14 +225,9 @@ pub(super) const PARTS: [(&str, &str); 14] = [
 ];
 
 impl Place {
-    /// Returns the place of a run.
-    pub fn of_run(run: &Labelled) -> Place {
-        Place::Scenario(run.clone())
-    }
-
     fn of_source(source: Source) -> Place {
         match source {
-            Source::Scenario(scenario, _) => Place::Scenario(Labelled::plain(*scenario)),
+            Source::Scenario(scenario, _) => Place::Scenario(scenario.into()),
             Source::Demo(name) => Place::Demo(name),
             Source::Src(url) => Place::Src(url),
         }
@@ -242,8 +238,8 @@ impl Place {
         if DocumentKind::of(text) != DocumentKind::Scenario {
             return Ok(Place::Text(short::with_usual_times(text)));
         }
-        let document = Document::parse(text).map_err(|mut mistakes| LinkError::Scenario(mistakes.swap_remove(0)))?;
-        Ok(Place::Scenario(document.first_run().labelled()))
+        let parsed = raft_sim_scenario::parse(text).map_err(LinkError::Scenario)?;
+        Ok(Place::Scenario(parsed.scenario.into()))
     }
 }
 
@@ -427,7 +423,7 @@ impl fmt::Display for Route {
             Place::Library(name) => write!(f, "#library={name}"),
             Place::Board(name) if name.is_empty() => f.write_str("#board"),
             Place::Board(name) => write!(f, "#board={name}"),
-            Place::Scenario(run) => f.write_str(&super::shortened(&run.format())),
+            Place::Scenario(run) => f.write_str(&super::shortened(&raft_sim_scenario::format(run))),
             // The text of a scenario would come back without its comments.
             Place::Text(text) if DocumentKind::of(text) != DocumentKind::Scenario && short::can_restore(text) => {
                 f.write_str(&super::shortened(text))

@@ -68,7 +68,8 @@ impl Timeline {
         let from = taken.from.min(self.end);
         self.branches.push(Branch { scenario: self.run.scenario().clone(), from, end: self.end, name });
 
-        self.begin_anew(Scenario::clone(&taken.scenario));
+        // All branches share the names and the look.
+        self.begin_anew(Scenario::clone(&taken.scenario).with_labels_of(self.scenario()));
         self.name = taken.name;
         Some((taken.end, taken.from))
     }

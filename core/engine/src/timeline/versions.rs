@@ -45,15 +45,17 @@ impl Timeline {
     /// Replaces the scenario, without a new branch. If both have the same events, the moment and the end stay.
     /// Otherwise the run ends at a moment that both share, at most the present one, and the caller moves on from there.
     pub fn adopt(&mut self, scenario: Scenario) {
-        let old = self.scenario().clone();
-        if !has_same_start(&old, &scenario) {
+        // Labels and pointers change no event.
+        let old = self.scenario().without_labels();
+        let new = scenario.without_labels();
+        if !has_same_start(&old, &new) {
             let name = core::mem::take(&mut self.name);
             self.begin_anew(scenario);
             self.name = name;
             return;
         }
 
-        if old.steps == scenario.steps {
+        if old.steps == new.steps {
             let scenario = Arc::new(scenario);
             self.keyframes.cut(u64::MAX, &|run| run.swap_scenario(scenario.clone()));
             self.run.swap_scenario(scenario);
@@ -61,7 +63,7 @@ impl Timeline {
             return;
         }
 
-        let shared_steps = old.steps.iter().zip(&scenario.steps).take_while(|(old, new)| old == new).count();
+        let shared_steps = old.steps.iter().zip(&new.steps).take_while(|(old, new)| old == new).count();
         let is_shared = |run: &Run| is_on_the_way(run, &scenario, shared_steps);
         if !is_shared(&self.run) {
             self.restore(&is_shared, &|_| false);

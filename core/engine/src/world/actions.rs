@@ -104,7 +104,7 @@ impl World {
             }
             Action::Retry(client) => self.retry(*client, trace)?,
             Action::Note(text) => self.record(&mut trace.recorder, || What::Says(text.as_str().into())),
-            Action::Stop(text) => self.record(&mut trace.recorder, || What::Stops(text.as_str().into())),
+            Action::Stop { caption, .. } => self.record(&mut trace.recorder, || What::Stops(caption.as_str().into())),
             Action::Ask(quiz) => self.record(&mut trace.recorder, || What::Poses(quiz.clone())),
             Action::Mark(name) => self.record(&mut trace.recorder, || What::Marks(name.as_str().into())),
             // A reason or a choice of messages appears only as a part of its stop.

@@ -7,8 +7,10 @@ pub(super) mod traffic;
 mod axis;
 
 use alloc::string::String;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;
+use raft_sim_scenario::Scenario;
 
 use raft_core::{Time, compact};
 use raft_sim_engine::world::World;
@@ -18,7 +20,6 @@ use raft_sim_picture::arrow_labels::Rank;
 use raft_sim_picture::cause::Cause;
 use raft_sim_picture::sequence::{AxisPosition, Bar, Message, Partition, Progress, Sequence};
 use raft_sim_picture::stroke::Stroke;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
 use super::Excerpt;
@@ -138,7 +139,7 @@ impl Scene {
 
 impl Chronicle {
     /// Simulates a story; `None` if it is too long.
-    pub fn of(story: &Labelled) -> Option<Chronicle> {
+    pub fn of(story: &Arc<Scenario>) -> Option<Chronicle> {
         let mut causes = Vec::new();
         let mut loads = Vec::new();
         let (start, moves, end) = Excerpt::moves_of_story(story, MAX_EVENTS, &mut |walk| {

@@ -20,7 +20,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::run::Failure;
 use raft_sim_picture::cause::Cause;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
 use super::messages::MessageLog;
@@ -126,18 +126,22 @@ impl Excerpt {
     /// Runs a scenario and returns the part between two times; `None` for `to` means the last step. Returns `None` if
     /// the run exceeds the budget of events.
     pub fn of(scenario: Arc<Scenario>, from: Time, to: Option<Time>, budget: usize) -> Option<Excerpt> {
-        Excerpt::of_run(scenario, from, to.map_or(Until::LastStep, Until::Time), budget)
+        Excerpt::from_start(&scenario, from, to.map_or(Until::LastStep, Until::Time), budget)
     }
 
-    /// Like [`Excerpt::of`], with any end.
-    pub fn of_run(scenario: Arc<Scenario>, from: Time, until: Until, budget: usize) -> Option<Excerpt> {
-        let walk = until.prepare(Walk::from_start(&Labelled::plain(scenario)), budget);
+    /// Returns a part of a run as programs read it: with its whole set-up, and with `S1` whatever its name is.
+    pub fn for_programs(scenario: &Scenario, from: Time, until: Until, budget: usize) -> Option<Excerpt> {
+        Excerpt::from_start(&Arc::new(scenario.without_labels()), from, until, budget)
+    }
+
+    fn from_start(scenario: &Arc<Scenario>, from: Time, until: Until, budget: usize) -> Option<Excerpt> {
+        let walk = until.prepare(Walk::from_start(scenario), budget);
         let mut excerpt = Excerpt::at(walk).play(from, until)?;
 
         // The first move also returns the records of the world's creation. Without a move, a new world supplies them.
         if excerpt.moves == 0 && from == Time::ZERO {
             let mut trace = Trace::new();
-            World::new(&excerpt.story().scenario, &mut trace);
+            World::new(scenario, &mut trace);
             excerpt.records.extend(trace.drain());
         }
         Some(excerpt)
@@ -145,7 +149,7 @@ impl Excerpt {
 
     /// Returns a part of a story as people read it: with its names, and without its hidden set-up. Without `from`, a
     /// drawn story starts at its first stop. Returns `None` if the run exceeds the budget of events.
-    pub fn of_story(story: &Labelled, from: Option<Time>, until: Until, budget: usize) -> Option<Excerpt> {
+    pub fn of_story(story: &Arc<Scenario>, from: Option<Time>, until: Until, budget: usize) -> Option<Excerpt> {
         let mut walk = until.prepare(Walk::new(story), budget);
         if from.is_none() && story.is_drawn() {
             let skipped = moves_before_first_stop(walk.clone(), until);
@@ -166,7 +170,7 @@ impl Excerpt {
     /// Returns the first position of a story in the viewer, the moves from there without the records of the set-up, and
     /// its end. `visit` gets the position after each move. Returns `None` if the run exceeds the budget of events.
     pub(super) fn moves_of_story(
-        story: &Labelled,
+        story: &Arc<Scenario>,
         budget: usize,
         visit: &mut dyn FnMut(&Walk),
     ) -> Option<(Walk, Vec<Move>, Walk)> {
@@ -324,7 +328,7 @@ impl Excerpt {
 
     /// Returns the link to the end.
     pub fn route(&self) -> Route {
-        let to_story = Route::from(route::Place::of_run(self.story()));
+        let to_story = Route::from(route::Place::Scenario(self.story().clone()));
         // Only the number of a stop addresses a moment inside a step.
         if self.end.event().is_none() && self.end.present_stop().is_some() {
             return Route { stop: Some(self.end.stops_reached().to_string()), ..to_story };
@@ -344,7 +348,7 @@ impl Excerpt {
 
     /// Returns the title of the scenario.
     pub fn title(&self) -> &str {
-        title_of(&self.story().scenario)
+        title_of(&self.story())
     }
 
     /// Returns all servers, then all clients.
@@ -360,7 +364,7 @@ impl Excerpt {
         servers.chain(clients.filter(move |client| !self.hides_set_up || takes_part(*client)))
     }
 
-    pub(super) fn story(&self) -> &Labelled {
+    pub(super) fn story(&self) -> &Arc<Scenario> {
         self.end.story()
     }
 
@@ -390,7 +394,7 @@ pub(super) fn is_filler(operation: &Operation) -> bool {
     *operation == Operation::filler()
 }
 
-fn has_set_up(story: &Labelled) -> bool {
+fn has_set_up(story: &Scenario) -> bool {
     story.is_drawn() || hidden_steps(story) > 0
 }
 

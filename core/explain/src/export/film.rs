@@ -87,7 +87,7 @@ impl Film {
         Film { translate: excerpt.translate, has_moves_by_hand, pauses, moves: 0..excerpt.moves, ..unpaused }
     }
 
-    pub fn without_pauses(walk: Walk, span: Range<Time>) -> Film {
+    fn without_pauses(walk: Walk, span: Range<Time>) -> Film {
         Film {
             walk,
             now: span.start,
@@ -140,21 +140,21 @@ impl Film {
         self.begun_pauses(film_time).last().map_or(film_time, |pause| pause.beat.at + film_time.since(pause.end))
     }
 
-    /// Makes the moves up to a time. Returns false if the budget of moves or the walk ends first.
-    pub fn advance(&mut self, film_time: Time, budget: usize) -> bool {
+    /// Makes the moves up to a time. Returns false if the walk ends first.
+    pub fn advance(&mut self, film_time: Time) -> bool {
         self.now = film_time;
         let run_time = self.run_time(film_time);
         // The moves around a pause can have the same run time, so their numbers decide which ones must wait.
         let first_waiting_move = self.unfinished_pause().map_or(self.moves.end, |pause| pause.beat.next_move);
 
-        for _ in 0..budget {
+        loop {
             let is_move_due = self.walk.next_due().is_some_and(|due| due <= run_time);
             if self.moves.start >= first_waiting_move || !is_move_due {
                 self.walk.pass_time(run_time);
                 return true;
             }
 
-            let Some(step) = self.walk.next() else { break };
+            let Some(step) = self.walk.next() else { return false };
             self.moves.start += 1;
 
             // The reader has had time for the caption, and a move can make it false. As in the viewer, the conclusion
@@ -162,7 +162,6 @@ impl Film {
             let is_aftermath = step.line.is_none() && self.walk.next_stop().is_none();
             self.has_caption = step.stop.is_some() || (self.has_caption && (step.is_remark || is_aftermath));
         }
-        false
     }
 
     /// Returns the film time of a later run time, or the next start or end of a pause if that comes first.

@@ -1,9 +1,10 @@
 //! A question in print, where the reader can neither see its buttons nor press them.
 
 use alloc::string::String;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
+use raft_sim_scenario::Scenario;
 
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Quiz};
 
@@ -31,7 +32,7 @@ pub fn answer(quiz: &Quiz, outcome: Option<bool>, reason: &str) -> Text {
 }
 
 /// Returns the answer to the question of a story's stop with an index; empty if there is none.
-pub(super) fn answer_at(story: &Labelled, index: usize, stop: &StopText) -> Text {
+pub(super) fn answer_at(story: &Arc<Scenario>, index: usize, stop: &StopText) -> Text {
     let Some(quiz) = &stop.question else { return Text::default() };
     // The walk of an export can go on beyond the story's end, but the question is only about the story.
     let outcome = stop.condition().and_then(|condition| Walk::at_stop(story, index + 1).comes_true(condition));

@@ -4,19 +4,15 @@
 //! in a GIF, and many equal ones in a folder of frames, where all have the same delay.
 
 use alloc::string::String;
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::iter;
 
 use raft_core::Time;
 use raft_sim_picture::motion::Motion;
-use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labelled;
 
 use super::Excerpt;
 use super::film::Film;
 use super::svg::{caption_height, frame};
-use crate::storyboard::Walk;
 
 /// The maximum number of pictures.
 pub const MOST_FRAMES: u64 = 300;
@@ -41,8 +37,6 @@ pub struct Reel {
     pub frames: u64,
     shots: Vec<Shot>,
     next_index: usize,
-    /// The maximum number of moves between two pictures.
-    budget: usize,
     is_faster: bool,
     /// The time to which the longer rests are shortened.
     rest_limit: Option<Time>,
@@ -57,13 +51,6 @@ struct Shot {
 }
 
 impl Reel {
-    /// Creates an animation of the part between two times, slowed down by a factor. It is faster if it would have more
-    /// than [`MOST_FRAMES`] pictures. `budget` limits the events between two pictures.
-    pub fn new(scenario: Arc<Scenario>, from: Time, to: Time, slower: u64, budget: usize) -> Reel {
-        let walk = Walk::new(&Labelled::plain(scenario)).with_max_events(u64::MAX).endless();
-        Reel { budget, ..Reel::of_film(Film::without_pauses(walk, from.min(to)..to), slower.max(1), Vec::new()) }
-    }
-
     /// Creates the animation of a part, with its names, its captions and its moves by hand. Each picture is shown for
     /// the time [`FRAME`].
     pub fn of(excerpt: &Excerpt, slower: u64) -> Reel {
@@ -99,7 +86,6 @@ impl Reel {
             frames: shots.len() as u64,
             shots,
             next_index: 0,
-            budget: usize::MAX,
             is_faster: in_motion < wanted,
             rest_limit: None,
         }
@@ -126,11 +112,11 @@ impl Reel {
         self.rest_limit
     }
 
-    /// Returns the next picture; `None` at the end, or if it needs too many events.
+    /// Returns the next picture; `None` at the end.
     pub fn next_frame(&mut self) -> Option<String> {
         let shot = *self.shots.get(self.next_index)?;
         self.next_index += 1;
-        if !self.film.advance(shot.film_time, self.budget) {
+        if !self.film.advance(shot.film_time) {
             return None;
         }
         Some(frame(&self.film, &mut self.motion, self.caption_height))

@@ -9,7 +9,6 @@ use raft_core::Time;
 use raft_sim_engine::world::event_log::What;
 use raft_sim_picture::slide::SlidePicture;
 use raft_sim_scenario::characters::reads_right_to_left;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Scenario};
 
@@ -26,19 +25,9 @@ const MAX_PICTURES: usize = 100;
 const STYLE: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 1rem}\
     body>svg{display:block;max-width:100%;height:auto;margin:1rem 0}h2{margin-top:2.5rem}";
 
-/// Returns the report of a run up to a time; without a time, up to the end of its story. `budget` limits the events.
-pub fn report(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> String {
-    story_report(&Labelled::plain(scenario), until.map_or(Until::End, Until::Time), budget)
-}
-
-/// Returns the [`report`] of a story, with its names and its look.
-pub fn story_report(story: &Labelled, until: Until, budget: usize) -> String {
-    translated_report(story, until, budget, "en", String::from)
-}
-
-/// Returns the [`story_report`] in the language with this tag.
-pub fn translated_report(
-    story: &Labelled,
+/// Returns the report of a story, in the language with this tag. `budget` limits the events.
+pub fn report(
+    story: &Arc<Scenario>,
     until: Until,
     budget: usize,
     language: &str,
@@ -69,7 +58,7 @@ struct HtmlReport {
 
 impl HtmlReport {
     fn new(walk: Walk, language: &str, translate: fn(Text) -> String) -> HtmlReport {
-        let scenario = walk.story().scenario.clone();
+        let scenario = walk.story().clone();
         let language = escaped(scenario.lang.as_deref().unwrap_or(language));
         let title = translate(String::from(title_of(&scenario)).into());
         let html = format!(

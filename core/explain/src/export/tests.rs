@@ -5,6 +5,7 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use alloc::{format, vec};
+use raft_sim_scenario::Scenario;
 
 use raft_core::Time;
 use raft_sim_scenario::parse;
@@ -26,7 +27,7 @@ fn an_excerpt_has_its_events_and_its_final_world() {
     let part = Excerpt::of(scenario, Time::millis(50), Some(Time::millis(150)), 1_000_000).expect("it ends");
     assert!(part.records.iter().all(|record| (part.from..=part.to).contains(&record.at)));
     assert_eq!((part.to, part.world().now()), (Time::millis(150), Time::millis(150)));
-    assert!(Excerpt::of(part.story().scenario.clone(), Time::ZERO, None, 3).is_none(), "too many events");
+    assert!(Excerpt::of(part.story().clone(), Time::ZERO, None, 3).is_none(), "too many events");
 }
 
 #[test]
@@ -288,12 +289,19 @@ fn huge_runs_give_bounded_texts() {
     assert!(space_time(&excerpt).len() < 2_000_000);
 }
 
+fn reel_of(scenario: &Arc<Scenario>, from: u64, to: u64, slower: u64) -> Reel {
+    let part = Excerpt::of(scenario.clone(), Time::millis(from), Some(Time::millis(to)), 1_000_000);
+    Reel::of(&part.expect("it ends"), slower)
+}
+
 #[test]
 fn an_animation_shows_the_ring_at_each_of_its_moments() {
-    let scenario = Arc::new(parse(STORY).expect("a scenario").scenario);
+    // A caption would add the pictures of a rest.
+    let without_captions: String = STORY.split_inclusive('\n').filter(|line| !line.contains(" note ")).collect();
+    let scenario = Arc::new(parse(&without_captions).expect("a scenario").scenario);
     let at = |ms| Excerpt::of(scenario.clone(), Time::millis(ms), Some(Time::millis(ms)), 1_000_000).expect("it ends");
     // 100 ms at an eighth of the speed take 800 ms: ten pictures of 80 ms, and the last one.
-    let mut reel = Reel::new(scenario.clone(), Time::millis(100), Time::millis(200), 8, 1_000_000);
+    let mut reel = reel_of(&scenario, 100, 200, 8);
     assert_eq!(reel.frames, 11);
     let pictures: Vec<String> = core::iter::from_fn(|| reel.next_frame()).collect();
     assert_eq!(pictures.len(), 11);
@@ -317,23 +325,16 @@ fn an_animation_shows_the_ring_at_each_of_its_moments() {
 fn all_pictures_of_an_animation_have_one_size() {
     let apart: String = (1..=15).map(|n| format!("at 10ms isolate S{n}\n")).collect();
     let scenario = Arc::new(parse(&format!("raft 1\nservers 15\n{apart}")).expect("a scenario").scenario);
-    let mut reel = Reel::new(scenario, Time::ZERO, Time::millis(20), 4, 1_000_000);
+    let mut reel = reel_of(&scenario, 0, 20, 4);
     let pictures: Vec<String> = core::iter::from_fn(|| reel.next_frame()).collect();
     assert!(pictures.iter().all(|picture| picture.contains("viewBox=\"0 0 640 520\"")));
     assert_eq!(pictures.iter().map(|picture| picture.contains("scale(")).collect::<Vec<_>>(), [false, true]);
 }
 
 #[test]
-fn an_animation_has_a_limited_number_of_pictures_and_events() {
+fn an_animation_has_a_limited_number_of_pictures() {
     let scenario = Arc::new(parse(STORY).expect("a scenario").scenario);
-    let long = Reel::new(scenario.clone(), Time::ZERO, Time::millis(3_600_000), 20, 1_000);
-    assert_eq!(long.frames, MOST_FRAMES);
-    let mut none = Reel::new(scenario, Time::millis(500), Time::millis(400), 20, 3);
-    assert_eq!(
-        (none.frames, none.next_frame()),
-        (2, None),
-        "the end comes before the start, and takes too many events"
-    );
+    assert_eq!(reel_of(&scenario, 0, 5_000, 20).frames, MOST_FRAMES);
 }
 
 #[test]
@@ -342,7 +343,7 @@ fn a_report_has_the_pictures_of_each_mark_and_the_texts_between_them() {
         note S1 <i>leads</i>.\nafter 100ms crash S1\nmark no leader\nnote Nobody sends heartbeats.\nafter 1s\n";
     let report = |text: &str| {
         let scenario = parse(text).expect("a scenario").scenario;
-        report(Arc::new(scenario), None, 1_000_000)
+        report(&Arc::new(scenario), Until::End, 1_000_000, "en", String::from)
     };
     let html = report(observed);
     let at = |part: &str| html.find(part).unwrap_or_else(|| panic!("{part} is missing"));
@@ -412,8 +413,9 @@ fn a_message_that_waits_at_a_paused_server_is_not_delivered_yet() {
 fn a_report_has_the_choices_of_a_question_and_a_picture_for_each_pointer() {
     let story =
         "raft 1\ndrawn\nservers 3\nat 0ms stop One.\npoint S1\nat 0ms stop Two.\npoint S2\nask \"Who?\" S1 (S3)\n";
-    let story = raft_sim_scenario::document::Document::parse(story).expect("a story").first_run().labelled();
-    let html = story_report(&story, Until::LastStep, 1_000);
+    let story =
+        Arc::new(raft_sim_scenario::document::Document::parse(story).expect("a story").first_run().scenario.clone());
+    let html = report(&story, Until::LastStep, 1_000, "en", String::from);
     assert_eq!(html.matches("<svg xmlns").count(), 2);
     assert!(html.contains("<li>S1</li>\n<li>S3</li>") && html.contains("</summary>\n<p>The answer is: S3.</p>"));
 }

@@ -13,18 +13,14 @@ use crate::narration::{Weight, line_at};
 /// Returns the records of a part in words. `all` includes routine events such as heartbeats.
 pub fn transcript(excerpt: &Excerpt, all: bool) -> String {
     let say = |text: Text| excerpt.say(text);
-    let lines = (0..excerpt.records.len()).filter_map(|index| said_line(&excerpt.records, index, all, &say));
+    let lines = (0..excerpt.records.len()).filter_map(|index| transcript_line(&excerpt.records, index, all, &say));
     let remarks = excerpt.omissions().into_iter().map(|omission| format!("({})\n", say(omission)));
     lines.chain(remarks).collect()
 }
 
 /// Returns a record of a run in words with a line end; `None` for a record that is left out, or that another line
-/// tells. `>` marks the texts of the scenario's author.
-pub fn transcript_line(records: &[Record], index: usize, all: bool) -> Option<String> {
-    said_line(records, index, all, &String::from)
-}
-
-fn said_line(records: &[Record], index: usize, all: bool, say: &dyn Fn(Text) -> String) -> Option<String> {
+/// tells. `>` marks the texts of the scenario's author, and `say` gives a sentence its names and its language.
+pub fn transcript_line(records: &[Record], index: usize, all: bool, say: &dyn Fn(Text) -> String) -> Option<String> {
     let line = line_at(records, index)?;
     if line.weight == Weight::Routine && !all {
         return None;

@@ -7,7 +7,7 @@ use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::node_host::Server;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::{Action, Network, Predicate};
 
 use super::StopText;
@@ -25,8 +25,8 @@ pub fn has_aftermath(world: &World) -> bool {
 
 /// Returns true if `ends-at-stop` ends a story at its last stop. It does not if that stop has a question, or if an
 /// action or another step follows.
-pub(super) fn is_cut_off(story: &Labelled, last_stop: &StopText) -> bool {
-    let [last_step] = &story.scenario.steps[last_stop.line.step..] else { return false };
+pub(super) fn is_cut_off(story: &Scenario, last_stop: &StopText) -> bool {
+    let [last_step] = &story.steps[last_stop.line.step..] else { return false };
     let only_remarks_follow = last_step.actions[last_stop.line.action..].iter().all(Action::is_remark);
     story.labels.ends_at_stop && only_remarks_follow && last_stop.question.is_none()
 }
@@ -130,7 +130,7 @@ mod tests {
             ("ends-at-stop", "ask \"Is it saved?\" = C1 got ok", true),
         ] {
             let text = format!("raft 1\n{mark}\nat 0ms timeout S1\nat 100ms write x=1\nat 105ms stop Look.\n{rest}");
-            let story = Document::parse(&text).expect("a story").first_run().labelled();
+            let story = Document::parse(&text).expect("a story").first_run().scenario.clone().into();
             assert_eq!(Storyboard::of(&story).end.world().now() > Time::millis(105), plays_on, "{text}");
         }
     }

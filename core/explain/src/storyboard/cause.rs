@@ -4,13 +4,13 @@
 //! *unmet*. A stop without any choice gets a guess.
 
 use alloc::string::{String, ToString};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Failure;
 use raft_sim_picture::cause::{Candidates, Cause};
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Fate, MessageChoice, MessageKind, Scenario};
 
@@ -63,8 +63,8 @@ pub fn point_at_flights(world: &World) -> Vec<Action> {
 }
 
 /// Returns the lines `point messages` of a story that find no message.
-pub fn unmet_choices(story: &Labelled) -> Vec<Failure> {
-    if !story.scenario.actions().any(Action::chooses_messages) {
+pub fn unmet_choices(story: &Arc<Scenario>) -> Vec<Failure> {
+    if !story.actions().any(Action::chooses_messages) {
         return Vec::new();
     }
 
@@ -86,7 +86,7 @@ pub fn without_stale_choices(mut edited: Scenario) -> Scenario {
     }
 
     // Removing from the end keeps the earlier indexes valid.
-    let unmet = unmet_choices(&Labelled::plain(edited.clone()));
+    let unmet = unmet_choices(&Arc::new(edited.clone()));
     for failure in unmet.iter().rev() {
         let actions = &mut edited.steps[failure.step].actions;
         if let Some(index) = failure.action

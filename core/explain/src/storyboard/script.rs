@@ -5,12 +5,12 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use raft_sim_scenario::Scenario;
 
 use raft_core::Time;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_picture::setup::prelude_of;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MessageChoice, Predicate, Quiz, Step, Trigger};
@@ -44,14 +44,14 @@ impl StopText {
         }
     }
 
-    fn add_remark(&mut self, story: &Labelled, line: Line, action: &Action) {
+    fn add_remark(&mut self, story: &Scenario, line: Line, action: &Action) {
         self.line = line;
-        if let (Action::Stop(_), Some(pointer)) = (action, story.pointer(line.step)) {
+        if let (Action::Stop { .. }, Some(pointer)) = (action, story.steps[line.step].pointer()) {
             self.pointer = Some(pointer.clone());
         }
 
         match action {
-            Action::Note(text) | Action::Stop(text) if !text.is_empty() => self.texts.push(text.into()),
+            Action::Note(text) | Action::Stop { caption: text, .. } if !text.is_empty() => self.texts.push(text.into()),
             Action::Ask(quiz) => self.question = Some(Quiz::clone(quiz)),
             Action::Because(reason) => self.reason = reason.into(),
             Action::PointMessages(choice) => self.message_choices.push((line, MessageChoice::clone(choice))),
@@ -78,10 +78,10 @@ impl StopText {
 /// Returns the stops of a story, including those that its run never reaches.
 ///
 /// Texts with no action and no time between them form one stop.
-pub fn stops_in(story: &Labelled) -> Vec<StopText> {
+pub fn stops_in(story: &Scenario) -> Vec<StopText> {
     let mut reader =
         StopReader { story, is_drawn: story.is_drawn(), closed: Vec::new(), open: None, latest_time: Time::ZERO };
-    for (step_index, step) in story.scenario.steps.iter().enumerate() {
+    for (step_index, step) in story.steps.iter().enumerate() {
         reader.begin_step(step);
         for (action_index, action) in step.actions.iter().enumerate() {
             reader.read_action(Line::new(step_index, action_index), action);
@@ -93,7 +93,7 @@ pub fn stops_in(story: &Labelled) -> Vec<StopText> {
 }
 
 struct StopReader<'a> {
-    story: &'a Labelled,
+    story: &'a Scenario,
     is_drawn: bool,
     closed: Vec<StopText>,
     /// The stop that further remarks can still join.
@@ -157,8 +157,8 @@ pub fn followed_in(actions: &[Action]) -> Option<&MessageChoice> {
 }
 
 /// Returns the number of steps before the beginning of a story: 1 if the whiteboard has written a set-up, or else 0.
-pub fn hidden_steps(story: &Labelled) -> usize {
-    let Some(prelude) = prelude_of(&story.scenario) else { return 0 };
+pub fn hidden_steps(story: &Scenario) -> usize {
+    let Some(prelude) = prelude_of(&story) else { return 0 };
 
     // An older text lacks the line `drawn`, but only the whiteboard writes fillers (`write _=_`).
     let is_filler =

@@ -32,7 +32,6 @@ use raft_sim_picture::cause::{Candidates, Cause, PastMessages};
 use raft_sim_picture::mechanisms::{MechanismSet, lasting_key};
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::moment::{EXCHANGE_RECORDS, Pointed, ShownParts};
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Predicate, Scenario, Trigger};
 
 use super::aftermath;
@@ -52,7 +51,7 @@ const MAX_EXTRA_MOVES: u64 = 200_000;
 /// It keeps no history, so a copy costs about as much as its world.
 #[derive(Clone, Debug)]
 pub struct Walk {
-    story: Labelled,
+    story: Arc<Scenario>,
     stops: Arc<[StopText]>,
     run: RunByMove,
     trace: Trace,
@@ -137,18 +136,18 @@ pub enum Ending {
 
 impl Walk {
     /// Returns the beginning of a story, which follows its hidden set-up.
-    pub fn new(story: &Labelled) -> Walk {
+    pub fn new(story: &Arc<Scenario>) -> Walk {
         Walk::after_steps(story, hidden_steps(story))
     }
 
     /// Returns the start of a run, before any set-up.
-    pub fn from_start(story: &Labelled) -> Walk {
+    pub fn from_start(story: &Arc<Scenario>) -> Walk {
         Walk::after_steps(story, 0)
     }
 
     /// Returns a story at the stop with this number, from 1. The number 0 is its beginning. If the run does not reach
     /// the stop, the result is its end.
-    pub fn at_stop(story: &Labelled, number: usize) -> Walk {
+    pub fn at_stop(story: &Arc<Scenario>, number: usize) -> Walk {
         let mut walk = Walk::new(story);
         while walk.stops_reached < number {
             // One move at a time, because the moves of a long story would fill the memory.
@@ -159,9 +158,9 @@ impl Walk {
         walk
     }
 
-    fn after_steps(story: &Labelled, hidden: usize) -> Walk {
+    fn after_steps(story: &Arc<Scenario>, hidden: usize) -> Walk {
         let mut trace = Trace::new();
-        let mut run = Run::new(story.scenario.clone(), &mut trace);
+        let mut run = Run::new(story.clone(), &mut trace);
         while run.steps_done() < hidden && !run.is_halted() && run.step(&mut trace) {
             // The records and the metrics of a hidden step are no part of the story.
             trace = Trace::new();
@@ -171,7 +170,7 @@ impl Walk {
         let mut walk = Walk {
             story: story.clone(),
             stops: stops_in(story).into(),
-            mechanisms: MechanismSet::used_by(&story.scenario, &story.labels, run.world()),
+            mechanisms: MechanismSet::used_by(story, story.is_drawn(), run.world()),
             run: RunByMove::new(run),
             trace,
             stops_reached: 0,
@@ -249,7 +248,7 @@ impl Walk {
     pub fn ending(&self) -> Option<Ending> {
         let has_reached = |last: u64| self.event().is_some_and(|event| event >= last);
         if self.last_event.is_some_and(has_reached) || self.next_due().is_none() {
-            let is_complete = self.steps_done() == self.story.scenario.steps.len();
+            let is_complete = self.steps_done() == self.story.steps.len();
             return Some(if is_complete { Ending::Complete } else { Ending::Halted });
         }
 
@@ -258,7 +257,7 @@ impl Walk {
     }
 
     /// Returns the whole scenario with its labels, including the steps that are still to come.
-    pub fn story(&self) -> &Labelled {
+    pub fn story(&self) -> &Arc<Scenario> {
         &self.story
     }
 
@@ -358,7 +357,7 @@ impl Walk {
     /// Returns the content of a moving picture, which has the messages in flight.
     pub fn moment_in_motion(&self) -> Moment<'_> {
         let mut moment = Moment::of(self.world(), &self.recent);
-        moment.read_labelled(&self.story.scenario, &self.story.labels);
+        moment.read_scenario(&self.story);
         moment.show_mechanisms(self.world(), &self.recent, self.mechanisms);
         moment.pointed = self.pointed;
         moment
@@ -437,7 +436,7 @@ impl Walk {
         }
         self.instant = due;
 
-        let steps = &self.story.scenario.steps;
+        let steps = &self.story.steps;
         let is_later = |stop: &StopText| matches!(steps[stop.line.step].trigger, Trigger::At(time) if Some(time) > due);
         let mut possible_stops = self.stops[self.stops_reached..].iter().take_while(|stop| !is_later(stop));
         let needs_copy = possible_stops.any(|stop| stop.followed().is_some());
@@ -559,7 +558,7 @@ impl Iterator for Walk {
         self.records_of_event += records.iter().filter(|record| record.event == event).count();
 
         let line = if let Moved::Action(line) = moved { Some(line) } else { None };
-        let action = line.map(|line| &self.story.scenario.steps[line.step].actions[line.action]);
+        let action = line.map(|line| &self.story.steps[line.step].actions[line.action]);
         let is_remark = action.map_or(moved == Moved::Wait, Action::is_remark);
 
         // The last of the many messages that `settle` delivers matters no more than the others.

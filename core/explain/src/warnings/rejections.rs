@@ -99,7 +99,7 @@ impl Request {
 
 fn is_shown_on_purpose(scenario: &Scenario, line: Line) -> bool {
     let mut later = scenario.steps[line.step].actions[line.action..].iter();
-    later.any(|action| matches!(action, Action::Note(_) | Action::Stop(_) | Action::Mark(_)))
+    later.any(|action| matches!(action, Action::Note(_) | Action::Stop { .. } | Action::Mark(_)))
 }
 
 /// Returns the warning about a decision, if it is a rejection.

@@ -5,7 +5,6 @@ use raft_sim_engine::world::World;
 use raft_sim_scenario::bugs::{self, HostMistake};
 pub use raft_sim_scenario::document::Mechanism;
 use raft_sim_scenario::document::PICTURE_MECHANISMS;
-use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::{Action, Change, Network, Protocol, Reads, Replication, Scenario, Scope, Set};
 
 use super::keywords::mechanisms_named_in;
@@ -34,11 +33,11 @@ impl MechanismSet {
     }
 
     /// Returns the mechanisms that a scenario uses. Its world, at any time, has the settings of its preset.
-    pub fn used_by(scenario: &Scenario, labels: &Labels, world: &World) -> MechanismSet {
+    pub fn used_by(scenario: &Scenario, is_drawn: bool, world: &World) -> MechanismSet {
         let mut set = MechanismSet::default();
 
         // A drawn story gets only the fixed mechanisms below, so that adding a move does not change its earlier stops.
-        if !labels.is_drawn(scenario) {
+        if !is_drawn {
             let settings = world.settings().all();
             set = MechanismSet::of_text(scenario);
             set.add(Mechanism::Votes);

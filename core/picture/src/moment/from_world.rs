@@ -93,7 +93,7 @@ impl<'a> Moment<'a> {
 
     /// Adds mechanisms. Of the records, it needs those with a [`lasting_key`](crate::mechanisms::lasting_key).
     ///
-    /// Call it after `read_labelled`, whose sites it reads, and before `hide_verdicts`, which it would partly undo.
+    /// Call it after `read_scenario`, whose sites it reads, and before `hide_verdicts`, which it would partly undo.
     pub fn show_mechanisms(&mut self, world: &World, records: &[Record], set: MechanismSet) {
         self.mechanisms = Mechanisms::of(world, &records[records.len().saturating_sub(MAX_RECORDS)..], set);
         self.add_missing_votes();

@@ -27,7 +27,6 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Store};
 use raft_sim_engine::world::node_host::Condition;
-use raft_sim_scenario::labels::{Labels, NO_LABELS};
 use raft_sim_scenario::operation::FILLER;
 use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
@@ -282,13 +281,13 @@ impl<'a> Moment<'a> {
         server.has_heard_of_removal || self.members_for(server).is_some_and(|members| !members.votes(server.id))
     }
 
-    /// Adds what only the scenario knows: its sites, and whether its story is about values at all.
+    /// Adds what only the scenario knows: its sites, its look, and whether its story is about values at all.
     pub fn read_scenario(&mut self, scenario: &'a Scenario) {
-        self.read_labelled(scenario, &NO_LABELS);
+        self.read_scenario_as(scenario, scenario.is_drawn());
     }
 
-    /// Does the same for a scenario with labels, which can give it the look of a drawn story.
-    pub fn read_labelled(&mut self, scenario: &'a Scenario, labels: &Labels) {
+    /// Does the same with or without the look of a drawn story, which such a story loses once its timers run.
+    pub fn read_scenario_as(&mut self, scenario: &'a Scenario, is_drawn: bool) {
         self.sites = &scenario.sites;
 
         // A heavy load is drawn as bars and flows, which would hide the snapshot that a story is about. The word alone
@@ -301,7 +300,7 @@ impl<'a> Moment<'a> {
             self.clients.clear();
             self.hide_values();
         }
-        if labels.is_drawn(scenario) {
+        if is_drawn {
             self.clients.retain(|client| !is_request_of_setup(scenario, client.id, client.serial));
             self.show_as_drawn();
         }

@@ -15,7 +15,7 @@ pub fn is_told_without_logs(scenario: &Scenario) -> bool {
     let mut has_texts = false;
     for action in scenario.actions() {
         let text: &str = match action {
-            Action::Note(text) | Action::Stop(text) => text,
+            Action::Note(text) | Action::Stop { caption: text, .. } => text,
             Action::Ask(quiz) => &quiz.question,
             _ => continue,
         };

@@ -12,9 +12,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::statements::{LOST_WRITE, STATEMENTS};
-use super::{DocumentRun, Extras, OnLine};
-use crate::format::{continues_condition, header, trigger};
-use crate::{Action, format_action, sites};
+use super::{DocumentRun, LessonLines, LevelLines, OnLine};
+use crate::format::{self as scenario, continues_condition, header, trigger};
+use crate::{Action, format_action};
 
 /// The statement for the button that ends a run.
 const SWITCH: &str = "switch";
@@ -28,12 +28,12 @@ struct SharedLine {
 }
 
 pub(super) fn format(runs: &[DocumentRun]) -> String {
-    runs.chunk_by(|one, next| one.extras.detour == next.extras.detour).map(section).collect()
+    runs.chunk_by(|one, next| one.lesson.detour == next.lesson.detour).map(section).collect()
 }
 
 /// Returns the text of the runs before the first detour, or of those of one detour.
 fn section(runs: &[DocumentRun]) -> String {
-    let mut out = match &runs[0].extras.detour {
+    let mut out = match &runs[0].lesson.detour {
         Some(name) => format!("detour {}\n", name.value),
         None => "raft 1\n".into(),
     };
@@ -74,16 +74,9 @@ fn shared_lines(runs: &[DocumentRun]) -> Vec<SharedLine> {
 
 fn header_lines(run: &DocumentRun) -> Vec<String> {
     // Without `..`, a new field does not compile until it is written.
-    let Extras {
-        labels,
-        points: _,
-        shown_parts,
-        buttons: _,
-        options: _,
-        detour: _,
-        price,
-        control,
-        level_name,
+    let LessonLines { shown_parts, buttons: _, options: _, detour: _, price, control } = &run.lesson;
+    let LevelLines {
+        name,
         broken_rule,
         cards,
         goal_is_lost_write,
@@ -94,13 +87,12 @@ fn header_lines(run: &DocumentRun) -> Vec<String> {
         hints,
         won,
         teaches,
-    } = &run.extras;
+    } = &run.level;
 
     let mut of_scenario = String::new();
     header(&run.scenario, &mut of_scenario);
-    let mut lines: Vec<String> = level_name.iter().map(|name| format!("level {}", name.value)).collect();
+    let mut lines: Vec<String> = name.iter().map(|name| format!("level {}", name.value)).collect();
     lines.extend(of_scenario.lines().map(String::from));
-    lines.extend(labels.lines());
 
     // The statements of a lesson.
     lines.extend(shown_parts.iter().map(|parts| [&["show"], &parts[..]].concat().join(" ")));
@@ -127,13 +119,12 @@ fn header_lines(run: &DocumentRun) -> Vec<String> {
 }
 
 fn step_lines(run: &DocumentRun, step: usize) -> Vec<String> {
-    let mut lines = sites::actions(&run.scenario.steps[step].actions, &run.scenario.sites);
-    lines.extend(run.extras.labels.pointers.get(&run.scenario, step).map(|pointer| format!("{pointer}")));
+    let mut lines = scenario::step_lines(&run.scenario.steps[step], &run.scenario.sites);
 
-    for button in run.extras.buttons.iter().map(|button| &button.value).filter(|button| button.step == step) {
+    for button in run.lesson.buttons.iter().map(|button| &button.value).filter(|button| button.step == step) {
         lines.push(format!("{} {}", if button.is_switch { SWITCH } else { "press" }, button.words));
     }
-    for option in run.extras.options.iter().map(|option| &option.value).filter(|option| option.step == step) {
+    for option in run.lesson.options.iter().map(|option| &option.value).filter(|option| option.step == step) {
         lines.push(format!("option {}: {}", option.detour, option.words));
     }
     lines

@@ -1,5 +1,5 @@
-//! The parser of a document. It selects the lines of each run, and gives them to the parser of scenarios together with
-//! the table of further statements.
+//! The parser of a document. It selects the lines of each run, and gives them to the parser of runs together with
+//! the statements of its own kind.
 //!
 //! Only a lesson has several runs. Its text has *sections*: the main one, and one from each `detour` line on. A section
 //! has one run, and one more for each `switch`. Each line belongs to all runs of its section, unless it starts with
@@ -10,11 +10,12 @@ use alloc::vec::Vec;
 
 use raft_core::compact;
 
-use super::statements::{self, ParseExtra};
-use super::{DocumentKind, DocumentRun, Extras, OnLine, PICTURE_PARTS, used_names};
+use super::statements::{self, OwnLines, ParseOwn};
+use super::{DocumentKind, DocumentRun, LessonLines, OnLine, PICTURE_PARTS, used_names};
+use crate::labels::Labels;
 use crate::lex::{Line, Result, Roster};
 use crate::parse::{self, Statement, at_start, is_trigger};
-use crate::pointer::caption_of;
+use crate::pointer::{Pointer, caption_of};
 use crate::{Action, MAX_BYTES, MAX_MISTAKES, ParseError, Parsed, Problem, Scenario, spelling};
 
 /// The maximum number of runs of a lesson.
@@ -26,14 +27,19 @@ const MAX_RUNS_OF_A_DETOUR: usize = 4;
 
 type OrMistakes<T> = core::result::Result<T, Vec<ParseError>>;
 
-/// Parses the runs of a text. `number` turns the number of a line into the one that the user knows.
-pub(crate) fn runs(text: &str, number: &dyn Fn(u32) -> u32) -> OrMistakes<Vec<DocumentRun>> {
+/// Parses the runs of a text as a kind of document, or for `None` as the kind that the text has. `number` turns the
+/// number of a line into the one that the user knows.
+pub(crate) fn runs(
+    text: &str,
+    kind: Option<DocumentKind>,
+    number: &dyn Fn(u32) -> u32,
+) -> OrMistakes<Vec<DocumentRun>> {
     if text.len() > MAX_BYTES {
         return Err(Vec::from([at_start(Problem::TooBig)]));
     }
 
     let text = text.strip_prefix('\u{FEFF}').unwrap_or(text);
-    let kind = DocumentKind::of(text);
+    let kind = kind.unwrap_or_else(|| DocumentKind::of(text));
     let empty_roster = Roster::default();
     let lines: Vec<Line<'_>> =
         text.lines().zip(1..).map(|(text, at)| Line::new(text, number(at), &empty_roster)).collect();
@@ -82,8 +88,8 @@ fn add_detours(runs: &mut Vec<DocumentRun>, opening: Option<Line<'_>>, lines: &[
         let detour_lines: Vec<Line<'_>> = opening.iter().chain(detour).copied().collect();
         let detour_runs = section(&detour_lines, DocumentKind::Lesson, MAX_RUNS_OF_A_DETOUR)?;
 
-        let name = &detour_runs[0].extras.detour;
-        if runs.iter().any(|run| run.extras.detour == *name) {
+        let name = &detour_runs[0].lesson.detour;
+        if runs.iter().any(|run| run.lesson.detour == *name) {
             return mistake(Problem::Twice("the line"));
         }
         runs.extend(detour_runs);
@@ -137,7 +143,7 @@ fn section(lines: &[Line<'_>], kind: DocumentKind, max_runs: usize) -> OrMistake
 pub(crate) fn check_statement(mut line: Line<'_>, in_steps: bool) -> Result<()> {
     take_only(&mut line, MAX_RUNS)?;
     let Some((row, mut rest)) = statements::find(line) else { return parse::check_statement(line, in_steps) };
-    (row.parse.read)(&mut Extras::default(), &mut rest, in_steps.then_some(0))?;
+    (row.parse.read)(&mut OwnLines::default(), &mut rest, in_steps.then_some(0))?;
     rest.end()
 }
 
@@ -211,35 +217,38 @@ fn lines_of_run<'a>(lines: &[Line<'a>], run: usize, run_count: usize, mistakes: 
 }
 
 fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> OrMistakes<DocumentRun> {
-    let is_extra = |line: &Line<'_>| statements::find(*line).is_some_and(|(row, _)| row.parse.kinds.contains(&kind));
-    // The further statements can stand anywhere, even above `raft 1`.
-    let opening = lines.iter().position(|line| line.peek().is_some() && !is_extra(line)).unwrap_or(0);
+    let is_own = |line: &Line<'_>| statements::find(*line).is_some_and(|(row, _)| row.parse.kinds.contains(&kind));
+    // The statements of this kind can stand anywhere, even above `raft 1`.
+    let opening = lines.iter().position(|line| line.peek().is_some() && !is_own(line)).unwrap_or(0);
     let names = parse::names_of(&lines[opening..]).map_err(|mistake| [mistake])?;
 
-    let mut extras = Extras::default();
+    let mut own = OwnLines::default();
     let parsed = parse::parse_lines(lines, &names, &mut |line, step| {
         let (row, mut rest) = statements::find(line)?;
         if !row.parse.kinds.contains(&kind) {
             return Some(Err(line.error_here(wrong_kind(row)?)));
         }
-        Some((row.parse.read)(&mut extras, &mut rest, step).and_then(|()| rest.end()))
+        Some((row.parse.read)(&mut own, &mut rest, step).and_then(|()| rest.end()))
     });
 
     match parsed {
-        Ok(Parsed { scenario, lines }) => {
-            attach_pointers(&mut extras, &scenario)?;
-            Ok(DocumentRun { scenario, lines, extras })
+        Ok(Parsed { mut scenario, lines }) => {
+            scenario.labels = own.labels;
+            attach_pointers(own.points, &mut scenario)?;
+            Ok(DocumentRun { scenario, lines, lesson: own.lesson, level: own.level })
         }
         Err(mistakes) => {
-            Err(mistakes.into_iter().map(|mistake| explain(mistake, lines, &names, &extras, kind)).collect())
+            Err(mistakes.into_iter().map(|mistake| explain(mistake, lines, &names, &own.labels, kind)).collect())
         }
     }
 }
 
-/// Returns the problem with a statement of another kind of document. `None` leaves a statement of a lesson to the
-/// parser of scenarios, which reports it as unknown.
-fn wrong_kind(row: &Statement<ParseExtra>) -> Option<Problem> {
+/// Returns the problem with a statement of another kind of document. `None` leaves it to the table of every run,
+/// which reports it as unknown.
+fn wrong_kind(row: &Statement<ParseOwn>) -> Option<Problem> {
     Some(match row.parse.kinds {
+        // This line is in a text that is read as a scenario.
+        _ if row.word == "level" => return None,
         [DocumentKind::Level] => Problem::Expected("the line \"level NAME\" above a statement of a level"),
         _ if row.word == "point" => {
             Problem::Expected("no \"point\" other than \"point messages\" in a lesson or a level")
@@ -251,22 +260,22 @@ fn wrong_kind(row: &Statement<ParseExtra>) -> Option<Problem> {
     })
 }
 
-/// Moves the `point` lines into the labels, now that the stops are known.
-fn attach_pointers(extras: &mut Extras, scenario: &Scenario) -> OrMistakes<()> {
-    for OnLine { line, value: (step, pointer) } in core::mem::take(&mut extras.points) {
+/// Gives the `point` lines to their stops, now that these are known.
+fn attach_pointers(points: Vec<OnLine<(usize, Pointer)>>, scenario: &mut Scenario) -> OrMistakes<()> {
+    for OnLine { line, value: (step, pointer) } in points {
         if caption_of(&scenario.steps[step]).is_none() {
             let problem = Problem::Expected(statements::STOP_ABOVE_POINT);
             return Err(Vec::from([ParseError { line, found: "point".into(), ..at_start(problem) }]));
         }
-        extras.labels.pointers.set(scenario, step, Some(pointer));
+        scenario.steps[step].set_pointer(Some(pointer));
     }
     Ok(())
 }
 
-/// Improves a mistake with what the parser of scenarios does not know: the `name` lines and the further statements.
-fn explain(mistake: ParseError, lines: &[Line<'_>], names: &Roster, extras: &Extras, kind: DocumentKind) -> ParseError {
+/// Improves a mistake with what the parser of runs does not know: the `name` lines and the statements of this kind.
+fn explain(mistake: ParseError, lines: &[Line<'_>], names: &Roster, labels: &Labels, kind: DocumentKind) -> ParseError {
     if let Some(line) = lines.iter().find(|line| line.number == mistake.line)
-        && let Some(correction) = used_names::correction(*line, names, &extras.labels)
+        && let Some(correction) = used_names::correction(*line, names, labels)
     {
         return correction;
     }
@@ -292,8 +301,8 @@ fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> 
 
     // The text may be a lesson only because of a needless `only 1`, which the formatter drops. A `show` with all parts
     // keeps it a lesson.
-    if runs[0].extras == Extras::default() {
-        runs[0].extras.shown_parts = Some(PICTURE_PARTS.into());
+    if runs[0].lesson == LessonLines::default() {
+        runs[0].lesson.shown_parts = Some(PICTURE_PARTS.into());
     }
     Ok(())
 }
@@ -302,7 +311,7 @@ fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> 
 fn check_switches(runs: &[DocumentRun], switches: &[Line<'_>]) -> Result<()> {
     let mut ended = Vec::new();
     for switch in switches {
-        let has_switch = |run: &usize| runs[*run].extras.buttons.iter().any(|button| button.line == switch.number);
+        let has_switch = |run: &usize| runs[*run].lesson.buttons.iter().any(|button| button.line == switch.number);
         let owners: Vec<usize> = (0..runs.len()).filter(has_switch).collect();
 
         match owners[..] {

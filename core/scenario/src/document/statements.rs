@@ -1,42 +1,52 @@
-//! The statements that a document has beyond those of a scenario. The parser, the repairs, the completion, the
-//! highlighting and the reference all read this table.
+//! The statements that only one kind of document has: the labels of a scenario, and the lines of a lesson or a level.
+//! They can stand on any line, even above `raft 1`. The parser, the repairs, the completion, the highlighting and the
+//! reference all read this table. The statements of every run are in `parse/header.rs` and `parse/action.rs`.
 //!
-//! A new statement needs a row here, a field of `Extras`, a line in `format.rs`, and a generator in
-//! `tests/it/documents.rs`. `Action` and `Settings` are released and cannot grow, so a new action or setting is a
-//! statement too. The engine runs only a `Scenario`, so such a value also needs a way to the engine. `Labels` is the
-//! example: `DocumentRun::labelled` carries it beside the scenario.
+//! A new statement needs a row here, and a field of `Labels`, `LessonLines` or `LevelLines`. `Labels::lines` or
+//! `format.rs` writes it, and `tests/it/documents.rs` generates it.
 
 use alloc::string::String;
+use alloc::vec::Vec;
 
 use raft_core::{Index, Position, Term};
 
-use super::{DocumentKind, Extras, OnLine, PICTURE_MECHANISMS, PICTURE_PARTS, StepButton, StepOption};
-use crate::labels::MAX_NAME;
+use super::{DocumentKind, LessonLines, LevelLines, OnLine, PICTURE_MECHANISMS, PICTURE_PARTS, StepButton, StepOption};
+use crate::labels::{Labels, MAX_NAME};
 use crate::lex::{Line, Result};
 use crate::operation::ClientId;
 use crate::parse::{ACTIONS, Statement, select};
 use crate::pointer::Pointer;
 use crate::{Action, MAX_LOG, MAX_NUMBER, MAX_TEXT, Problem, Which, clean_text};
 
+/// The values of these statements, while the parser collects those of a run.
+#[derive(Default)]
+pub(crate) struct OwnLines {
+    pub(super) labels: Labels,
+    /// The `point` lines with their steps. Such a line can stand above its `stop`.
+    pub(super) points: Vec<OnLine<(usize, Pointer)>>,
+    pub(super) lesson: LessonLines,
+    pub(super) level: LevelLines,
+}
+
 /// Reads the rest of a line. The last argument is the index of the current step; `None` in the header.
-type Read = fn(&mut Extras, &mut Line<'_>, Option<usize>) -> Result<()>;
+type Read = fn(&mut OwnLines, &mut Line<'_>, Option<usize>) -> Result<()>;
 
 /// The kinds of documents that have a statement, and its parser.
-pub(crate) struct ParseExtra {
+pub(crate) struct ParseOwn {
     pub(crate) kinds: &'static [DocumentKind],
     pub(crate) read: Read,
 }
 
-const fn of_scenario(read: Read) -> ParseExtra {
-    ParseExtra { kinds: &[DocumentKind::Scenario], read }
+const fn of_scenario(read: Read) -> ParseOwn {
+    ParseOwn { kinds: &[DocumentKind::Scenario], read }
 }
 
-const fn of_lesson(read: Read) -> ParseExtra {
-    ParseExtra { kinds: &[DocumentKind::Lesson], read }
+const fn of_lesson(read: Read) -> ParseOwn {
+    ParseOwn { kinds: &[DocumentKind::Lesson], read }
 }
 
-const fn of_level(read: Read) -> ParseExtra {
-    ParseExtra { kinds: &[DocumentKind::Level], read }
+const fn of_level(read: Read) -> ParseOwn {
+    ParseOwn { kinds: &[DocumentKind::Level], read }
 }
 
 /// The maximum length of the name of a level or a detour.
@@ -52,27 +62,27 @@ pub(super) const STOP_ABOVE_POINT: &str = "a step with a \"stop\" above \"point\
 ///
 /// `takes` is more than documentation: the parser and the highlighter compare it with `TEXT` to recognise a free text.
 /// The parser also looks for the ending `: TEXT`.
-pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
+pub(crate) const STATEMENTS: &[Statement<ParseOwn>] = &[
     Statement {
         word: "drawn",
         takes: "",
         does: "Marks a story of the whiteboard: its link opens there, and its pictures have no timers.",
         example: "drawn",
-        parse: of_scenario(|extras, line, _| set_flag(&mut extras.labels.says_drawn, line)),
+        parse: of_scenario(|own, line, _| set_flag(&mut own.labels.says_drawn, line)),
     },
     Statement {
         word: "starts-at-stop",
         takes: "",
         does: "The story opens at its first stop, unless it has an `about` line.",
         example: "starts-at-stop",
-        parse: of_scenario(|extras, line, _| set_flag(&mut extras.labels.starts_at_stop, line)),
+        parse: of_scenario(|own, line, _| set_flag(&mut own.labels.starts_at_stop, line)),
     },
     Statement {
         word: "ends-at-stop",
         takes: "",
         does: "If the last step ends with a caption and no question, the story ends there, without waiting for pending work such as a client's retry.",
         example: "ends-at-stop",
-        parse: of_scenario(|extras, line, _| set_flag(&mut extras.labels.ends_at_stop, line)),
+        parse: of_scenario(|own, line, _| set_flag(&mut own.labels.ends_at_stop, line)),
     },
     Statement {
         word: "name",
@@ -86,10 +96,10 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "N",
         does: "The first index that has a column in the picture. The entries before it are folded.",
         example: "first-index 9",
-        parse: of_scenario(|extras, line, _| {
+        parse: of_scenario(|own, line, _| {
             let index = line.number("an index such as \"first-index 9\"", 1, MAX_LOG as u64)?;
-            once(line, extras.labels.first_index() > 1)?;
-            extras.labels.set_first_index(index);
+            once(line, own.labels.first_index() > 1)?;
+            own.labels.set_first_index(index);
             Ok(())
         }),
     },
@@ -112,17 +122,17 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "TEXT",
         does: "The words on the button of this stop.",
         example: "press Crash S1",
-        parse: of_lesson(|extras, line, step| button(line, step).map(|button| extras.buttons.push(button))),
+        parse: of_lesson(|own, line, step| button(line, step).map(|button| own.lesson.buttons.push(button))),
     },
     Statement {
         word: "switch",
         takes: "TEXT",
         does: "The button that ends this run of a lesson, and begins the next one.",
         example: "switch Ask a majority",
-        parse: of_lesson(|extras, line, step| {
+        parse: of_lesson(|own, line, step| {
             let mut button = button(line, step)?;
             button.value.is_switch = true;
-            extras.buttons.push(button);
+            own.lesson.buttons.push(button);
             Ok(())
         }),
     },
@@ -138,9 +148,9 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "NAME",
         does: "Begins the runs of a wrong rule. They have their own header and steps, up to the next detour.",
         example: "detour deputy",
-        parse: of_lesson(|extras, line, _| {
+        parse: of_lesson(|own, line, _| {
             let name = link_name(line, "a name of small letters, digits and hyphens such as \"detour deputy\"")?;
-            extras.detour = Some(OnLine { line: line.number, value: name });
+            own.lesson.detour = Some(OnLine { line: line.number, value: name });
             Ok(())
         }),
     },
@@ -156,8 +166,8 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "",
         does: "Marks the last run of a detour as its control run, in which the right rule meets the same faults. The reader may watch its stops.",
         example: "control",
-        parse: of_lesson(|extras, line, _| {
-            once(line, extras.control.replace(OnLine { line: line.number, value: () }).is_some())
+        parse: of_lesson(|own, line, _| {
+            once(line, own.lesson.control.replace(OnLine { line: line.number, value: () }).is_some())
         }),
     },
     Statement {
@@ -180,9 +190,9 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "TEXT",
         does: "The broken rule of a level in words.",
         example: "broken A server votes [once in a term|for everybody].",
-        parse: of_level(|extras, line, _| {
+        parse: of_level(|own, line, _| {
             let sentence = OnLine { line: line.number, value: sentence(line)? };
-            once(line, extras.broken_rule.replace(sentence).is_some())
+            once(line, own.level.broken_rule.replace(sentence).is_some())
         }),
     },
     Statement {
@@ -197,9 +207,9 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: LOST_WRITE,
         does: "The player must lose a write that was saved.",
         example: "goal a saved write is lost",
-        parse: of_level(|extras, line, _| {
+        parse: of_level(|own, line, _| {
             LOST_WRITE.split(' ').try_for_each(|word| line.want_word(word, "\"goal a saved write is lost\""))?;
-            set_flag(&mut extras.goal_is_lost_write, line)
+            set_flag(&mut own.level.goal_is_lost_write, line)
         }),
     },
     Statement {
@@ -207,9 +217,9 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "N",
         does: "The least known number of moves that win the level.",
         example: "best 4",
-        parse: of_level(|extras, line, _| {
+        parse: of_level(|own, line, _| {
             let moves = line.number("a number of moves such as \"best 4\"", 1, u32::MAX.into())?;
-            once(line, extras.fewest_moves.replace(moves as usize).is_some())
+            once(line, own.level.fewest_moves.replace(moves as usize).is_some())
         }),
     },
     Statement {
@@ -217,13 +227,13 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "MOVES",
         does: "The moves of a win, as after \"&moves=\" in its link. The hints steer towards it.",
         example: "solution w11s12t3s23",
-        parse: of_level(|extras, line, _| {
+        parse: of_level(|own, line, _| {
             const WHAT: &str = "the moves in the link of a win such as \"solution w11s12t3s23\"";
             let moves = line.want(WHAT)?;
             if !moves.text.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
                 return Err(line.error(moves, Problem::Expected(WHAT)));
             }
-            once(line, extras.solution.replace(OnLine { line: line.number, value: moves.text.into() }).is_some())
+            once(line, own.level.solution.replace(OnLine { line: line.number, value: moves.text.into() }).is_some())
         }),
     },
     Statement {
@@ -231,9 +241,9 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "",
         does: "Giving up ends the level, and counts as a win.",
         example: "give-up",
-        parse: of_level(|extras, line, _| match line.peek() {
+        parse: of_level(|own, line, _| match line.peek() {
             Some(word) => Err(line.error(word, Problem::Expected("the end of the line (write a text after \"won\")"))),
-            None => set_flag(&mut extras.can_give_up, line),
+            None => set_flag(&mut own.level.can_give_up, line),
         }),
     },
     Statement {
@@ -248,40 +258,40 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "TEXT",
         does: "A hint for the player. The weakest one comes first.",
         example: "hint Only a leader takes a write.",
-        parse: of_level(|extras, line, _| sentence(line).map(|hint| extras.hints.push(hint))),
+        parse: of_level(|own, line, _| sentence(line).map(|hint| own.level.hints.push(hint))),
     },
     Statement {
         word: "won",
         takes: "TEXT",
         does: "A sentence that the player reads after a win.",
         example: "won Two leaders share a term.",
-        parse: of_level(|extras, line, _| sentence(line).map(|sentence| extras.won.push(sentence))),
+        parse: of_level(|own, line, _| sentence(line).map(|sentence| own.level.won.push(sentence))),
     },
     Statement {
         word: "teaches",
         takes: "TEXT",
         does: "The lesson of a level in one sentence, which a win shows first.",
         example: "teaches Two majorities share a server.",
-        parse: of_level(|extras, line, _| {
+        parse: of_level(|own, line, _| {
             let sentence = sentence(line)?;
-            once(line, extras.teaches.replace(sentence).is_some())
+            once(line, own.level.teaches.replace(sentence).is_some())
         }),
     },
 ];
 
-/// Returns the row for a line, and the line after its first word; `None` for a line of a plain scenario.
-pub(crate) fn find(mut line: Line<'_>) -> Option<(&'static Statement<ParseExtra>, Line<'_>)> {
+/// Returns the row for a line, and the line after its first word; `None` for a statement of every run.
+pub(crate) fn find(mut line: Line<'_>) -> Option<(&'static Statement<ParseOwn>, Line<'_>)> {
     let row = Statement::find(STATEMENTS, line.take()?.text)?;
 
     // Scenarios have statements that start with `point` and `goal`, too.
     let mut ahead = line;
-    let is_extra = match row.word {
+    let is_own = match row.word {
         "point" => !ahead.take_if("messages"),
         // `a` alone can be a key: `goal a = 1`.
         "goal" => ahead.take()?.text == "a" && ahead.take_if("saved"),
         _ => true,
     };
-    is_extra.then_some((row, line))
+    is_own.then_some((row, line))
 }
 
 /// Returns the first words of the statements that a kind of document has.
@@ -310,21 +320,21 @@ fn text(line: &mut Line<'_>, what: &'static str) -> Result<String> {
     if text.is_empty() { Err(line.error_here(Problem::Expected(what))) } else { Ok(text) }
 }
 
-fn name(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+fn name(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
     // A later step can add the server.
     let (word, server) = line.new_server()?;
-    if extras.labels.own_name(server).is_some() {
+    if own.labels.own_name(server).is_some() {
         return Err(line.error(word, Problem::Twice("the name of")));
     }
 
     let taken = line.error_here(Problem::Twice("the name"));
-    extras.labels.set_name(server, &line.take_text(MAX_NAME)?).map_err(|_| taken)
+    own.labels.set_name(server, &line.take_text(MAX_NAME)?).map_err(|_| taken)
 }
 
-fn point(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>) -> Result<()> {
+fn point(own: &mut OwnLines, line: &mut Line<'_>, step: Option<usize>) -> Result<()> {
     const WHAT: &str = "one target such as \"point entry 3 term 2\"";
     let step = step.ok_or_else(|| line.error_at_start(Problem::Expected(STOP_ABOVE_POINT)))?;
-    once(line, extras.points.iter().any(|point| point.value.0 == step))?;
+    once(line, own.points.iter().any(|point| point.value.0 == step))?;
 
     let target = line.peek().ok_or_else(|| line.error_here(Problem::Expected(WHAT)))?;
     let pointer = if line.take_if("entry") {
@@ -341,12 +351,12 @@ fn point(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>) -> Resul
         Pointer::Server(line.server()?)
     };
 
-    extras.points.push(OnLine { line: line.number, value: (step, pointer) });
+    own.points.push(OnLine { line: line.number, value: (step, pointer) });
     Ok(())
 }
 
-fn show(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
-    let parts = extras.shown_parts.get_or_insert_default();
+fn show(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+    let parts = own.lesson.shown_parts.get_or_insert_default();
     while let Some(word) = line.take() {
         let known = || PICTURE_PARTS.into_iter().chain(PICTURE_MECHANISMS.map(|(word, _)| word));
         let part = known().find(|part| *part == word.text);
@@ -361,7 +371,7 @@ fn button(line: &mut Line<'_>, step: Option<usize>) -> Result<OnLine<StepButton>
     Ok(OnLine { line: line.number, value: StepButton { step, words, is_switch: false } })
 }
 
-fn option(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>) -> Result<()> {
+fn option(own: &mut OwnLines, line: &mut Line<'_>, step: Option<usize>) -> Result<()> {
     const WHAT: &str = "the name of a detour with the text of its button such as \"option deputy: Make S2 the deputy\"";
     let step = step.ok_or_else(|| line.error_at_start(Problem::Expected("a step with a \"stop\" above a button")))?;
 
@@ -372,18 +382,18 @@ fn option(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>) -> Resu
     )?;
     before_colon.end().map_err(|_| before_colon.error_here(Problem::Expected(WHAT)))?;
 
-    extras.options.push(OnLine { line: line.number, value: StepOption { step, detour, words: text(line, WHAT)? } });
+    own.lesson.options.push(OnLine { line: line.number, value: StepOption { step, detour, words: text(line, WHAT)? } });
     Ok(())
 }
 
-fn price(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+fn price(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
     let sentence = OnLine { line: line.number, value: sentence(line)? };
-    once(line, extras.price.replace(sentence).is_some())
+    once(line, own.lesson.price.replace(sentence).is_some())
 }
 
-fn level(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+fn level(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
     let name = link_name(line, "a name of small letters, digits and hyphens such as \"level two-votes\"")?;
-    once(line, extras.level_name.replace(OnLine { line: line.number, value: name }).is_some())
+    once(line, own.level.name.replace(OnLine { line: line.number, value: name }).is_some())
 }
 
 /// Takes a name that can be part of a URL.
@@ -398,23 +408,23 @@ fn link_name(line: &mut Line<'_>, what: &'static str) -> Result<String> {
     Ok(name.text.into())
 }
 
-fn card(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+fn card(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
     const WHAT: &str = "a request without a server such as \"card write x=1 by C1\"";
     let start = line.peek().ok_or_else(|| line.error_here(Problem::Expected(WHAT)))?;
     let Action::Request { operation, to: None, by } = action(line, WHAT)? else {
         return Err(line.error_from(start, Problem::Expected(WHAT)));
     };
-    extras.cards.push(OnLine { line: line.number, value: (by.unwrap_or(ClientId(1)), operation) });
+    own.level.cards.push(OnLine { line: line.number, value: (by.unwrap_or(ClientId(1)), operation) });
     Ok(())
 }
 
-fn guide(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+fn guide(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
     const WHAT: &str = "a move with its sentence such as \"guide timeout S1: Time out S1.\"";
     let mut before_colon = line.take_until(':');
     let action = action(&mut before_colon, WHAT)?;
     before_colon.end().map_err(|_| before_colon.error_here(Problem::Expected(WHAT)))?;
 
-    extras.guide.push(OnLine { line: line.number, value: (action, text(line, WHAT)?) });
+    own.level.guide.push(OnLine { line: line.number, value: (action, text(line, WHAT)?) });
     Ok(())
 }
 

@@ -372,7 +372,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         takes: "[TEXT]",
         does: "Pauses play until the reader continues.",
         example: "stop Who can still win?",
-        parse: Parse::TextOrEmpty(MAX_TEXT, Action::Stop),
+        parse: Parse::TextOrEmpty(MAX_TEXT, Action::stop),
     },
     Statement {
         word: "ask",

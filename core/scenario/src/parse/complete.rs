@@ -13,7 +13,8 @@ use raft_core::compact;
 use super::{ACTIONS, HEADER, PREDICATES, Parser, Statement, TRIGGERS, header, is_trigger, lines, statements};
 use crate::bugs;
 use crate::document::parse::{after_only, first_word};
-use crate::document::{self, DocumentKind, Extras};
+use crate::document::statements::OwnLines;
+use crate::document::{self, DocumentKind};
 use crate::highlighting::picks_messages;
 use crate::keywords::{KINDS, STATES};
 use crate::lex::{CURSOR, Line, Result, Roster};
@@ -48,18 +49,18 @@ pub struct Offer {
 
 /// Returns the possible continuations at the cursor, `at` in bytes. Other lines may have errors.
 pub fn complete(text: &str, at: usize) -> Help {
-    complete_in(None, text, at)
+    complete_in(DocumentKind::Scenario, text, at)
 }
 
-/// Does the same for a document of a kind; `None` offers only what [`parse`](super::parse) accepts.
-pub(crate) fn complete_in(kind: Option<DocumentKind>, text: &str, at: usize) -> Help {
+/// Does the same for a document of a kind.
+pub(crate) fn complete_in(kind: DocumentKind, text: &str, at: usize) -> Help {
     let cursor = (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
     let line_start = text[..cursor].rfind('\n').map_or(0, |newline| newline + 1);
     let line_end = cursor + text[cursor..].find('\n').unwrap_or(text.len() - cursor);
     let names = roster_around(text, line_start..line_end);
 
     let mut statement = &text[line_start..cursor];
-    if kind == Some(DocumentKind::Lesson) {
+    if kind == DocumentKind::Lesson {
         statement = strip_only(statement, &names);
     }
     let (before, typed) = statement.split_at(word_start(statement));
@@ -113,7 +114,7 @@ fn word_start(before: &str) -> usize {
 
 /// The position of the cursor.
 struct CursorContext<'a> {
-    kind: Option<DocumentKind>,
+    kind: DocumentKind,
     /// The lines above.
     above: &'a str,
     /// The line up to the word.
@@ -163,17 +164,16 @@ impl CursorContext<'_> {
         }
 
         line.looks_for(CURSOR, Statement::words(TRIGGERS));
-        line.looks_for(CURSOR, self.kind.into_iter().flat_map(document::statements::words));
+        line.looks_for(CURSOR, document::statements::words(self.kind));
     }
 
     /// Runs the parser of the line's statement, if it is a known one, and discards the value. The cases mirror
     /// `Parser::read_statement`.
     fn parse_statement(&self, mut line: Line<'_>, in_steps: bool) -> Result<()> {
-        if let Some(kind) = self.kind
-            && let Some((extra, mut rest)) = document::statements::find(line)
-            && extra.parse.kinds.contains(&kind)
+        if let Some((row, mut rest)) = document::statements::find(line)
+            && row.parse.kinds.contains(&self.kind)
         {
-            return (extra.parse.read)(&mut Extras::default(), &mut rest, in_steps.then_some(0));
+            return (row.parse.read)(&mut OwnLines::default(), &mut rest, in_steps.then_some(0));
         }
 
         let Some(first) = line.take() else { return Ok(()) };

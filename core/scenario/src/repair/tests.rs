@@ -6,6 +6,8 @@ use alloc::string::{String, ToString};
 use raft_core::ServerId;
 
 use super::*;
+use crate::document::Document;
+use crate::parse;
 use crate::{State, Who, format};
 
 const TEXT: &str = "raft 1\n\
@@ -41,7 +43,7 @@ fn check_means(written: &str, canonical: &str) {
 fn check_refused(written: &str, wanted: &[&str]) {
     let mistakes = read(written).expect_err("it has mistakes");
     assert_eq!(mistakes.iter().map(ToString::to_string).collect::<Vec<_>>(), wanted, "\n{written}");
-    assert_eq!(repaired(written), None);
+    assert_eq!(Document::repaired(written).ok(), None);
 }
 
 /// Checks the scenario that is read from a text.
@@ -50,7 +52,7 @@ fn check_reads(written: &str, canonical: &str) {
     let wanted = parse(canonical).expect("canonical text").scenario;
     let parsed = read(written).unwrap_or_else(|mistakes| panic!("{}\n{written}", mistakes[0]));
     assert_eq!(format(&parsed.scenario), format(&wanted), "\n{written}");
-    let repaired = repaired(written).expect("it reads");
+    let repaired = Document::repaired(written).expect("it reads");
     assert_eq!(parse(&repaired).map(|parsed| parsed.scenario), Ok(wanted));
     assert!(!repaired.ends_with("\n\n"), "{repaired:?}");
 }
@@ -65,7 +67,7 @@ fn a_text_that_parses_stays_as_it_is() {
         [TEXT, "raft 1\nat 0ms write x=1;\n", "raft 1\nwhen C1 got ok, within 2s\n", "raft 1\nat 0ms cas x 1, 2\n"]
     {
         assert_eq!(read(text), Ok(parse(text).expect("a scenario")));
-        assert_eq!(repaired(text).as_deref(), Some(text));
+        assert_eq!(Document::repaired(text).as_deref(), Ok(text));
     }
 }
 

@@ -6,12 +6,13 @@ use raft_library::scenarios::{BROKEN, FIXES, SHIPPED};
 use raft_sim::explain::export::Chronicle;
 use raft_sim::explain::storyboard::{Move, Walk};
 use raft_sim::explore::Chance;
-use raft_sim::scenario::labels::Labelled;
+use raft_sim::scenario::Scenario;
 use raft_sim::scenario::{Action, Protocol, format_action, parse};
 use raft_sim::world::event_log::{Record, Trip, What};
 use raft_sim_picture::description::in_words;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, picture};
+use std::sync::Arc;
 
 use super::past::Past;
 use super::{Case, diagrams, fates, logs, mechanisms, messages, servers};
@@ -45,7 +46,7 @@ fn each_mark_at_a_stop_of_the_library_agrees_with_the_run_so_far() {
 }
 
 fn check_story(findings: &mut Findings, name: &str, text: &str) {
-    let story = Labelled::plain(parse(text).unwrap_or_else(|error| panic!("{name}: {error}")).scenario);
+    let story = Arc::new(parse(text).unwrap_or_else(|error| panic!("{name}: {error}")).scenario);
     let chronicle = Chronicle::of(&story);
 
     let mut walk = Walk::new(&story);
@@ -109,9 +110,9 @@ fn check_cluster(findings: &mut Findings, place: &str, walk: &Walk, records: &[R
     fates::check_description(findings, records, &description);
 }
 
-fn delivered_by_hand(story: &Labelled, step: &Move) -> Option<Trip> {
+fn delivered_by_hand(story: &Arc<Scenario>, step: &Move) -> Option<Trip> {
     let line = step.line?;
-    let is_delivery = matches!(story.scenario.steps[line.step].actions[line.action], Action::Deliver(_));
+    let is_delivery = matches!(story.steps[line.step].actions[line.action], Action::Deliver(_));
     step.records.iter().find_map(|record| match record.what {
         What::Arrived(trip) if is_delivery => Some(trip),
         _ => None,
@@ -122,7 +123,7 @@ fn delivered_by_hand(story: &Labelled, step: &Move) -> Option<Trip> {
 /// heartbeat.
 fn check_delivered(findings: &mut Findings, walk: &Walk, past: &Past, trip: Trip) {
     let choice = format!("point messages arrived {} from {} to {}", trip.kind, trip.from, trip.to);
-    let step = &walk.story().scenario.steps[walk.present_stop().unwrap().line.step];
+    let step = &walk.story().steps[walk.present_stop().unwrap().line.step];
     let is_asked_for = step.actions.iter().any(|action| format_action(action) == choice);
     if is_asked_for && past.is_of_heartbeat(trip.id) == Some(false) {
         let choices = walk.stop_picture(Arrangement::Rows, String::from);

@@ -13,6 +13,7 @@ use raft_sim::world::node_host::{Condition, Server};
 use raft_sim_picture::marks::{Colour, Group, Shape, Subject};
 use raft_sim_picture::roles::{ExtraBoxes, Layout, Roles, Transitions};
 use raft_sim_picture::{Arrangement, Picture, View};
+use std::sync::Arc;
 
 use super::past::Past;
 use super::{Findings, hue};
@@ -116,7 +117,7 @@ fn long_names_stay_different_in_both_diagrams() {
         (["database-in-a-east", "database-in-b-east"], ["S1", "S2"]),
     ] {
         let text = format!("raft 1\nservers 2\nname S1 {}\nname S2 {}\nat 0ms stop A.\n", names[0], names[1]);
-        let story = Document::parse(&text).unwrap().first_run().labelled();
+        let story = Arc::new(Document::parse(&text).unwrap().first_run().scenario.clone());
         let mut view = View::new(680.0, 288.0, Arrangement::Ring);
         view.labels = &story.labels;
 

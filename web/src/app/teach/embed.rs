@@ -4,8 +4,8 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export::Until;
-use raft_sim_scenario::labels;
 use raft_sim_scenario::{self as scenario, Scenario};
+use std::sync::Arc;
 
 use super::slides::FIGURE_8;
 use super::{TaskCard, text as texts};
@@ -95,7 +95,7 @@ fn EmbedOffer(name: &'static str, base: String) -> impl IntoView {
     let themed = move || Run { theme: if is_dark.get() { Theme::Dark } else { Theme::Light }, ..run.get_value() };
     let code = move || themed().frame(height);
 
-    let story = labels::Labelled::plain(scenario);
+    let story = Arc::new(scenario);
     let preview = move || {
         view! { <EmbedPreview story=story.clone() until=Until::Time(Time::ZERO) run=themed() is_thumbnail=true /> }
     };

@@ -126,7 +126,7 @@ fn add_library_story(deck: &mut Deck, name: &str, scenario: Scenario, page_url: 
         add_lesson(deck, "Figure 8".into(), &panels, page_url);
     } else {
         deck.set_library_story(true);
-        deck.add_run(Arc::new(scenario), Time::ZERO, &[page_url, "#demo=", name].concat());
+        deck.add_run(&Arc::new(scenario), Time::ZERO, &[page_url, "#demo=", name].concat());
     }
 }
 
@@ -140,13 +140,13 @@ fn add_lesson(deck: &mut Deck, title: Text, script: &LessonScript, page_url: &st
 }
 
 fn add_open_run(page: Page, deck: &mut Deck, page_url: &str) {
-    let run = page.labelled();
+    let run = page.scenario();
     deck.set_library_story(page.is_library_story(&run));
 
     let link = if page.can_open_in_viewer() {
-        format!("{page_url}{}", Route::from(Place::of_run(&run)))
+        format!("{page_url}{}", Route::from(Place::Scenario(run.clone())))
     } else {
         page.link_at(View { at: Some(Time::ZERO), ..View::default() })
     };
-    deck.add_story(&run, page.now(), &link);
+    deck.add_run(&run, page.now(), &link);
 }

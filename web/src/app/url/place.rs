@@ -8,8 +8,9 @@ use raft_sim_classroom::lesson::is_lesson;
 use raft_sim_classroom::level::is_level;
 use raft_sim_engine::share_link::LinkError;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::labels::Labelled;
+use std::sync::Arc;
 
 use super::refusal::Refusal;
 use super::request::{Download, Obstacle, Request, require_chunk, require_scenario, require_trial};
@@ -46,7 +47,8 @@ fn repair_file(page: Page, request: &mut Request) -> Result<(), Obstacle> {
 
 fn show_logs_on_whiteboard(page: Page, request: &Request, link: &str) -> Result<(), Obstacle> {
     let logs = (require_chunk(&WHITEBOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
-    let route = Route { frame: Some(Frame::Board), back: request.route.back.clone(), ..Place::of_run(&logs).into() };
+    let route =
+        Route { frame: Some(Frame::Board), back: request.route.back.clone(), ..Place::Scenario(logs.clone()).into() };
     run::show(page, route, &logs, request.left.as_ref())
 }
 
@@ -113,7 +115,7 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
 }
 
 /// Returns the run of a route, or `None` if it needs something that only another tab has.
-fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Labelled>, Obstacle> {
+fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Arc<Scenario>>, Obstacle> {
     let is_only_an_id = matches!(route.place, Place::Large(_) | Place::Recording(_));
     // With another seed or size, the run must come from its source again: only the original is recognised as a story.
     let needs_original = run::changes_run(&route.view) && !is_only_an_id;
@@ -178,10 +180,10 @@ fn opened(is_open: bool) -> Result<(), Obstacle> {
 }
 
 /// Returns the run in a text.
-fn parse_run(page: Page, text: &str) -> Result<Labelled, Obstacle> {
+fn parse_run(page: Page, text: &str) -> Result<Arc<Scenario>, Obstacle> {
     editor::view::set_opened_text(page, text);
     let document = Document::parse(text).map_err(|mut mistakes| {
         Obstacle::Refused(Refusal::Mistake { text: text.into(), mistake: Box::new(mistakes.swap_remove(0)) })
     })?;
-    Ok(document.first_run().labelled())
+    Ok(Arc::new(document.first_run().scenario.clone()))
 }

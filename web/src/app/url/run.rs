@@ -15,7 +15,6 @@ use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_explain::storyboard::without_stale_choices;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::refusal::Refusal;
@@ -37,14 +36,14 @@ use crate::text::language::{authored, in_language};
 const FIX_BRANCH_LENGTH: Time = Time::seconds(5);
 
 /// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
-pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
-    let AdaptedRun { scenario, variant } = apply_seed_and_size(page, &run.scenario, &route.view)?;
+pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+    let AdaptedRun { scenario, variant } = apply_seed_and_size(page, &run, &route.view)?;
     if variant.is_some() {
         // The link's answer and stop refer to the original story, and not to its variant.
         route.answer = None;
         route.stop = None;
     }
-    let adapted = run.with_scenario(scenario);
+    let adapted = Arc::new(scenario.with_look_of(run));
     let linked_end = route.compared_until.take().unwrap_or_default();
 
     if opens_viewer(page, &route, &adapted) {
@@ -54,7 +53,7 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
     }
 
     page.update(|model| model.linked_end = linked_end);
-    page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(&run.scenario) }));
+    page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(&run) }));
     Ok(())
 }
 
@@ -98,7 +97,7 @@ pub(super) fn changes_run(view: &View) -> bool {
 }
 
 /// Shows a run outside the viewer.
-fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+fn show_run(page: Page, mut route: Route, run: Arc<Scenario>, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let sandbox = sandbox_of(page, &route)?;
     let mut linked_stop = Ok(None);
     if page.is_embed {
@@ -116,7 +115,7 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     }
 
     page.notice.set(None);
-    let lacks_program = route.needs_program && !run.scenario.programs.are_needed() && program::script::key().is_none();
+    let lacks_program = route.needs_program && !run.programs.are_needed() && program::script::key().is_none();
     let has_trial = sandbox.trial.is_some();
     enter(page, route, sandbox, run, left);
 
@@ -146,7 +145,7 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     Ok(())
 }
 
-fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
+fn opens_viewer(page: Page, route: &Route, run: &Scenario) -> bool {
     // Embed codes from earlier releases name the whiteboard for a drawn story, and open in the viewer all the same.
     let is_embedded_whiteboard = page.is_embed && route.frame == Some(Frame::Board);
     let frame = if is_embedded_whiteboard { None } else { route.frame };
@@ -158,7 +157,7 @@ fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
 }
 
 /// Shows a story in the viewer, at the stop of its route.
-fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+fn show_story(page: Page, route: Route, run: Arc<Scenario>, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let route = Route { answer: None, frame: None, ..route };
     let sandbox = Sandbox { mode: Mode::Viewer, ..sandbox_of(page, &route)? };
     let position = stop::linked_position(&route, &run).map_err(|unknown| Obstacle::Refused(Refusal::Stop(unknown)))?;
@@ -192,8 +191,8 @@ pub(super) fn show_paused(page: Page, place: Place) {
 }
 
 /// Returns the run of the home page, or that of the sandbox.
-pub(super) fn default_run(place: &Place) -> Labelled {
-    Labelled::plain(if *place == Place::Home { first_run::with_value() } else { scenarios::first() })
+pub(super) fn default_run(place: &Place) -> Arc<Scenario> {
+    Arc::new(if *place == Place::Home { first_run::with_value() } else { scenarios::first() })
 }
 
 /// Looks up the scenario of the library and the answer that a route names.
@@ -244,19 +243,19 @@ impl Opening {
 }
 
 /// Replaces the activity and the run, and applies the moment, the speed and the selection of the route.
-fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option<&LeftRun>) {
+fn enter(page: Page, route: Route, sandbox: Sandbox, run: Arc<Scenario>, left: Option<&LeftRun>) {
     let view = route.view;
     let kind = first_run::kind_of(&run);
     let is_drawn = kind == RunKind::DrawnStory && sandbox.library_scenario.is_none();
     let opening = Opening::of(&route);
     let at = match opening {
-        Opening::FirstRun => first_run::opening_time(&run.scenario),
+        Opening::FirstRun => first_run::opening_time(&run),
         _ => view.at.unwrap_or_default(),
     };
     let starts_playing = opening != Opening::Linked && !page.is_embed;
 
     if kind == RunKind::Home {
-        page.tried.update(|tried| tried.recall(&run.scenario));
+        page.tried.update(|tried| tried.recall(&run));
     }
     page.set_edits_story(route.saved_story.is_some() && !run.is_drawn());
     // `enter` writes the old run into the browser's history, so it comes before `replace_run`.

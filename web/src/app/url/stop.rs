@@ -4,9 +4,10 @@ use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::storyboard::{Walk, is_story, stops_in};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
+use std::sync::Arc;
 
 use crate::state::activity::{has_moment, stop_position};
 use crate::state::app_state::{Notice, Page};
@@ -37,7 +38,7 @@ impl UnknownStop {
 }
 
 /// Returns the position in the story that a route names, or else its beginning.
-pub(super) fn linked_position(route: &Route, story: &Labelled) -> Result<usize, UnknownStop> {
+pub(super) fn linked_position(route: &Route, story: &Arc<Scenario>) -> Result<usize, UnknownStop> {
     let stops = stops_in(story).len();
     let stop = route.stop.as_deref().unwrap_or("0");
     stop_position(stop, stops).ok_or_else(|| UnknownStop { found: stop.into(), stops })
@@ -45,7 +46,7 @@ pub(super) fn linked_position(route: &Route, story: &Labelled) -> Result<usize, 
 
 /// Plays a story to the stop of a route, and gives the route its time and event. Returns `None` for the beginning, and
 /// for a route that names a moment of its own.
-pub(super) fn add_moment(route: &mut Route, run: &Labelled) -> Result<Option<Walk>, UnknownStop> {
+pub(super) fn add_moment(route: &mut Route, run: &Arc<Scenario>) -> Result<Option<Walk>, UnknownStop> {
     if has_moment(&route.view) || !is_story(run) {
         return Ok(None);
     }

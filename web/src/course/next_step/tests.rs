@@ -63,7 +63,7 @@ fn check_truth(says: &str, world: &World) {
 #[test]
 fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
     for patience in [0, 1, 3, 10, 40] {
-        let (mut playback, mut tried) = (Playback::plain(first_run::with_value()), Tried::default());
+        let (mut playback, mut tried) = (Playback::new(first_run::with_value()), Tried::default());
         let (mut tour_actions, mut said, mut waited) = (Vec::new(), String::new(), 0);
         while tour_actions.last() != Some(&TourAction::Course) {
             assert!(playback.now() < Time::seconds(20), "{tour_actions:?}: {said}");
@@ -99,7 +99,7 @@ fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
 fn each_sentence_is_true_of_its_moment_whatever_the_reader_does() {
     for seed in 0..40u64 {
         let scenario = raft_sim_scenario::Scenario { seed, ..first_run::with_value() };
-        let (mut playback, mut tried) = (Playback::plain(scenario), Tried::default());
+        let (mut playback, mut tried) = (Playback::new(scenario), Tried::default());
         for n in 1..600u64 {
             let chance = (seed * 1_000 + n).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40;
             let who = Who::Server(ServerId(1 + (chance / 100 % 5) as u32));
@@ -119,7 +119,7 @@ fn each_sentence_is_true_of_its_moment_whatever_the_reader_does() {
 #[test]
 fn a_leader_that_nobody_hears_is_not_praised() {
     let says = |fault: Option<Action>| {
-        let mut playback = Playback::plain(scenarios::first());
+        let mut playback = Playback::new(scenarios::first());
         playback.seek(Time::seconds(1));
         let leader = playback.world().leader().expect("a leader");
         if let Some(fault) = fault {
@@ -136,7 +136,7 @@ fn a_leader_that_nobody_hears_is_not_praised() {
 
 #[test]
 fn after_all_deeds_come_the_course_and_sharing() {
-    let mut playback = Playback::plain(scenarios::first());
+    let mut playback = Playback::new(scenarios::first());
     playback.seek(Time::seconds(1));
     let tried = Tried { crash: true, write: true, wall: true, ..Tried::default() };
     assert_eq!(hint(&playback, tried, Pointer::Mouse).tour_action, TourAction::Course);
@@ -145,7 +145,7 @@ fn after_all_deeds_come_the_course_and_sharing() {
 
 #[test]
 fn the_caption_names_all_crashed_servers() {
-    let mut playback = Playback::plain(first_run::with_value());
+    let mut playback = Playback::new(first_run::with_value());
     playback.seek(Time::seconds(1));
 
     let mut crash_leader = || {
@@ -162,7 +162,7 @@ fn the_caption_names_all_crashed_servers() {
 
 #[test]
 fn only_a_mouse_is_invited_to_draw_a_wall() {
-    let mut playback = Playback::plain(first_run::with_value());
+    let mut playback = Playback::new(first_run::with_value());
     playback.seek(Time::seconds(1));
     let tried = Tried { crash: true, write: true, ..Tried::default() };
     assert!(hint(&playback, tried, Pointer::Mouse).says.contains("draw a line"));
@@ -174,7 +174,7 @@ const FRAME_MICROS: u64 = 20_000;
 /// Plays the tour at the automatic pace for a visitor who presses each button this long after it is enabled. Returns
 /// the longest real time for which the button is disabled.
 fn longest_wait(hesitation_micros: u64) -> u64 {
-    let mut playback = Playback::plain(first_run::with_value());
+    let mut playback = Playback::new(first_run::with_value());
     playback.seek(first_run::opening_time(&first_run::with_value()));
     playback.play();
 

@@ -11,7 +11,7 @@ use raft_sim_scenario::parse;
 const SCENARIO: &str = "raft 1\nservers 3\nclients 1\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n";
 
 fn at_time(text: &str, at: u64) -> Playback {
-    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
     while !playback.seek(Time::millis(at)) {}
     playback
 }

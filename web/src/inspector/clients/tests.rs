@@ -11,7 +11,7 @@ use raft_sim_explain::inspect::stale_reads;
 use raft_sim_scenario::parse;
 
 fn at(text: &str, at: u64) -> Playback {
-    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
     while !playback.seek(Time::millis(at)) {}
     playback
 }

@@ -10,7 +10,7 @@ const ELECTION: &str = "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\n
 
 /// Returns a run with the open card of its first RequestVote.
 fn opened(more_steps: &str, plays: bool) -> Playback {
-    let mut playback = Playback::plain(parse(&[ELECTION, more_steps].concat()).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(&[ELECTION, more_steps].concat()).expect("a scenario").scenario);
     playback.seek(Time::millis(4));
     if plays {
         playback.play();

@@ -22,7 +22,7 @@ fn open(name: &str) -> OpenLesson {
 
 /// Returns the cards of all servers, entries, clients and messages at a stop.
 fn cards(lesson: &OpenLesson) -> Vec<Facts> {
-    let mut playback = Playback::plain(lesson.stop().run.scenario().clone());
+    let mut playback = Playback::new(lesson.stop().run.scenario().clone());
     playback.jump_to_stop(lesson.stop());
     let mut moment = playback.moment();
     moment.show_other_messages();
@@ -88,7 +88,7 @@ fn cards_and_the_description_name_an_entry_as_the_picture_does() {
     let detour = open("three-to-five").trying("old-approve").expect("a detour");
     for (stop, name, other) in [(1, "plan", "old + new"), (detour.stops().len() - 1, "old + new", "plan")] {
         let lesson = detour.at(stop, None);
-        let mut playback = Playback::plain(lesson.stop().run.scenario().clone());
+        let mut playback = Playback::new(lesson.stop().run.scenario().clone());
         playback.jump_to_stop(lesson.stop());
         let first_server = in_words(&playback.moment()).remove(0);
         assert!(first_server.contains(name) && !first_server.contains(other), "{first_server:?}");

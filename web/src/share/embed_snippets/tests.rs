@@ -2,6 +2,7 @@
 
 use raft_library::scenarios;
 use raft_sim_scenario::parse;
+use std::sync::Arc;
 
 use super::*;
 use crate::share::inline_embed::InlineChoice;
@@ -101,7 +102,7 @@ fn a_run_is_about_logs_if_it_has_entries_to_show() {
         ("split-vote", false),
     ] {
         let scenario = parse(scenarios::find(name).expect("a shipped scenario").text).expect("a scenario").scenario;
-        let arrangement = Surface::Embed.arrangement(&Labelled::plain(scenario), false);
+        let arrangement = Surface::Embed.arrangement(&Arc::new(scenario), false);
         assert_eq!(arrangement == Arrangement::Rows, is_about, "{name}");
     }
 }

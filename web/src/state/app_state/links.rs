@@ -4,7 +4,8 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
+use std::sync::Arc;
 
 use super::Page;
 use crate::dom::browser;
@@ -18,12 +19,12 @@ impl Page {
         if let Some(bookmark) = self.read(|playback| Some(playback.reader()?.bookmark())) {
             let stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
             let diagram = self.diagram_for_link();
-            return link_base::get() + &Route { stop, diagram, ..Place::of_run(&self.labelled()).into() }.to_string();
+            return link_base::get() + &Route { stop, diagram, ..Place::Scenario(self.scenario()).into() }.to_string();
         }
 
         if let Some((number, _)) = self.read(Playback::stop_inside_step) {
             let stop = Some(stop_name(number));
-            return link_base::get() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
+            return link_base::get() + &Route { stop, ..Place::Scenario(self.scenario()).into() }.to_string();
         }
 
         if self.layout.get_untracked() == Layout::Whiteboard {
@@ -51,8 +52,8 @@ impl Page {
 }
 
 /// Returns the link to a moment of a run for the user themselves. It reads no signal, so it works after a panic.
-pub fn link_to(run: &Labelled, now: Time) -> String {
+pub fn link_to(run: &Arc<Scenario>, now: Time) -> String {
     let view = View { at: Some(now), ..View::default() };
-    let route = Route { view, needs_program: run.scenario.programs.are_needed(), ..Place::of_run(run).into() };
+    let route = Route { view, needs_program: run.programs.are_needed(), ..Place::Scenario(run.clone()).into() };
     browser::published() + &route.to_string()
 }

@@ -2,7 +2,8 @@
 
 use raft_core::{ServerId, Time};
 use raft_sim_picture::motion::Motion;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
+use std::sync::Arc;
 
 use crate::drawing::emphasis::Emphasis;
 use crate::drawing::painter::Painter;
@@ -26,7 +27,7 @@ pub struct Model {
     pub(crate) origin: Option<Origin>,
     /// The run before any edit, with which `Page::is_edited` compares. `None` after an edit that is not part of the run
     /// yet, such as a half-typed caption.
-    pub(crate) unedited: Option<Labelled>,
+    pub(crate) unedited: Option<Arc<Scenario>>,
 
     /// The picture of the cluster.
     pub(crate) cluster_screen: Screen,

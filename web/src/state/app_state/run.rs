@@ -11,7 +11,7 @@ use raft_sim_engine::world::World;
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_scenario::labels::Labels;
 
 use super::{Page, Roster};
 use crate::dom::signal::SetIfNew as _;
@@ -39,11 +39,6 @@ impl Page {
         self.read(|playback| read(playback.world()))
     }
 
-    /// Returns the scenario of the run with its labels.
-    pub fn labelled(&self) -> Labelled {
-        self.read(Playback::labelled)
-    }
-
     /// Returns the scenario of the run.
     pub fn scenario(&self) -> Arc<Scenario> {
         self.read(|playback| playback.scenario().clone())
@@ -51,7 +46,7 @@ impl Page {
 
     /// Returns the canonical text of the run.
     pub fn text(&self) -> String {
-        self.labelled().format()
+        raft_sim_scenario::format(&self.scenario())
     }
 
     /// Returns the title of the scenario, or another text if it has none. An exam hides the title.
@@ -61,34 +56,24 @@ impl Page {
     }
 
     /// Returns the labels of the run.
-    pub fn labels(&self) -> Arc<Labels> {
-        self.read(|playback| playback.labels.clone())
+    pub fn labels(&self) -> Labels {
+        self.read(|playback| playback.labels().clone())
     }
 
-    /// Returns the labels for another run of the same servers: without the whiteboard's look, and without a story's
-    /// limits at its first and last stop.
-    pub fn labels_without_look(&self) -> Labels {
-        let mut labels = Arc::unwrap_or_clone(self.labels());
-        labels.says_drawn = false;
-        labels.starts_at_stop = false;
-        labels.ends_at_stop = false;
-        labels
-    }
-
-    /// Applies the user's edit of the labels. The run stays at its moment, because they change no event.
-    pub fn edit_labels(&self, labels: Arc<Labels>) {
-        if self.labels() == labels {
+    /// Gives the run the labels and the pointers of another version of it. The run stays at its moment, because they
+    /// change no event.
+    pub fn relabel(&self, version: &Scenario) {
+        let shown = self.scenario();
+        if shown.without_labels().with_labels_of(version) == *shown {
             return;
         }
 
         self.update(|model| {
-            model.playback.labels = labels;
+            model.playback.relabel(version);
             // The link that opened the run has the old labels.
             model.origin = None;
         });
-
-        // The version stays, but its subscribers show the names.
-        self.version.update(|_| ());
+        self.refresh();
         self.repaint();
     }
 
@@ -116,7 +101,7 @@ impl Page {
     }
 
     /// Shows a run at a time, in the same activity.
-    pub fn replace_run(&self, run: Labelled, at: Time, playing: bool) {
+    pub fn replace_run(&self, run: Arc<Scenario>, at: Time, playing: bool) {
         self.reset_selections();
         self.needs_rows.set_if_new(self.opens_with_logs(&run));
 
@@ -126,7 +111,7 @@ impl Page {
             model.linked_end = Time::ZERO;
             model.playback = Playback::new(run);
             model.playback.is_inline = self.embed_options.is_inline;
-            model.unedited = Some(model.playback.labelled());
+            model.unedited = Some(model.playback.scenario().clone());
             model.painter.forget();
             model.cluster_screen.settle();
             model.cluster_screen.reset_scale();
@@ -149,21 +134,21 @@ impl Page {
     }
 
     /// Returns true if an embed or the viewer shows this run as rows with logs, and not as a ring.
-    fn opens_with_logs(&self, run: &Labelled) -> bool {
+    fn opens_with_logs(&self, run: &Scenario) -> bool {
         if !self.is_embed {
             return Surface::Viewer.arrangement(run, self.is_library_story(run)) == Arrangement::Rows;
         }
 
         // The viewer shrinks its picture until the rows fit.
         let has_room = self.layout.get_untracked() == Layout::Viewer
-            || rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
+            || rows_fit(run.servers.len(), js::number(&browser::window(), "innerHeight"));
         has_room && self.embeds_logs_of(run)
     }
 
     /// Updates everything that depends on the run as a whole, if the run has changed. Each picture starts with this, so
     /// an action cannot forget it.
     pub(crate) fn follow_run(&self, playback: &Playback) {
-        language::use_names(&playback.labels);
+        language::use_names(playback.labels());
 
         let world = playback.world();
         // A step can start a server.

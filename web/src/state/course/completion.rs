@@ -28,7 +28,7 @@ impl Watch {
 
     /// Returns true if the scenario is no exercise, and the run has played it to its end.
     pub fn is_played(&self, run: &Run) -> bool {
-        self.exercise.is_none() && run.is_over() && **run.scenario() == self.scenario
+        self.exercise.is_none() && run.is_over() && run.scenario().eq_without_labels(&self.scenario)
     }
 
     /// Follows the current run. Returns true if the scenario is an exercise, and the run now solves it.

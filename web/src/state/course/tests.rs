@@ -46,7 +46,7 @@ fn scripts_of_part(index: usize) -> Vec<LessonScript> {
 }
 
 fn at(stop: &LessonStop) -> Playback {
-    let mut playback = Playback::plain(stop.run.scenario().clone());
+    let mut playback = Playback::new(stop.run.scenario().clone());
     playback.jump_to_stop(stop);
     playback
 }
@@ -368,7 +368,7 @@ fn shipped(name: &str) -> Scenario {
 #[test]
 fn a_scenario_is_done_when_its_end_is_reached_without_an_action_of_the_reader() {
     let watch = Watch::of(shipped("figure-8"));
-    let mut playback = Playback::plain(shipped("figure-8"));
+    let mut playback = Playback::new(shipped("figure-8"));
     assert!(!watch.is_played(playback.run()));
     playback.seek(Time::seconds(2));
     assert!(watch.is_played(playback.run()));
@@ -381,7 +381,7 @@ fn a_scenario_is_done_when_its_end_is_reached_without_an_action_of_the_reader() 
 fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
     let play = |crash: bool| {
         let mut watch = Watch::of(shipped("one-term-two-leaders"));
-        let mut playback = Playback::plain(shipped("one-term-two-leaders"));
+        let mut playback = Playback::new(shipped("one-term-two-leaders"));
         playback.seek(Time::millis(2));
         assert!(!watch.is_solved(playback.run()));
         if crash {

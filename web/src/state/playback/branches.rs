@@ -27,7 +27,8 @@ impl Playback {
     /// Returns its end.
     pub fn rejoin_branch(&mut self, scenario: &Scenario) -> Option<Time> {
         let has_name = !self.name().is_empty();
-        let can_rejoin = |branch: &Branch| *branch.scenario == *scenario && (!has_name || branch.name.is_empty());
+        let can_rejoin =
+            |branch: &Branch| branch.scenario.eq_without_labels(scenario) && (!has_name || branch.name.is_empty());
         let branch = self.drop_branch(self.branches().iter().rposition(can_rejoin)?)?;
         if !has_name {
             self.rename(None, &branch.name);

@@ -22,7 +22,7 @@ impl Playback {
 
     /// Returns true if a drawn story has become a live run at the present moment: its messages travel by themselves.
     pub fn is_drawn_story_live(&self) -> bool {
-        self.labels.says_drawn && !self.is_by_hand() && self.world().settings().network() != Network::Manual
+        self.labels().says_drawn && !self.is_by_hand() && self.world().settings().network() != Network::Manual
     }
 
     /// Returns true if the steps are graded. They then follow all steps of their exercise, and change no setting.
@@ -94,7 +94,7 @@ impl Playback {
     /// Returns the thing that the stop at the present moment points at.
     pub fn pointed(&self) -> Option<Pointed> {
         let (step, _) = self.caption_here()?;
-        let pointer = self.labels.pointers.get(self.scenario(), step)?;
+        let pointer = self.scenario().steps[step].pointer()?;
         Pointed::of(self.world(), pointer)
     }
 

@@ -3,8 +3,6 @@
 //! A *stop* is a moment with a caption. The labels `starts_at_stop` and `ends_at_stop` make the viewer leave out the
 //! run before the first stop and after the last.
 
-use std::sync::Arc;
-
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::Cursor;
 use raft_sim_explain::storyboard::{Line, stops_in};
@@ -31,22 +29,26 @@ impl Playback {
     /// Replaces one of [`Playback::captions`], or removes it for an empty text.
     pub fn edit_caption(&mut self, line: Line, typed: &str) -> Result<(), Text> {
         let text = Some(whole_clean_text(typed, MAX_TEXT)?).filter(|text| !text.is_empty());
-        let edited = self.scenario().with_caption(line.step, line.action, text);
+        let mut edited = self.scenario().with_caption(line.step, line.action, text).with_look_of(self.scenario());
 
         let loses_last_step = line.step == edited.steps.len();
-
-        self.labels = self.labelled().reworded(edited.clone()).labels;
-        self.show_edit_of_step(edited, line.step);
-
-        if stops_in(&self.labelled()).is_empty() {
-            let labels = Arc::make_mut(&mut self.labels);
-            labels.starts_at_stop = false;
-            labels.ends_at_stop = false;
-        } else if loses_last_step && !self.labelled().is_drawn() {
+        if stops_in(&edited).is_empty() {
+            edited.labels.starts_at_stop = false;
+            edited.labels.ends_at_stop = false;
+        } else if loses_last_step && !edited.is_drawn() {
             // The viewer would play on after the stop that is now the last, and could contradict its caption.
-            Arc::make_mut(&mut self.labels).ends_at_stop = true;
+            edited.labels.ends_at_stop = true;
         }
+
+        self.show_edit_of_step(edited, line.step);
         Ok(())
+    }
+
+    /// Gives the run the labels and the pointers of another version of it. Nothing else changes.
+    pub fn relabel(&mut self, version: &Scenario) {
+        self.timeline.adopt(self.scenario().without_labels().with_labels_of(version));
+        // `sync_history` would take this for a move on the whiteboard, and keep the old look.
+        self.version.update(self.timeline.scenario());
     }
 
     /// Gives the run another title. Nothing else changes.
@@ -94,7 +96,7 @@ mod tests {
 
     /// Returns a run that has been at 1 s, and is now at 80 ms.
     fn rewound(text: &str) -> Playback {
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         playback.seek(Time::seconds(1));
         playback.seek(Time::millis(80));
         playback
@@ -135,9 +137,9 @@ mod tests {
         let text = |playback: &Playback| format(playback.scenario());
         assert!(text(&playback).ends_with("  stop S1 asks.\n  point messages in-flight vote\n"), "{}", text(&playback));
 
-        let mut editor = Editor::new(playback.labelled(), Cursor::of(playback.run()), String::from);
+        let mut editor = Editor::new(playback.scenario().clone(), Cursor::of(playback.run()), String::from);
         editor.remove_move(0).expect("the timeout is a move");
-        assert!(editor.story().format().ends_with("\nat 5ms stop S1 asks.\n"), "{}", editor.story().format());
+        assert!(format(editor.story()).ends_with("\nat 5ms stop S1 asks.\n"), "{}", format(editor.story()));
     }
 
     #[test]
@@ -146,9 +148,9 @@ mod tests {
             let start = "raft 1\nat 0ms timeout S1\nat 100ms write x=1\nat 105ms stop Not saved.";
             let mut playback = rewound(&format!("{start}\n{action}\nat 3s stop Saved.\n"));
             playback.edit_caption(playback.captions()[1].0, "").expect("an empty text");
-            assert_eq!(Storyboard::of(&playback.labelled()).end.world().now() > Time::millis(105), plays_on);
+            assert_eq!(Storyboard::of(playback.scenario()).end.world().now() > Time::millis(105), plays_on);
             playback.edit_caption(playback.captions()[0].0, "").expect("an empty text");
-            assert!(playback.labels.is_empty(), "a run without stops is no story");
+            assert!(playback.labels().is_empty(), "a run without stops is no story");
         }
     }
 

@@ -177,7 +177,7 @@ mod tests {
     const WRITE: &str = "raft 1\nservers 3\nat 0ms timeout S1\nat 2s write x=1\nat 3s stop Look.\nat 4s crash S2\n";
 
     fn playback(text: &str) -> Playback {
-        Playback::plain(parse(text).expect("a scenario").scenario)
+        Playback::new(parse(text).expect("a scenario").scenario)
     }
 
     #[test]

@@ -75,10 +75,10 @@ impl Playback {
     }
 }
 
-/// Returns true if two scenarios differ, but only in their titles, descriptions and the words of their captions.
+/// Returns true if two scenarios differ, but only in their titles, descriptions, labels and the words of their captions.
 fn is_reworded(old: &Scenario, new: &Scenario) -> bool {
     let without_words = |scenario: &Scenario| {
-        let mut bare = Scenario { title: String::new(), about: Vec::new(), ..scenario.clone() };
+        let mut bare = Scenario { title: String::new(), about: Vec::new(), ..scenario.without_labels() };
         for action in bare.steps.iter_mut().flat_map(|step| &mut step.actions) {
             if action.caption().is_some() {
                 *action = Action::Note(String::new());

@@ -21,7 +21,7 @@ pub(super) struct ShownLevel {
 impl Playback {
     /// Replaces the run by a scenario of a level, and goes to its end.
     pub fn show_level(&mut self, level: Arc<Level>, scenario: Scenario, has_moves: bool) {
-        *self = Playback::plain(scenario);
+        *self = Playback::new(scenario);
         // Moves take no simulated time, so this executes all of them.
         self.seek(Time::ZERO);
         self.drive = Drive::Level(ShownLevel { level, has_moves });

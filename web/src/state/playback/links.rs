@@ -47,14 +47,14 @@ impl Playback {
         // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
         let frame = self.is_drawn_story_live().then_some(Frame::Tools);
         let needs_program = self.scenario().programs.are_needed();
-        Route { view, frame, needs_program, ..Place::of_run(&self.labelled()).into() }
+        Route { view, frame, needs_program, ..Place::Scenario(self.scenario().clone()).into() }
     }
 
     /// Returns the route that opens the present moment on the whiteboard.
     pub fn route_to_whiteboard(&self) -> Route {
         let view = self.view_of_moment(true);
         let needs_program = self.scenario().programs.are_needed();
-        Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.labelled()).into() }
+        Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.scenario().clone()).into() }
     }
 
     /// Returns the route that opens the present moment in the present mode.

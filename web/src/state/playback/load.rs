@@ -120,7 +120,7 @@ mod tests {
 
     fn played_for_two_seconds(has_time: bool) -> Playback {
         let text = "raft 1\nservers 3\nset load 5000/s\nat 500ms crash leader";
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         playback.play();
         for _ in 0..100 {
             playback.tick(20_000, || has_time);
@@ -138,8 +138,8 @@ mod tests {
     #[test]
     fn a_slow_machine_pauses_at_a_state_that_its_time_leads_to() {
         let text = "raft 1\nset load 3000/s\nset ordered-links on\nset replication pipelined\nat 0ms timeout S1";
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
-        let mut linked = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
+        let mut linked = Playback::new(parse(text).expect("a scenario").scenario);
         let mut cut_frames = 0;
         for _ in 0..50 {
             playback.play();

@@ -3,7 +3,6 @@
 
 use raft_sim_picture::Moment;
 use raft_sim_picture::mechanisms::MechanismSet;
-use raft_sim_scenario::labels::NO_LABELS;
 
 use super::Playback;
 
@@ -42,14 +41,15 @@ impl Playback {
 
     fn sandbox_moment(&self) -> Moment<'_> {
         let mut moment = Moment::of(self.world(), self.records());
-        // The labels of a whiteboard story hide the timers, which must be visible once they run.
-        let labels = if self.is_drawn_story_live() { &NO_LABELS } else { &*self.labels };
-        moment.read_labelled(self.scenario(), labels);
+        // The look of a whiteboard story hides the timers, which must be visible once they run.
+        let scenario = self.scenario();
+        let is_drawn = if self.is_drawn_story_live() { scenario.looks_drawn() } else { scenario.is_drawn() };
+        moment.read_scenario_as(scenario, is_drawn);
 
-        let mechanisms = MechanismSet::used_by(self.scenario(), labels, self.world());
+        let mechanisms = MechanismSet::used_by(scenario, is_drawn, self.world());
         moment.show_mechanisms(self.world(), self.records(), mechanisms);
         // The hidden set-up of a drawn story drops its leftover messages, which its reader has never seen.
-        if !self.labels.is_drawn(self.scenario()) {
+        if !scenario.is_drawn() {
             moment.show_dropped(self.world(), self.records());
         }
         self.show_followed(&mut moment);

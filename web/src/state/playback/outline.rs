@@ -6,7 +6,9 @@
 //!
 //! A *step* of the scenario is one event, but can take several moves. A stop can therefore lie inside a step.
 
+use raft_sim_scenario::Scenario;
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 use raft_sim_classroom::prediction::Prediction;
 use raft_sim_engine::timeline::is_routine;
@@ -14,7 +16,6 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::storyboard::{Ending, Move, Reached, Walk};
 use raft_sim_picture::extent::Extent;
-use raft_sim_scenario::labels::Labelled;
 
 use super::changes::state_digest;
 use super::schedule::{Schedule, ScheduleBuilder};
@@ -73,7 +74,7 @@ pub(super) struct Outline {
 }
 
 impl Outline {
-    pub fn new(story: &Labelled) -> Outline {
+    pub fn new(story: &Arc<Scenario>) -> Outline {
         let scout = Walk::new(story);
         let mut extent = Extent::default();
         extent.include(story, scout.world());

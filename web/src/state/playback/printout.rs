@@ -7,8 +7,9 @@ use raft_sim_explain::storyboard::StopText;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Moment, View};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
+use std::sync::Arc;
 
 use super::reader::Reader;
 
@@ -23,14 +24,14 @@ pub struct Printout {
 impl Printout {
     /// Simulates a story, and pictures its key stop in the library, or else its last. Returns `None` if the run reaches
     /// no stop, or takes too long.
-    pub fn of(story: &Labelled, has_time: &mut dyn FnMut() -> bool) -> Option<Printout> {
+    pub fn of(story: &Arc<Scenario>, has_time: &mut dyn FnMut() -> bool) -> Option<Printout> {
         // The snippets of Share have the text of a library story, and not its name.
-        let key_stop = name_by_title(&story.scenario).and_then(Story::find).map(|story| story.key_stop);
+        let key_stop = name_by_title(&story).and_then(Story::find).map(|story| story.key_stop);
         Printout::with_key_stop(story, key_stop, has_time)
     }
 
     fn with_key_stop(
-        story: &Labelled,
+        story: &Arc<Scenario>,
         key_stop: Option<usize>,
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<Printout> {
@@ -93,7 +94,7 @@ mod tests {
     #[track_caller]
     fn check(steps: &[&str], key_stop: Option<usize>, expected: Option<(usize, usize)>) {
         let text = format!("raft 1\nservers 3\n{}\n", steps.join("\n"));
-        let story = Labelled::plain(parse(&text).expect("a scenario").scenario);
+        let story = Arc::new(parse(&text).expect("a scenario").scenario);
         let printout = Printout::with_key_stop(&story, key_stop, &mut || true);
         assert_eq!(printout.map(|it| (it.pictured_stop(), it.stops().len())), expected);
     }

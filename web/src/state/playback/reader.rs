@@ -13,9 +13,10 @@ use raft_sim_explain::storyboard::{Ending, StopText, Walk};
 use raft_sim_picture::moment::ShownParts;
 use raft_sim_picture::stop::StopPicture;
 use raft_sim_picture::{Arrangement, Moment};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Quiz, text};
+use std::sync::Arc;
 
 pub use self::cover::CoverPhase;
 use self::cover::CoverState;
@@ -99,7 +100,7 @@ pub struct Bookmark {
 }
 
 impl Reader {
-    pub(super) fn new(story: &Labelled, position: usize) -> Reader {
+    pub(super) fn new(story: &Arc<Scenario>, position: usize) -> Reader {
         let mut outline = Outline::new(story);
         outline.extend(FIRST_SLICE);
         let mut reader = Reader {
@@ -437,7 +438,7 @@ impl Reader {
 
     /// Returns a question of the story before its answer.
     pub fn asked(&self, quiz: &Quiz) -> Asked {
-        Asked::new(Box::new(quiz.clone()), &self.walk.story().scenario)
+        Asked::new(Box::new(quiz.clone()), &self.walk.story())
     }
 }
 

@@ -71,7 +71,7 @@ mod tests {
 
     fn playback(lines: &str) -> Playback {
         let text = format!("raft 1\nservers 3\n{lines}\n");
-        let mut playback = Playback::plain(parse(&text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(&text).expect("a scenario").scenario);
         playback.pause_at_script_end(true);
         playback.set_pace(Pace::from_number(10.0));
         playback

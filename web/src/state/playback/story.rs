@@ -117,7 +117,7 @@ impl Playback {
     /// Makes the run a story, at a position.
     pub fn open_in_viewer(&mut self, position: usize, animates: bool) {
         self.seek_event(0);
-        let mut reader = Reader::new(&self.labelled(), position);
+        let mut reader = Reader::new(self.scenario(), position);
         if self.is_inline {
             reader.make_inline();
         }
@@ -142,7 +142,7 @@ impl Playback {
         if let Some((number, _)) = self.stop_inside_step() {
             return number;
         }
-        stops_in(&self.labelled()).partition_point(|stop| stop.line.step < self.run().steps_done())
+        stops_in(self.scenario()).partition_point(|stop| stop.line.step < self.run().steps_done())
     }
 
     /// Shows a position of the story outside the viewer, with the text or the question of its stop.
@@ -167,7 +167,7 @@ impl Playback {
             Some(walk) if walk.event().is_none() => walk.next_line(),
             _ => self.timeline.open_step()?.next_line(),
         };
-        let stops = stops_in(&self.labelled());
+        let stops = stops_in(self.scenario());
         let number = stops.partition_point(|stop| stop.line < next_line);
         Some((number, stops.get(number.checked_sub(1)?)?.line))
     }
@@ -337,7 +337,7 @@ impl Playback {
         // Both `note` and `stop` lines make a stop of the story, but `Autoplay::Notes` ends only at a `stop`.
         let is_at_stop_action = reader.reached_stop().is_some_and(|stop| {
             let step = &self.timeline.scenario().steps[stop.line.step];
-            step.actions.iter().any(|action| matches!(action, Action::Stop(_)))
+            step.actions.iter().any(|action| matches!(action, Action::Stop { .. }))
         });
         if reader.is_at_end() || (is_at_stop_action && viewer.autoplay == Autoplay::Notes) {
             viewer.autoplay = Autoplay::Off;

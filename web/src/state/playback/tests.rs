@@ -20,7 +20,7 @@ impl Playback {
 #[test]
 fn a_frame_of_a_crowded_run_has_no_more_events_than_it_has_time_for() {
     let text = "raft 1\nservers 9\nset load 5000/s\nset speed 100\nat 0ms timeout S1\n";
-    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
     playback.seek(Time::seconds(1));
     playback.play();
     let (events, now) = (playback.world().events(), playback.now());
@@ -36,7 +36,7 @@ fn a_frame_of_a_crowded_run_has_no_more_events_than_it_has_time_for() {
 }
 
 fn at(text: &str, millis: u64) -> Playback {
-    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
     assert!(playback.seek(Time::millis(millis)));
     playback
 }
@@ -71,7 +71,7 @@ fn an_action_after_a_failed_step_removes_the_failure_from_the_history() {
 fn a_stop_does_not_depend_on_the_length_of_frames() {
     let text = "raft 1\nservers 3\nat 0ms timeout S1\nat 57ms stop Look.\nat 1s write x=1\n";
     let waits_at = |frame| {
-        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
         playback.pace = Pace::from_number(10.0);
         playback.play();
         while playback.tick(frame, || true) {}

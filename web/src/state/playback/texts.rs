@@ -6,8 +6,6 @@
 //!
 //! A *drawn* story was made on the whiteboard. The *followed* message is the one whose card is open.
 
-use std::sync::Arc;
-
 use raft_sim_classroom::whiteboard::with_caption;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Flight;
@@ -47,7 +45,6 @@ impl Playback {
         let edited = with_caption(self.scenario(), step, Some(whole_clean_text(typed, MAX_TEXT)?));
 
         self.stand_still();
-        self.labels = self.labelled().reworded(edited.clone()).labels;
         self.revise(edited, self.timeline.events());
         Ok(())
     }
@@ -59,25 +56,19 @@ impl Playback {
 
         // Read these first: the new step is an event, and changes them.
         let followed = self.followed_flight().cloned();
-        let is_new_story = stops_in(&self.labelled()).is_empty();
+        let is_new_story = stops_in(self.scenario()).is_empty();
         let is_exercise = !self.scenario().goals.is_empty();
 
         // The steps of an exercise must come before those of its solution.
         if is_exercise {
             self.timeline.finish_given(self.given_steps.get());
         }
-        let end = self.timeline.annotate_here(Action::Stop(caption)).map_err(|error| error.text())?;
+        let end = self.timeline.annotate_here(Action::stop(caption)).map_err(|error| error.text())?;
 
         // Nobody reads a solution as a story.
         if !is_exercise {
             self.keep_shown_messages(followed.as_ref());
-            self.keep_shown_ending();
-            if is_new_story && !self.labelled().is_drawn() {
-                // Its reader sees nothing before or after the part that the author has chosen.
-                let labels = Arc::make_mut(&mut self.labels);
-                labels.starts_at_stop = true;
-                labels.ends_at_stop = true;
-            }
+            self.keep_shown_limits(is_new_story);
         }
 
         self.keep_end(end);
@@ -91,7 +82,7 @@ impl Playback {
     fn keep_shown_messages(&mut self, followed: Option<&Flight>) {
         let followed = followed.and_then(|flight| PresentMessages::of(&self.timeline)?.choice_of(flight));
         // A drawn story shows all its messages anyway.
-        if self.labelled().is_drawn() && followed.is_none() {
+        if self.scenario().is_drawn() && followed.is_none() {
             return;
         }
 
@@ -108,12 +99,18 @@ impl Playback {
         self.timeline.revise(scenario, self.timeline.events());
     }
 
-    /// Ends the story at the stop that was just added, if that is its last step. The viewer would play on, and could
-    /// show the opposite of the caption.
-    fn keep_shown_ending(&mut self) {
-        if self.run().steps_done() == self.scenario().steps.len() && has_aftermath(self.world()) {
-            Arc::make_mut(&mut self.labels).ends_at_stop = true;
-        }
+    /// Lets the story begin and end where its author has seen it, after a stop was added.
+    fn keep_shown_limits(&mut self, is_new_story: bool) {
+        let mut scenario = Scenario::clone(self.scenario());
+
+        // The reader of a new story sees nothing before or after the part that the author has chosen.
+        let is_excerpt = is_new_story && !scenario.is_drawn();
+        // After the last step, the viewer would play on, and could show the opposite of the caption.
+        let would_play_on = self.run().steps_done() == scenario.steps.len() && has_aftermath(self.world());
+
+        scenario.labels.starts_at_stop |= is_excerpt;
+        scenario.labels.ends_at_stop |= is_excerpt || would_play_on;
+        self.timeline.adopt(scenario);
     }
 
     /// Removes the caption of the present moment.
@@ -132,7 +129,7 @@ impl Playback {
 
     /// Returns true if the run has a stop so late that the viewer ends the story before it. This plays the story.
     pub fn has_stop_beyond_viewer(&self) -> bool {
-        late_stop(&self.labelled()).is_some()
+        late_stop(self.scenario()).is_some()
     }
 }
 
@@ -156,7 +153,7 @@ mod tests {
                         after 100ms crash leader\n";
 
     fn playback() -> Playback {
-        let mut playback = Playback::plain(parse(TEXT).expect("a scenario").scenario);
+        let mut playback = Playback::new(parse(TEXT).expect("a scenario").scenario);
         playback.play();
         assert!((0..10_000).any(|_| !playback.tick(10_000, || true)), "it waits");
         playback
@@ -187,13 +184,13 @@ mod tests {
     fn an_older_story_keeps_its_start_and_only_a_last_stop_with_pending_work_changes_its_ending() {
         let is_marked = |later_steps: &str, millis| {
             let text = format!("raft 1\nservers 3\nat 0ms timeout S1\nstop Old.\nat 100ms write x=1\n{later_steps}");
-            let mut playback = Playback::plain(parse(&text).expect("a scenario").scenario);
+            let mut playback = Playback::new(parse(&text).expect("a scenario").scenario);
             playback.seek(Time::millis(millis));
             let digest = playback.world().digest();
             playback.keep_stop("Look.").expect("there is room");
             assert_eq!(playback.world().digest(), digest);
-            assert!(!playback.labels.starts_at_stop);
-            playback.labels.ends_at_stop
+            assert!(!playback.labels().starts_at_stop);
+            playback.labels().ends_at_stop
         };
         assert!(is_marked("", 105));
         assert!(!is_marked("", 900), "nothing is pending");

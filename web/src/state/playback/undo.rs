@@ -6,7 +6,7 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::{Cursor, Drawing};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labelled;
+use std::sync::Arc;
 
 use super::long_seek::OnReturn;
 use super::{Playback, Seek};
@@ -26,7 +26,7 @@ pub enum Travel {
 
 /// The run at a moment to which the user can return.
 pub struct Checkpoint {
-    run: Labelled,
+    run: Arc<Scenario>,
     cursor: Cursor,
     /// The furthest time that the run had reached.
     end: Time,
@@ -76,7 +76,7 @@ impl Checkpoint {
     /// Returns the checkpoint of the present moment.
     pub fn of(playback: &Playback) -> Checkpoint {
         Checkpoint {
-            run: playback.labelled(),
+            run: playback.scenario().clone(),
             cursor: playback.cursor(),
             end: playback.end(),
             halt: playback.halt().cloned(),
@@ -93,12 +93,12 @@ impl Checkpoint {
 
     /// Returns true if the run has another scenario by now.
     pub fn is_outdated(&self, playback: &Playback) -> bool {
-        !std::sync::Arc::ptr_eq(&self.run.scenario, playback.scenario())
+        !std::sync::Arc::ptr_eq(&self.run, playback.scenario())
     }
 
     /// Returns true if an action has since replaced the part of the run after this moment.
     pub fn has_become_branch(&self, playback: &Playback) -> bool {
-        let is_this = |branch: &Branch| std::sync::Arc::ptr_eq(&branch.scenario, &self.run.scenario);
+        let is_this = |branch: &Branch| std::sync::Arc::ptr_eq(&branch.scenario, &self.run);
         playback.run().steps_done() > self.cursor.steps && playback.branches().last().is_some_and(is_this)
     }
 
@@ -106,8 +106,7 @@ impl Checkpoint {
         self.restore_branches(playback);
 
         let seek = Seek::Return(self.cursor, OnReturn::Show(self.halt));
-        playback.return_to(Scenario::clone(&self.run.scenario), seek, self.end);
-        playback.labels = self.run.labels;
+        playback.return_to(Scenario::clone(&self.run), seek, self.end);
     }
 
     fn restore_branches(&self, playback: &mut Playback) {
@@ -129,7 +128,7 @@ mod tests {
     use super::*;
 
     fn playback(text: &str) -> Playback {
-        Playback::plain(parse(&format!("raft 1\nservers 3\n{text}")).expect("a scenario").scenario)
+        Playback::new(parse(&format!("raft 1\nservers 3\n{text}")).expect("a scenario").scenario)
     }
 
     fn seek(playback: &mut Playback, to: Time) {
@@ -144,7 +143,12 @@ mod tests {
     /// Returns everything that the page shows of a run.
     fn seen(playback: &Playback) -> impl PartialEq + std::fmt::Debug + use<> {
         let moment = (playback.now(), playback.end(), playback.world().events(), playback.world().digest());
-        (moment, playback.labelled().format(), playback.branches().len(), playback.history.listed.clone())
+        (
+            moment,
+            raft_sim_scenario::format(&playback.scenario()),
+            playback.branches().len(),
+            playback.history.listed.clone(),
+        )
     }
 
     #[test]

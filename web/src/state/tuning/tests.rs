@@ -15,7 +15,7 @@ fn row(name: &str) -> &'static Setting {
 }
 
 fn after_one_second(lines: &str) -> Playback {
-    let mut playback = Playback::plain(parse(&format!("raft 1\nservers 3\n{lines}\n")).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(&format!("raft 1\nservers 3\n{lines}\n")).expect("a scenario").scenario);
     while !playback.seek(Time::seconds(1)) {}
     playback
 }

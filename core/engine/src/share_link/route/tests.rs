@@ -6,7 +6,7 @@ use raft_core::{ServerId, Time};
 use raft_sim_scenario::{Speed, parse};
 
 use super::*;
-use crate::share_link::{decode, decode_ignoring_labels, deflated};
+use crate::share_link::{decode, deflated};
 use crate::world::rng::Chance;
 
 fn maybe<T>(chance: &mut Chance, draw: impl FnOnce(&mut Chance) -> T) -> Option<T> {
@@ -43,7 +43,7 @@ fn any_plain_route(chance: &mut Chance) -> Route {
         // Packing a scenario is slow.
         2 if chance.once_in(8) => {
             let text = format!("raft 1\nseed {}\nat {}us crash S1\n", chance.below(99), chance.below(999_999));
-            Place::Scenario(Labelled::plain(parse(&text).expect("a scenario").scenario))
+            Place::Scenario(Arc::new(parse(&text).expect("a scenario").scenario))
         }
         2 | 3 => Place::Text(any_text(chance)),
         9 => Place::Trial(any_name(chance)),
@@ -102,19 +102,20 @@ fn a_printed_route_parses_to_the_same_value() {
 }
 
 #[test]
-fn documents_have_short_links_that_the_released_reader_refuses() {
+fn documents_have_short_links() {
     let story = "raft 1\nservers 3\ndrawn\nname S1 领导\nfirst-index 3\nat 0ms timeout S1\nat 1.5s stop Look.\n";
     let lesson = "raft 1\nshow logs # for now\nat 1.5s stop Look.\n";
     let level = "raft 1\nlevel mine\nat 0ms timeout S1\n";
-    let run = Document::parse(story).expect("a story").first_run().labelled();
-    for (text, place) in
-        [(story, Place::of_run(&run)), (lesson, Place::Text(lesson.into())), (level, Place::Text(level.into()))]
-    {
+    let run = Arc::new(parse(story).expect("a story").scenario);
+    for (text, place) in [
+        (story, Place::Scenario(run.clone())),
+        (lesson, Place::Text(lesson.into())),
+        (level, Place::Text(level.into())),
+    ] {
         let link = Route::from(place.clone()).to_string();
         assert!(link.starts_with("#s2.") && link.len() < deflated(text).len(), "{link}");
         assert_eq!(Route::parse(&link), Ok(place.into()));
-        assert!(matches!(decode(&link), Err(LinkError::Scenario(_))), "{text}");
-        assert_eq!(decode_ignoring_labels(&link).is_ok(), text == story);
+        assert_eq!(decode(&link).is_ok(), text == story);
     }
 }
 

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 use raft_sim_scenario::settings::{Setting, TABLE};
-use raft_sim_scenario::{Action, Change, ParseError, Protocol, Scenario, Scope, Set, format, parse, units};
+use raft_sim_scenario::{Action, Change, ParseError, Protocol, Scenario, Scope, Set, units};
 
 use crate::metrics::seeds::adapt;
 
@@ -168,7 +168,7 @@ impl Contrast {
         }
 
         // The parser checks that the script is still valid with the new value.
-        parse(&format(&variant)).map(|parsed| parsed.scenario).map_err(Box::new)
+        variant.checked().map_err(Box::new)
     }
 
     /// Parses the form in a link: `replication.stop-and-wait.streaming.20`.
@@ -204,7 +204,7 @@ mod tests {
     use super::*;
 
     fn scenario(text: &str) -> Scenario {
-        parse(text).unwrap_or_else(|error| panic!("{error}")).scenario
+        raft_sim_scenario::parse(text).unwrap_or_else(|error| panic!("{error}")).scenario
     }
 
     #[track_caller]

@@ -55,7 +55,7 @@ fn animated(excerpt: &Excerpt, mut view: View<'static>, subject: Text, slowdown:
     let schedule = Schedule::of(&film, &messages);
 
     let mut now = film.span.start;
-    while film.advance(now, usize::MAX) {
+    while film.advance(now) {
         let mut moment = film.moment();
         moment.messages.retain(|message| schedule.message_ids.contains(&message.id));
         if let Some(still) = film.still() {

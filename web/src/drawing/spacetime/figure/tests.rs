@@ -6,8 +6,9 @@ use raft_sim_explain::storyboard::{Stop, Storyboard};
 use raft_sim_picture::geometry::{Point, Rect, point};
 use raft_sim_picture::marks::{Colour, Group, Mark, Outline, Subject};
 use raft_sim_picture::{Arrangement, Picture, View};
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::parse;
+use std::sync::Arc;
 
 use super::*;
 use crate::state::playback::Playback;
@@ -114,8 +115,8 @@ impl SeenArrow {
     }
 }
 
-fn story(text: &str) -> Labelled {
-    Labelled::plain(parse(text).expect("a scenario").scenario)
+fn story(text: &str) -> Arc<Scenario> {
+    Arc::new(parse(text).expect("a scenario").scenario)
 }
 
 fn library(name: &str) -> &'static str {
@@ -275,7 +276,7 @@ fn moves_by_hand_follow_each_other_without_an_axis() {
 #[test]
 fn a_run_without_stops_has_terms_signs_and_operations() {
     let text = "raft 1\nservers 3\nset latency 20ms\nset heartbeat 100ms\nat 0ms timeout S1\nat 90ms write x=1\n";
-    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
     while !playback.seek(Time::millis(120)) {}
 
     let window = Time::ZERO..Time::millis(160);

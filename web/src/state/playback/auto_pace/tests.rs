@@ -12,7 +12,7 @@ use crate::state::{first_run, scenarios};
 #[test]
 fn a_message_with_news_flies_for_about_a_second_and_a_wait_is_short() {
     for frame in [8_333, 16_667, 50_000] {
-        let mut playback = Playback::plain(scenarios::first());
+        let mut playback = Playback::new(scenarios::first());
         playback.play();
         let (mut flights, mut real) = (BTreeMap::new(), 0);
         while playback.now() < Time::millis(500) {
@@ -39,7 +39,7 @@ struct Watched {
 
 /// Plays a scenario to its last step at the automatic pace. The reader goes on at each halt.
 fn watch(scenario: Scenario) -> Watched {
-    let mut playback = Playback::plain(scenario);
+    let mut playback = Playback::new(scenario);
     playback.pace = None;
     let (mut captions, mut idle, mut longest_idle) = (Vec::<(String, u64)>::new(), 0, 0);
     loop {
@@ -99,7 +99,7 @@ fn a_long_wait_for_a_step_takes_at_most_three_seconds() {
 
 #[test]
 fn a_light_load_plays_at_a_constant_speed() {
-    let mut playback = Playback::plain(
+    let mut playback = Playback::new(
         parse("raft 1\nset load 50/s\nat 0ms timeout S1\nat 4s crash S2").expect("a valid scenario").scenario,
     );
     playback.seek(Time::seconds(1));
@@ -113,7 +113,7 @@ fn a_light_load_plays_at_a_constant_speed() {
 
 #[test]
 fn the_first_write_of_the_home_page_goes_straight_to_the_leader_and_is_sent_once() {
-    let mut playback = Playback::plain(first_run::with_value());
+    let mut playback = Playback::new(first_run::with_value());
     playback.seek(Time::millis(500));
     let write = parse("raft 1\nat 0ms write x=2").expect("a valid scenario").scenario.steps[0].actions[0].clone();
     playback.act(write).expect("a possible write");
@@ -141,7 +141,7 @@ fn a_wait_for_a_crashed_server_takes_little_longer_than_reading_its_caption() {
 fn the_elections_after_a_split_vote_pass_under_one_caption_and_the_run_stays_the_same() {
     let text = "raft 1\nservers 3\nset election-timeout 150ms..160ms\nat 0ms timeout S1\ntimeout S2\ntimeout S3";
     let scenario = parse(text).expect("a valid scenario").scenario;
-    let mut playback = Playback::plain(scenario.clone());
+    let mut playback = Playback::new(scenario.clone());
     playback.play();
     let mut captions = Vec::new();
     while playback.world().leader().is_none() {

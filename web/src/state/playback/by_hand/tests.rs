@@ -20,7 +20,7 @@ fn any_fault(chance: &mut Chance) -> String {
 /// Returns an automatic run with random faults, at a random moment before its end.
 fn any_run(chance: &mut Chance) -> Playback {
     let setting = chance.pick(&["fsync 5ms", "pre-vote on", "loss 10%", "replication pipelined"]);
-    let mut playback = Playback::plain(
+    let mut playback = Playback::new(
         parse(&format!("raft 1\nseed {}\nset {setting}", chance.below(999))).expect("a scenario").scenario,
     );
     for _ in 0..6 {
@@ -72,8 +72,7 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
             assert_eq!(playback.now(), before.1.now, "a move takes no time");
             earlier.extend(done.is_ok().then_some(before));
         }
-        let mut replayed =
-            Playback::plain(parse(&format(playback.scenario())).expect("a story is a scenario").scenario);
+        let mut replayed = Playback::new(parse(&format(playback.scenario())).expect("a story is a scenario").scenario);
         replayed.open_view(playback.url_view());
         assert_eq!(replayed.world().digest(), playback.world().digest(), "{}", format(playback.scenario()));
         moves += earlier.len();
@@ -99,7 +98,7 @@ fn a_move_at_the_second_of_four_stops_lands_there() {
 
 #[test]
 fn taking_a_move_back_restores_the_end_and_the_name_of_the_run() {
-    let mut playback = Playback::plain(parse("raft 1\nat 2s crash S1").expect("a scenario").scenario);
+    let mut playback = Playback::new(parse("raft 1\nat 2s crash S1").expect("a scenario").scenario);
     playback.seek(Time::seconds(3));
     playback.seek(Time::seconds(1));
     playback.rename(None, "mine");
@@ -115,7 +114,7 @@ fn taking_a_move_back_restores_the_end_and_the_name_of_the_run() {
 #[test]
 fn in_an_exercise_only_the_given_steps_come_before_an_action_or_a_caption() {
     let exercise = parse("raft 1\ngoal leader within 2s\nat 0ms crash S1").expect("an exercise").scenario;
-    let mut playback = Playback::plain(exercise);
+    let mut playback = Playback::new(exercise);
     let down = |playback: &Playback| playback.world().servers().iter().filter(|it| !it.is_up()).count();
 
     playback.act(step_of("crash S2")).expect("S2 is up");
@@ -169,7 +168,7 @@ fn at_each_stop_of_each_shipped_run_a_move_and_a_return_to_auto_lets_everything_
                 whole.records().iter().filter(|it| it.what.is_text()).map(|it| (it.at, it.event)).collect();
             moments.dedup();
             for (now, event) in moments {
-                let mut playback = Playback::plain(scenario.clone());
+                let mut playback = Playback::new(scenario.clone());
                 playback.seek_event(event);
                 check_goes_on(playback, &format!("{} at {now}", scenario.title));
                 stops += 1;

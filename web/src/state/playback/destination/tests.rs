@@ -57,11 +57,11 @@ impl Watcher {
 
     /// Plays a story through its stops. The frame after a stop is always short, because a long one would hide a jump.
     fn read(&mut self, name: &str, frame: u64) {
-        let mut playback = Playback::plain(parse(find(name).expect("a story").text).expect("a scenario").scenario);
-        if !is_story(&playback.labelled()) {
+        let mut playback = Playback::new(parse(find(name).expect("a story").text).expect("a scenario").scenario);
+        if !is_story(playback.scenario()) {
             return;
         }
-        self.arrangement = Surface::Viewer.arrangement(&playback.labelled(), true);
+        self.arrangement = Surface::Viewer.arrangement(playback.scenario(), true);
         playback.open_in_viewer(0, true);
         while playback.is_preparing() {
             playback.tick_story(frame, &mut || true);
@@ -221,7 +221,7 @@ fn no_message_of_a_chapter_moves_backwards_or_is_delivered_through_a_wall() {
             if playback.is_run_of(stop) {
                 playback.play_to_stop(stop);
             } else {
-                playback = Playback::plain(stop.run.scenario().clone());
+                playback = Playback::new(stop.run.scenario().clone());
                 playback.jump_to_stop(stop);
                 watcher.begin_run();
             }

@@ -5,7 +5,8 @@
 
 use raft_library::cover::Cover;
 use raft_sim_engine::world::World;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::Scenario;
+use std::sync::Arc;
 
 use super::{Phase, Reader};
 use crate::state::playback::Playback;
@@ -47,7 +48,7 @@ impl CoverState {
 
 impl Reader {
     /// Opens a story as its link does.
-    pub fn with_cover(story: &Labelled) -> Reader {
+    pub fn with_cover(story: &Arc<Scenario>) -> Reader {
         let mut reader = Reader::new(story, 0);
         reader.add_cover();
         reader

@@ -7,7 +7,7 @@ use crate::state::playback::Playback;
 /// Checks that the captions of a scenario's first events contain these parts, in this order. Returns all captions.
 #[track_caller]
 fn check_captions(text: &str, parts: &[&str]) -> Vec<String> {
-    let mut playback = Playback::plain(parse(&format!("raft 1\n{text}")).expect("a valid scenario").scenario);
+    let mut playback = Playback::new(parse(&format!("raft 1\n{text}")).expect("a valid scenario").scenario);
     let mut captions = Vec::new();
     for _ in 0..400 {
         captions.push(playback.caption().text.to_string());

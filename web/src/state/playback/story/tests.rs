@@ -4,8 +4,8 @@ use raft_core::{Note, Time};
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED, find};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::storyboard::Ending;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, MessageKind, Scenario, parse};
+use std::sync::Arc;
 
 use super::*;
 use crate::state::activity::END;
@@ -17,7 +17,7 @@ use crate::state::reveal::Checks;
 const FRAME: u64 = 50_000;
 
 fn told(text: &str) -> Playback {
-    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
     playback.open_in_viewer(0, true);
     playback
 }
@@ -79,7 +79,7 @@ fn each_stop_of_the_library_has_the_viewers_world_and_text_under_other_controls(
     for shipped in [SHIPPED, BROKEN, FIXES].into_iter().flatten() {
         let mut viewer = told(shipped.text);
         rest(&mut viewer);
-        let story = viewer.labelled();
+        let story = viewer.scenario().clone();
         let mut other = Playback::new(story.clone());
 
         for (number, in_viewer) in reader(&viewer).positions().enumerate() {
@@ -103,7 +103,7 @@ fn each_stop_of_the_library_has_the_viewers_world_and_text_under_other_controls(
 
 #[test]
 fn at_a_stop_inside_a_step_only_a_possible_action_replaces_the_rest() {
-    let story = Labelled::plain(parse("raft 1\nat 1s note S1 will crash.\ncrash S1").expect("a scenario").scenario);
+    let story = Arc::new(parse("raft 1\nat 1s note S1 will crash.\ncrash S1").expect("a scenario").scenario);
     let action = |words: &str| parse(&format!("raft 1\nat 0ms {words}")).expect("an action").scenario.steps.remove(0);
     let are_up = |playback: &Playback| [0, 1].map(|index| playback.world().servers()[index].is_up());
     let at_stop = || {
@@ -126,7 +126,7 @@ fn at_a_stop_inside_a_step_only_a_possible_action_replaces_the_rest() {
 #[test]
 fn the_later_stops_of_an_open_step_are_not_passed() {
     let text = "raft 1\nat 1s note S1 will crash.\ncrash S1\nnote It is down.";
-    let story = Labelled::plain(parse(text).expect("a scenario").scenario);
+    let story = Arc::new(parse(text).expect("a scenario").scenario);
     for stop in [1, 2] {
         let mut playback = Playback::new(story.clone());
         playback.show_position(&Walk::at_stop(&story, stop));
@@ -205,11 +205,11 @@ fn every_shipped_story_is_read_to_its_end_and_back() {
     let mut stories = 0;
     for shipped in [SHIPPED, BROKEN, FIXES].into_iter().flatten() {
         let (name, mut playback) = (shipped.name, told(shipped.text));
-        if !is_story(&playback.labelled()) {
+        if !is_story(playback.scenario()) {
             continue;
         }
         stories += 1;
-        let mut sandbox = Playback::new(playback.labelled());
+        let mut sandbox = Playback::new(playback.scenario().clone());
         let (mut texts, mut digests) = (Vec::new(), Vec::new());
         let mut predictions: Vec<Option<bool>> = Vec::new();
         loop {

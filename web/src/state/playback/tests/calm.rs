@@ -39,7 +39,7 @@ impl Sandbox {
         view.has_progress = true;
         view.has_wide_lane = true;
 
-        let mut sandbox = Sandbox { playback: Playback::plain(scenario), view, motion: Motion::default(), writes: 1 };
+        let mut sandbox = Sandbox { playback: Playback::new(scenario), view, motion: Motion::default(), writes: 1 };
         sandbox.skip(600);
         sandbox
     }

@@ -27,7 +27,7 @@ struct User {
 
 impl User {
     fn new(seed: u64) -> User {
-        let mut user = User { playback: Playback::plain(scenarios::first()), chance: Chance::new(seed), writes: 0 };
+        let mut user = User { playback: Playback::new(scenarios::first()), chance: Chance::new(seed), writes: 0 };
         user.wait(500);
         user
     }

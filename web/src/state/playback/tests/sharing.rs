@@ -9,6 +9,7 @@ use raft_sim_explain::export::Excerpt;
 use raft_sim_explain::storyboard::stops_in;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
+use std::sync::Arc;
 
 use super::user::{Shown, User, settle};
 use crate::saved::{SavedBranch, SavedRun, SavedRunList};
@@ -40,7 +41,7 @@ fn open(link: &str) -> Playback {
     let route = Route::parse(link).unwrap_or_else(|error| panic!("{error}: {link}"));
     let mut playback = Playback::new(match route.place {
         Place::Scenario(run) => run,
-        Place::Text(text) => Document::parse(&text).expect("a scenario").first_run().labelled(),
+        Place::Text(text) => Arc::new(Document::parse(&text).expect("a scenario").first_run().scenario.clone()),
         other => panic!("{other:?} is no run"),
     });
     if route.frame == Some(Frame::Board) {
@@ -57,7 +58,7 @@ fn open(link: &str) -> Playback {
 fn check_opened(user: &User, opened: &Playback, form: &str) {
     let shown = &user.playback;
     assert_eq!(Shown::of(opened.world()), Shown::of(shown.world()), "{form} opens another moment\n{}", user.report());
-    assert_eq!(opened.labelled(), shown.labelled(), "{form} opens another run\n{}", user.report());
+    assert_eq!(opened.scenario().clone(), shown.scenario().clone(), "{form} opens another run\n{}", user.report());
 
     // The event list drops old details in a long run, at a time that depends on the frames. The scrub bar does not.
     let leaders = |playback: &Playback| {
@@ -78,7 +79,7 @@ fn check_link(user: &User) {
 
 /// Checks the moment of the URL. Its scenario stays text, because packing it takes longer than a short run.
 fn check_url(user: &User) {
-    let place = Place::Text(user.playback.labelled().format());
+    let place = Place::Text(raft_sim_scenario::format(&user.playback.scenario()));
     let route = Route { place, view: user.playback.url_view(), ..user.playback.route_to_moment() };
     check_opened(user, &open(&route.to_string()), "the URL");
 }
@@ -90,7 +91,7 @@ fn check_saved_work(user: &User) {
     let link = shown.route_to_moment().to_string();
     let run = SavedRun { name: "Run".into(), link, branches, ..SavedRun::default() };
 
-    let stored = Editor::new(shown.labelled(), Cursor::of(shown.run()), String::from).stored_for_sandbox();
+    let stored = Editor::new(shown.scenario().clone(), Cursor::of(shown.run()), String::from).stored_for_sandbox();
     let story = SavedRun {
         name: "Story".into(),
         link: stored.link,
@@ -105,29 +106,30 @@ fn check_saved_work(user: &User) {
 
     let editor = Editor::reopen(&list.runs[1].story().expect("a story"), String::from).expect("a readable story");
     let mut opened = Playback::new(editor.story().clone());
-    opened.show_version(Scenario::clone(&editor.story().scenario), editor.cursor());
+    opened.show_version(Scenario::clone(&editor.story()), editor.cursor());
     settle(&mut opened);
     check_opened(user, &opened, "the saved story");
 }
 
 fn check_exports(user: &User) {
-    let run = user.playback.labelled();
+    let run = user.playback.scenario().clone();
     let until = user.playback.until_present();
-    let for_programs = Excerpt::of_run(run.scenario.clone(), Time::ZERO, until, usize::MAX).expect("no limit");
+    let for_programs = Excerpt::for_programs(&run, Time::ZERO, until, usize::MAX).expect("no limit");
     let shown = Shown::of(user.playback.world());
     assert_eq!(Shown::of(for_programs.world()), shown, "an export ends at another moment\n{}", user.report());
 
-    let linked = open(&Route { place: Place::Text(run.format()), ..for_programs.route() }.to_string());
+    let linked =
+        open(&Route { place: Place::Text(raft_sim_scenario::format(&run)), ..for_programs.route() }.to_string());
     assert_eq!(Shown::of(linked.world()), shown, "the link of an export opens another moment\n{}", user.report());
 }
 
 /// Checks that the viewer shows a stop that is kept now, unless its author is warned.
 fn check_new_stop(user: &mut User) {
     user.add_caption();
-    let mut viewer = Playback::new(user.playback.labelled());
+    let mut viewer = Playback::new(user.playback.scenario().clone());
     // Captions without a move between them are one stop, which can end in a later step.
     let new_step = user.playback.run().steps_done() - 1;
-    let number = stops_in(&viewer.labelled()).partition_point(|stop| stop.line.step < new_step) + 1;
+    let number = stops_in(viewer.scenario()).partition_point(|stop| stop.line.step < new_step) + 1;
     viewer.open_in_viewer(number, false);
     while viewer.is_preparing() {
         viewer.tick_story(0, &mut || true);
@@ -172,7 +174,7 @@ fn short_run(seed: u64) {
     check_packed_forms(&user);
     check_link_during_seek(&mut user);
     check_new_stop(&mut user);
-    check_diagrams(&Place::Text(user.playback.labelled().format()), user.playback.scenario(), None);
+    check_diagrams(&Place::Text(raft_sim_scenario::format(&user.playback.scenario())), user.playback.scenario(), None);
 }
 
 fn long_run(seed: u64) {

@@ -1,6 +1,8 @@
 //! Tests that a stop is about the same things wherever it appears.
 
+use raft_sim_scenario::Scenario;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use raft_core::Time;
 use raft_library::recognition::has_library_captions;
@@ -11,7 +13,6 @@ use raft_sim_explain::export::Until;
 use raft_sim_picture::marks::{Colour, Mark};
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Picture, picture};
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::parse;
 
 use crate::share::embed_form::EmbedForm;
@@ -21,19 +22,19 @@ use crate::state::playback::{Playback, Printout, Reader};
 /// A size at which few columns fold, so that each surface can show the whole subject.
 const SIZE: (f64, f64) = (1_400.0, 600.0);
 
-fn parsed(text: &str) -> Labelled {
-    Labelled::plain(parse(text).expect("a scenario").scenario)
+fn parsed(text: &str) -> Arc<Scenario> {
+    Arc::new(parse(text).expect("a scenario").scenario)
 }
 
-fn through_share_link(story: &Labelled) -> Labelled {
-    let link = share_link::encode(&story.scenario, &share_link::View::default());
+fn through_share_link(story: &Arc<Scenario>) -> Arc<Scenario> {
+    let link = share_link::encode(&story, &share_link::View::default());
     let Source::Scenario(scenario, _) = share_link::decode(&link).expect("a link").source else {
         panic!("no scenario")
     };
-    Labelled::plain(*scenario)
+    Arc::new(*scenario)
 }
 
-fn reader_at(story: &Labelled, stop: usize) -> Reader {
+fn reader_at(story: &Arc<Scenario>, stop: usize) -> Reader {
     let mut reader = Reader::new(story, stop);
     reader.prepare(&mut || true);
     reader
@@ -51,7 +52,7 @@ fn print(printout: &Printout, arrangement: Arrangement) -> Picture {
     printout.draw(arrangement, SIZE, String::from, |moment, view| picture(moment, &view))
 }
 
-fn preview(story: &Labelled, until: Until, arrangement: Arrangement) -> Preview {
+fn preview(story: &Arc<Scenario>, until: Until, arrangement: Arrangement) -> Preview {
     Preview::of(story, until, arrangement == Arrangement::Rows, 300_000).expect("a short run")
 }
 
@@ -77,8 +78,8 @@ fn loud_things(drawn: &Picture) -> BTreeSet<String> {
 fn check_slide(name: &str, reader: &Reader, arrangement: Arrangement) {
     let walk = reader.walk();
     let mut deck = Deck::new(String::from);
-    deck.set_library_story(has_library_captions(&walk.story().scenario));
-    deck.add_story(walk.story(), Time::ZERO, "#story");
+    deck.set_library_story(has_library_captions(&walk.story()));
+    deck.add_run(walk.story(), Time::ZERO, "#story");
     let mut style = walk.style();
     style.has_warning = true;
     style.is_ring = arrangement == Arrangement::Ring;
@@ -95,7 +96,7 @@ fn each_key_stop_has_the_same_subject_on_each_surface() {
         let in_viewer = Surface::Viewer.arrangement(&story, true);
 
         let linked = through_share_link(&story);
-        let is_recognised = has_library_captions(&linked.scenario);
+        let is_recognised = has_library_captions(&linked);
         assert!(is_recognised, "{name}");
         let linked_reader = reader_at(&linked, key_stop);
         let of_link = draw(&linked_reader, Surface::Viewer, Surface::Viewer.arrangement(&linked, is_recognised));
@@ -130,7 +131,7 @@ fn a_story_of_the_sandbox_previews_its_first_stop_and_prints_all() {
     author.find_leg();
     author.follow(false);
     author.add_stop("S2 votes.").expect("a short text");
-    let story = author.labelled();
+    let story = author.scenario().clone();
     let in_embed = |position| draw(&reader_at(&story, position), Surface::Embed, Arrangement::Rows);
 
     let form = EmbedForm { is_story: true, ..EmbedForm::default() };
@@ -152,7 +153,7 @@ fn only_a_story_of_the_library_loses_its_logs_because_of_its_captions() {
     for (text, expected) in [(chinese, Arrangement::Rows), (double_vote, Arrangement::Ring)] {
         let story = through_share_link(&parsed(text));
         for surface in [Surface::Viewer, Surface::Embed, Surface::Slide] {
-            assert_eq!(surface.arrangement(&story, has_library_captions(&story.scenario)), expected, "{surface:?}");
+            assert_eq!(surface.arrangement(&story, has_library_captions(&story)), expected, "{surface:?}");
         }
     }
 }
@@ -162,7 +163,7 @@ fn a_reply_that_a_new_wall_has_stopped_ends_at_that_wall_for_the_reader_too() {
     let mut author = Playback::new(parsed("raft 1\nseed 3\nat 270ms partition S1 S3 | S2 S4 S5\n"));
     author.seek(Time::millis(270));
     author.add_stop("A wall.").expect("a short text");
-    let reader = reader_at(&author.labelled(), 1);
+    let reader = reader_at(author.scenario(), 1);
     let moment = author.moment();
     assert!(moment.messages.iter().any(|message| message.is_routine && message.cut_at.is_some()));
     let stop = reader.picture(Arrangement::Rows, String::from);

@@ -65,12 +65,12 @@ pub struct User {
 impl User {
     pub fn new(text: &str, seed: u64) -> User {
         let scenario = parse(text).unwrap_or_else(|mistake| panic!("{mistake}\n{text}")).scenario;
-        User { playback: Playback::plain(scenario), chance: Chance::new(seed), log: vec![format!("seed {seed}")] }
+        User { playback: Playback::new(scenario), chance: Chance::new(seed), log: vec![format!("seed {seed}")] }
     }
 
     /// Describes the way here.
     pub fn report(&self) -> String {
-        format!("{}\n{}", self.log.join("\n"), self.playback.labelled().format())
+        format!("{}\n{}", self.log.join("\n"), raft_sim_scenario::format(&self.playback.scenario()))
     }
 
     fn note(&mut self, operation: &str) {
@@ -312,7 +312,8 @@ impl User {
             return;
         }
 
-        let seen = |playback: &Playback| (Shown::of(playback.world()), playback.labelled(), playback.branches().len());
+        let seen =
+            |playback: &Playback| (Shown::of(playback.world()), playback.scenario().clone(), playback.branches().len());
         let before = seen(&self.playback);
         self.travel(way);
         if self.chance.below(2) == 0 {
