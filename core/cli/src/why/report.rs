@@ -9,9 +9,10 @@ use raft_sim_engine::timeline::Timeline;
 use raft_sim_explain::export::millis;
 use raft_sim_explain::inspect::{self, Explanation, Subject};
 use raft_sim_explain::narration::answer::{AnswerLine, lines};
-use raft_sim_explain::narration::why as text;
+use raft_sim_explain::narration::why as words;
 use raft_sim_explain::why::{Answer, Asked, Found, Goal, PastEvent, Question, Search, Step};
-use raft_sim_scenario::format_action;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{format_action, text};
 use serde_json::{Value, json};
 
 use super::older_records;
@@ -20,7 +21,7 @@ use super::older_records;
 pub struct Report<'a> {
     timeline: &'a Timeline,
     subject: Subject,
-    question: String,
+    question: Text,
     /// False if the question assumes something untrue, as "why is S3 the leader?" does about a follower.
     premise_holds: bool,
     explanation: Explanation,
@@ -31,15 +32,15 @@ pub struct Report<'a> {
 }
 
 /// Returns the heading for a question about an event that the records do not have.
-fn no_such_event(event: PastEvent) -> String {
+fn no_such_event(event: PastEvent) -> Text {
     let what = match event {
-        PastEvent::LostLeadership(server) => format!("leadership that {server} has lost"),
-        PastEvent::LostElection(server) => format!("election that {server} has lost"),
-        PastEvent::Won(server) => format!("election that {server} has won"),
+        PastEvent::LostLeadership(server) => text!("leadership that {server} has lost", server),
+        PastEvent::LostElection(server) => text!("election that {server} has lost", server),
+        PastEvent::Won(server) => text!("election that {server} has won", server),
         PastEvent::NoLeader => "earlier time without a leader".into(),
-        PastEvent::Uncommitted(entry) => format!("cause that delayed entry {entry}"),
+        PastEvent::Uncommitted(entry) => format!("cause that delayed entry {entry}").into(),
     };
-    format!("The recorded events show no {what}")
+    text!("The recorded events show no {what}", what)
 }
 
 impl<'a> Report<'a> {
@@ -55,7 +56,7 @@ impl<'a> Report<'a> {
         Report {
             timeline,
             subject,
-            question: question.to_string(),
+            question: question.sentence(),
             premise_holds: facts.so,
             explanation,
             facts: Some(facts),
@@ -69,11 +70,11 @@ impl<'a> Report<'a> {
         // Term 0 means that the question has no term, and that no log has the entry or the protocol is Multi-Paxos.
         let name = |entry: Position| if entry.term.0 == 0 { entry.index.to_string() } else { entry.to_string() };
         let (question, premise_holds) = match asked {
-            Asked::Leader(server) => (format!("Why is {server} the leader?"), Goal::Leads(server).is_reached(world)),
+            Asked::Leader(server) => (text!("Why is {server} the leader?", server), Goal::Leads(server).is_reached(world)),
             Asked::Committed(entry) => {
-                (format!("Why is entry {} committed?", name(entry)), Goal::Committed(entry).is_reached(world))
+                (format!("Why is entry {} committed?", name(entry)).into(), Goal::Committed(entry).is_reached(world))
             }
-            Asked::Fate(entry) => (format!("What happened to entry {}?", name(entry)), true),
+            Asked::Fate(entry) => (format!("What happened to entry {}?", name(entry)).into(), true),
         };
 
         let (subject, opposite) = match asked {
@@ -104,11 +105,11 @@ impl<'a> Report<'a> {
         }
 
         let question = match event {
-            PastEvent::LostLeadership(server) => format!("Why did {server} lose its leadership?"),
-            PastEvent::LostElection(server) => format!("Why did {server} lose an election?"),
-            PastEvent::Won(server) => format!("Why did {server} win?"),
+            PastEvent::LostLeadership(server) => text!("Why did {server} lose its leadership?", server),
+            PastEvent::LostElection(server) => text!("Why did {server} lose an election?", server),
+            PastEvent::Won(server) => text!("Why did {server} win?", server),
             PastEvent::NoLeader => "Why was there no leader?".into(),
-            PastEvent::Uncommitted(entry) => format!("Why was entry {entry} not committed sooner?"),
+            PastEvent::Uncommitted(entry) => format!("Why was entry {entry} not committed sooner?").into(),
         };
         let mut explanation = self.explanation;
         explanation.reason = Some(reason);
@@ -133,9 +134,9 @@ impl<'a> Report<'a> {
     }
 
     fn reason_rows(&self) -> Vec<String> {
-        let mut rows = vec![format!("{} (at {})", self.question, millis(self.timeline.now()))];
+        let mut rows = vec![format!("{} (at {})", self.named(self.question.clone()), millis(self.timeline.now()))];
         match &self.explanation.reason {
-            Some(reason) => rows.push(format!("  {}{}", reason.text(), cited(reason.section))),
+            Some(reason) => rows.push(format!("  {}{}", self.named(reason.text()), cited(reason.section))),
             None => rows.extend(self.fact_rows()),
         }
         rows
@@ -149,8 +150,8 @@ impl<'a> Report<'a> {
         }
 
         let mut rows = vec!["History".into()];
-        rows.extend(gap.iter().map(|gap| format!("  {gap}")));
-        rows.extend(history.iter().map(|line| format!("  {:>10}  {}", millis(line.at), line.text)));
+        rows.extend(gap.into_iter().map(|gap| format!("  {}", self.named(gap))));
+        rows.extend(history.into_iter().map(|line| format!("  {:>10}  {}", millis(line.at), self.named(line.text))));
         rows
     }
 
@@ -158,9 +159,9 @@ impl<'a> Report<'a> {
         let Some(found) = self.search() else { return Vec::new() };
         let world = self.timeline.world();
 
-        let mut rows = vec![format!("What would it take? {}", text::found(&found))];
+        let mut rows = vec![format!("What would it take? {}", self.named(words::found(&found)))];
         for (index, step) in steps_of(&found).iter().enumerate() {
-            rows.push(format!("  {}. {}  [{}]", index + 1, text::step(world, step), script(step)));
+            rows.push(format!("  {}. {}  [{}]", index + 1, self.named(words::step(world, step)), script(step)));
         }
         rows
     }
@@ -168,8 +169,13 @@ impl<'a> Report<'a> {
     fn fact_rows(&self) -> impl Iterator<Item = String> {
         self.facts.iter().flat_map(lines).map(|AnswerLine { text, section, since }| {
             let since = since.map(|since| format!("  (event {}, {})", since.event, millis(since.at)));
-            format!("  {text}{}{}", cited(section), since.unwrap_or_default())
+            format!("  {}{}{}", self.named(text), cited(section), since.unwrap_or_default())
         })
+    }
+
+    /// Returns a sentence with the names of the servers. JSON keeps `S1`.
+    fn named(&self, text: Text) -> Text {
+        self.timeline.scenario().labels.named(text)
     }
 
     /// Returns the same keys for every question.
@@ -181,7 +187,7 @@ impl<'a> Report<'a> {
         let answer = reason.as_ref().map(|reason| json!({ "text": reason.text(), "section": reason.section }));
         let history = history.iter().map(|line| json!({ "text": line.text, "event": line.event, "at_us": line.at.0 }));
         let reasons = self.facts.iter().flat_map(|facts| &facts.reasons).map(|reason| {
-            let (text, section) = text::fact(&reason.fact);
+            let (text, section) = words::fact(&reason.fact);
             let event = reason.since.map(|since| since.event);
             let at = reason.since.map(|since| since.at.0);
             json!({ "text": text, "section": section, "event": event, "at_us": at })
@@ -189,7 +195,7 @@ impl<'a> Report<'a> {
         let steps = found
             .iter()
             .flat_map(steps_of)
-            .map(|step| json!({ "text": text::step(world, step), "script": script(step) }));
+            .map(|step| json!({ "text": words::step(world, step), "script": script(step) }));
 
         json!({
             "question": self.question,

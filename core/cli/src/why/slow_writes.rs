@@ -7,6 +7,7 @@ use raft_core::Time;
 use raft_library::bottleneck::{Analysis, Figures, Latency, Obstacle, QUESTION, Report, Suggestion};
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_explain::export::millis;
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{format, format_action};
 use serde_json::{Value, json};
@@ -30,35 +31,37 @@ pub(super) fn answer(timeline: &Timeline, as_json: bool, out: &mut Output) -> Ou
     if as_json {
         writeln!(out, "{}", json_of(&report, now))?;
     } else {
-        out.write_all(text_of(&report, now).as_bytes())?;
+        out.write_all(text_of(&report, now, &timeline.scenario().labels).as_bytes())?;
     }
     Ok(ExitCode::SUCCESS)
 }
 
-fn text_of(report: &Report, now: Time) -> String {
+fn text_of(report: &Report, now: Time, labels: &Labels) -> String {
+    let named = |text: &Text| labels.named(text.clone()).to_string();
     let diagnosis = &report.diagnosis;
-    let mut lines = vec![diagnosis.headline.to_string()];
-    lines.extend(diagnosis.evidence.iter().chain(&diagnosis.recovering).map(Text::to_string));
+    let mut lines = vec![named(&diagnosis.headline)];
+    lines.extend(diagnosis.evidence.iter().chain(&diagnosis.recovering).map(named));
     lines.push(diagnosis.period_text(now).to_string());
-    lines.push(report.introduction().to_string());
+    lines.push(named(&report.introduction()));
     if let Some(unchanged) = report.unchanged
         && !report.suggestions.is_empty()
     {
-        lines.extend(table(unchanged, &report.suggestions));
+        lines.extend(table(unchanged, &report.suggestions, labels));
     }
-    lines.push(report.footnote().to_string());
+    lines.push(named(&report.footnote()));
 
     lines.retain(|line| !line.is_empty());
     format!("{QUESTION} (at {})\n  {}\n", millis(now), lines.join("\n  "))
 }
 
 /// Returns a table with the throughput and latency without a change, and with each suggested change.
-fn table(unchanged: Figures, suggestions: &[Suggestion]) -> Vec<String> {
+fn table(unchanged: Figures, suggestions: &[Suggestion], labels: &Labels) -> Vec<String> {
+    let name_of = |suggestion: &Suggestion| labels.named(suggestion.name.clone());
     let [.., latency_heading] = Report::columns();
     let mut name_width = Report::no_change().len();
     let mut latency_width = latency_heading.len().max(unchanged.latency_text().chars().count());
     for suggestion in suggestions {
-        name_width = name_width.max(suggestion.name.chars().count());
+        name_width = name_width.max(name_of(suggestion).chars().count());
         latency_width = latency_width.max(suggestion.figures.latency_text().chars().count());
     }
 
@@ -69,9 +72,9 @@ fn table(unchanged: Figures, suggestions: &[Suggestion]) -> Vec<String> {
 
     let mut lines = vec![row(Report::columns()), figures_row(Report::no_change(), unchanged)];
     for suggestion in suggestions {
-        let figures = figures_row(suggestion.name.clone(), suggestion.figures);
+        let figures = figures_row(name_of(suggestion), suggestion.figures);
         lines.push(format!("{figures}  [{}]", script(suggestion).join("; ")));
-        lines.extend(suggestion.warning.iter().map(|warning| format!("    {warning}")));
+        lines.extend(suggestion.warning.iter().map(|warning| format!("    {}", labels.named(warning.clone()))));
     }
     lines
 }
