@@ -182,6 +182,7 @@ fn in_flight(world: &World, out: &mut String) {
 fn content(flight: &Flight) -> String {
     let envelope = match &flight.parcel {
         Parcel::Raft(envelope) => envelope,
+        Parcel::Program { body, .. } => return body.to_string(),
         Parcel::Request { operation, .. } => return operation.to_string(),
         Parcel::Answer { reply: Reply::Outcome(outcome), .. } => return format!("{outcome:?}"),
         Parcel::Answer { reply: Reply::NotLeader(leader), .. } => {

@@ -38,7 +38,8 @@ pub fn field(name: &'static str, value: impl Into<Text>, meaning: &'static str) 
 pub fn name(world: &World, flight: &Flight) -> Text {
     let specific_name = match &flight.parcel {
         Parcel::Raft(envelope) if world.protocol() == Protocol::Raft => name_of_rpc(&envelope.message),
-        parcel => parcel.of_program().map(|body| Text::verbatim(contract::kind(body))),
+        Parcel::Program { body, .. } => Some(Text::verbatim(contract::kind(body))),
+        _ => None,
     };
     specific_name.unwrap_or_else(|| Text::from(kind(flight.kind())).capital())
 }
@@ -61,10 +62,6 @@ fn name_of_rpc(message: &Message) -> Option<Text> {
 
 /// Returns the fields of a message. That of a program is a single field.
 pub fn fields(world: &World, flight: &Flight) -> Vec<Field> {
-    if let Some(body) = flight.parcel.of_program() {
-        return vec![field("message", Text::verbatim(body), "as the program wrote it")];
-    }
-
     match &flight.parcel {
         Parcel::Raft(envelope) => {
             let is_paxos = world.protocol() == Protocol::MultiPaxos;
@@ -80,6 +77,7 @@ pub fn fields(world: &World, flight: &Flight) -> Vec<Field> {
         Parcel::Answer { reply: Reply::NotLeader(leader), .. } => {
             vec![field("leaderHint", leader.map_or("none".into(), Text::from), "the request is rejected")]
         }
+        Parcel::Program { body, .. } => vec![field("message", Text::verbatim(body), "as the program wrote it")],
     }
 }
 

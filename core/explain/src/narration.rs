@@ -26,7 +26,6 @@ use raft_sim_scenario::text::Text;
 pub use self::brief::brief;
 pub(crate) use self::decisions::change_refusal;
 pub use self::decisions::vote_refusal;
-pub use self::events::is_retry;
 pub(crate) use self::events::{outcome, quoted};
 pub use self::headlines::{headline, headline_between, headlines};
 pub use self::joined::{has_line, line_at};

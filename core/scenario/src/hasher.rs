@@ -16,7 +16,10 @@ impl Digest {
         Digest(FNV_OFFSET_BASIS)
     }
 
-    /// Returns the digest of a value with all its fields. Another version of the code may give another digest.
+    /// Returns the digest of a value with all its fields, as its `Hash` writes them.
+    ///
+    /// Saved whiteboard stories and the keys of embeds contain such digests. So this function must not change, and the
+    /// types that they hash must keep their fields and the order of their variants.
     pub fn of(value: &impl Hash) -> u64 {
         let mut digest = Digest::new();
         value.hash(&mut digest);

@@ -48,7 +48,6 @@ pub mod readable;
 #[cfg(test)]
 mod tests;
 
-pub use possible_causes::cause_sentence;
 pub use raft_sim_scenario::programs::contract::{Answer, Effect, Fault, Feature, Input, Programs, Report, Terms};
 pub use records::{Record, What};
 pub use refused::{Refusal, refused};

@@ -19,19 +19,6 @@ use raft_sim_scenario::{MessageKind, Predicate, State, Who};
 use super::records::{Record, What};
 use super::timers::first_timer_mistake;
 
-/// The start of the sentence about a cause. The released `Problem::Expected` has no field for the cause, so this
-/// sentence ends its text `found`. Only [`append_cause`] and [`cause_sentence`] know this layout.
-const INTRODUCTION: &str = "A possible cause: ";
-
-pub(crate) fn append_cause(found: &mut String, cause: &str) {
-    found.extend([". ", INTRODUCTION, cause]);
-}
-
-/// Returns the sentence about the possible cause in the `found` of a failed expectation, without a full stop.
-pub fn cause_sentence(found: &str) -> Option<&str> {
-    found.find(INTRODUCTION).map(|start| &found[start..])
-}
-
 /// Describes the possible cause of a condition that does not hold at the end of a run.
 pub(crate) fn possible_cause(condition: &Predicate, world: &World, records: &[Record]) -> Option<String> {
     let steps = program_steps(records);

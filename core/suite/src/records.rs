@@ -29,8 +29,13 @@ pub enum What {
     },
     /// An action of the scenario, as its text.
     Act(String),
-    /// A request or an answer, as a sentence.
-    Client(String),
+    /// A client's request, or the end of one.
+    Client {
+        /// The event in words.
+        sentence: String,
+        /// True for each attempt of a request after the first.
+        is_retry: bool,
+    },
     /// A message leaves for another server.
     Sends {
         /// Its number in the run.

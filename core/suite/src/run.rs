@@ -17,7 +17,7 @@ use raft_sim_engine::checks::linearizability::Verdict;
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{self, Failure, Trace};
-use raft_sim_engine::world::network::{Loss, Place};
+use raft_sim_engine::world::network::{Loss, Parcel, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::run::{PATIENCE, Run};
 use raft_sim_explain::narration::line;
@@ -27,7 +27,7 @@ use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, State, Step, Trigger, Who, format_action, format_predicate};
 
-use super::possible_causes::{append_cause, possible_cause};
+use super::possible_causes::possible_cause;
 use super::records::{Record, What};
 use super::watch::Watch;
 
@@ -46,18 +46,8 @@ pub struct Played {
     pub end: Time,
     /// The optional inputs that all programs handle.
     pub supports: Vec<Feature>,
-}
-
-impl Played {
-    /// Returns true if the check of linearizability has given up.
-    pub fn is_unchecked(&self) -> bool {
-        self.records.last().is_some_and(|record| record.what == unchecked())
-    }
-}
-
-/// Returns the last record of a run whose check of linearizability has given up. [`Played`] has no field for that.
-fn unchecked() -> What {
-    What::Client(Verdict::GaveUp.text().into())
+    /// True if the check of linearizability has given up.
+    pub is_unchecked: bool,
 }
 
 /// The author of further steps.
@@ -102,7 +92,15 @@ pub(crate) fn play_with_watch(
     let end = live.run.world().now();
     directed.programs = live.run.world().answers();
     let steps = remove_waits(&mut directed.steps, scenario.steps.len(), live.run.steps_done());
-    Played { scenario: directed, problem, records: live.connection.records, steps, end, supports }
+    Played {
+        scenario: directed,
+        problem,
+        records: live.connection.records,
+        steps,
+        end,
+        supports,
+        is_unchecked: live.is_unchecked,
+    }
 }
 
 /// Removes the steps of a director that only wait, because the next step has a time of its own. Returns the number of
@@ -175,6 +173,8 @@ struct LiveRun<'p> {
     event_start: usize,
     /// The highest ID of a message that was seen in flight. IDs grow in sending order.
     last_flight: u64,
+    /// True if the check of linearizability has given up.
+    is_unchecked: bool,
 }
 
 impl<'p> LiveRun<'p> {
@@ -196,7 +196,7 @@ impl<'p> LiveRun<'p> {
             scenario.programs.add(inputs, reply);
         };
 
-        let mut live = LiveRun { run, trace, connection, event_start: 0, last_flight: 0 };
+        let mut live = LiveRun { run, trace, connection, event_start: 0, last_flight: 0, is_unchecked: false };
         live.finish_event();
         live
     }
@@ -224,7 +224,7 @@ impl<'p> LiveRun<'p> {
             Verdict::Broken(requests) => Some(Problem::NotLinearizable(requests)),
             Verdict::Linearizable(_) => None,
             Verdict::GaveUp => {
-                self.connection.records.push(Record { at: self.run.world().now(), what: unchecked() });
+                self.is_unchecked = true;
                 None
             }
         }
@@ -274,7 +274,7 @@ impl<'p> LiveRun<'p> {
         for flight in world.flights().into_iter().filter(|flight| flight.id > last_seen) {
             self.last_flight = self.last_flight.max(flight.id);
             if let (Place::Server(from), Place::Server(to)) = (flight.from, flight.to)
-                && let Some(body) = flight.parcel.of_program()
+                && let Parcel::Program { body, .. } = &flight.parcel
             {
                 let what = What::Sends { flight: flight.id, from, to, body: body.clone() };
                 self.connection.records.push(Record { at: flight.sent, what });
@@ -332,14 +332,11 @@ impl<'p> LiveRun<'p> {
             }
             _ => failure.found.clone(),
         };
-        let mut found = String::from(found);
-        if let Some(cause) = possible_cause(condition, world, &self.connection.records) {
-            append_cause(&mut found, &cause);
-        }
+        let cause = possible_cause(condition, world, &self.connection.records);
 
         let within = within.map(|time| alloc::format!(" within {time}")).unwrap_or_default();
         let condition = alloc::format!("{}{within}", format_predicate(condition));
-        Problem::Expected { condition, found }
+        Problem::Expected { condition, found: found.into(), cause }
     }
 }
 
@@ -360,7 +357,8 @@ fn take_records(trace: &mut Trace) -> Vec<Record> {
             event_log::What::Arrived(trip) if trip.from.server().is_some() && trip.to.server().is_some() => {
                 What::Arrives(trip.id)
             }
-            event_log::What::Asks { .. } | event_log::What::Ended { .. } => What::Client(sentence()),
+            event_log::What::Asks { tries, .. } => What::Client { sentence: sentence(), is_retry: *tries > 1 },
+            event_log::What::Ended { .. } => What::Client { sentence: sentence(), is_retry: false },
             // A crash has one record for the picture, and one for the text.
             event_log::What::Crashed(id, _) => {
                 records.push(Record { at: record.at, what: What::Crashes(*id) });
@@ -388,7 +386,8 @@ fn is_action(what: &event_log::What) -> bool {
             | Of::Partitioned(_)
             | Of::Healed(_)
             | Of::Changed(_)
-            | Of::HoldRule(_)
+            | Of::StartsHolding(_)
+            | Of::StopsHolding(_)
             | Of::Held(_)
             | Of::Released(_)
             | Of::Duplicated(_)

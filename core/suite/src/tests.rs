@@ -237,7 +237,7 @@ fn a_condition_that_must_not_hold_is_answered_with_the_state_that_makes_it_true(
 fn a_shortened_scenario_has_no_repairs_of_faults_that_are_gone() {
     let text = "raft 1\nservers 3\nat 0ms isolate S1\nat 1ms heal\nset loss 0%\nclock S1 x1\nat 2ms write x=1\nexpect C1 got ok within 5s\n";
     let scenario = parse(text).expect("a scenario").scenario;
-    let problem = Problem::Expected { condition: "C1 got ok within 5s".into(), found: "".into() };
+    let problem = Problem::Expected { condition: "C1 got ok within 5s".into(), found: "".into(), cause: None };
     let shortest = super::shorten::shorten(&scenario, &problem, 100, |_| true);
     assert_eq!(
         raft_sim_scenario::format(&shortest),

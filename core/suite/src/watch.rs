@@ -1,6 +1,7 @@
 //! Checks of each answer, for mistakes from which a cluster often recovers before the end of a scenario.
 //!
-//! The engine has the other checks. Its list of problems is released and cannot grow, so a mistake here is a [`Fault`].
+//! The engine has the other checks. These are apart, because recordings that are older than a check must replay without
+//! it (`recording.rs`). A [`Fault`] takes the place of the wrong answer, so every copy of the run ends there.
 
 mod idle_term;
 
@@ -9,11 +10,11 @@ use alloc::format;
 use alloc::string::String;
 
 use raft_core::{Index, Position, RoleName, ServerId, Term, Time};
+use raft_sim_engine::programs::checks::cause_sentence;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::programs::contract::{Effect, Fault, Input, Report};
 use raft_sim_scenario::programs::extensions::Extensions;
 
-use super::possible_causes::append_cause;
 use super::records::{Record, What};
 use super::timers::first_timer_mistake;
 use idle_term::IdleTerm;
@@ -96,15 +97,10 @@ impl Watch {
         }
 
         let Some(idle_term) = &mut self.idle_term else { return Ok(()) };
-        let Some(mut text) = idle_term.needless_election(&step, &watched.state) else { return Ok(()) };
+        let Some(election) = idle_term.needless_election(&step, &watched.state) else { return Ok(()) };
         // A program that keeps its own time needs no timers.
-        if extensions == Extensions::default()
-            && let Some(cause) = first_timer_mistake(records)
-        {
-            append_cause(&mut text, &cause);
-        }
-        text.push('.');
-        Err(Fault { kind: IDLE_TERM, text })
+        let cause = if extensions == Extensions::default() { first_timer_mistake(records) } else { None };
+        Err(Fault { kind: IDLE_TERM, text: format!("{election}.{}", cause_sentence(cause.as_deref())) })
     }
 
     /// Describes a vote for a server that has never been in the voter's term.

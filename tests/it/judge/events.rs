@@ -262,6 +262,7 @@ pub fn flights<'a>(s: &Sentence, world: &'a World) -> Vec<&'a Flight> {
 /// Returns true if a sentence has the sender, the kind and the receiver of a message.
 pub fn names(s: &Sentence, flight: &Flight) -> Option<bool> {
     let kind = match &flight.parcel {
+        Parcel::Program { .. } => panic!("no built-in run has programs"),
         Parcel::Request { .. } => "request",
         Parcel::Answer { .. } => "answer",
         Parcel::Raft(envelope) => match &envelope.message {

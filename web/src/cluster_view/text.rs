@@ -140,9 +140,6 @@ pub fn entry_on(world: &World, at: Position) -> Option<Text> {
 
 /// Returns the label of a message.
 pub fn label(flight: &Flight) -> Text {
-    if let Some(body) = flight.parcel.of_program() {
-        return Text::verbatim(kind(body));
-    }
     if let Some(vote) = &flight.vote {
         return text!("yes, with {content}", content = vote_content(vote.first, vote.last(), vote.snapshot.is_some()));
     }
@@ -182,6 +179,7 @@ pub fn label(flight: &Flight) -> Text {
             Message::StreamOpen { last, .. } => text!("stream after {position}?", position = last),
             Message::StreamReset { at, .. } => text!("retry after {position}", position = at),
         },
+        Parcel::Program { body, .. } => Text::verbatim(kind(body)),
         Parcel::Request { operation, .. } => operation.into(),
         Parcel::Answer { reply, .. } => match reply {
             Reply::Outcome(_) => "done".into(),

@@ -7,7 +7,7 @@ use raft_core::{Note, ServerId, Time};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Change, Scope, Set, text};
+use raft_sim_scenario::{Action, Change, Scope, Set, format_action, text};
 
 use super::history::{History, ListedRecord};
 use crate::text::setting_text;
@@ -138,16 +138,16 @@ fn describe_links(what: &What, moment: &[ListedRecord]) -> Option<Text> {
 
 /// Returns the change and the link of a record such as `set latency 40ms on S1->S2`.
 fn link_change(what: &What) -> Option<(Change, (ServerId, ServerId))> {
-    let What::Changed(statement) = what else { return None };
-    let Set { change, on: Scope::Link { from, to } } = Set::read_recorded(statement)? else { return None };
-    Some((change, (from, to)))
+    let What::Changed(set) = what else { return None };
+    let Scope::Link { from, to } = set.on else { return None };
+    Some((set.change.clone(), (from, to)))
 }
 
 /// Returns the kind and the name of a single change; `None` for a record that gets no mark.
 fn describe(what: &What) -> Option<(MarkKind, Text)> {
     use MarkKind::{Fault, Other};
     Some(match what {
-        What::Changed(statement) => describe_setting(&Set::read_recorded(statement)?)?,
+        What::Changed(set) => describe_setting(set)?,
         What::Crashed(server, _) => (Fault, text!("{server} crashes", server)),
         What::Paused(server) => (Fault, text!("{server} pauses", server)),
         What::Cut(_) | What::Partitioned(_) => (Fault, text!("links cut")),
@@ -156,8 +156,9 @@ fn describe(what: &What) -> Option<(MarkKind, Text)> {
         What::Resumed(server) => (Other, text!("{server} resumes", server)),
         What::Healed(_) => (Other, text!("links healed")),
         What::Decided(_, Note::HandsOver { to, .. }) => (Other, text!("transfer to {server}", server = to)),
-        What::Wants(_, action) => (MarkKind::Request, Text::verbatim(action)),
-        What::HoldRule(action) => (Other, Text::verbatim(action)),
+        What::Wants(_, action) => (MarkKind::Request, Text::verbatim(format_action(action))),
+        What::StartsHolding(select) => (Other, Text::verbatim(format_action(&Action::Hold(select.clone())))),
+        What::StopsHolding(select) => (Other, Text::verbatim(format_action(&Action::Release(select.clone())))),
         _ => return None,
     })
 }

@@ -246,7 +246,7 @@ fn line_of_record(
     let line = line_at(records, index)?;
     let title = match &record.what {
         What::Says(note) if repeats_event(note, record, &records[..index]) => return None,
-        What::Changed(statement) => setting_text::event_line(statement).unwrap_or(line.text),
+        What::Changed(set) => setting_text::event_line(set),
         _ => line.text,
     };
 

@@ -6,7 +6,7 @@
 mod tests;
 
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::network::Flight;
+use raft_sim_engine::world::network::{Flight, Parcel};
 use raft_sim_explain::exchange::{Fate, Leg, NextKind};
 use raft_sim_explain::{figure_2, message};
 use raft_sim_picture::card::MessageFacts;
@@ -119,7 +119,7 @@ fn facts(leg: &Leg, message: &MessageFacts) -> Facts {
     let mut facts = Facts::from(message.clone());
 
     // The only field of a program's message is its body.
-    if let (Some(body), [(_, value)]) = (leg.flight.parcel.of_program(), &mut facts.fields[..]) {
+    if let (Parcel::Program { body, .. }, [(_, value)]) = (&leg.flight.parcel, &mut facts.fields[..]) {
         *value = Text::verbatim(readable_value(body));
     }
     facts

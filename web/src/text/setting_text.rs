@@ -78,14 +78,13 @@ pub fn scope(on: Scope) -> Option<Text> {
     }
 }
 
-/// Returns the line of the event list for the statement `set …`, in the words of the setting's control.
-pub fn event_line(statement: &str) -> Option<Text> {
-    let set = Set::read_recorded(statement)?;
+/// Returns the line of the event list for a changed setting, in the words of its control.
+pub fn event_line(set: &Set) -> Text {
     let setting = change(&set.change);
-    Some(match scope(set.on) {
+    match scope(set.on) {
         Some(scope) => text!("Setting changed for {scope}: {setting}.", scope, setting),
         None => text!("Setting changed: {setting}.", setting),
-    })
+    }
 }
 
 /// Returns an exact value: `10 to 20 ms`, `3,000`, `64 KiB`. Times are always in milliseconds, which is also the unit

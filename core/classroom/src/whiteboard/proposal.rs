@@ -10,7 +10,7 @@ use raft_core::Note;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::{headline, headlines, line};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Change, Network, Protocol, Scenario, Scope, Set, format_action};
+use raft_sim_scenario::{Change, Network, Protocol, Scenario};
 
 use super::rounds::Round;
 use super::setup::Setup;
@@ -37,9 +37,8 @@ fn since_previous_stop<'r>(scenario: &Scenario, records: &'r [Record]) -> &'r [R
     let Some(last) = records.iter().rposition(is_move) else { return &[] };
 
     // An election that the author has only watched must not outrank the first moves by hand.
-    let manual_network = format_action(&Action::Set(Set { change: Change::Network(Network::Manual), on: Scope::All }));
     let is_boundary = |record: &Record| match &record.what {
-        What::Changed(setting) => *setting == manual_network,
+        What::Changed(set) => set.change == Change::Network(Network::Manual),
         what => what.is_text(),
     };
     let first = records[..last].iter().rposition(is_boundary).unwrap_or(0);

@@ -68,7 +68,7 @@ impl WaitingPile {
 /// Returns the words for a message of a client or a program. Its card always has term 0.
 fn other_card(world: &World, flight: &Flight) -> MessageCard {
     let says = match &flight.parcel {
-        Parcel::Request { operation, .. } if flight.parcel.of_program().is_none() => Text::verbatim(operation),
+        Parcel::Request { operation, .. } => Text::verbatim(operation),
         _ => Text::default(),
     };
     let is_reply = matches!(flight.parcel, Parcel::Answer { .. });

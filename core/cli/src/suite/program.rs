@@ -100,7 +100,7 @@ impl Program {
             }
         };
 
-        if run.played.is_unchecked() {
+        if run.played.is_unchecked {
             note(format!("seed {}: {}", scenario.seed, Verdict::GaveUp));
         }
         run

@@ -66,7 +66,7 @@ pub fn recording(run: &Answered, problem: &Problem) -> String {
                 trace.down.insert(*server, log.as_ref().map_or(FIRST_INDEX, end));
                 trace.write(*at, *server, "crash", json!({}));
             }
-            What::Act(_) | What::Client(_) => {}
+            What::Act(_) | What::Client { .. } => {}
         }
     }
 

@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::Time;
 use raft_sim_explain::export::millis;
-use raft_sim_explain::narration::is_retry;
 use raft_sim_suite::{Record, What};
 
 /// The number of last events that appear even if they change nothing.
@@ -55,7 +54,9 @@ impl StoryLine {
             What::Act(action) => {
                 Some(StoryLine { is_action: true, is_progress: true, ..line(format!("scenario: {}", action.trim())) })
             }
-            What::Client(text) => Some(StoryLine { shape: is_retry(text).then(|| shape(text)), ..line(text.clone()) }),
+            What::Client { sentence, is_retry } => {
+                Some(StoryLine { shape: is_retry.then(|| shape(sentence)), ..line(sentence.clone()) })
+            }
             _ => None,
         }
     }

@@ -15,7 +15,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{ServerId, Timer};
-use raft_sim_scenario::{self as scenario, Action, Change, Set, Which, Who, format_action};
+use raft_sim_scenario::{self as scenario, Action, Change, Set, Which, Who};
 
 use super::client::Wish;
 use super::event_log::{Trace, What};
@@ -84,9 +84,9 @@ impl World {
             Action::Heal(heal) => self.heal(heal, trace)?,
             Action::Partition(groups) => self.partition(groups, trace)?,
             Action::Isolate(who) => self.isolate(*who, trace)?,
-            Action::Set(set) => self.set(set, action, trace),
-            Action::Hold(select) => self.hold(select, action, trace)?,
-            Action::Release(select) => self.release(select, action, trace)?,
+            Action::Set(set) => self.set(set, trace),
+            Action::Hold(select) => self.hold(select, trace)?,
+            Action::Release(select) => self.release(select, trace)?,
             Action::Deliver(select) if select.which == Which::All => {
                 return Ok(Deliveries::Chosen(self.selected(select)?.into_iter()));
             }
@@ -166,7 +166,7 @@ impl World {
     }
 
     /// Changes a setting, and passes the new configuration to every server that is up.
-    fn set(&mut self, set: &Set, action: &Action, trace: &mut Trace) {
+    fn set(&mut self, set: &Set, trace: &mut Trace) {
         let before = self.settings.clone();
         Arc::make_mut(&mut self.settings).apply(set);
         self.set_load();
@@ -189,7 +189,7 @@ impl World {
             // Executes the effects that the new configuration has put in the outbox.
             self.drive_server(id, None, trace);
         }
-        self.record(&mut trace.recorder, || What::Changed(format_action(action)));
+        self.record(&mut trace.recorder, || What::Changed(set.clone().into()));
 
         // A manual network holds the messages between servers, and nobody would deliver them any more.
         if set.change == Change::Network(scenario::Network::Auto) {

@@ -17,7 +17,7 @@ use raft_sim_scenario::{self as scenario, MessageKind, Settings};
 
 use super::event_log::{MessageSummary, Trace, Trip, What};
 use super::event_queue::Event;
-use super::kv_store::{Operation, Request};
+use super::kv_store::Request;
 use super::lane_queue::Transmission;
 use super::network::{Flight, Full, Lane, Loss, Parcel, Place};
 use super::node_host::{Host, Server};
@@ -290,17 +290,15 @@ impl World {
         match (to, parcel) {
             (Place::Server(id), Parcel::Raft(envelope)) => self.feed(id, Input::Message(envelope), trace),
             (Place::Server(id), Parcel::Request { serial, tries, operation }) => {
-                // A request from a server wraps a message between two programs: see `Parcel::from_program`.
-                if let Place::Server(from) = from
-                    && let Operation::Set { value: body, .. } = operation
-                {
-                    self.feed_program(id, Message { from, body }, trace);
-                } else if let Place::Client(client) = from {
-                    // A deliberate bug can replace this hook (`broken_rules.rs`).
-                    let sessions = (self.setup.in_force.habits.sessions)(self.settings.sessions());
-                    let request = Request { client: Some(client), serial, operation, sessions };
-                    self.request(id, client, tries, request, trace);
-                }
+                let Place::Client(client) = from else { return };
+                // A deliberate bug can replace this hook (`broken_rules.rs`).
+                let sessions = (self.setup.in_force.habits.sessions)(self.settings.sessions());
+                let request = Request { client: Some(client), serial, operation, sessions };
+                self.request(id, client, tries, request, trace);
+            }
+            (Place::Server(id), Parcel::Program { body, .. }) => {
+                let Place::Server(from) = from else { return };
+                self.feed_program(id, Message { from, body }, trace);
             }
             (Place::Client(id), Parcel::Answer { serial, tries, reply }) => {
                 self.receive_reply(id, serial, tries, reply, trace);

@@ -10,8 +10,8 @@ use alloc::string::ToString;
 use core::hash::{Hash, Hasher};
 
 use raft_core::{Entry, HardState, Log, Membership, Message, Payload, Position, RoleName, View, VoteRefusal};
-use raft_sim_scenario::Protocol;
 use raft_sim_scenario::clock::Pace;
+use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::client::{Client, Verdict};
 use super::kv_store::Store;
@@ -219,11 +219,11 @@ impl FrozenFields {
                 self.word(envelope.term.0);
                 self.message(&envelope.message);
             }
-            Parcel::Request { serial, .. } => {
-                self.word(*serial);
-                if let Some(body) = flight.parcel.of_program() {
-                    self.0.write(body.as_bytes());
-                }
+            Parcel::Request { serial, .. } => self.word(*serial),
+            Parcel::Program { kind, body } => {
+                // The word is the kind's position, so a new kind must come last.
+                self.word(MessageKind::all().take_while(|other| other != kind).count() as u64);
+                self.0.write(body.as_bytes());
             }
             Parcel::Answer { serial, reply, .. } => {
                 self.word(*serial);

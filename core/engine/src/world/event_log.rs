@@ -14,7 +14,7 @@ use raft_core::{Index, Input, Note, Outbox, ServerId, Term, Time};
 use raft_sim_scenario::clock::Pace;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Lines, MessageKind, Quiz};
+use raft_sim_scenario::{Action, Lines, MessageKind, Quiz, Select, Set};
 
 use super::client::Verdict;
 use super::kv_store::{ClientId, Operation};
@@ -111,12 +111,14 @@ pub enum What {
     Partitioned(Vec<Vec<ServerId>>),
     /// Links were healed; an empty list means all links.
     Healed(Vec<(ServerId, ServerId)>),
-    /// A setting was changed. The text is the line of the scenario.
-    Changed(String),
-    /// A rule to hold messages began or ended. The text is the line of the scenario.
-    HoldRule(String),
-    /// An operator asked a server to change the cluster. The text is the line of the scenario.
-    Wants(ServerId, String),
+    /// A setting was changed.
+    Changed(Box<Set>),
+    /// The network holds new messages of this selection from now on.
+    StartsHolding(Select),
+    /// The network no longer holds new messages of this selection.
+    StopsHolding(Select),
+    /// An operator asked a server to change the cluster, with this [`Action::Reconfigure`].
+    Wants(ServerId, Box<Action>),
     /// The operator repeated a request to add a server at a new leader: the previous leader did not finish it.
     Repeats(ServerId, ServerId),
     /// A leader accepts no more of the load because its log is too long.

@@ -31,8 +31,7 @@ enum Sort {
 impl MessageSummary {
     /// Returns the summary of a message.
     pub fn of(parcel: &Parcel) -> MessageSummary {
-        // Attempt 0 is not a client's request, but a program's message: see `Parcel::from_program`.
-        if let Parcel::Request { serial, tries: 1.., .. } = parcel {
+        if let Parcel::Request { serial, .. } = parcel {
             return MessageSummary {
                 term_or_serial: saturating_u32(*serial),
                 sort: Sort::ClientRequest,

@@ -32,7 +32,7 @@ pub enum Place {
 pub enum Parcel {
     /// A message of Raft. Multi-Paxos has the same ones: see [`Flight::vote`].
     Raft(Envelope),
-    /// A client's request. With `tries` 0, it is a [message of a program](Parcel::from_program).
+    /// A client's request.
     Request {
         /// The client's serial number.
         serial: u64,
@@ -50,6 +50,13 @@ pub enum Parcel {
         /// The answer.
         reply: Reply,
     },
+    /// A message between two programs.
+    Program {
+        /// The kind of Raft's message that it resembles.
+        kind: MessageKind,
+        /// The message, as the program wrote it.
+        body: Arc<str>,
+    },
 }
 
 /// A queue of messages on a link. A link transmits the messages of one lane one after another.
@@ -62,30 +69,12 @@ pub enum Lane {
 }
 
 impl Parcel {
-    /// Returns the message of a program, with the kind of Raft's message that it resembles.
-    ///
-    /// It has no variant of its own: programs that use this crate match all variants of version 0.1.
-    pub(crate) fn from_program(kind: MessageKind, body: Arc<str>) -> Parcel {
-        // No client sends attempt 0, so that marks the message. `serial` holds the index of its kind.
-        let serial = MessageKind::all().take_while(|other| *other != kind).count() as u64;
-        Parcel::Request { serial, tries: 0, operation: Operation::Set { key: "message".into(), value: body } }
-    }
-
-    /// Returns the message of a program, as the program wrote it.
-    pub fn of_program(&self) -> Option<&Arc<str>> {
-        match self {
-            Parcel::Request { tries: 0, operation: Operation::Set { value, .. }, .. } => Some(value),
-            _ => None,
-        }
-    }
-
     /// Returns the approximate size on the wire in bytes.
     pub fn size(&self) -> usize {
         match self {
             Parcel::Raft(envelope) => envelope.message.size(),
-            Parcel::Request { .. } | Parcel::Answer { .. } => {
-                self.of_program().map_or(CLIENT_MESSAGE_BYTES, |body| body.len())
-            }
+            Parcel::Request { .. } | Parcel::Answer { .. } => CLIENT_MESSAGE_BYTES,
+            Parcel::Program { body, .. } => body.len(),
         }
     }
 
@@ -93,7 +82,7 @@ impl Parcel {
     pub fn agrees(&self) -> Option<bool> {
         let message = match self {
             Parcel::Raft(envelope) => &envelope.message,
-            Parcel::Request { .. } => return None,
+            Parcel::Request { .. } | Parcel::Program { .. } => return None,
             Parcel::Answer { reply: Reply::NotLeader(_), .. } => return Some(false),
             Parcel::Answer { reply: Reply::Outcome(outcome), .. } => {
                 return Some(!matches!(outcome, Outcome::Mismatch(_) | Outcome::OldToken | Outcome::Expired));
@@ -186,12 +175,9 @@ impl Flight {
     pub fn kind(&self) -> MessageKind {
         match &self.parcel {
             Parcel::Raft(envelope) => envelope.message.kind().into(),
-            // A program's message: see `Parcel::from_program`.
-            Parcel::Request { serial, tries: 0, .. } => {
-                MessageKind::all().nth(*serial as usize).unwrap_or(MessageKind::Request)
-            }
             Parcel::Request { .. } => MessageKind::Request,
             Parcel::Answer { .. } => MessageKind::Answer,
+            Parcel::Program { kind, .. } => *kind,
         }
     }
 

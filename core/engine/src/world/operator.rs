@@ -7,6 +7,7 @@
 use core::cmp::Ordering;
 
 use raft_core::{Change, Input, RoleName, ServerId, Term};
+use raft_sim_scenario::{Action, Reconfiguration, Who};
 
 use super::event_log::{Trace, What};
 use super::node_host::Server;
@@ -119,7 +120,10 @@ impl World {
     /// Asks a leader to add a server, for the first time or again.
     fn send_join(&mut self, leader: ServerId, join: Join, trace: &mut Trace) {
         self.record(&mut trace.recorder, || match join.term {
-            NOT_SENT => What::Wants(leader, alloc::format!("add {}", join.server)),
+            NOT_SENT => {
+                let change = Reconfiguration::Add(Who::Server(join.server));
+                What::Wants(leader, Action::Reconfigure { change, via: None }.into())
+            }
             _ => What::Repeats(leader, join.server),
         });
         self.feed(leader, Input::Reconfigure(OPERATOR, Change::Add(join.server)), trace);

@@ -9,9 +9,9 @@ use alloc::vec::Vec;
 
 use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::Change;
 use raft_sim_scenario::characters::in_direction_of;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Change, Set};
 
 use super::quiz::with_choices;
 use super::{Excerpt, label};
@@ -185,10 +185,7 @@ fn duplicates(excerpt: &Excerpt) -> BTreeSet<u64> {
         match &record.what {
             What::Duplicated(copy) => _ = duplicates.insert(copy.id),
             What::Arrived(trip) | What::Lost(trip, _) => _ = ended.insert(trip.id, (order, *trip)),
-            What::Changed(statement) => {
-                has_setting_changed |=
-                    matches!(Set::read_recorded(statement), Some(Set { change: Change::Duplicate(_), .. }));
-            }
+            What::Changed(set) => has_setting_changed |= matches!(set.change, Change::Duplicate(_)),
             _ => {}
         }
     }

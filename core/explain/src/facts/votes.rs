@@ -2,7 +2,7 @@
 
 use raft_core::{RoleName, RuleSet, ServerId, Term, View};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::network::Flight;
+use raft_sim_engine::world::network::{Flight, Parcel};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
 
@@ -47,7 +47,8 @@ fn may_get_vote(world: &World, candidate: &View<'_>, voter: ServerId) -> bool {
 /// program may be one.
 pub fn are_votes_under_way(world: &World) -> bool {
     let is_vote = |flight: &Flight| {
-        matches!(flight.kind(), MessageKind::Vote | MessageKind::VoteReply) || flight.parcel.of_program().is_some()
+        matches!(flight.kind(), MessageKind::Vote | MessageKind::VoteReply)
+            || matches!(flight.parcel, Parcel::Program { .. })
     };
     let held = world.network().held.iter().map(|flight| &**flight);
     world.arrivals().chain(held).any(is_vote) || world.servers().iter().any(Server::is_writing)

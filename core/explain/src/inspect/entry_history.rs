@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use raft_core::{NotYet, Note, Position, ServerId, Term, Time};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::ClientId;
-use raft_sim_scenario::{Change, Set};
+use raft_sim_scenario::Change;
 
 use super::Inspector;
 
@@ -76,9 +76,7 @@ impl Inspector<'_> {
             (start..self.records.len()).find(|record_index| match &self.records[*record_index].what {
                 What::Decided(_, Note::Commits { index, .. }) => *index >= entry.index,
                 // Commits under load have no records, so the next recorded one may be a later one.
-                What::Changed(statement) => {
-                    matches!(Set::read_recorded(statement), Some(Set { change: Change::Load(_), .. }))
-                }
+                What::Changed(set) => matches!(set.change, Change::Load(_)),
                 _ => false,
             })?;
         matches!(self.records[record_index].what, What::Decided(..)).then_some(record_index)

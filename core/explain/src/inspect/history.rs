@@ -121,7 +121,8 @@ impl Inspector<'_> {
             | What::Healed(_)
             | What::Lost(_, Loss::Dropped)
             | What::Changed(_)
-            | What::HoldRule(_)
+            | What::StartsHolding(_)
+            | What::StopsHolding(_)
             | What::Wants(..)
             | What::Decided(_, Note::HandsOver { .. })
             | What::Asks { tries: 1, .. }

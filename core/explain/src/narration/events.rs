@@ -8,9 +8,9 @@ use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Outcome};
 use raft_sim_engine::world::network::Loss;
-use raft_sim_scenario::Answers;
 use raft_sim_scenario::clock::Pace;
-use raft_sim_scenario::text::{Piece, Text, pieces};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Answers, format_action};
 
 use super::stalls::{drops_surplus, refuses_load};
 use super::violations::{conflict, section, title};
@@ -132,24 +132,16 @@ pub(super) fn event(what: &What) -> Line {
         }),
 
         // Settings and the operator.
-        What::Changed(words) => {
-            let setting = Text::verbatim(words.strip_prefix("set ").unwrap_or(words));
-            story(text!("Setting changed: {setting}.", setting))
+        What::Changed(set) => story(text!("Setting changed: {setting}.", setting = Text::verbatim(set))),
+        What::StartsHolding(select) => {
+            story(text!("New messages of this kind are held: {messages}.", messages = Text::verbatim(select)))
         }
-        // The record has the action as a scenario writes it: `hold …` or `release …`.
-        What::HoldRule(words) => story(match words.split_once(' ') {
-            Some(("release", messages)) => {
-                text!("New messages of this kind are no longer held: {messages}.", messages = Text::verbatim(messages))
-            }
-            _ => {
-                let messages = Text::verbatim(words.strip_prefix("hold ").unwrap_or(words));
-                text!("New messages of this kind are held: {messages}.", messages)
-            }
-        }),
-        What::Wants(server, words) => {
-            story(text!("{server} receives the request \"{change}\".", server, change = Text::verbatim(words)))
-                .of(*server)
-                .see("§6")
+        What::StopsHolding(select) => {
+            story(text!("New messages of this kind are no longer held: {messages}.", messages = Text::verbatim(select)))
+        }
+        What::Wants(server, action) => {
+            let change = Text::verbatim(format_action(action));
+            story(text!("{server} receives the request \"{change}\".", server, change)).of(*server).see("§6")
         }
         What::Repeats(leader, server) => story(text!(
             "{leader} receives the request to add {server} from the operator again: the previous leader did not complete it.",
@@ -171,7 +163,8 @@ pub(super) fn event(what: &What) -> Line {
             story(text!("{client} sends {operation} to {server}.", client, operation, server))
         }
         What::Asks { client, server, operation, tries } => {
-            detail(retry(client.into(), quoted(operation), server.into(), tries.into()))
+            let operation = quoted(operation);
+            detail(text!("{client} sends {operation} to {server} (attempt {attempt}).", client, operation, server, attempt = tries))
         }
         What::Ended { client, operation, verdict } => story(outcome(*client, operation, verdict)),
         What::ClientPaused(client) => story(text!("{client} is paused.", client)),
@@ -213,23 +206,6 @@ pub(super) fn event(what: &What) -> Line {
             story(text!("{property} is violated: {facts}", property = title(property), facts)).see(section(property))
         }
     }
-}
-
-fn retry(client: Text, operation: Text, server: Text, attempt: Text) -> Text {
-    text!("{client} sends {operation} to {server} (attempt {attempt}).", client, operation, server, attempt)
-}
-
-/// Returns true if an English sentence is the one about a client's retry.
-///
-/// The released records of the test suite keep only the sentence of a request. It is compared with the template
-/// itself, so the wording is free to change.
-pub fn is_retry(sentence: &str) -> bool {
-    let sample = retry(Text::default(), Text::default(), Text::default(), Text::default());
-    let Some(template) = sample.template() else { return false };
-    pieces(template).all(|piece| match piece {
-        Piece::Words(words) => sentence.contains(words),
-        Piece::Gap(_) => true,
-    })
 }
 
 /// Returns the sentence about a lost message.

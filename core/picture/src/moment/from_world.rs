@@ -348,13 +348,11 @@ pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageSta
             state.term = envelope.term;
             describe(&mut state, &envelope.message, world);
         }
-        Parcel::Request { operation, .. } => match flight.parcel.of_program() {
-            Some(body) => {
-                state.body = Some(body);
-                state.term = flight.from.server().and_then(|id| world.server(id)).map(Server::term).unwrap_or_default();
-            }
-            None => state.load = Load::Operation(operation),
-        },
+        Parcel::Program { body, .. } => {
+            state.body = Some(body);
+            state.term = flight.from.server().and_then(|id| world.server(id)).map(Server::term).unwrap_or_default();
+        }
+        Parcel::Request { operation, .. } => state.load = Load::Operation(operation),
         Parcel::Answer { reply: Reply::NotLeader(_), .. } => {}
         Parcel::Answer { reply: Reply::Outcome(_), .. } => {
             state.refuses_operation = state.agrees == Some(false);

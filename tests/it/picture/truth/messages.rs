@@ -58,7 +58,7 @@ fn exchanges(flight: &Flight) -> &'static [&'static str] {
 fn words(flight: &Flight) -> (String, Option<bool>) {
     let message = match &flight.parcel {
         Parcel::Raft(envelope) => &envelope.message,
-        Parcel::Request { .. } => return (String::new(), None),
+        Parcel::Request { .. } | Parcel::Program { .. } => return (String::new(), None),
         Parcel::Answer {
             reply: Reply::Outcome(Outcome::Mismatch(_) | Outcome::OldToken | Outcome::Expired), ..
         } => {

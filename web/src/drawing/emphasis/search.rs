@@ -340,7 +340,7 @@ fn call_of_flight(flight: &Flight) -> Option<(ClientId, u64)> {
         Parcel::Request { serial, .. } | Parcel::Answer { serial, .. } => {
             Some((client_among(flight.from, flight.to)?, *serial))
         }
-        Parcel::Raft(_) => None,
+        Parcel::Raft(_) | Parcel::Program { .. } => None,
     }
 }
 

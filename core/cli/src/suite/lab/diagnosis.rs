@@ -68,9 +68,9 @@ impl Diagnosis {
         // A value that a restart has lost is the best explanation, so its lines come first.
         let mut suspects = suspects_of_loss(problem, family, &evidence).unwrap_or_default();
         let has_loss = !suspects.is_empty();
-        if let Problem::Expected { condition, found } = problem {
+        if let Problem::Expected { condition, found, cause } = problem {
             let stall = Stall::new(&steps, condition, found);
-            text = stall.text().unwrap_or(text);
+            text = stall.text(cause.as_deref()).unwrap_or(text);
             suspects.extend(stall.suspects(&evidence));
         } else {
             suspects.extend(evidence.suspects(problem));

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use raft_core::{Index, ServerId};
-use raft_sim_suite::{Effect, Input, cause_sentence};
+use raft_sim_engine::programs::checks::cause_sentence;
+use raft_sim_suite::{Effect, Input};
 
 use super::effects::applied_indexes;
 use super::evidence::{Evidence, Suspect};
@@ -14,11 +15,9 @@ use super::steps::{LabStep, Variable};
 pub struct Stall<'a> {
     /// The expectation, such as `C1 got ok within 5s`.
     condition: &'a str,
-    /// The engine's description of the state instead. It contains `S3 has …` if a value on S3 was expected.
-    found: &'a str,
     /// The highest index that any server has applied.
     highest: Index,
-    /// The server with the lowest ID among those in `found` that have applied less.
+    /// The server with the lowest ID among those that the expectation names, and that have applied less.
     lagging: Option<(ServerId, Progress)>,
 }
 
@@ -31,7 +30,8 @@ struct Progress {
 }
 
 impl<'a> Stall<'a> {
-    pub fn new(steps: &[LabStep], condition: &'a str, found: &'a str) -> Stall<'a> {
+    /// Reads a run. `found` describes the state instead, and contains `S3 has …` if a value on S3 was expected.
+    pub fn new(steps: &[LabStep], condition: &'a str, found: &str) -> Stall<'a> {
         let mut servers: BTreeMap<ServerId, Progress> = BTreeMap::new();
         for step in steps {
             servers.entry(step.server).or_default().update(step);
@@ -41,16 +41,16 @@ impl<'a> Stall<'a> {
         // This relies on the wording in the engine's `checks/predicates.rs`.
         let is_awaited = |server: ServerId| found.contains(&format!("{server} has "));
         let lagging = servers.into_iter().find(|(server, progress)| progress.applied < highest && is_awaited(*server));
-        Stall { condition, found, highest, lagging }
+        Stall { condition, highest, lagging }
     }
 
     /// Describes the problem by the lagging server, if there is one.
-    pub fn text(&self) -> Option<String> {
-        let Stall { condition, found, highest, lagging } = *self;
+    pub fn text(&self, cause: Option<&str>) -> Option<String> {
+        let Stall { condition, highest, lagging } = *self;
         let (server, Progress { applied, rejections }) = lagging?;
 
         let rejected = if rejections > 0 { format!(" and rejected {rejections} requests") } else { String::new() };
-        let cause = cause_sentence(found).map(|sentence| format!(" {sentence}.")).unwrap_or_default();
+        let cause = cause_sentence(cause);
         Some(format!(
             "{server} applied {applied} of {highest} entries{rejected}. The scenario expects \"{condition}\".{cause}"
         ))

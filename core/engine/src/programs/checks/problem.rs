@@ -211,6 +211,8 @@ pub enum Problem {
         condition: String,
         /// The state instead.
         found: String,
+        /// The typical mistake that the steps of the run show, as a clause.
+        cause: Option<String>,
     },
     /// The scenario needs a certain leader, and the servers elected another one. Every Raft may do so.
     OtherLeader {
@@ -304,6 +306,11 @@ impl Problem {
             Problem::Impossible { .. } => "impossible action",
         }
     }
+}
+
+/// Returns the sentence about a possible cause, with the space before it. It is empty without a cause.
+pub fn cause_sentence(cause: Option<&str>) -> String {
+    cause.map(|cause| alloc::format!(" A possible cause: {cause}.")).unwrap_or_default()
 }
 
 impl fmt::Display for Problem {
@@ -424,8 +431,8 @@ impl fmt::Display for Problem {
                     "The run is not at its end after {inputs} inputs. The last one went to {server}, after {last}."
                 )
             }
-            Problem::Expected { condition, found } => {
-                write!(f, "The scenario expects \"{condition}\", but {found}.")
+            Problem::Expected { condition, found, cause } => {
+                write!(f, "The scenario expects \"{condition}\", but {found}.{}", cause_sentence(cause.as_deref()))
             }
             Problem::OtherLeader { server, leader } => {
                 write!(f, "This scenario needs {server} as the leader, and the servers elected {leader}.")

@@ -5,7 +5,7 @@
 use alloc::sync::Arc;
 
 use raft_core::Time;
-use raft_sim_scenario::{self as scenario, Action, Select, Which, format_action};
+use raft_sim_scenario::{self as scenario, Select, Which};
 
 use super::ActError;
 use crate::world::World;
@@ -15,7 +15,7 @@ use crate::world::network::{Flight, Loss, Parcel, Place};
 
 impl World {
     /// Holds one numbered message. Any other selection adds a rule that holds future messages.
-    pub(super) fn hold(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
+    pub(super) fn hold(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
         if let Which::Nth(_) = select.which {
             return self.hold_one(self.one_selected(select)?, trace);
         }
@@ -24,7 +24,7 @@ impl World {
         if !self.network.holds.contains(&rule) {
             self.network.holds.push(rule);
         }
-        self.record(&mut trace.recorder, || What::HoldRule(format_action(action)));
+        self.record(&mut trace.recorder, || What::StartsHolding(select.clone()));
         Ok(())
     }
 
@@ -46,7 +46,7 @@ impl World {
 
     /// Releases one numbered message. Any other selection releases all that match, and removes the rules that it
     /// covers.
-    pub(super) fn release(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
+    pub(super) fn release(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
         if let Which::Nth(_) = select.which {
             let id = self.one_selected(select)?;
             if !self.is_flight_held(id) {
@@ -58,7 +58,7 @@ impl World {
 
         let filter = self.filter_of(select)?;
         self.network.holds.retain(|rule| !filter.covers(rule));
-        self.record(&mut trace.recorder, || What::HoldRule(format_action(action)));
+        self.record(&mut trace.recorder, || What::StopsHolding(select.clone()));
         self.release_held(|flight| filter.matches(flight), trace);
         Ok(())
     }

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use raft_core::{Change, Input, ServerId, Timer, Way};
-use raft_sim_scenario::{self as scenario, Action, Reconfiguration, Who, format_action};
+use raft_sim_scenario::{self as scenario, Action, Reconfiguration, Who};
 
 use super::ActError;
 use crate::world::World;
@@ -84,7 +84,7 @@ impl World {
         for id in newcomers {
             self.start_newcomer(id, via, trace);
         }
-        self.record(&mut trace.recorder, || What::Wants(via, format_action(action)));
+        self.record(&mut trace.recorder, || What::Wants(via, action.clone().into()));
 
         // This Multi-Paxos has no membership changes, so the operator edits the configuration of one server.
         if self.protocol() == scenario::Protocol::MultiPaxos

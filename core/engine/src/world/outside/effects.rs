@@ -90,7 +90,7 @@ impl World {
         }
 
         let kind = kind.unwrap_or_else(|| MessageKind::like(&kind_of(&body)));
-        self.send(Place::Server(id), Place::Server(to), Parcel::from_program(kind, body));
+        self.send(Place::Server(id), Place::Server(to), Parcel::Program { kind, body });
         Ok(())
     }
 

@@ -223,5 +223,6 @@ pub(super) fn load(world: &World, flight: &Flight) -> Text {
         Parcel::Request { operation, .. } => Text::verbatim(operation),
         Parcel::Answer { reply: Reply::Outcome(result), .. } => outcome(result),
         Parcel::Answer { reply: Reply::NotLeader(_), .. } => text!("not the leader"),
+        Parcel::Program { .. } => Text::default(),
     }
 }

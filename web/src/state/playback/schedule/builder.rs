@@ -209,7 +209,11 @@ fn delivery(next_move: &Move) -> Option<u64> {
 /// Returns true for an action of the scenario that changes the picture, unlike a text or a setting.
 fn is_visible_action(next_move: &Move) -> bool {
     let is_action = next_move.line.is_some() && !next_move.is_remark;
-    is_action && next_move.records.iter().any(|record| !matches!(record.what, What::Changed(_) | What::HoldRule(_)))
+    is_action
+        && next_move
+            .records
+            .iter()
+            .any(|record| !matches!(record.what, What::Changed(_) | What::StartsHolding(_) | What::StopsHolding(_)))
 }
 
 fn changes_links(record: &Record) -> bool {
