@@ -13,7 +13,7 @@ use raft_sim_scenario::text::Text;
 
 use crate::geometry::{Curve, Point, Rect};
 use crate::lettering::Font;
-use crate::marks::{Colour, hue_of_eight};
+use crate::marks::{Colour, hue};
 
 /// The font of a name.
 pub const FONT: Font = Font::regular(12.0);
@@ -158,7 +158,7 @@ impl Arrow {
 
     /// Returns its colour: red for a refusal, and otherwise that of its term.
     pub fn colour(&self) -> Colour {
-        if self.agrees == Some(false) { Colour::Fault } else { Colour::Term(hue_of_eight(self.trip.gist.term())) }
+        if self.agrees == Some(false) { Colour::Fault } else { Colour::Term(hue(self.trip.gist.term())) }
     }
 
     /// Returns the path of its head, unless that would run into the head of another one of all arrows.

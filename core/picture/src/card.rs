@@ -73,8 +73,8 @@ impl MessageFacts {
         let CardSheet { marks, y: bottom, header_bottom, deciding_y, .. } = layouts[fitting].clone();
 
         let plate = |bottom| Shape::plate(Rect { bottom, ..area }, 12.0);
-        let header = plate(header_bottom).filled(view.tint_of(self.term));
-        let frame = plate(bottom).lined(Pen::new(view.colour_of(self.term), 2.0));
+        let header = plate(header_bottom).filled(Colour::tint_of(self.term));
+        let frame = plate(bottom).lined(Pen::new(Colour::of_term(self.term), 2.0));
 
         let marks = [header.into(), frame.into()].into_iter().chain(marks).collect();
         (marks, deciding_y.map(|y| point(area.right, y)))
@@ -91,7 +91,7 @@ impl MessageFacts {
         };
 
         let title = [view.say(&self.name), view.say(&self.route)].join(" · ");
-        sheet.write(&title, 0.0, Font::bold(font_size + 1.0), view.colour_of(self.term));
+        sheet.write(&title, 0.0, Font::bold(font_size + 1.0), Colour::of_term(self.term));
         sheet.write_fields(view, self);
         sheet.header_bottom = sheet.y + 6.0;
         sheet.y += 8.0;

@@ -29,19 +29,20 @@ pub enum Colour {
     Tint(u8),
 }
 
-/// The number of colours for terms on the page and in exports, which is enough for the eight terms of Figure 7.
+impl Colour {
+    pub(crate) fn of_term(term: Term) -> Colour {
+        Colour::Term(hue(term))
+    }
+
+    pub(crate) fn tint_of(term: Term) -> Colour {
+        Colour::Tint(hue(term))
+    }
+}
+
+/// The number of colours for terms, which is enough for the eight terms of Figure 7.
 pub const TERM_COLOURS: u8 = 8;
 
-/// Returns the number of a term's colour, from 0 to 6: six colours repeat, and term 0 is grey.
+/// Returns the number of a term's colour. Term 0 is grey, and the others repeat after [`TERM_COLOURS`].
 pub fn hue(term: Term) -> u8 {
-    hue_among(6, term)
-}
-
-/// Returns the number of a term's colour on the page and in exports. The palettes of other programs end at 6.
-pub fn hue_of_eight(term: Term) -> u8 {
-    hue_among(TERM_COLOURS, term)
-}
-
-fn hue_among(colours: u8, term: Term) -> u8 {
-    if term.0 == 0 { 0 } else { ((term.0 - 1) % u64::from(colours) + 1) as u8 }
+    if term.0 == 0 { 0 } else { ((term.0 - 1) % u64::from(TERM_COLOURS) + 1) as u8 }
 }

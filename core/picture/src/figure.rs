@@ -59,7 +59,7 @@ pub fn figure(
     labels: &Labels,
     translate: fn(Text) -> String,
 ) -> String {
-    let view = View { labels, translate, ..View::new(MAX_WIDTH, 0.0, Arrangement::Logs).with_eight_hues() };
+    let view = View { labels, translate, ..View::new(MAX_WIDTH, 0.0, Arrangement::Logs) };
     let grid = Grid::of(panels, &view);
     let (per_row, panel_width) = arrange(panels, grid.width());
     let captions = captions(panels, labels);

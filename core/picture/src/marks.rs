@@ -6,8 +6,7 @@ use alloc::vec::Vec;
 use raft_core::{Index, Position, ServerId};
 use raft_sim_engine::world::kv_store::ClientId;
 
-pub use crate::colour::{Colour, hue};
-pub use crate::colour::{TERM_COLOURS, hue_of_eight};
+pub use crate::colour::{Colour, TERM_COLOURS, hue};
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::Font;
 use crate::seating::Seating;

@@ -76,7 +76,7 @@ impl StopPicture<'_> {
             extent: self.extent,
             final_index: self.final_index,
             translate: self.translate,
-            ..View::new(width, height, self.arrangement).with_eight_hues()
+            ..View::new(width, height, self.arrangement)
         };
 
         match surface {

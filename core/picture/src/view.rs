@@ -5,14 +5,13 @@
 
 use alloc::string::String;
 
-use raft_core::{ServerId, Term};
+use raft_core::ServerId;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::labels::{Labels, NO_LABELS};
 use raft_sim_scenario::text::Text;
 
 use crate::caption::Caption;
-use crate::colour::{Colour, hue, hue_of_eight};
 use crate::deciding::DecidingEntry;
 use crate::extent::Extent;
 use crate::lettering::Font;
@@ -108,8 +107,6 @@ pub struct View<'a> {
     pub links: &'a [(Place, Place)],
     /// Returns a text in the reader's language.
     pub translate: fn(Text) -> String,
-    /// True if terms have eight colours, and not six.
-    pub(crate) has_eight_hues: bool,
     /// True if the key says what a ring shows in place of the logs. On the page, a click on a server does that.
     pub(crate) explains_ring: bool,
 }
@@ -158,34 +155,14 @@ impl View<'_> {
             circled: &[],
             links: &[],
             translate: String::from,
-            has_eight_hues: false,
             explains_ring: false,
         }
-    }
-
-    /// Returns the view with the eight colours for terms that the page and the exports have.
-    #[must_use]
-    pub fn with_eight_hues(self) -> Self {
-        View { has_eight_hues: true, ..self }
     }
 
     /// Returns the view of an exported ring, whose key also explains the circles and the votes.
     #[must_use]
     pub fn with_explained_ring(self) -> Self {
         View { explains_ring: true, ..self }
-    }
-
-    /// Returns the number of a term's colour.
-    pub(crate) fn hue(&self, term: Term) -> u8 {
-        if self.has_eight_hues { hue_of_eight(term) } else { hue(term) }
-    }
-
-    pub(crate) fn colour_of(&self, term: Term) -> Colour {
-        Colour::Term(self.hue(term))
-    }
-
-    pub(crate) fn tint_of(&self, term: Term) -> Colour {
-        Colour::Tint(self.hue(term))
     }
 
     /// Returns the size of the smallest text.

@@ -1,4 +1,4 @@
-//! Other programs have six colours for terms, and our own pictures have eight.
+//! Each of the eight terms of Figure 7 has its own colour.
 
 use std::collections::BTreeSet;
 
@@ -24,16 +24,15 @@ fn hues(drawn: &Picture) -> BTreeSet<u8> {
 }
 
 #[test]
-fn terms_7_and_8_repeat_the_first_colours_unless_a_view_asks_for_eight() {
-    assert_eq!([0, 1, 6, 7, 8, 13].map(|term| hue(Term(term))), [0, 1, 6, 1, 2, 1]);
-    let mut of_eight = BTreeSet::new();
+fn colours_repeat_only_after_term_8() {
+    assert_eq!([0, 1, 7, 8, 9, 17].map(|term| hue(Term(term))), [0, 1, 7, 8, 1, 1]);
+    let mut drawn = BTreeSet::new();
     visit_stops(&|name| name == "demo=figure-7", &mut |stop| {
         for view in [View::new(1_200.0, 600.0, Arrangement::Rows), roomy_rows(&stop.moment, true, 1)] {
-            assert_eq!(hues(&picture(&stop.moment, &view)).last(), Some(&6), "stop {}", stop.number);
-            of_eight.extend(hues(&picture(&stop.moment, &view.with_eight_hues())));
+            drawn.extend(hues(&picture(&stop.moment, &view)));
         }
     });
-    assert!(of_eight.contains(&7) && of_eight.contains(&8), "{of_eight:?}");
+    assert!(drawn.contains(&7) && drawn.contains(&8), "{drawn:?}");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use raft_library::scenarios::find;
 use raft_sim::explain::export::figure;
 use raft_sim::explain::storyboard::Storyboard;
 use raft_sim::scenario::parse;
-use raft_sim_picture::marks::{Colour, EntryState, Group, Subject, hue_of_eight};
+use raft_sim_picture::marks::{Colour, EntryState, Group, Subject, hue};
 use raft_sim_picture::moment::RaftPart;
 use raft_sim_picture::svg::light;
 use raft_sim_picture::{Arrangement, Picture, View, picture};
@@ -233,7 +233,7 @@ at 0ms timeout S1
 
 #[test]
 fn each_term_of_figure_7_has_its_own_colour() {
-    let colours: BTreeSet<_> = (0..=8).map(|term| light(Colour::Term(hue_of_eight(Term(term))))).collect();
+    let colours: BTreeSet<_> = (0..=8).map(|term| light(Colour::Term(hue(Term(term))))).collect();
     assert_eq!(colours.len(), 9);
 }
 

@@ -76,7 +76,7 @@ fn check_moment(findings: &mut Findings, chance: &mut Chance, name: &str, played
     let moment = played.moment();
     for size in [SIZES[0], *chance.pick(&SIZES[1..])] {
         let choices = Choices::random(chance, &moment, size);
-        let view = choices.view().with_eight_hues();
+        let view = choices.view();
         let drawn = picture(&moment, &view);
         findings.place = format!("{name} at {}, {}", played.world().now(), views::describe(&view));
         let case = Case::new(played.world(), &played.records, &drawn);

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::Event;
 use raft_core::ServerId;
 use raft_sim_picture::geometry::{Point, Rect, tenths};
-use raft_sim_picture::marks::hue_of_eight;
+use raft_sim_picture::marks::hue;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -92,7 +92,7 @@ fn MenuHead(id: ServerId, shown: ShownSection) -> impl IntoView {
     let state = move || fields.get().map(|fields| view! { <CardFields fields /> });
 
     view! {
-        <div class=move || format!("menu-head hue{}", hue_of_eight(server.with_some(|server| server.term)))>
+        <div class=move || format!("menu-head hue{}", hue(server.with_some(|server| server.term)))>
             <h3>
                 {move || t(Text::from(id))} " "
                 <small>{move || t(server.with_some(|server| common::role(server.role, server.condition)))}</small>

@@ -179,7 +179,7 @@ fn add_choices(view: &mut View<'_>, page: Page, playback: &Playback) {
 /// Returns the view of a run outside the viewer.
 fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, mentions: &'v [Mention]) -> View<'v> {
     let layout = page.layout.get_untracked();
-    let mut view = View::new(0.0, 0.0, untrack(|| page.arrangement())).with_eight_hues();
+    let mut view = View::new(0.0, 0.0, untrack(|| page.arrangement()));
     view.translate = translated;
     view.labels = playback.labels();
     view.mentions = mentions;

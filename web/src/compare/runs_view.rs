@@ -100,7 +100,7 @@ fn draw(comparison: &Comparison, side: usize, width: f64, is_moving: bool) -> Pi
 
     let notes = difference_notes(comparison, &moment);
     let arrangement = if is_of_modes { Arrangement::Ring } else { Arrangement::Rows };
-    let mut view = View::new(width, HEIGHT, arrangement).with_eight_hues();
+    let mut view = View::new(width, HEIGHT, arrangement);
     view.labels = &comparison.labels;
     view.server_notes = &notes;
     view.translate = translated;

@@ -9,7 +9,7 @@ use raft_sim_classroom::whiteboard::{WaitingMessage, WaitingPile};
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::card::DecidingEntry;
 use raft_sim_picture::geometry::Rect;
-use raft_sim_picture::marks::hue_of_eight;
+use raft_sim_picture::marks::hue;
 use raft_sim_picture::seating::BoardRow;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -198,7 +198,7 @@ fn PileButton(pile: WaitingPile, actions: PileActions, is_new: bool) -> impl Int
     let older = pile.messages.len() - 1;
     let (from, to) = (pile.from, pile.to);
 
-    let class = format!("pile hue{}", hue_of_eight(message.card.term));
+    let class = format!("pile hue{}", hue(message.card.term));
     let is_reply = message.card.is_reply;
     let other_end = if to.server().is_some() { from } else { to };
     let sign = match message.agrees {
@@ -271,7 +271,7 @@ fn FlyingCard(pile: WaitingPile) -> impl IntoView {
 
     Some(view! {
         <span
-            class=format!("flying-card hue{}", hue_of_eight(card.term))
+            class=format!("flying-card hue{}", hue(card.term))
             aria-hidden="true"
             data-reply=card.is_reply
             data-name=t(card.name)

@@ -27,7 +27,7 @@ split_points! {
 
 fn draw(kind: DiagramKind, position: &Walk) -> AnyView {
     let Some(chronicle) = Chronicle::of(position.story()) else { return ().into_any() };
-    let mut view = View::new(WIDTH, HEIGHT, Arrangement::Ring).with_eight_hues();
+    let mut view = View::new(WIDTH, HEIGHT, Arrangement::Ring);
     view.labels = &position.story().labels;
     view.translate = translated;
 

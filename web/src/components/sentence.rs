@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use leptos::prelude::*;
 use raft_core::Term;
-use raft_sim_picture::marks::hue_of_eight;
+use raft_sim_picture::marks::hue;
 use raft_sim_picture::mentions::{Look, Mention, mentions, stressed};
 use raft_sim_picture::moment::ShownParts;
 
@@ -224,8 +224,7 @@ pub fn chip_class(look: Look) -> Option<String> {
 
 /// Returns the classes of a word, and the fact that pointing at it emphasizes.
 fn appearance(look: Look, parts: ShownParts) -> Option<(String, Option<Fact>)> {
-    let classes =
-        |kind: &str, state: &str, term: Term| format!("word word-{kind} is-{state} hue{}", hue_of_eight(term));
+    let classes = |kind: &str, state: &str, term: Term| format!("word word-{kind} is-{state} hue{}", hue(term));
 
     Some(match look {
         Look::Server(id, term, role, condition) => {

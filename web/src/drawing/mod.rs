@@ -46,5 +46,5 @@ pub fn diagram_size((width, height): (f64, f64)) -> (f64, f64) {
 /// Returns the number of the style for a term's colour. The colours repeat, and the number of the term
 /// distinguishes terms of the same colour.
 pub fn tint(term: Term) -> u64 {
-    raft_sim_picture::marks::hue_of_eight(term).into()
+    raft_sim_picture::marks::hue(term).into()
 }

@@ -65,7 +65,7 @@ pub fn translated(text: &str) -> String {
 
 fn draw(walk: &Walk, width: f64) -> Picture {
     let moment = moment(walk);
-    let mut view = View::new(width.max(MIN_WIDTH), MIN_HEIGHT, Arrangement::Rows).with_eight_hues();
+    let mut view = View::new(width.max(MIN_WIDTH), MIN_HEIGHT, Arrangement::Rows);
     view.is_exam = true;
     view.has_key = false;
     view.has_facts = false;

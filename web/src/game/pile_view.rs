@@ -7,7 +7,7 @@ use raft_core::ServerId;
 use raft_sim_classroom::game::{Game, Handling, Move};
 use raft_sim_classroom::whiteboard::{WaitingMessage, WaitingPile};
 use raft_sim_engine::world::network::Place;
-use raft_sim_picture::marks::hue_of_eight;
+use raft_sim_picture::marks::hue;
 use raft_sim_scenario::text::Text;
 
 use super::board_view::play;
@@ -122,7 +122,7 @@ fn PileCard(from: ServerId, to: ServerId, messages: Vec<WaitingMessage>) -> impl
         let buttons = Handling::ALL
             .map(|how| button(Move::Message { how, from, to, place: index }, texts::handling(how).into(), on_press));
 
-        let class = format!("message hue{}", hue_of_eight(message.card.term));
+        let class = format!("message hue{}", hue(message.card.term));
         let is_reply = message.card.is_reply;
         view! {
             <div class=class data-reply=is_reply role="group" aria-label=t(texts::message(index + 1, count))>

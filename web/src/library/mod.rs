@@ -144,7 +144,7 @@ pub fn card_picture(stop: &Walk, translate: fn(Text) -> String) -> Picture {
         moment.hide_values();
     }
 
-    let mut view = View::new(400.0, 300.0, arrangement).with_eight_hues();
+    let mut view = View::new(400.0, 300.0, arrangement);
     view.has_key = false;
     view.translate = translate;
 

@@ -116,7 +116,7 @@ pub fn paint(model: &mut Model, page: Page, real_micros: u64) {
     let mut surface = surface.borrow_mut();
     let Some(surface) = surface.as_mut().filter(|it| width > 0.0 && it.canvas.element().is_connected()) else { return };
 
-    let mut view = View::new(width, height, Arrangement::Ring).with_eight_hues();
+    let mut view = View::new(width, height, Arrangement::Ring);
     view.is_phone = width < PHONE_WIDTH;
     view.labels = playback.labels();
     view.translate = translated;

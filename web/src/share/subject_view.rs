@@ -203,7 +203,7 @@ fn draw_diagram(page: Page, position: &Walk) -> Option<AnyView> {
 
 fn draw(page: Page, moment: &Moment<'_>, is_sandbox: bool) -> AnyView {
     let labels = page.labels();
-    let mut view = View::new(PREVIEW_WIDTH, PREVIEW_HEIGHT, Arrangement::Rows).with_eight_hues();
+    let mut view = View::new(PREVIEW_WIDTH, PREVIEW_HEIGHT, Arrangement::Rows);
     view.labels = &labels;
     view.translate = translated;
     view.has_key = false;

@@ -95,7 +95,7 @@ pub fn paint(model: &mut Model, page: Page, real_micros: u64) {
         scheduler::wake();
     }
 
-    let mut view = View::new(width, height, Arrangement::Ring).with_eight_hues();
+    let mut view = View::new(width, height, Arrangement::Ring);
     view.labels = playback.labels();
     view.translate = translated;
     let new_marks = sequence.marks(&view);

@@ -109,7 +109,7 @@ pub fn picture(playback: &Playback, at: Time, translate: fn(Text) -> String) -> 
     moment.clients = Vec::new();
     moment.messages = Vec::new();
 
-    let mut view = View::new(RING_WIDTH, RING_HEIGHT, Arrangement::Ring).with_eight_hues();
+    let mut view = View::new(RING_WIDTH, RING_HEIGHT, Arrangement::Ring);
     view.has_key = false;
     view.translate = translate;
     view.labels = playback.labels();

@@ -334,7 +334,7 @@ impl Walk {
         let height = HEIGHT_WITHOUT_ROWS + self.servers.len() as f64 * row_height;
         let arrangement = if self.is_recording() { Arrangement::Rows } else { Arrangement::Logs };
 
-        let mut view = View::new(width, height, arrangement).with_eight_hues();
+        let mut view = View::new(width, height, arrangement);
         view.translate = translate;
         picture(&self.moment(), &view)
     }

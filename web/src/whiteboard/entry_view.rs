@@ -9,7 +9,7 @@ use raft_core::{Index, ServerId, Term};
 use raft_sim_classroom::possible_logs::{Cell, MOST_TERMS};
 use raft_sim_classroom::whiteboard::{SetupRow, read_write};
 use raft_sim_engine::world::kv_store::Operation;
-use raft_sim_picture::marks::hue_of_eight;
+use raft_sim_picture::marks::hue;
 
 use super::draft::{draft, edit, hides_answer, parse_number, set_start, with_row};
 use super::text as texts;
@@ -189,7 +189,7 @@ pub(super) fn EntryField(row: usize, index: Signal<usize>, selected: RwSignal<Op
 
     view! {
         <span
-            class=move || format!("setup-entry hue{}", entry.get().map_or(0, |(term, _)| hue_of_eight(term)))
+            class=move || format!("setup-entry hue{}", entry.get().map_or(0, |(term, _)| hue(term)))
             data-new=move || entry.with(Option::is_none)
             data-committed=is_committed
             data-selected=is_selected

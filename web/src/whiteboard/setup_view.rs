@@ -5,7 +5,7 @@ use leptos::web_sys::{Event, HtmlInputElement};
 use raft_core::{ServerId, Term};
 use raft_sim_classroom::possible_logs::{MOST_TERMS, PastedQuestion};
 use raft_sim_classroom::whiteboard::{MAX_FIRST_INDEX, Setup, SetupRole, TEMPLATES};
-use raft_sim_picture::marks::hue_of_eight;
+use raft_sim_picture::marks::hue;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -226,7 +226,7 @@ fn ServerRow(row: usize, first_index: Memo<usize>, selected: RwSignal<Option<Sel
 
     view! {
         <div
-            class=move || format!("setup-row hue{}", hue_of_eight(term(page, row)))
+            class=move || format!("setup-row hue{}", hue(term(page, row)))
             data-leader=move || role(page, row) == Some(SetupRole::Leader)
             role="group"
             tabindex="-1"

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{Thumbnail, ThumbnailRow};
-use raft_sim_picture::marks::hue_of_eight;
+use raft_sim_picture::marks::hue;
 use raft_sim_scenario::{Action, Trigger};
 
 use super::caption::Caption;
@@ -212,10 +212,10 @@ fn Stops(is_sandbox: bool) -> impl IntoView {
 #[component]
 fn ThumbnailPicture(thumbnail: Thumbnail) -> impl IntoView {
     let row = |ThumbnailRow { leads, is_up, terms, .. }| {
-        let entry = |term| view! { <i class=format!("hue{}", hue_of_eight(term)) /> };
+        let entry = |term| view! { <i class=format!("hue{}", hue(term)) /> };
         view! {
             <span>
-                <u class=leads.map(|term| format!("leads hue{}", hue_of_eight(term))) data-down=!is_up />
+                <u class=leads.map(|term| format!("leads hue{}", hue(term))) data-down=!is_up />
                 {terms.into_iter().map(entry).collect_view()}
             </span>
         }

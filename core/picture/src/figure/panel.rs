@@ -22,7 +22,7 @@ use raft_sim_scenario::text::Text;
 use crate::entry_size::STRIP;
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape};
+use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape, hue};
 use crate::mentions::{Mention, stressed};
 use crate::moment::{MessageState, Moment, Pointed, ServerState, TermRun, sides};
 use crate::parts::glyphs::PAUSE;
@@ -398,7 +398,7 @@ impl Painter<'_> {
 
         for (run, words) in self.term_headings.clone() {
             let line = Rect::new(self.cell(run.first, 0.0).left, top - 1.0, self.cell(run.last, 0.0).right, top - 1.0);
-            add_term_heading(&mut self.marks, self.grid.view.colour_of(run.term), words, SMALL, line);
+            add_term_heading(&mut self.marks, Colour::of_term(run.term), words, SMALL, line);
             self.signs.insert(Sign::TermAbove);
         }
     }
@@ -411,7 +411,7 @@ impl Painter<'_> {
     fn draw_circle(&mut self, server: &ServerState<'_>, y: f64) {
         let centre = self.circle_centre(y);
         let circle = |centre, size| Shape::plate(Rect::around(centre, size, size), size / 2.0);
-        let colour = self.grid.view.colour_of(server.term);
+        let colour = Colour::of_term(server.term);
         let pen = Pen::new(colour, 1.6);
 
         let is_voteless = self.panel.moment.is_voteless(server);
@@ -450,7 +450,7 @@ impl Painter<'_> {
             self.label("name", self.circle_centre(y), name, NAME, ink);
         }
 
-        let colour = self.grid.view.colour_of(server.term);
+        let colour = Colour::of_term(server.term);
         self.label("term", point(self.middle_of_terms(), y), server.term.0.to_string(), SMALL, colour);
     }
 
@@ -526,7 +526,7 @@ impl Painter<'_> {
         };
         let area = self.cell(index, y);
         let is_highlighted = self.panel.is_highlighted(index, entry, self.indexes.clone());
-        self.shape(plate(area, self.grid.view.hue(entry.term), state, is_highlighted), Some(sign));
+        self.shape(plate(area, hue(entry.term), state, is_highlighted), Some(sign));
 
         let pointed = self.panel.moment.pointed.and_then(Pointed::entry);
         if pointed == Some(Position { term: entry.term, index: Index(index) }) {
@@ -534,7 +534,7 @@ impl Painter<'_> {
         }
 
         let has_dark_fill = is_highlighted && state == EntryState::Committed;
-        let ink = if has_dark_fill { Colour::On } else { self.grid.view.colour_of(entry.term) };
+        let ink = if has_dark_fill { Colour::On } else { Colour::of_term(entry.term) };
         self.draw_entry_texts(index, entry, y, Font { is_bold: is_highlighted, ..TERM }, ink);
     }
 

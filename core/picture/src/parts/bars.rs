@@ -13,7 +13,7 @@ use raft_sim_engine::world::node_host::Condition;
 use super::{Layer, Sheet, entries};
 use crate::geometry::{Rect, bounded, draw as add_steps, path, point};
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
+use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
 use crate::moment::{Lag, ServerState};
 use crate::text;
 use crate::wording::Wording;
@@ -155,7 +155,7 @@ fn row(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
         marks.push(commit_line(scale.x(0.0), half, label.area()));
         marks.push(label.into());
     } else {
-        marks.extend(bar(sheet, scale, server));
+        marks.extend(bar(scale, server));
         let label = lag_label(sheet, Wording::same(lag.wording().short), scale.words, font, ink);
         // Words above the bar change their width all the time. The line avoids their whole area, so it does not blink.
         marks.push(commit_line(scale.x(0.0), half, scale.words));
@@ -174,14 +174,14 @@ fn lag_label(sheet: &Sheet<'_>, wording: Wording, area: Rect, font: Font, ink: C
 }
 
 /// Returns a log as one long entry, which is filled as far as its server knows that it is committed.
-fn bar(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> {
+fn bar(scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> {
     let last = server.last();
     let mut marks = Vec::new();
     let mut add = |name, end: Index, state| {
         let distance = scale.distance(end.0);
         if end.0 > 0 && distance >= -REACH {
             let area = Rect { right: scale.x(distance), ..scale.bar }.grown(0.75);
-            let mut plate = entries::plate(area, sheet.view.hue(last.term), state, false).named(name);
+            let mut plate = entries::plate(area, hue(last.term), state, false).named(name);
             plate.pen = plate.pen.map(|pen| Pen { width: 1.3, ..pen.pale(false) });
             marks.push(plate.into());
         }

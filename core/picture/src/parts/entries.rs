@@ -22,7 +22,7 @@ use crate::caption::Caption;
 use crate::entry_size::{BEFORE_TERM, PADDING, TWO_LINES, content_width};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
+use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
 use crate::moment::{RaftPart, ServerState};
 use crate::text;
 
@@ -99,7 +99,7 @@ impl Cell<'_> {
     /// Returns its marks. `caption` is its content, if the columns show that.
     pub fn draw(&self, caption: Caption<'_>) -> Group {
         let face = Rect::around(Point::default(), self.grid.width, self.area.height());
-        let mut plate = plate(face, self.sheet.view.hue(self.shown_term()), self.state, self.is_lit);
+        let mut plate = plate(face, hue(self.shown_term()), self.state, self.is_lit);
         if self.is_disputed()
             && let Some(pen) = &mut plate.pen
         {
@@ -284,11 +284,7 @@ impl Cell<'_> {
     }
 
     fn ink(&self) -> Colour {
-        if self.is_lit && self.state == EntryState::Committed {
-            Colour::On
-        } else {
-            self.sheet.view.colour_of(self.shown_term())
-        }
+        if self.is_lit && self.state == EntryState::Committed { Colour::On } else { Colour::of_term(self.shown_term()) }
     }
 }
 

@@ -176,7 +176,7 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, held: Held<'_
     let Some(members) = holder.members.or(moment.members) else { return };
     let (copies, standing) = moment.standing(members, at.index, entry);
     let font = Font::bold(view.smallest());
-    let colour = view.colour_of(moment.parts.term_of_entry(at.term));
+    let colour = Colour::of_term(moment.parts.term_of_entry(at.term));
 
     let mut line = Line::default();
     let has_room_for_name = copies.old.is_none() || seating.width >= WIDE_PICTURE;

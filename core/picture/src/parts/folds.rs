@@ -16,7 +16,7 @@ use super::{GREY, Sheet, snapshots};
 use crate::entry_size::PADDING;
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
-use crate::marks::{Colour, EntryState, Group, Label, Mark, Subject};
+use crate::marks::{Colour, EntryState, Group, Label, Mark, Subject, hue};
 use crate::moment::{Moment, ServerState};
 use crate::text;
 
@@ -54,7 +54,7 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
         let end = log.last_index().0.min(fold.last);
         for Stripe { after, last, term } in stripes(sheet.moment, server, log, start, end) {
             let area = area_of(grid, after, last);
-            let hue = term.map_or(GREY, |term| sheet.view.hue(term));
+            let hue = term.map_or(GREY, hue);
             let mut plate = entries::plate(area, hue, state_at(server, last), false);
             let follows_conflict = grid.columns.kept.is_some_and(|conflict| conflict < last);
             if follows_conflict {

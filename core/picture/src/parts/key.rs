@@ -18,7 +18,7 @@ use super::{FOOT_INSET, GREY, Layer, Line, Sheet, checks, entries, logs, network
 use crate::entry_size::{PADDING, TWO_LINES};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
-use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
+use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
 use crate::moment::{RaftPart, ServerState};
 use crate::seating::reserved::lease_height;
 use crate::text;
@@ -142,7 +142,7 @@ fn is_on_lease_axis(sheet: &Sheet<'_>) -> bool {
 /// Draws as many items as have room at a height.
 fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
     let font = Font::regular(sheet.view.smallest());
-    let leader_hue = sheet.moment.leader().map_or(GREY, |leader| sheet.view.hue(leader.term));
+    let leader_hue = sheet.moment.leader().map_or(GREY, |leader| hue(leader.term));
     let lengths: &[Length] = if sheet.seating.width < NARROW || sheet.seating.legend_y.is_none() {
         &[Length::Short]
     } else {

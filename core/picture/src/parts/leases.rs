@@ -141,8 +141,8 @@ impl<'l> Chart<'l> {
         self.labels.push(holder.anchored(Anchor::End));
 
         let bar = Rect::new(origin.x, y - 5.0, self.x(span.left), y + 5.0);
-        let colour = view.colour_of(span.term);
-        let (name, fill) = if span.is_lease { ("lease", colour) } else { ("promise", view.tint_of(span.term)) };
+        let colour = Colour::of_term(span.term);
+        let (name, fill) = if span.is_lease { ("lease", colour) } else { ("promise", Colour::tint_of(span.term)) };
         self.marks.push(Shape::plate(bar, 2.0).named(name).filled(fill).lined(Pen::new(colour, 1.2)).into());
         sheet.taken.push(bar);
 

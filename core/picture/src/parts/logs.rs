@@ -245,7 +245,7 @@ fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<
         trace_next(&mut path, point(x, if is_free { 0.0 } else { -grid.height / 2.0 }));
     }
 
-    let colour = sheet.view.colour_of(sheet.moment.leader()?.term);
+    let colour = Colour::of_term(sheet.moment.leader()?.term);
     Some(Shape::path(path).named("next").lined(Pen::new(colour, 1.6)).into())
 }
 

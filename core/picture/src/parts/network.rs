@@ -44,7 +44,7 @@ fn draw_streams(sheet: &mut Sheet<'_>) {
         return;
     }
 
-    let colour = sheet.view.colour_of(leader.term);
+    let colour = Colour::of_term(leader.term);
     let asker = Place::Server(leader.id);
     let track = sheet.track_beside_stream(asker);
     let heartbeat_lane =
@@ -54,7 +54,7 @@ fn draw_streams(sheet: &mut Sheet<'_>) {
     // A stream is a pipe: two walls in the colour of its term.
     let pipes = traced(&mut streams.iter().filter_map(|(from, to)| sheet.link(*from, *to)));
     sheet.add(Layer::Links, pipes.clone().lined(Pen::new(colour, 13.0)).into());
-    sheet.add(Layer::Links, pipes.named("stream").lined(Pen::new(sheet.view.tint_of(leader.term), 10.0)).into());
+    sheet.add(Layer::Links, pipes.named("stream").lined(Pen::new(Colour::tint_of(leader.term), 10.0)).into());
 
     for (from, to) in blocked_streams(sheet) {
         let pipe = traced(&mut sheet.link(from, to).into_iter());

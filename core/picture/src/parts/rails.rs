@@ -169,7 +169,7 @@ fn rail_marks(sheet: &Sheet<'_>, rail: &Rail, x: f64, has_count: bool) -> Vec<Ma
     }
 
     let pen = Pen::new(Colour::Edge, 1.2);
-    let colour = if rail.need.is_some() { sheet.view.colour_of(rail.term) } else { Colour::Edge };
+    let colour = if rail.need.is_some() { Colour::of_term(rail.term) } else { Colour::Edge };
     let mut marks = Vec::from([Shape::path(line).lined(pen).into()]);
     for capsule in capsules {
         marks.push(Shape::plate(capsule, 11.0).filled(Colour::Faint).lined(pen).into());

@@ -126,7 +126,7 @@ pub fn lines(
         let words = entries::term_words(sheet, server.term, room_for_term(sheet)).or_else(|| {
             sheet.fitting(&[text::short_term(server.term)], Font::regular(sheet.view.smallest()), room_for_term(sheet))
         });
-        let colour = if is_lit { sheet.view.colour_of(server.term) } else { Colour::Soft };
+        let colour = if is_lit { Colour::of_term(server.term) } else { Colour::Soft };
         lines.push(Words::plain("term", words.unwrap_or_else(|| server.term.0.to_string()), colour));
     }
     add_details(&mut lines, sheet, server, membership);
@@ -160,7 +160,7 @@ fn brief_lines(sheet: &Sheet<'_>, server: &ServerState<'_>, is_lit: bool) -> Vec
         lines.push(Words::Text { name: "", words: String::new(), colour, is_bold: false, sign: Some(sign) });
     }
     if sheet.moment.parts.has(RaftPart::Terms) {
-        let colour = if is_lit { sheet.view.colour_of(server.term) } else { Colour::Soft };
+        let colour = if is_lit { Colour::of_term(server.term) } else { Colour::Soft };
         lines.extend(Words::fitting(sheet, "term", &[text::short_term(server.term)], colour, None));
     }
     lines
@@ -239,7 +239,7 @@ fn tally_line(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Option<Words> {
 
     if votes.of <= MAX_PIPS {
         let refusals = election.refusals.iter().filter(|(candidate, _)| *candidate == server.id).count();
-        return Some(Words::Votes { votes, refusals, colour: sheet.view.colour_of(server.term), term: None });
+        return Some(Words::Votes { votes, refusals, colour: Colour::of_term(server.term), term: None });
     }
 
     let mut words = sheet.view.say(text::tally(votes));

@@ -20,7 +20,7 @@ use super::server_words::{self, Sign, Words, room_for_lines};
 use super::{Layer, Sheet, Solid, names};
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
-use crate::marks::{Colour, Group, Label, Mark, Pen, Shape, Subject};
+use crate::marks::{Colour, Group, Label, Mark, Pen, Shape, Subject, hue};
 use crate::moment::{RaftPart, ServerState};
 use crate::seating::Seat;
 use crate::text;
@@ -36,11 +36,11 @@ pub fn draw(sheet: &mut Sheet<'_>) {
 }
 
 fn draw_server(sheet: &mut Sheet<'_>, server: &ServerState<'_>, seat: &Seat) {
-    let Sheet { moment, view, seating, .. } = *sheet;
+    let Sheet { moment, seating, .. } = *sheet;
     let is_lit = sheet.subjects.stresses_server(server);
     let membership = moment.members_for(server).and_then(|members| text::seat(server.id, members));
     let is_voteless = moment.is_voteless(server);
-    let mut marks = body(server, view.hue(server.term), seating.half, Look { is_voteless, is_lit });
+    let mut marks = body(server, hue(server.term), seating.half, Look { is_voteless, is_lit });
 
     let mut lines = Vec::new();
     if seating.is_compact {

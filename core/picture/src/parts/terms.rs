@@ -84,7 +84,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let y = sheet.heading_y() - ABOVE_INDEXES;
     let mut marks = Vec::new();
     for TermHeading { run, words, left, right, .. } in &grid.terms {
-        let colour = sheet.view.colour_of(run.term);
+        let colour = Colour::of_term(run.term);
         let label = add_heading(&mut marks, colour, words.clone(), font(sheet), Rect::new(*left, y, *right, y));
         sheet.taken.push(Rect::new(*left, label.top, right.max(label.right), y + 1.0));
     }

@@ -25,7 +25,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     }
     for window in &moment.mechanisms.windows {
         if sheet.subjects.shows_replication(window.server) {
-            draw_window(sheet, grid, window, sheet.view.colour_of(leader.term));
+            draw_window(sheet, grid, window, Colour::of_term(leader.term));
         }
     }
 }

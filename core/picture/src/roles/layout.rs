@@ -136,7 +136,7 @@ impl<'a> Layout<'a> {
         }
 
         let latest_server = roles.latest.and_then(|latest| roles.token(latest.server));
-        let lit_colour = latest_server.map_or(Colour::Ink, |token| view.colour_of(token.server.term));
+        let lit_colour = latest_server.map_or(Colour::Ink, |token| Colour::of_term(token.server.term));
         let mut ground: Vec<Mark> = self.boxes.iter().map(|(role, area)| self.draw_box(*role, *area)).collect();
         ground.extend(self.arrows.draw(self.row, roles, view, lit_colour));
         ground.extend(self.draw_footnote());

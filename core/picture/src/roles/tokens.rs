@@ -8,7 +8,7 @@ use raft_sim_engine::world::node_host::Condition;
 use super::{Role, Roles, Token};
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, Label, Mark, Shape};
+use crate::marks::{Anchor, Colour, Label, Mark, Shape, hue};
 use crate::parts::glyphs::PAUSE;
 use crate::parts::{Look, body, name_among};
 use crate::view::View;
@@ -79,13 +79,13 @@ impl Form {
     pub fn draw(self, token: &Token<'_>, roles: &Roles<'_>, view: &View<'_>) -> Vec<Mark> {
         let server = token.server;
         let look = Look { is_voteless: token.role == Role::NonVoter, is_lit: true };
-        let mut marks = body(server, view.hue(server.term), self.half, look);
+        let mut marks = body(server, hue(server.term), self.half, look);
 
         let (ink, term_ink) = match token.role {
-            Role::Leader if self.is_disc => (Colour::On, view.colour_of(server.term)),
+            Role::Leader if self.is_disc => (Colour::On, Colour::of_term(server.term)),
             Role::Leader => (Colour::On, Colour::On),
             Role::Crashed => (Colour::Soft, Colour::Soft),
-            _ => (Colour::Ink, view.colour_of(server.term)),
+            _ => (Colour::Ink, Colour::of_term(server.term)),
         };
         let size = view.smallest();
         let name = Label::new("name", Point::default(), name(token, roles, view), Font::bold(size), ink);

@@ -100,7 +100,7 @@ fn name_bar(sheet: &mut Sheet<'_>, bar: &Bar, becomes_follower: bool, mut room: 
     if becomes_follower || !is_state(bar) {
         room.limit = room.right;
     }
-    name(sheet, &forms(bar), colour(sheet, bar), room, arrows);
+    name(sheet, &forms(bar), colour(bar), room, arrows);
 }
 
 fn is_past(sheet: &Sheet<'_>, end: Option<AxisPosition>) -> bool {
@@ -116,23 +116,21 @@ fn faded(marks: Vec<Mark>, opacity: f64) -> Mark {
 }
 
 /// Returns the colour of a bar and its words, which tells whose they are if they stand between two lines.
-fn colour(sheet: &Sheet<'_>, bar: &Bar) -> Colour {
+fn colour(bar: &Bar) -> Colour {
     match bar.kind {
         BarKind::Crashed | BarKind::LostHeartbeats => Colour::Fault,
         BarKind::Paused => Colour::Soft,
-        BarKind::Leader | BarKind::Candidate | BarKind::Heartbeats => {
-            sheet.view.colour_of(bar.term.unwrap_or_default())
-        }
+        BarKind::Leader | BarKind::Candidate | BarKind::Heartbeats => Colour::of_term(bar.term.unwrap_or_default()),
     }
 }
 
 fn draw_bar(sheet: &Sheet<'_>, bar: &Bar, left: f64, right: f64, y: f64) -> Vec<Mark> {
-    let colour = colour(sheet, bar);
+    let colour = colour(bar);
     let pen = match bar.kind {
         BarKind::Leader => Pen::new(colour, 6.0),
         BarKind::Candidate => Pen::new(colour, 4.0).dashed(6.0, 3.0),
         BarKind::Crashed | BarKind::LostHeartbeats | BarKind::Paused => Pen::new(colour, 2.5).dashed(2.0, 4.0),
-        BarKind::Heartbeats => Pen::new(sheet.view.tint_of(bar.term.unwrap_or_default()), 8.0),
+        BarKind::Heartbeats => Pen::new(Colour::tint_of(bar.term.unwrap_or_default()), 8.0),
     };
 
     let mut marks = Vec::from([level(left, right, y, pen)]);

@@ -27,7 +27,7 @@ pub fn check_sequence(findings: &mut Findings, chronicle: &Chronicle, stop: &Wal
     // A narrow diagram leaves out more of the past.
     let width = if world.events().is_multiple_of(2) { 680.0 } else { 358.0 };
     let mut drawn = Picture::default();
-    drawn.marks = sequence.marks(&View::new(width, 288.0, Arrangement::Ring).with_eight_hues());
+    drawn.marks = sequence.marks(&View::new(width, 288.0, Arrangement::Ring));
     let groups: Vec<&Group> = reading::groups(&drawn).into_iter().map(|(group, _)| group).collect();
 
     for server in world.servers() {

@@ -5,7 +5,7 @@ use alloc::string::String;
 use core::fmt::Write;
 
 use raft_core::{Term, Time};
-use raft_sim_picture::marks::{Colour, hue_of_eight};
+use raft_sim_picture::marks::{Colour, hue};
 use raft_sim_picture::svg::{escaped, light};
 use raft_sim_scenario::characters::in_direction_of;
 use raft_sim_scenario::text::Text;
@@ -142,7 +142,7 @@ fn description(excerpt: &Excerpt) -> String {
 
 /// Returns the colour of a term.
 pub(super) fn colour(term: Term) -> &'static str {
-    term_colour(hue_of_eight(term))
+    term_colour(hue(term))
 }
 
 /// Formats a time with at most one decimal: `1250.5 ms`.

@@ -77,7 +77,7 @@ pub fn log(excerpt: &Excerpt) -> String {
 }
 
 pub(super) fn ring_view() -> View<'static> {
-    View::new(RING_WIDTH.into(), RING_HEIGHT.into(), Arrangement::Ring).with_eight_hues().with_explained_ring()
+    View::new(RING_WIDTH.into(), RING_HEIGHT.into(), Arrangement::Ring).with_explained_ring()
 }
 
 #[derive(Clone, Copy)]
@@ -88,7 +88,7 @@ pub(super) enum Rows {
 
 pub(super) fn rows_view(excerpt: &Excerpt, moment: &Moment<'_>, rows: Rows) -> View<'static> {
     let has_messages = matches!(rows, Rows::WithMessages);
-    svg::roomy_rows(moment, has_messages, excerpt.labels().first_index()).with_eight_hues()
+    svg::roomy_rows(moment, has_messages, excerpt.labels().first_index())
 }
 
 fn still<'e>(excerpt: &'e Excerpt, subject: Text, mut view: View<'e>) -> String {

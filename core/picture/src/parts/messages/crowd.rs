@@ -16,7 +16,7 @@ use super::queue;
 use super::token::Dots;
 use super::way::Way;
 use crate::geometry::{Curve, Rect, point};
-use crate::marks::{Group, Pen, Shape};
+use crate::marks::{Colour, Group, Pen, Shape};
 use crate::moment::{MessageState, request_of};
 use crate::motion::Track;
 use crate::parts::{Layer, Sheet};
@@ -44,7 +44,7 @@ pub fn draw_specks(sheet: &mut Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec
         let area = inside(sheet, way.curve.at(way.time_at(message.share)), point(SPECK, SPECK));
         let is_alone = messages.len() <= OVERLAPPING || squares.take(area);
         if is_alone && !sheet.is_behind_solid(area) {
-            dots.add(area.centre(), sheet.view.colour_of(message.term), message.is_reply());
+            dots.add(area.centre(), Colour::of_term(message.term), message.is_reply());
         }
         areas.push((message.id, area));
     }
@@ -131,7 +131,7 @@ pub fn flows(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
 pub fn draw_flows(sheet: &mut Sheet<'_>) {
     for (leader, follower) in flows(sheet) {
         let Some((leader, link)) = sheet.moment.server(leader).zip(sheet.link(leader, follower)) else { continue };
-        let colour = sheet.view.colour_of(leader.term);
+        let colour = Colour::of_term(leader.term);
         let mut line = String::new();
         // The line stops 8 px early, where its arrowhead begins.
         link.until(1.0 - 8.0 / link.length()).trace(&mut line);

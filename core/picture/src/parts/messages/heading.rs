@@ -65,7 +65,7 @@ fn line(sheet: &Sheet<'_>, titles: &[Title], shortening: usize) -> Line {
         let width = bold.width(&name) + 12.0;
         let at = line.make_room(if line.marks.is_empty() { 0.0 } else { GAP }, width);
         let pill = Shape::plate(Rect::around(at, width, HEIGHT), HEIGHT / 2.0);
-        line.marks.push(pill.filled(sheet.view.colour_of(title.term)).into());
+        line.marks.push(pill.filled(Colour::of_term(title.term)).into());
         line.marks.push(Label::new("exchange", at, name, bold, Colour::On).into());
 
         if let Some(detail) = title.details.get(shortening) {

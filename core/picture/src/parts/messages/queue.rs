@@ -11,7 +11,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 
 use super::way::{has_passed_cut, is_link_cut};
-use crate::marks::Colour;
+use crate::marks::{Colour, hue};
 use crate::moment::{MessageState, request_of};
 use crate::motion::Track;
 use crate::parts::Sheet;
@@ -53,7 +53,7 @@ pub struct DirectionGap {
 impl<'m> Queue<'m> {
     pub fn of_one(sheet: &Sheet<'_>, message: &'m MessageState<'m>) -> Queue<'m> {
         let is_faded = message.is_aside || has_passed_cut(sheet, message);
-        let hue = sheet.view.hue(message.term);
+        let hue = hue(message.term);
         Queue { messages: Vec::from([message]), track: track(sheet, message), direction_gap: None, is_faded, hue }
     }
 

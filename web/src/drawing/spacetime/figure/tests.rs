@@ -54,7 +54,7 @@ fn points(group: &Group, name: &str) -> Option<Vec<Point>> {
 impl Reading {
     fn of(sequence: &Sequence, (width, height): (f64, f64)) -> Reading {
         let mut picture = Picture::default();
-        picture.marks = sequence.marks(&View::new(width, height, Arrangement::Ring).with_eight_hues());
+        picture.marks = sequence.marks(&View::new(width, height, Arrangement::Ring));
 
         let mut reading = Reading::default();
         picture.visit(&mut |mark, _, groups| match (mark, groups.last()) {

@@ -71,7 +71,7 @@ impl User {
 }
 
 fn view((width, height): (f64, f64), mentions: &[Mention]) -> View<'_> {
-    let mut view = View::new(width, height, Arrangement::Rows).with_eight_hues();
+    let mut view = View::new(width, height, Arrangement::Rows);
     view.is_sandbox = true;
     view.is_phone = (width, height) == PHONE;
     view.has_progress = true;
