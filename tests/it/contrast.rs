@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim::metrics::seeds::{NEXT_COMMIT, Plan, Samples};
+use raft_sim::metrics::seeds::{Plan, Samples};
 use raft_sim::scenario::{Action, Scenario, parse};
 use raft_sim::timeline::compare::{Contrast, Knob, Measure, Pair};
 use raft_sim::world::run::Run;
@@ -133,6 +133,6 @@ fn one_run_and_many_seeds_have_the_same_time_until_the_next_commit() {
         assert_eq!(pair.runs().map(|run| run.world().metrics().longest_until_commit(until)), [expected; 2]);
         let mut samples = Samples::new(Plan::new(parsed.clone(), Time::ZERO, Some(until)), 0..2);
         while !samples.go(7) {}
-        assert_eq!(NEXT_COMMIT.spread(samples.extras()).map(|spread| spread.p99.value), Some(expected.0));
+        assert_eq!(samples.found().iter().map(|run| run.longest_until_commit).max(), Some(expected.0));
     }
 }

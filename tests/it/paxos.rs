@@ -6,7 +6,7 @@ use raft_core::{Index, ServerId, Term, Time};
 use raft_sim::explain::narration::why::fact;
 use raft_sim::explain::why::{Answer, Question};
 use raft_sim::explore::{Budget, Explorer, PHASE, Start};
-use raft_sim::metrics::seeds::{OF_PROTOCOLS, Plan, Spread, Unit};
+use raft_sim::metrics::seeds::{Measure, OF_PROTOCOLS, Plan, Spread, Unit};
 use raft_sim::scenario::{Action, Protocol, Scenario, Who, format, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::broken_rules::Bug;
@@ -108,6 +108,11 @@ fn the_three_scenes_have_another_outcome_with_raft() {
     assert_ne!(replaced.servers()[2].log().last(), waits.servers()[2].log().last());
 }
 
+/// Returns the metrics of the comparison without the last, the time until the next commit, which has its own table.
+fn six_numbers() -> [&'static Measure; 6] {
+    std::array::from_fn(|index| &OF_PROTOCOLS[index])
+}
+
 #[test]
 fn the_six_numbers_differ_only_after_a_change_of_the_leader() {
     let numbers = |steps: &str| {
@@ -115,7 +120,7 @@ fn the_six_numbers_differ_only_after_a_change_of_the_leader() {
         let plan = Plan::new(parsed, Time::ZERO, Some(Time::seconds(1)));
         Protocol::ALL.map(|protocol| {
             let run = plan.with_protocol(protocol).unwrap().sample(1);
-            OF_PROTOCOLS.map(|measure| (measure.of)(&run).unwrap())
+            six_numbers().map(|measure| (measure.of)(&run).unwrap())
         })
     };
     assert_eq!(numbers("at 100ms write x=1"), [[20_000, 8, 0, 0, 20_000, 0]; 2]);
@@ -144,8 +149,8 @@ fn the_docs_have_the_six_numbers_for_a_crash_of_the_leader() {
             let plan = Plan::new(parsed.clone(), Time::ZERO, None);
             let samples = Vec::from_iter((0..seeds).map(|seed| plan.sample(seed)));
             assert!(plan.summary(&samples).is_well());
-            let cells = OF_PROTOCOLS.map(|measure| {
-                let spread = Spread::of(&measure, &samples).unwrap();
+            let cells = six_numbers().map(|measure| {
+                let spread = Spread::of(measure, &samples).unwrap();
                 let unit = if measure.unit == Unit::Time { 1_000 } else { 1 };
                 format!("{} ({})", spread.p50.value / unit, spread.p99.value / unit)
             });

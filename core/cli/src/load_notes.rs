@@ -1,7 +1,7 @@
 //! The notes on standard error that say when the figures of a load come from the simulator, and not from Raft.
 
 use raft_library::companions::{self, GROUP_COMMIT, SNAPSHOTS};
-use raft_sim_engine::metrics::seeds::ExtraMetrics;
+use raft_sim_engine::metrics::seeds::Sample;
 use raft_sim_engine::world::load::MAX_UNCOMMITTED;
 use raft_sim_scenario::{Action, Change, Scenario, Scope, Set, format_action};
 
@@ -29,8 +29,8 @@ pub fn note_missing_settings(scenario: &Scenario) {
 }
 
 /// Names the limits of the simulator at which writes were refused, or a check gave up.
-pub fn note_limits(runs: &[ExtraMetrics]) {
-    if let Some((sentence, _)) = ExtraMetrics::unchecked(runs) {
+pub fn note_limits(runs: &[Sample]) {
+    if let Some((sentence, _)) = Sample::unchecked(runs) {
         note(sentence.to_string());
     }
     if runs.iter().any(|run| run.met_backlog_limit) {

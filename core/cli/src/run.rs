@@ -12,8 +12,8 @@ use std::sync::Arc;
 
 use clap::Args;
 use raft_core::Time;
-use raft_sim_engine::metrics::FullReport;
-use raft_sim_engine::metrics::seeds::ExtraMetrics;
+use raft_sim_engine::metrics::Report;
+use raft_sim_engine::metrics::seeds::Sample;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::{LONGEST, Timeline};
 use raft_sim_engine::world::event_log::Trace;
@@ -133,7 +133,7 @@ impl Run {
 
     fn print_metrics(&self, loaded: &Loaded, from: Time, until: Option<Time>, out: &mut Output) -> Outcome {
         let run = measure(loaded.scenario(), from, loaded.time(until));
-        let report = FullReport::of(run.world());
+        let report = Report::of(run.world());
         if self.csv {
             out.write_all(report.csv().as_bytes())?;
         } else {
@@ -205,7 +205,7 @@ fn measure(scenario: Scenario, from: Time, to: Option<Time>) -> Simulation {
         Some(to) => run.advance(to.min(LONGEST), MAX_EVENTS, &mut trace),
         None => run.finish(MAX_EVENTS, &mut trace),
     };
-    note_limits(&[ExtraMetrics::of(run.world(), run.scenario().seed)]);
+    note_limits(&[Sample::of(run.world())]);
     run
 }
 

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_scenario::programs::contract::Fault;
+use raft_sim_scenario::programs::contract::{Answer, Fault};
 use raft_sim_scenario::{Action, Predicate, Scenario, Step, Trigger};
 use serde_json::json;
 
@@ -145,9 +145,7 @@ fn until_failure(played: &Played) -> Scenario {
 
 /// Describes the first answer that differs between two runs of the same scenario.
 pub fn difference(first: &Answered, second: &Answered) -> Option<String> {
-    let steps = |run: &Answered| -> Vec<Record> {
-        run.played.records.iter().filter(|record| matches!(record.what, What::Step { .. })).cloned().collect()
-    };
+    let steps = |run: &Answered| -> Vec<Record> { run.played.records.iter().filter_map(deterministic_step).collect() };
     let (first_steps, second_steps) = (steps(first), steps(second));
     let index = first_steps.iter().zip(&second_steps).position(|(one, other)| one != other)?;
 
@@ -160,8 +158,15 @@ pub fn difference(first: &Answered, second: &Answered) -> Option<String> {
     Some(format!(
         "The program is not deterministic: {server} answered the same input in two ways. Possible causes are random \
          numbers, the clock, threads, and the order of a map.\n    input:  {}\n    first:  {}\n    second: {}",
-        protocol::shown(&protocol::line(input), protocol::MAX_SHOWN_LINE),
+        protocol::shown(&protocol::line_without_context(input), protocol::MAX_SHOWN_LINE),
         protocol::shown(first.answers.get(index)?, MAX_SHOWN_ANSWER),
         protocol::shown(second.answers.get(index)?, MAX_SHOWN_ANSWER)
     ))
+}
+
+/// Returns the record of a step without what a program only shows to a person, which may differ between two runs.
+fn deterministic_step(record: &Record) -> Option<Record> {
+    let What::Step { server, input, answer } = record.what.clone() else { return None };
+    let answer = answer.map(|answer| Answer { printed: Vec::new(), fields: Vec::new(), sources: Vec::new(), ..answer });
+    Some(Record { at: record.at, what: What::Step { server, input, answer } })
 }

@@ -48,7 +48,10 @@ pub mod readable;
 #[cfg(test)]
 mod tests;
 
-pub use raft_sim_scenario::programs::contract::{Answer, Effect, Fault, Feature, Input, Programs, Report, Terms};
+pub use raft_sim_scenario::programs::contract::{
+    Answer, Effect, Fault, Feature, Input, Programs, Reply, Report, Terms,
+};
+pub use raft_sim_scenario::programs::extensions::InputContext;
 pub use records::{Record, What};
 pub use refused::{Refusal, refused};
 pub use run::{Played, play};

@@ -16,8 +16,8 @@ use core::ops::Range;
 use raft_core::{Index, ServerId, Time};
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::characters::without_escape_codes;
-use raft_sim_scenario::programs::contract::{Answer, Effect, Fault, Feature, Input, Report, Start, Terms};
-use raft_sim_scenario::programs::extensions::{ExtendedAnswer, ExtendedReply, Extensions, InputContext};
+use raft_sim_scenario::programs::contract::{Answer, Effect, Fault, Feature, Input, Reply, Report, Start, Terms};
+use raft_sim_scenario::programs::extensions::{Extensions, InputContext};
 use serde_json::Value;
 
 use super::readable::readable_input;
@@ -40,12 +40,12 @@ const MAX_SHOWN_REASON: usize = 4_000;
 const PRINTED: &str = "printed";
 
 /// Returns the line that a program gets for an input, without the newline.
-pub fn extended_line(input: &Input, context: InputContext) -> String {
+pub fn line(input: &Input, context: InputContext) -> String {
     let InputContext { extensions, now, seed, starts, .. } = context;
     let plain = match input {
         _ if extensions.is_wake(input) => r#"{"type":"wake"}"#.to_owned(),
         _ if extensions.is_timeout(input) => r#"{"type":"timeout"}"#.to_owned(),
-        _ => line(input),
+        _ => line_without_context(input),
     };
 
     match input {
@@ -62,11 +62,11 @@ fn with_fields(object: &str, fields: impl Display) -> String {
 
 /// Returns the line of an input for an error.
 pub fn shown_input(input: &Input, context: InputContext) -> String {
-    shown(&extended_line(&readable_input(input), context), MAX_SHOWN_LINE)
+    shown(&line(&readable_input(input), context), MAX_SHOWN_LINE)
 }
 
 /// Returns the line of an input without its context, and without the newline.
-pub fn line(input: &Input) -> String {
+pub fn line_without_context(input: &Input) -> String {
     let text = |text: &str| Value::from(text).to_string();
     let servers = |all: &[ServerId]| {
         let numbers: Vec<String> = all.iter().map(|server| server.0.to_string()).collect();
@@ -109,42 +109,36 @@ pub(crate) fn millis(time: Time) -> String {
 /// Reads an answer, which is that to [`Input::Start`] if `to_start` is true. The error names the wrong field, its value
 /// and the valid form.
 pub fn answer(line: &str, to_start: bool) -> Result<Answer, String> {
-    extended_answer(line, to_start).map(|extended| extended.answer)
-}
-
-/// Reads an answer with all its fields.
-pub(crate) fn extended_answer(line: &str, to_start: bool) -> Result<ExtendedAnswer, String> {
     let value = parse_line(line)?;
     let mut fields = Fields::of(None, &value, "an object such as {\"effects\":[]}")?;
-    let mut extended = ExtendedAnswer::default();
+    let mut answer = Answer::default();
 
     // The order of these reads decides which mistake is reported first, and how an error lists the valid fields.
     let effects = fields.required("effects", "a list of effects", Value::as_array)?;
     let effects = effects.iter().enumerate().map(|(position, value)| effect(position, value));
-    extended.answer.effects = effects.collect::<Result<_, _>>()?;
-    extended.answer.report = report(&mut fields)?;
-    extended.answer.note =
-        fields.optional("note", "a text", plain_text)?.map(|note| shown(&note, MAX_SHOWN_LINE).into());
+    answer.effects = effects.collect::<Result<_, _>>()?;
+    answer.report = report(&mut fields)?;
+    answer.note = fields.optional("note", "a text", plain_text)?.map(|note| shown(&note, MAX_SHOWN_LINE).into());
 
     let words = "a list with \"read\", \"change\", \"snapshot\", \"restart\", \"clock\" and \"timeout\"";
     if let Some((features, extensions)) = fields.optional("supports", words, supports)? {
         if !to_start {
             return Err("supports: only the answer to \"start\" has this field".to_owned());
         }
-        extended.answer.supports = features;
-        extended.extensions = extensions;
+        answer.supports = features;
+        answer.extensions = extensions;
     }
 
     let time = "a time in milliseconds, such as 362.5, or null";
     let values = "a list of names and values, such as [[\"votedFor\",\"2\"]]";
     let locations = "a list of names and places, such as [[\"votedFor\",\"raft.py:80\"]]";
-    extended.wake = fields.optional("wake", time, wake_time_or_null)?.flatten();
-    extended.printed = fields.optional(PRINTED, "a list of texts", log_lines)?.unwrap_or_default();
-    extended.fields = fields.optional("fields", values, text_pairs)?.unwrap_or_default();
-    extended.sources = fields.optional("sources", locations, text_pairs)?.unwrap_or_default();
+    answer.wake = fields.optional("wake", time, wake_time_or_null)?.flatten();
+    answer.printed = fields.optional(PRINTED, "a list of texts", log_lines)?.unwrap_or_default();
+    answer.fields = fields.optional("fields", values, text_pairs)?.unwrap_or_default();
+    answer.sources = fields.optional("sources", locations, text_pairs)?.unwrap_or_default();
 
     fields.deny_unknown("an answer")?;
-    Ok(extended)
+    Ok(answer)
 }
 
 fn parse_line(line: &str) -> Result<Value, String> {
@@ -188,14 +182,8 @@ fn supports(value: &Value) -> Option<(Vec<Feature>, Extensions)> {
 }
 
 /// Reads the answer of a program to an input. The fault names the mistake, the input and the answer.
-pub fn answer_to(input: &Input, text: &str) -> Result<Answer, Fault> {
+pub fn answer_to(input: &Input, context: InputContext, text: &str) -> Reply {
     answer(text, matches!(input, Input::Start(_)))
-        .map_err(|mistake| fault(&mistake, &shown(&line(input), MAX_SHOWN_LINE), text))
-}
-
-/// Reads an answer like [`answer_to`], but with all its fields.
-pub fn extended_answer_to(input: &Input, context: InputContext, text: &str) -> ExtendedReply {
-    extended_answer(text, matches!(input, Input::Start(_)))
         .map_err(|mistake| fault(&mistake, &shown_input(input, context), text))
 }
 
@@ -358,7 +346,7 @@ mod tests {
         for (text, micros) in
             cases.into_iter().chain([("1e30", LATEST_WAKE.0), ("18446744073709551615", LATEST_WAKE.0)])
         {
-            let answer = extended_answer(&format!(r#"{{"effects":[],"wake":{text}}}"#), false);
+            let answer = answer(&format!(r#"{{"effects":[],"wake":{text}}}"#), false);
             assert_eq!(answer.map(|answer| answer.wake), Ok(Some(Time(micros))), "{text}");
         }
     }

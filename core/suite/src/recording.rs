@@ -13,8 +13,8 @@ use alloc::string::{String, ToString};
 use raft_core::{ServerId, Time};
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::programs::answers::Answers;
-use raft_sim_scenario::programs::contract::{Answer, Fault, Input, OF_RUN, Programs};
-use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
+use raft_sim_scenario::programs::contract::{Fault, Input, OF_RUN, Programs, Reply};
+use raft_sim_scenario::programs::extensions::InputContext;
 use raft_sim_scenario::{Scenario, format as text_of, parse, units};
 use serde_json::{Value, json};
 
@@ -41,7 +41,7 @@ pub fn first_line(scenario: &Scenario) -> String {
 pub fn step_line(at: Time, server: ServerId, input: &Input, answer: Option<&str>) -> String {
     let header = format!(r#""event":"{STEP_EVENT}","t":{},"server":"{server}""#, protocol::millis(at));
     let answer = answer.map(|answer| format!(r#","answer":{answer}"#)).unwrap_or_default();
-    format!(r#"{{{header},"input":{}{answer}}}"#, protocol::line(input))
+    format!(r#"{{{header},"input":{}{answer}}}"#, protocol::line_without_context(input))
 }
 
 /// Returns the last line of a recording that `raftlab play` sends for a failed lab. It names a line of the code.
@@ -166,13 +166,10 @@ impl RecordedPrograms {
 }
 
 impl Programs for RecordedPrograms {
-    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
-        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
-    }
-
-    fn extended_step(&mut self, server: ServerId, input: &Input, _: InputContext) -> ExtendedReply {
+    fn step(&mut self, server: ServerId, input: &Input, _: InputContext) -> Reply {
         // Printing both inputs through `Value` makes their texts comparable.
-        let input_json = serde_json::from_str::<Value>(&protocol::line(input)).unwrap_or_default().to_string();
+        let input_json =
+            serde_json::from_str::<Value>(&protocol::line_without_context(input)).unwrap_or_default().to_string();
         let step = match self.steps.pop_front() {
             Some(step) if step.server == server.to_string() && step.input == input_json => step,
             _ => {
@@ -183,7 +180,7 @@ impl Programs for RecordedPrograms {
 
         let is_start = matches!(input, Input::Start(_));
         if let Some(line) = &step.answer
-            && let Ok(answer) = protocol::extended_answer(line, is_start)
+            && let Ok(answer) = protocol::answer(line, is_start)
         {
             return Ok(answer);
         }

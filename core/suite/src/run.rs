@@ -22,8 +22,8 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::run::{PATIENCE, Run};
 use raft_sim_explain::narration::line;
 use raft_sim_scenario::programs::answers::{Answers, Question};
-use raft_sim_scenario::programs::contract::{Feature, Input, Programs};
-use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
+use raft_sim_scenario::programs::contract::{Feature, Input, Programs, Reply};
+use raft_sim_scenario::programs::extensions::InputContext;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, State, Step, Trigger, Who, format_action, format_predicate};
 
@@ -138,7 +138,7 @@ struct Connection<'p> {
 
 impl Connection<'_> {
     /// Asks a program, and records its answer. An answer that fails a check of the [`Watch`] becomes a fault.
-    fn ask(&mut self, question: &Question, context: InputContext, at: Time) -> ExtendedReply {
+    fn ask(&mut self, question: &Question, context: InputContext, at: Time) -> Reply {
         let Question { server, input, .. } = question;
 
         // A server can crash and restart within one event, before `stop_crashed` sees it.
@@ -147,8 +147,8 @@ impl Connection<'_> {
         }
         self.running.insert(*server);
 
-        let reply = self.programs.extended_step(*server, input, context);
-        let answer = reply.as_ref().ok().map(|extended| extended.answer.clone());
+        let reply = self.programs.step(*server, input, context);
+        let answer = reply.as_ref().ok().cloned();
         self.records.push(Record { at, what: What::Step { server: *server, input: input.clone(), answer } });
 
         if let Some(watch) = &mut self.watch {

@@ -11,13 +11,13 @@ use super::failure::Answered;
 use super::records::What;
 use super::run::{Played, Until, play, play_with_watch};
 use super::watch::{IDLE_TERM, Watch};
-use super::{Answer, Effect, Fault, Input, Programs, Report, protocol, recording};
+use super::{Answer, Effect, Fault, Input, InputContext, Programs, Report, protocol, recording};
 
 /// Programs that follow one function each. The state is the number of inputs so far.
 struct Simple<F>(F, BTreeMap<ServerId, usize>);
 
 impl<F: FnMut(ServerId, usize, &Input) -> Answer> Programs for Simple<F> {
-    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
+    fn step(&mut self, server: ServerId, input: &Input, _: InputContext) -> Result<Answer, Fault> {
         let count = self.1.entry(server).or_default();
         *count += 1;
         Ok(self.0(server, *count, input))
@@ -320,7 +320,7 @@ fn a_recording_from_before_a_check_opens_whole() {
             let timer = r#"{"type":"set_timer","timer":"election","ms":1000}"#;
             let line = alloc::format!(r#"{{"effects":[{timer}],"role":"leader","term":{term}}}"#);
             answers.push(line.clone());
-            protocol::answer_to(input, &line).expect("an answer")
+            protocol::answer_to(input, InputContext::default(), &line).expect("an answer")
         };
         let played = play_with_watch(&scenario, &mut Until(Time::ZERO), &mut Simple(program, BTreeMap::new()), watch);
         let run = Answered { played, answers };

@@ -4,7 +4,7 @@ use raft_core::{RoleName, ServerId, Term};
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED, find};
 use raft_sim::explain::storyboard::Walk;
 use raft_sim::explore::Chance;
-use raft_sim::programs::{Answer, Fault, Input, Programs, Report, play};
+use raft_sim::programs::{Answer, Fault, Input, InputContext, Programs, Report, play};
 use raft_sim::scenario::document::PICTURE_MECHANISMS;
 use raft_sim::scenario::parse;
 use raft_sim::world::World;
@@ -228,7 +228,7 @@ fn a_lesson_draws_only_the_mechanisms_that_it_names() {
 struct Terse;
 
 impl Programs for Terse {
-    fn step(&mut self, server: ServerId, _: &Input) -> Result<Answer, Fault> {
+    fn step(&mut self, server: ServerId, _: &Input, _: InputContext) -> Result<Answer, Fault> {
         let role = if server == ServerId(1) { RoleName::Leader } else { RoleName::Follower };
         Ok(Answer {
             report: Report { role: Some(role), term: Some(Term(7)), ..Report::default() },

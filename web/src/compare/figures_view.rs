@@ -1,7 +1,7 @@
 //! The first difference of two runs, and the tables under *More figures*: their metrics and their servers.
 
 use leptos::prelude::*;
-use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Sample, WRITE_LATENCIES};
+use raft_sim_engine::metrics::seeds::{OF_PROTOCOLS, Sample, WRITE_LATENCIES};
 use raft_sim_engine::timeline::compare::{Aspect, Difference, Knob, Measure, Unit};
 use raft_sim_engine::world::World;
 use raft_sim_explain::narration::line;
@@ -114,9 +114,6 @@ fn protocol_metrics(comparison: &Comparison) -> Vec<Vec<Text>> {
         let values: Vec<_> = samples.iter().map(measure.of).collect();
         rows.push(row(measure.title, unit_of(measure.unit), &values));
     }
-
-    let waits = measure_each_run(comparison, &|world| Some(world.metrics().longest_until_commit(world.now()).0));
-    rows.push(row(NEXT_COMMIT.title, Unit::Time, &waits));
     rows
 }
 

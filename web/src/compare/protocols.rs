@@ -1,7 +1,7 @@
 //! Raft beside Multi-Paxos with many seeds. Plain data; `seeds_view` shows it.
 
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{ExtraMeasure, NEXT_COMMIT, OF_PROTOCOLS, Plan, Samples, Spread};
+use raft_sim_engine::metrics::seeds::{Measure, OF_PROTOCOLS, Plan, Samples, Spread};
 use raft_sim_engine::timeline::compare::Unit;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, format, parse};
@@ -45,17 +45,12 @@ impl SeedRuns {
     /// Returns two rows for each metric: its median and its p99 on each side.
     pub fn rows(&self) -> Vec<Vec<Text>> {
         let sides = self.sides.each_ref();
-        let extra_spreads = |measure: &ExtraMeasure| sides.map(|side| measure.spread(side.extras()));
 
         let mut rows = Vec::new();
-        for measure in ExtraMeasure::of_load(sides[0].extras()) {
-            push_percentile_rows(&mut rows, measure.title, Unit::Time, extra_spreads(measure));
-        }
-        for measure in OF_PROTOCOLS.iter() {
+        for measure in Measure::of_load(sides[0].found()).iter().chain(&OF_PROTOCOLS) {
             let spreads = sides.map(|side| Spread::of(measure, side.found()));
             push_percentile_rows(&mut rows, measure.title, unit_of(measure.unit), spreads);
         }
-        push_percentile_rows(&mut rows, NEXT_COMMIT.title, Unit::Time, extra_spreads(&NEXT_COMMIT));
         rows
     }
 

@@ -2,9 +2,7 @@
 
 use raft_core::Time;
 use raft_library::variant::ignore_story_expectations;
-use raft_sim_engine::metrics::seeds::{
-    ExtraMeasure, ExtraMetrics, MEASURES, Plan, Ranked, Sample, Samples, Spread, Summary, Unit,
-};
+use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Ranked, Sample, Samples, Spread, Summary, Unit};
 use raft_sim_scenario::Scenario;
 
 /// The number of bars.
@@ -39,8 +37,6 @@ pub struct Comparison {
     pub wanted: u64,
     /// The finished runs, by seed.
     pub samples: Vec<Sample>,
-    /// Their further metrics.
-    pub extras: Vec<ExtraMetrics>,
     /// Their summary.
     pub summary: Summary,
     /// The rows of the table.
@@ -53,16 +49,7 @@ impl Comparison {
     /// Creates a comparison without finished runs.
     pub fn new(plan: Plan, until: Time, wanted: u64) -> Comparison {
         let summary = plan.summary(&[]);
-        Comparison {
-            plan,
-            until,
-            wanted,
-            samples: Vec::new(),
-            extras: Vec::new(),
-            summary,
-            metrics: Vec::new(),
-            is_running: true,
-        }
+        Comparison { plan, until, wanted, samples: Vec::new(), summary, metrics: Vec::new(), is_running: true }
     }
 
     /// Adds the runs that are finished since the last call. Each call must pass the same `runs`, which only grow.
@@ -70,7 +57,6 @@ impl Comparison {
         let found = runs.found();
         if found.len() > self.samples.len() {
             self.samples.extend_from_slice(&found[self.samples.len()..]);
-            self.extras.extend_from_slice(&runs.extras()[self.extras.len()..]);
             ignore_story_expectations(self.plan.scenario(), &mut self.samples);
             self.summary = self.plan.summary(&self.samples);
             self.metrics = metrics(runs);
@@ -90,15 +76,9 @@ impl Comparison {
 
 /// Returns all metrics, those of a load first.
 fn metrics(runs: &Samples) -> Vec<Metric> {
-    let mut metrics = Vec::new();
-    for measure in ExtraMeasure::of_load(runs.extras()) {
-        metrics.push(Metric { title: measure.title, unit: Unit::Time, values: measure.values(runs.extras()) });
-    }
-    for measure in &MEASURES {
-        let values = runs.found().iter().filter_map(|run| Some(Ranked { value: (measure.of)(run)?, seed: run.seed }));
-        metrics.push(Metric { title: measure.title, unit: measure.unit, values: values.collect() });
-    }
-    metrics
+    let runs = runs.found();
+    let metric = |measure: &Measure| Metric { title: measure.title, unit: measure.unit, values: measure.values(runs) };
+    Measure::of_load(runs).iter().chain(&MEASURES).map(metric).collect()
 }
 
 /// The runs with values in one range.

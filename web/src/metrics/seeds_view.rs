@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{ExtraMetrics, Plan, Samples, csv_with_extras};
+use raft_sim_engine::metrics::seeds::{self, Plan, Sample, Samples};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
@@ -215,7 +215,7 @@ fn csv(page: Page, runs: &Comparison) -> String {
     let scenario = Arc::new(Scenario::clone(runs.plan.scenario()).with_look_of(&page.scenario()));
     let link = link_base::get() + &Route::from(Place::Scenario(scenario)).to_string();
     let link_of_seed = |seed| format!("{link}{}", View { seed: Some(seed), ..View::default() });
-    csv_with_extras(&runs.samples, &runs.extras, &runs.summary, link_of_seed)
+    seeds::csv(&runs.samples, &runs.summary, link_of_seed)
 }
 
 /// A value of the table. It is a button that opens its run.
@@ -289,10 +289,10 @@ fn SeedHistogram() -> impl IntoView {
 fn SeedRemarks() -> impl IntoView {
     let page = use_page();
     let (sentences, is_safe) = comparison(page).with_untracked(|comparison| {
-        let Some(Comparison { summary, extras, .. }) = comparison else { return (Vec::new(), true) };
+        let Some(Comparison { summary, samples, .. }) = comparison else { return (Vec::new(), true) };
         let violations = summary.violations.iter().map(|found| (found.sentence(summary.runs), found.seed));
         let problems = summary.problems.iter().map(|found| (found.sentence(summary.runs), found.seed));
-        let unchecked = ExtraMetrics::unchecked(extras);
+        let unchecked = Sample::unchecked(samples);
         let is_safe = summary.violations.is_empty() && unchecked.is_none();
         (violations.chain(unchecked).chain(problems).collect::<Vec<(Text, u64)>>(), is_safe)
     });

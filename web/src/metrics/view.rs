@@ -1,7 +1,7 @@
 //! The Metrics panel: one table of the run up to the visible moment, whose rows open their charts.
 
 use leptos::prelude::*;
-use raft_sim_engine::metrics::{FullReport, Report};
+use raft_sim_engine::metrics::Report;
 use raft_sim_explain::export::to_json;
 use raft_sim_scenario::text::Text;
 
@@ -32,8 +32,8 @@ fn MetricsPanel() -> impl IntoView {
     let report = Memo::new(move |_| page.watch(|playback| Report::of(playback.world())));
     scroll_to_top();
 
-    let save_button = |words: &'static str, suffix: &'static str, serialize: fn(&FullReport) -> String| {
-        let save = move |_| save_file(&page.file_name(suffix), &serialize(&page.world(FullReport::of)));
+    let save_button = |words: &'static str, suffix: &'static str, serialize: fn(&Report) -> String| {
+        let save = move |_| save_file(&page.file_name(suffix), &serialize(&page.world(Report::of)));
         view! {
             <button class="small" on:click=save>
                 {t(words)}
@@ -49,7 +49,7 @@ fn MetricsPanel() -> impl IntoView {
             </table>
             <div class="row">
                 {save_button(texts::SAVE_JSON, "-metrics.json", to_json)}
-                {save_button(texts::SAVE_CSV, "-metrics.csv", FullReport::csv)}
+                {save_button(texts::SAVE_CSV, "-metrics.csv", Report::csv)}
             </div>
             <SeedsSection />
         </div>

@@ -8,14 +8,14 @@ use std::ops::Range;
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
+use raft_sim_scenario::programs::extensions::InputContext;
 use raft_sim_scenario::{Scenario, parse};
 use raft_sim_suite::expected::expected;
 use raft_sim_suite::failure::Answered;
 use raft_sim_suite::run::{Director, Until, play_on};
 use raft_sim_suite::runner::{Test, Verdict, reason_to_skip};
 use raft_sim_suite::stages::STAGES;
-use raft_sim_suite::{Answer, Fault, Input, Programs, protocol, refused};
+use raft_sim_suite::{Fault, Input, Programs, Reply, protocol, refused};
 
 /// The seeds of each search. `raftlab test` tries more.
 const SEEDS: Range<u64> = 1..11;
@@ -35,19 +35,15 @@ struct Cluster<'a> {
 }
 
 impl Programs for Cluster<'_> {
-    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
-        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
-    }
-
-    fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
-        let line = protocol::extended_line(input, context);
+    fn step(&mut self, server: ServerId, input: &Input, context: InputContext) -> Reply {
+        let line = protocol::line(input, context);
         let starts = matches!(input, Input::Start(_));
         let text = self.connection.ask(server, &line, starts).map_err(|fault| Fault {
             text: format!("{}\n    input:  {}", fault.text, protocol::shown_input(input, context)),
             ..fault
         })?;
 
-        let answer = protocol::extended_answer_to(input, context, &text);
+        let answer = protocol::answer_to(input, context, &text);
         self.answers.push(text);
         answer
     }

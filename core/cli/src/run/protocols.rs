@@ -2,55 +2,41 @@
 
 use std::io::Write;
 
-use raft_sim_engine::metrics::seeds::{
-    ExtraMeasure, ExtraMetrics, NEXT_COMMIT, OF_PROTOCOLS, Plan, Sample, Spread, Summary,
-};
+use raft_sim_engine::metrics::seeds::{Measure, OF_PROTOCOLS, Plan, Sample, Spread, Summary};
 use raft_sim_scenario::Protocol;
 
-use super::table::{Row, aligned, with_unit};
+use super::table::{aligned, with_unit};
 use crate::load_notes::note_limits;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
 
 /// Runs a plan with both protocols, and prints their metrics side by side. `run` returns the metrics of all seeds.
-pub(super) fn compare(
-    plan: &Plan,
-    run: impl Fn(&Plan) -> (Vec<Sample>, Vec<ExtraMetrics>),
-    as_json: bool,
-    out: &mut Output,
-) -> Outcome {
+pub(super) fn compare(plan: &Plan, run: impl Fn(&Plan) -> Vec<Sample>, as_json: bool, out: &mut Output) -> Outcome {
     let plan_for = |protocol| plan.with_protocol(protocol).map_err(|error| format!("--protocols: {}", error.text()));
     let raft_plan = plan_for(Protocol::Raft)?;
     let paxos_plan = plan_for(Protocol::MultiPaxos)?;
 
-    let mut all_extras = Vec::new();
+    let mut all_samples = Vec::new();
     let mut measure = |mut protocol_plan: Plan| {
         // A step can be impossible with this protocol, and would end the run unless it is changed.
         let changed_lines = protocol_plan.adapt_to(plan);
         note_changed_steps(protocol_plan.scenario().protocol, &changed_lines);
 
-        let (samples, extras) = run(&protocol_plan);
-        let metrics = compared_metrics(&samples, &extras);
-        all_extras.extend(extras);
-        Summary { metrics, ..protocol_plan.summary(&samples) }
+        let samples = run(&protocol_plan);
+        let summary = Summary { metrics: Spread::of_each(&OF_PROTOCOLS, &samples), ..protocol_plan.summary(&samples) };
+        all_samples.extend(samples);
+        summary
     };
     let raft = measure(raft_plan);
     let paxos = measure(paxos_plan);
-    note_limits(&all_extras);
+    note_limits(&all_samples);
 
     if as_json {
         writeln!(out, "{}", serde_json::json!({ "raft": raft, "multiPaxos": paxos }))?;
     } else {
-        writeln!(out, "{}", as_text(&raft, &paxos, ExtraMeasure::of_load(&all_extras)))?;
+        writeln!(out, "{}", as_text(&raft, &paxos, Measure::of_load(&all_samples)))?;
     }
     Ok(verdict(raft.is_well() && paxos.is_well()))
-}
-
-fn compared_metrics(samples: &[Sample], extras: &[ExtraMetrics]) -> Vec<Spread> {
-    let mut metrics = Vec::from_iter(OF_PROTOCOLS.iter().filter_map(|measure| Spread::of(measure, samples)));
-    metrics.extend(NEXT_COMMIT.spread(extras));
-    metrics.extend(ExtraMeasure::of_load(extras).iter().filter_map(|measure| measure.spread(extras)));
-    metrics
 }
 
 fn note_changed_steps(protocol: Protocol, lines: &[u32]) {
@@ -65,12 +51,11 @@ fn note_changed_steps(protocol: Protocol, lines: &[u32]) {
     }
 }
 
-fn as_text(raft: &Summary, paxos: &Summary, load_measures: &[ExtraMeasure]) -> String {
+fn as_text(raft: &Summary, paxos: &Summary, load_measures: &[Measure]) -> String {
     let mut rows = vec![["", "Raft: median", "p99", "Multi-Paxos: median", "p99"].map(str::to_owned)];
-    let metrics = load_measures.iter().map(Row::from).chain(OF_PROTOCOLS.iter().map(Row::from));
-    for metric in metrics.chain([Row::from(&NEXT_COMMIT)]) {
-        let [raft_median, raft_p99] = median_and_p99(raft, &metric);
-        let [paxos_median, paxos_p99] = median_and_p99(paxos, &metric);
+    for metric in load_measures.iter().chain(&OF_PROTOCOLS) {
+        let [raft_median, raft_p99] = median_and_p99(raft, metric);
+        let [paxos_median, paxos_p99] = median_and_p99(paxos, metric);
         rows.push([metric.title.to_owned(), raft_median, raft_p99, paxos_median, paxos_p99]);
     }
 
@@ -84,7 +69,7 @@ fn as_text(raft: &Summary, paxos: &Summary, load_measures: &[ExtraMeasure]) -> S
     lines.join("\n")
 }
 
-fn median_and_p99(summary: &Summary, metric: &Row) -> [String; 2] {
+fn median_and_p99(summary: &Summary, metric: &Measure) -> [String; 2] {
     match summary.metrics.iter().find(|spread| spread.metric == metric.name) {
         Some(spread) => [spread.p50, spread.p99].map(|ranked| with_unit(metric.unit, ranked.value)),
         None => ["-", "-"].map(str::to_owned),

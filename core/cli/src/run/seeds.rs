@@ -3,8 +3,7 @@
 //! Each seed is one run. The runs are sorted by seed before anything is counted, so the output does not depend on the
 //! number of threads.
 //!
-//! A run gives a `Sample` with the main metrics, and `ExtraMetrics` with further ones, such as the write latencies of a
-//! load. Their lists have the same order. A `Spread` is the distribution of one metric over all runs.
+//! A `Sample` has the metrics of one run, and a `Spread` is the distribution of one metric over all runs.
 
 use raft_sim_scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,16 +16,14 @@ use std::time::{Duration, Instant};
 
 use raft_core::Time;
 use raft_library::variant::ignore_story_expectations;
-use raft_sim_engine::metrics::seeds::{
-    ExtraMeasure, ExtraMetrics, MEASURES, Plan, Sample, Spread, Summary, WRITE_LATENCIES, csv_with_extras,
-};
+use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Sample, Spread, Summary, WRITE_LATENCIES, csv};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, decode};
 use raft_sim_scenario::units::length;
 use serde::Serialize;
 
 use super::Run;
-use super::table::{Row, aligned, with_unit};
+use super::table::{aligned, with_unit};
 use crate::arguments::threads;
 use crate::convert;
 use crate::input::Loaded;
@@ -56,28 +53,24 @@ impl Run {
         let until = loaded.time(self.until);
         let plan = Plan::new(loaded.parsed(), self.from.unwrap_or_default(), until);
         let threads = threads(self.jobs).min(run_count as usize);
-        let run_all = |plan: &Plan| -> (Vec<Sample>, Vec<ExtraMetrics>) {
-            run_in_parallel(plan, seeds.clone(), threads).into_values().unzip()
-        };
+        let run_all = |plan: &Plan| Vec::from_iter(run_in_parallel(plan, seeds.clone(), threads).into_values());
         if self.protocols {
             return super::protocols::compare(&plan, run_all, self.json, out);
         }
 
-        let (mut samples, extras) = run_all(&plan);
+        let mut samples = run_all(&plan);
         if ignore_story_expectations(plan.scenario(), &mut samples) {
             note("the expectations of a library story are not checked: they are written for its own seed");
         }
-        let mut summary = plan.summary(&samples);
-        // These come last, so that the released metrics keep their indexes in the JSON list.
-        summary.metrics.extend(WRITE_LATENCIES.iter().filter_map(|measure| measure.spread(&extras)));
-        note_limits(&extras);
+        let summary = plan.summary(&samples);
+        note_limits(&samples);
         note_what_is_missing(&plan, &samples, until);
 
         if self.csv {
             let link = |seed| links.of(seed).unwrap_or_default();
-            out.write_all(csv_with_extras(&samples, &extras, &summary, link).as_bytes())?;
+            out.write_all(csv(&samples, &summary, link).as_bytes())?;
         } else if self.json {
-            writeln!(out, "{}", serde_json::to_string(&SeedResults::new(&samples, &extras, &summary, &links))?)?;
+            writeln!(out, "{}", serde_json::to_string(&SeedResults::new(&samples, &summary, &links))?)?;
         } else {
             out.write_all(as_text(&samples, &summary, &links).as_bytes())?;
         }
@@ -86,7 +79,7 @@ impl Run {
 }
 
 /// Runs a plan with each seed, and shows the progress in a terminal. Returns the metrics by seed.
-fn run_in_parallel(plan: &Plan, seeds: Range<u64>, threads: usize) -> BTreeMap<u64, (Sample, ExtraMetrics)> {
+fn run_in_parallel(plan: &Plan, seeds: Range<u64>, threads: usize) -> BTreeMap<u64, Sample> {
     let next_seed = AtomicU64::new(seeds.start);
     let results = Mutex::new(BTreeMap::new());
     let shows_progress = stderr().is_terminal();
@@ -98,7 +91,7 @@ fn run_in_parallel(plan: &Plan, seeds: Range<u64>, threads: usize) -> BTreeMap<u
             if !seeds.contains(&seed) {
                 break;
             }
-            let metrics = plan.sample_with_extras(seed);
+            let metrics = plan.sample(seed);
 
             let mut results = results.lock().unwrap_or_else(PoisonError::into_inner);
             results.insert(seed, metrics);
@@ -191,16 +184,16 @@ struct Linked<T> {
 }
 
 impl<'a> SeedResults<'a> {
-    fn new(samples: &'a [Sample], extras: &[ExtraMetrics], summary: &'a Summary, links: &Links) -> SeedResults<'a> {
+    fn new(samples: &'a [Sample], summary: &'a Summary, links: &Links) -> SeedResults<'a> {
         let worst = summary.metrics.iter().filter_map(|spread| {
             let seed = spread.worst()?.seed;
             Some(Linked { of: Worst { metric: spread.metric, seed }, link: links.of(seed) })
         });
 
-        let of_load = ExtraMeasure::of_load(extras);
-        let runs = samples.iter().zip(extras).map(|(run, extra)| RunResult {
+        let of_load = Measure::of_load(samples);
+        let runs = samples.iter().map(|run| RunResult {
             run: Linked { of: run, link: links.of(run.seed) },
-            of_load: of_load.iter().map(|measure| (measure.name, (measure.of)(extra))).collect(),
+            of_load: of_load.iter().map(|measure| (measure.name, (measure.of)(run))).collect(),
         });
         SeedResults { total: Total { summary, worst: worst.collect() }, runs: runs.collect() }
     }
@@ -210,7 +203,7 @@ fn as_text(samples: &[Sample], summary: &Summary, links: &Links) -> String {
     let total = summary.runs;
     let mut lines = vec![heading(samples), String::new()];
     lines.extend(table(summary));
-    for (Row { title, .. }, spread) in metrics(summary).filter(|(_, spread)| spread.runs < total) {
+    for (Measure { title, .. }, spread) in metrics(summary).filter(|(_, spread)| spread.runs < total) {
         lines.push(format!("{title}: {} of {total} runs have no value.", total - spread.runs));
     }
 
@@ -255,8 +248,8 @@ fn heading(samples: &[Sample]) -> String {
 }
 
 /// Returns the metrics that have values, in the order for a reader.
-fn metrics(summary: &Summary) -> impl Iterator<Item = (Row, &Spread)> {
-    let rows = WRITE_LATENCIES.iter().map(Row::from).chain(MEASURES.iter().map(Row::from));
+fn metrics(summary: &Summary) -> impl Iterator<Item = (&'static Measure, &Spread)> {
+    let rows = WRITE_LATENCIES.iter().chain(&MEASURES);
     rows.filter_map(|row| summary.metrics.iter().find(|spread| spread.metric == row.name).map(|spread| (row, spread)))
 }
 

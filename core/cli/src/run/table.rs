@@ -1,27 +1,8 @@
 //! Tables of metrics as text.
 
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{ExtraMeasure, Measure, Unit};
+use raft_sim_engine::metrics::seeds::Unit;
 use raft_sim_scenario::units::length;
-
-/// The metric of a row.
-pub(super) struct Row {
-    pub(super) name: &'static str,
-    pub(super) title: &'static str,
-    pub(super) unit: Unit,
-}
-
-impl From<&Measure> for Row {
-    fn from(&Measure { name, title, unit, .. }: &Measure) -> Row {
-        Row { name, title, unit }
-    }
-}
-
-impl From<&ExtraMeasure> for Row {
-    fn from(&ExtraMeasure { name, title, .. }: &ExtraMeasure) -> Row {
-        Row { name, title, unit: Unit::Time }
-    }
-}
 
 pub(super) fn with_unit(unit: Unit, value: u64) -> String {
     match unit {

@@ -21,7 +21,7 @@ use raft_sim_engine::world::rules_in_force::InForce;
 use raft_sim_suite::run::play_on;
 use raft_sim_suite::schedule::Schedule;
 use raft_sim_suite::stages::{STAGES, Stage};
-use raft_sim_suite::{Answer, Fault, Input, Played, Programs, play, protocol};
+use raft_sim_suite::{Answer, Fault, Input, InputContext, Played, Programs, play, protocol};
 
 use server::Server;
 
@@ -39,8 +39,8 @@ pub struct Local {
 }
 
 impl Programs for Local {
-    fn step(&mut self, id: ServerId, input: &Input) -> Result<Answer, Fault> {
-        let line = serde_json::from_str(&protocol::line(input)).expect("an input is JSON");
+    fn step(&mut self, id: ServerId, input: &Input, _: InputContext) -> Result<Answer, Fault> {
+        let line = serde_json::from_str(&protocol::line_without_context(input)).expect("an input is JSON");
         let starts = matches!(input, Input::Start(_));
         if starts {
             let server = Server::start(&line, InForce::new(&self.bugs)).expect("a valid start");

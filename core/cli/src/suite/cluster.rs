@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use raft_core::ServerId;
 use raft_sim_scenario::characters::without_escape_codes;
-use raft_sim_scenario::programs::extensions::{ExtendedAnswer, ExtendedReply, InputContext};
-use raft_sim_suite::{Answer, Fault, Feature, Input, Programs, protocol};
+use raft_sim_scenario::programs::extensions::InputContext;
+use raft_sim_suite::{Answer, Fault, Feature, Input, Programs, Reply, protocol};
 
 use super::process::{DOES_NOT_START, ENDED, Limits, ProgramProcess};
 
@@ -39,21 +39,21 @@ pub struct Cluster<'a> {
 
 /// The short answers by their line. More than half of all answers repeat an earlier one.
 #[derive(Default)]
-struct AnswerCache(HashMap<String, ExtendedAnswer>);
+struct AnswerCache(HashMap<String, Answer>);
 
 impl AnswerCache {
     /// Reads the answer to an input, unless it was read before.
-    fn read(&mut self, input: &Input, context: InputContext, text: &str) -> ExtendedReply {
+    fn read(&mut self, input: &Input, context: InputContext, text: &str) -> Reply {
         // Only the answer to a start may have `supports`, so the same line can be malformed after another input. The
         // answers of a program with a clock rarely repeat, because they contain times.
         if matches!(input, Input::Start(_)) || context.extensions.clock || text.len() > MAX_CACHED_BYTES {
-            return protocol::extended_answer_to(input, context, text);
+            return protocol::answer_to(input, context, text);
         }
         if let Some(answer) = self.0.get(text) {
             return Ok(answer.clone());
         }
 
-        let answer = protocol::extended_answer_to(input, context, text)?;
+        let answer = protocol::answer_to(input, context, text)?;
         self.0.insert(text.to_owned(), answer.clone());
         Ok(answer)
     }
@@ -89,11 +89,7 @@ impl<'a> Cluster<'a> {
 }
 
 impl Programs for Cluster<'_> {
-    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
-        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
-    }
-
-    fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
+    fn step(&mut self, server: ServerId, input: &Input, context: InputContext) -> Reply {
         let is_start = matches!(input, Input::Start(_));
         let mut limits = self.limits;
         if is_start {
@@ -105,17 +101,16 @@ impl Programs for Cluster<'_> {
         // The flag stays off if this step fails, so that the process does not return to the pool.
         let could_restart = std::mem::take(&mut program.can_restart);
         let text = program
-            .ask(&protocol::extended_line(input, context), limits)
+            .ask(&protocol::line(input, context), limits)
             .map_err(|fault| explain(fault, &protocol::shown_input(input, context), program, self.stack_reader))?;
 
         // A malformed answer is recorded, too.
         let reply = self.cache.read(input, context, &text);
         self.answers.push(protocol::with_printed(text, program.errors.end_step()));
 
-        let extended = reply?;
-        program.can_restart =
-            if is_start { extended.answer.supports.contains(&Feature::Restart) } else { could_restart };
-        Ok(extended)
+        let answer = reply?;
+        program.can_restart = if is_start { answer.supports.contains(&Feature::Restart) } else { could_restart };
+        Ok(answer)
     }
 
     fn stop(&mut self, server: ServerId) {

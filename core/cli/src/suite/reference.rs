@@ -8,7 +8,7 @@ use raft_sim_scenario::programs::extensions::{ELECTION, InputContext, WAKE};
 use raft_sim_suite::{Effect, Input, stages};
 
 use raft_sim_scenario::settings::TABLE;
-use raft_sim_suite::protocol::{answer, extended_line};
+use raft_sim_suite::protocol::{answer, line};
 
 const PAGE: &str = "../../docs/test-protocol.md";
 
@@ -43,9 +43,9 @@ fn inputs() -> Vec<String> {
     ];
     let mut context = InputContext::default();
     (context.seed, context.starts) = (1, 1);
-    let mut lines = inputs.map(|input| extended_line(&input, context)).to_vec();
+    let mut lines = inputs.map(|input| line(&input, context)).to_vec();
     (context.extensions.clock, context.extensions.timeout, context.now) = (true, true, Time(212_500));
-    lines.extend([WAKE, ELECTION].map(|timer| extended_line(&Input::Timer(timer.into()), context)));
+    lines.extend([WAKE, ELECTION].map(|timer| line(&Input::Timer(timer.into()), context)));
     lines
 }
 

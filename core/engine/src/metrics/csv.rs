@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use super::report::{FullReport, Report, Shape};
+use super::report::{Report, Shape};
 
 impl Report {
     /// Writes all numbers except histograms. A row has a table, the name of a row in it, a metric and its value.
@@ -87,6 +87,10 @@ impl Report {
                 }
             }
         }
+
+        if let Some(shape) = &self.write_latency {
+            add("distributions", "writeLatency", &numbers(shape));
+        }
         out
     }
 
@@ -99,17 +103,6 @@ impl Report {
             ("heartbeatWays", &self.heartbeat_ways),
             ("silences", &self.silences),
         ]
-    }
-}
-
-impl FullReport {
-    /// Writes the rows of [`Report::csv`], and then those of the write latency.
-    pub fn csv(&self) -> String {
-        let mut out = self.report.csv();
-        for (metric, value) in self.write_latency.iter().flat_map(numbers) {
-            out.push_str(&format!("distributions,writeLatency,{metric},{value}\n"));
-        }
-        out
     }
 }
 

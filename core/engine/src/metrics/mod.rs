@@ -26,7 +26,6 @@ use raft_sim_scenario::MessageKind;
 
 pub use election_cost::ElectionCost;
 pub use histogram::Histogram;
-pub use report::FullReport;
 pub use report::{ColumnReport, MessageReport, Report, ServerReport, Shape};
 pub use series::{Column, Series, ServerColumn};
 pub use writes::{WriteFigures, Writes};

@@ -51,25 +51,9 @@ pub struct Report {
     pub width: u64,
     /// The changes over time.
     pub series: Vec<ColumnReport>,
-}
-
-/// A [`Report`], and the metric for which that released type has no field.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(Serialize), serde(rename_all = "camelCase"))]
-pub struct FullReport {
-    /// The metrics of every run.
-    #[cfg_attr(feature = "serde", serde(flatten))]
-    pub report: Report,
     /// The time from the offer of a write to its commit; `None` in a run without load.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
     pub write_latency: Option<Shape>,
-}
-
-impl FullReport {
-    /// Returns the metrics of a world until now.
-    pub fn of(world: &World) -> FullReport {
-        FullReport { report: Report::of(world), write_latency: world.metrics.write_latencies().map(Shape::from) }
-    }
 }
 
 /// The summary of a histogram.
@@ -207,6 +191,7 @@ impl Report {
             messages: kinds.map(|(kind, counted)| message_report(kind, counted)).collect(),
             width: metrics.series.width().0,
             series: column_reports(metrics, gauges, world.committed()),
+            write_latency: metrics.write_latencies().map(Shape::from),
         }
     }
 }

@@ -5,7 +5,6 @@
 
 mod adapt;
 mod csv;
-mod extra;
 mod measure;
 mod sentences;
 mod summary;
@@ -25,9 +24,7 @@ use serde::Serialize;
 
 pub(crate) use adapt::adapt;
 pub use csv::csv;
-pub use csv::csv_with_extras;
-pub use extra::{ExtraMeasure, ExtraMetrics, NEXT_COMMIT, WRITE_LATENCIES};
-pub use measure::{MEASURES, Measure, OF_PROTOCOLS, Unit};
+pub use measure::{MEASURES, Measure, OF_PROTOCOLS, Unit, WRITE_LATENCIES};
 pub use summary::{Ranked, Spread, Summary, SummedProblem, SummedViolation};
 
 use super::ElectionCost;
@@ -52,7 +49,7 @@ pub struct Plan {
     max_events: u64,
 }
 
-/// The metrics of one run. All times are in microseconds.
+/// The metrics of one run. All times are in microseconds. Its JSON has the fields up to `problems`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(Serialize), serde(rename_all = "camelCase"))]
 pub struct Sample {
@@ -86,6 +83,27 @@ pub struct Sample {
     pub violations: Vec<SafetyProperty>,
     /// The differences between the scenario and this run.
     pub problems: Vec<Problem>,
+    /// The longest time from the loss of a leader until the next commit.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub longest_until_commit: u64,
+    /// True if the run has had a load.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub has_load: bool,
+    /// The median time from the offer of a write of the load to its commit; `None` if none was committed.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub write_p50: Option<u64>,
+    /// The 99th percentile of that time.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub write_p99: Option<u64>,
+    /// True if the load has met the simulator's limit of uncommitted entries.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub met_backlog_limit: bool,
+    /// True if the load has met the simulator's limit of memory.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub met_memory_limit: bool,
+    /// True if the check of linearizability has given up.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub is_unchecked: bool,
 }
 
 /// A difference between the scenario and a run.
@@ -164,15 +182,10 @@ impl Plan {
 
     /// Returns the metrics of one run.
     pub fn sample(&self, seed: u64) -> Sample {
-        self.sample_with_extras(seed).0
-    }
-
-    /// Returns the metrics of one run, including those that a [`Sample`] lacks.
-    pub fn sample_with_extras(&self, seed: u64) -> (Sample, ExtraMetrics) {
         let mut run = SeedRun::new(self, seed);
         loop {
             if let Some(sample) = run.advance(self, usize::MAX) {
-                return (sample, run.extras());
+                return sample;
             }
         }
     }
@@ -185,13 +198,12 @@ pub struct Samples {
     seeds: Range<u64>,
     current: Option<SeedRun>,
     found: Vec<Sample>,
-    extras: Vec<ExtraMetrics>,
 }
 
 impl Samples {
     /// Creates the runs. None of them has started.
     pub fn new(plan: Plan, seeds: Range<u64>) -> Samples {
-        Samples { plan, seeds, current: None, found: Vec::new(), extras: Vec::new() }
+        Samples { plan, seeds, current: None, found: Vec::new() }
     }
 
     /// Returns the plan.
@@ -204,11 +216,6 @@ impl Samples {
         &self.found
     }
 
-    /// Returns the further metrics of the finished runs.
-    pub fn extras(&self) -> &[ExtraMetrics] {
-        &self.extras
-    }
-
     /// Continues for about this many events, at most to the end of the present run. Returns true after the last run.
     pub fn go(&mut self, events: usize) -> bool {
         let Some(seed) = self.seeds.clone().next() else { return true };
@@ -216,7 +223,6 @@ impl Samples {
 
         if let Some(sample) = run.advance(&self.plan, events) {
             self.found.push(sample);
-            self.extras.push(run.extras());
             self.current = None;
             self.seeds.next();
         }
@@ -231,8 +237,6 @@ struct SeedRun {
     stage: SeedRunStage,
     /// True if there was a leader before the measured part.
     had_leader: bool,
-    /// True if the check of linearizability has given up.
-    is_unchecked: bool,
 }
 
 enum SeedRunStage {
@@ -254,7 +258,7 @@ impl SeedRun {
         let mut trace = Trace::silent();
         let run = Run::new(Arc::new(plan.of_seed(seed)), &mut trace);
         let stage = if plan.from > Time::ZERO { SeedRunStage::WarmingUp } else { SeedRunStage::Measuring };
-        SeedRun { run, trace, stage, had_leader: false, is_unchecked: false }
+        SeedRun { run, trace, stage, had_leader: false }
     }
 
     /// Continues for about this many events. Returns the metrics at the end.
@@ -284,27 +288,23 @@ impl SeedRun {
             }
             SeedRunStage::Checking(check) => {
                 let verdict = check.go(events)?;
-                self.is_unchecked = verdict == Verdict::GaveUp;
-                Some(self.sample(plan, matches!(verdict, Verdict::Broken(_))))
+                Some(self.sample(plan, &verdict))
             }
         }
     }
 
-    fn sample(&self, plan: &Plan, is_not_linearizable: bool) -> Sample {
+    fn sample(&self, plan: &Plan, verdict: &Verdict) -> Sample {
         let world = self.run.world();
         // The first election of a run is no change of leader.
         let initial_elections = u64::from(!self.had_leader);
         Sample {
             seed: self.run.scenario().seed,
             leader_changes: world.metrics().elections().count().saturating_sub(initial_elections),
-            violations: violations(world, is_not_linearizable),
+            violations: violations(world, matches!(verdict, Verdict::Broken(_))),
             problems: self.problems(plan),
+            is_unchecked: *verdict == Verdict::GaveUp,
             ..Sample::of(world)
         }
-    }
-
-    fn extras(&self) -> ExtraMetrics {
-        ExtraMetrics { is_unchecked: self.is_unchecked, ..ExtraMetrics::of(self.run.world(), self.run.scenario().seed) }
     }
 
     fn problems(&self, plan: &Plan) -> Vec<Problem> {
@@ -353,6 +353,7 @@ impl Sample {
         let elected = metrics.elections().count();
         let (failed, open) = failed_and_open_writes(world, metrics.since());
         let (lost_load, waiting_load) = metrics.writes().map_or((0, 0), |writes| (writes.lost, writes.waiting()));
+        let write_latency = |thousandths| metrics.write_latencies()?.quantile_if_any(thousandths);
 
         Sample {
             seed: 0,
@@ -369,6 +370,13 @@ impl Sample {
             elections: metrics.election_cost(),
             violations: Vec::new(),
             problems: Vec::new(),
+            longest_until_commit: metrics.longest_until_commit(now).0,
+            has_load: metrics.writes().is_some(),
+            write_p50: write_latency(500),
+            write_p99: write_latency(990),
+            met_backlog_limit: metrics.writes().is_some_and(|writes| writes.total().over_limit > 0),
+            met_memory_limit: world.refused_load().is_some(),
+            is_unchecked: false,
         }
     }
 }

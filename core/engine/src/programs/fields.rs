@@ -4,7 +4,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Time;
-use raft_sim_scenario::programs::extensions::ExtendedAnswer;
+use raft_sim_scenario::programs::contract::Answer;
 
 /// The number of variables that are kept for one server.
 const MAX_FIELDS: usize = 100;
@@ -56,7 +56,7 @@ impl ProgramFields {
     }
 
     /// Takes the values of an answer.
-    pub fn update(&mut self, now: Time, answer: &ExtendedAnswer) {
+    pub fn update(&mut self, now: Time, answer: &Answer) {
         let mut has_changes = false;
         for (name, value) in &answer.fields {
             let index = self.fields.iter().position(|field| field.name == *name);

@@ -20,8 +20,8 @@ use alloc::sync::Arc;
 use raft_core::{Command, Image, Index, Payload, Position, ServerId, Time};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::programs::answers::{Answers, Question};
-use raft_sim_scenario::programs::contract::{Feature, Report};
-use raft_sim_scenario::programs::extensions::{ELECTION, ExtendedReply, Extensions, InputContext};
+use raft_sim_scenario::programs::contract::{Feature, Reply, Report};
+use raft_sim_scenario::programs::extensions::{ELECTION, Extensions, InputContext};
 
 use super::event_log::Trace;
 use super::event_queue::Event;
@@ -121,7 +121,7 @@ impl World {
     }
 
     /// Adds the answer to a question.
-    pub(crate) fn add_answer(&mut self, question: &Question, reply: ExtendedReply) {
+    pub(crate) fn add_answer(&mut self, question: &Question, reply: Reply) {
         if let Some(outside) = &mut self.outside {
             outside.answers.add(question.inputs, reply);
         }
@@ -141,7 +141,7 @@ impl World {
     }
 
     /// Answers the open question, and lets its server go on.
-    pub(crate) fn answer_question(&mut self, reply: ExtendedReply, trace: &mut Trace) {
+    pub(crate) fn answer_question(&mut self, reply: Reply, trace: &mut Trace) {
         let Some(question) = self.outside.as_mut().and_then(|outside| outside.question.take()) else { return };
         self.add_answer(&question, reply);
 

@@ -18,7 +18,8 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_scenario::programs::answers::Question;
-use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
+use raft_sim_scenario::programs::contract::Reply;
+use raft_sim_scenario::programs::extensions::InputContext;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, Step, Trigger, format_predicate};
 
@@ -251,7 +252,7 @@ impl Run {
     }
 
     /// Adds the answer to a question of a later event.
-    pub fn add_answer(&mut self, question: &Question, reply: ExtendedReply) {
+    pub fn add_answer(&mut self, question: &Question, reply: Reply) {
         self.world.add_answer(question, reply);
     }
 
@@ -272,7 +273,7 @@ impl Run {
     }
 
     /// Answers the open question, and goes on with its event.
-    pub fn answer_question(&mut self, reply: ExtendedReply, trace: &mut Trace) {
+    pub fn answer_question(&mut self, reply: Reply, trace: &mut Trace) {
         self.world.answer_question(reply, trace);
         self.close_met_expectations(trace);
     }

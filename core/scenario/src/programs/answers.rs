@@ -10,12 +10,9 @@ use core::hash::{Hash, Hasher};
 
 use raft_core::ServerId;
 
-use super::contract::{Answer, Fault, Input};
-use super::extensions::{ExtendedReply, InputContext};
+use super::contract::{Input, Reply};
+use super::extensions::InputContext;
 use crate::hasher::Digest;
-
-/// The answer to one input, or the reason why there is none.
-pub type Reply = Result<Answer, Fault>;
 
 /// The inputs of a program since its start, as one number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
@@ -39,7 +36,7 @@ impl History {
 #[derive(Clone, Default)]
 pub struct Answers {
     /// `None` for the Raft of this project.
-    replies: Option<Arc<BTreeMap<History, Arc<ExtendedReply>>>>,
+    replies: Option<Arc<BTreeMap<History, Arc<Reply>>>>,
     has_looping_clients: bool,
 }
 
@@ -66,12 +63,12 @@ impl Answers {
     }
 
     /// Returns the answer of a program after these inputs.
-    pub fn after(&self, inputs: History) -> Option<Arc<ExtendedReply>> {
+    pub fn after(&self, inputs: History) -> Option<Arc<Reply>> {
         self.replies.as_ref()?.get(&inputs).cloned()
     }
 
     /// Adds an answer.
-    pub fn add(&mut self, inputs: History, reply: ExtendedReply) {
+    pub fn add(&mut self, inputs: History, reply: Reply) {
         Arc::make_mut(self.replies.get_or_insert_default()).insert(inputs, Arc::new(reply));
     }
 }

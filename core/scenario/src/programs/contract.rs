@@ -10,7 +10,7 @@ use core::ops::Range;
 
 use raft_core::{Index, Position, RoleName, ServerId, Term, Time};
 
-use super::extensions::{ExtendedReply, InputContext, WAKE};
+use super::extensions::{Extensions, InputContext, WAKE};
 use crate::message_kind::MessageKind;
 use crate::value::Value;
 
@@ -173,7 +173,21 @@ pub struct Answer {
     pub note: Option<Arc<str>>,
     /// The optional inputs that the program handles. Only the answer to [`Input::Start`] has them.
     pub supports: Vec<Feature>,
+    /// The extensions that the program supports. Only the answer to [`Input::Start`] has them.
+    pub extensions: Extensions,
+    /// The time of the next wake-up on the server's clock. It replaces the time of the answer before.
+    pub wake: Option<Time>,
+    /// The program's own log lines of this step. They may differ between two runs.
+    pub printed: Vec<Arc<str>>,
+    /// The program's own variables that this step has changed, each with its name and new value. No check reads them.
+    pub fields: Vec<(Arc<str>, Arc<str>)>,
+    /// The places in the program's code that changed a field or caused an effect, in their order. Each one follows the
+    /// name of the field, or the type of the effect in parentheses.
+    pub sources: Vec<(Arc<str>, Arc<str>)>,
 }
+
+/// The answer to one input, or the reason why there is none.
+pub type Reply = Result<Answer, Fault>;
 
 /// The state of a server as its program reports it. All parts are optional.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -245,12 +259,7 @@ impl Fault {
 /// The programs of a cluster, one for each running server.
 pub trait Programs {
     /// Gives an input to a server's program and returns the answer. [`Input::Start`] starts a new program.
-    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault>;
-
-    /// Does the same with the [extensions](super::extensions) of the contract. A run calls this function.
-    fn extended_step(&mut self, server: ServerId, input: &Input, _context: InputContext) -> ExtendedReply {
-        self.step(server, input).map(Into::into)
-    }
+    fn step(&mut self, server: ServerId, input: &Input, context: InputContext) -> Reply;
 
     /// Ends the program of a server at once, as a crash does.
     fn stop(&mut self, server: ServerId);

@@ -35,21 +35,21 @@ impl Evidence<'_> {
     }
 
     fn leader_steps(&self) -> impl Iterator<Item = &LabStep<'_>> {
-        self.steps.iter().filter(|step| step.extended.answer.report.role == Some(RoleName::Leader))
+        self.steps.iter().filter(|step| step.answer.report.role == Some(RoleName::Leader))
     }
 
     pub fn leader_of(&self, term: Term) -> Option<ServerId> {
-        self.leader_steps().find(|step| step.extended.answer.report.term == Some(term)).map(|step| step.server)
+        self.leader_steps().find(|step| step.answer.report.term == Some(term)).map(|step| step.server)
     }
 
     /// Returns the leader of the highest term, if it still leads at the end.
     pub fn leader(&self) -> Option<ServerId> {
-        let newest = self.leader_steps().max_by_key(|step| step.extended.answer.report.term)?;
+        let newest = self.leader_steps().max_by_key(|step| step.answer.report.term)?;
         self.leads(newest.server).then_some(newest.server)
     }
 
     pub fn leads(&self, server: ServerId) -> bool {
-        self.steps_of(server).rev().find_map(|step| step.extended.answer.report.role) == Some(RoleName::Leader)
+        self.steps_of(server).rev().find_map(|step| step.answer.report.role) == Some(RoleName::Leader)
     }
 
     /// Returns the changes of a variable on a server, the oldest first.

@@ -37,7 +37,7 @@ impl<'a> Stall<'a> {
             servers.entry(step.server).or_default().update(step);
         }
 
-        let highest = steps.iter().flat_map(|step| applied_indexes(&step.extended.answer)).max().unwrap_or_default();
+        let highest = steps.iter().flat_map(|step| applied_indexes(&step.answer)).max().unwrap_or_default();
         // This relies on the wording in the engine's `checks/predicates.rs`.
         let is_awaited = |server: ServerId| found.contains(&format!("{server} has "));
         let lagging = servers.into_iter().find(|(server, progress)| progress.applied < highest && is_awaited(*server));
@@ -84,7 +84,7 @@ impl Progress {
             *self = Progress::default();
         }
 
-        for effect in &step.extended.answer.effects {
+        for effect in &step.answer.effects {
             match effect {
                 Effect::Apply { index, .. } | Effect::Restore { index, .. } => {
                     *self = Progress { applied: *index, rejections: 0 };

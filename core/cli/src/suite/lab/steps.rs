@@ -8,9 +8,9 @@ use std::sync::Arc;
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::programs::fields::{LostValue, ProgramField, ProgramFields};
-use raft_sim_scenario::programs::extensions::{ExtendedAnswer, InputContext};
+use raft_sim_scenario::programs::extensions::InputContext;
 use raft_sim_suite::failure::Answered;
-use raft_sim_suite::{Input, Record, What, protocol};
+use raft_sim_suite::{Answer, Input, Record, What, protocol};
 
 use super::effects::{STATE_KEY, saved_states};
 
@@ -30,7 +30,7 @@ pub struct LabStep<'a> {
     pub server: ServerId,
     pub input: &'a Input,
     /// The answer, also if it broke the lab's contract. It is empty if the program failed.
-    pub extended: ExtendedAnswer,
+    pub answer: Answer,
     /// The fields that got a new value.
     pub changes: Vec<ProgramField>,
     /// The values that the restart of this step did not bring back, although each save had reached the disk.
@@ -45,11 +45,11 @@ pub fn steps(run: &Answered) -> Vec<LabStep<'_>> {
     let mut steps = Vec::new();
     for (record, Record { at, what }) in run.played.records.iter().enumerate() {
         let What::Step { server, input, .. } = what else { continue };
-        let read = |line: &String| protocol::extended_answer_to(input, InputContext::default(), line).ok();
-        let extended = lines.next().and_then(read).unwrap_or_default();
+        let read = |line: &String| protocol::answer_to(input, InputContext::default(), line).ok();
+        let answer = lines.next().and_then(read).unwrap_or_default();
 
         let mut step =
-            LabStep { record, at: *at, server: *server, input, extended, changes: Vec::new(), lost: Vec::new() };
+            LabStep { record, at: *at, server: *server, input, answer, changes: Vec::new(), lost: Vec::new() };
         servers.entry(*server).or_default().annotate(&mut step);
         steps.push(step);
     }
@@ -74,13 +74,13 @@ impl ServerState {
             self.saved = on_disk.or(self.saved.take());
         }
 
-        self.variables.update(step.at, &step.extended);
-        if let Some(state) = saved_states(&step.extended.answer).last() {
+        self.variables.update(step.at, &step.answer);
+        if let Some(state) = saved_states(&step.answer).last() {
             self.saved = Some(state.into());
         }
 
         // After an answer without fields, `is_new` still marks the changes of an earlier step.
-        if !step.extended.fields.is_empty() {
+        if !step.answer.fields.is_empty() {
             step.changes = self.variables.fields.iter().filter(|field| field.is_new).cloned().collect();
         }
         // A save that a crash interrupted is not the student's mistake.
@@ -94,16 +94,16 @@ impl LabStep<'_> {
     /// Returns true if the step saves, unless it is known to do so only before it changes a field.
     pub fn saves_after(&self, field: &str) -> bool {
         // `sources` has only the latest line for each field and effect, in the order of their execution.
-        let position = |name: &str| self.extended.sources.iter().position(|(of, _)| &**of == name);
+        let position = |name: &str| self.answer.sources.iter().position(|(of, _)| &**of == name);
         match position(WRITE) {
             Some(save) => position(field).is_none_or(|change| change < save),
-            None => saved_states(&self.extended.answer).next().is_some(),
+            None => saved_states(&self.answer).next().is_some(),
         }
     }
 
     /// Returns the line that caused an effect, such as [`APPLY`].
     pub fn source(&self, effect: &str) -> Option<&str> {
-        self.extended.sources.iter().find(|(of, _)| &**of == effect).map(|(_, location)| &**location)
+        self.answer.sources.iter().find(|(of, _)| &**of == effect).map(|(_, location)| &**location)
     }
 }
 

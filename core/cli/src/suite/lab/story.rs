@@ -51,7 +51,7 @@ struct CallId {
 impl Narrator {
     /// Describes a step, unless it is a wake-up in which nothing happens.
     fn line(&mut self, step: &LabStep, is_key: bool) -> Option<StoryLine> {
-        let answer = &step.extended.answer;
+        let answer = &step.answer;
         let cause = self.cause(step);
         let mut results = self.state_changes(step);
         results.extend(field_changes(step));
@@ -63,7 +63,7 @@ impl Narrator {
         }
         let results = results.join(", ");
 
-        let printed: Vec<String> = step.extended.printed.iter().map(ToString::to_string).collect();
+        let printed: Vec<String> = step.answer.printed.iter().map(ToString::to_string).collect();
         let text = match cause {
             Some(cause) if results.is_empty() => cause,
             Some(cause) => format!("{cause} → {results}"),
@@ -114,7 +114,7 @@ impl Narrator {
 
     /// Describes a new role, term or vote.
     fn state_changes(&mut self, step: &LabStep) -> Vec<String> {
-        let report = &step.extended.answer.report;
+        let report = &step.answer.report;
         let before = self.reports.entry(step.server).or_default();
         if matches!(step.input, Input::Start(_)) {
             *before = Report::default();
@@ -132,7 +132,7 @@ impl Narrator {
 
     fn effects(&self, step: &LabStep) -> Vec<String> {
         let mut parts: Vec<String> = Vec::new();
-        for effect in &step.extended.answer.effects {
+        for effect in &step.answer.effects {
             match effect {
                 Effect::Send { to, body, .. } => {
                     let message = LabMessage::read(body);
@@ -173,7 +173,7 @@ impl Narrator {
 
 /// Returns true if neither the input nor the effects of a step are worth a line.
 fn is_routine(step: &LabStep) -> bool {
-    let answer = &step.extended.answer;
+    let answer = &step.answer;
     let only_sends_and_saves =
         answer.effects.iter().all(|effect| matches!(effect, Effect::Send { .. } | Effect::Write { .. }));
     only_sends_and_saves && answer.note.is_none() && !matches!(step.input, Input::Start(_) | Input::Snapshot { .. })

@@ -109,7 +109,7 @@ impl Evidence<'_> {
             _ => false,
         };
         let is_called = |method: &str| {
-            self.steps.iter().flat_map(|step| requests(&step.extended.answer)).any(|request| request.method == method)
+            self.steps.iter().flat_map(|step| requests(&step.answer)).any(|request| request.method == method)
         };
 
         let fields = self.lab.unsent_fields.iter();
@@ -150,7 +150,7 @@ impl Evidence<'_> {
     /// Returns the line that cleared the vote within its term, between the two votes.
     fn vote_reset(&self, server: ServerId, term: Term) -> Option<Suspect> {
         let votes = |step: &&LabStep| {
-            let report = &step.extended.answer.report;
+            let report = &step.answer.report;
             report.term == Some(term) && report.vote.flatten().is_some()
         };
         let first_vote = self.steps_of(server).find(votes)?.record;

@@ -90,7 +90,7 @@ impl ElectionTimer {
     /// Follows a step of the server. If the timer has expired in this step, returns for how long it ran.
     fn update(&mut self, step: &LabStep) -> Option<Time> {
         let Report { term: old_term, vote: old_vote, role: old_role, .. } = self.state;
-        self.state.update(&step.extended.answer.report);
+        self.state.update(&step.answer.report);
 
         let input_resets = match step.input {
             Input::Start(_) => true,
@@ -103,7 +103,7 @@ impl ElectionTimer {
         let timeout = (starts_election && !input_resets).then(|| step.at.since(self.last_reset));
 
         // A pre-vote changes no term, so only its requests show it.
-        let asks_for_votes = requests(&step.extended.answer).any(|request| request.is_vote());
+        let asks_for_votes = requests(&step.answer).any(|request| request.is_vote());
         let has_new_term_or_vote = (old_term, old_vote) != (self.state.term, self.state.vote);
         if input_resets || asks_for_votes || has_new_term_or_vote || old_role == Some(RoleName::Leader) {
             self.last_reset = step.at;

@@ -4,8 +4,8 @@
 
 use raft_core::{ServerId, Time};
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
-use raft_sim_suite::{Answer, Fault, Input, Programs};
+use raft_sim_scenario::programs::extensions::InputContext;
+use raft_sim_suite::{Answer, Fault, Input, Programs, Reply};
 use serde_json::Value;
 
 use super::contract::{ContractWatch, Rule};
@@ -57,18 +57,14 @@ fn check_of(scenario: &Scenario) -> Option<(&'static str, StepCheck)> {
 }
 
 impl Programs for WatchedCluster<'_> {
-    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
-        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
-    }
-
-    fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
-        let reply = self.cluster.extended_step(server, input, context);
-        let extended = reply.map_err(|fault| Fault { kind: self.kind_of_fault().unwrap_or(fault.kind), ..fault })?;
+    fn step(&mut self, server: ServerId, input: &Input, context: InputContext) -> Reply {
+        let reply = self.cluster.step(server, input, context);
+        let answer = reply.map_err(|fault| Fault { kind: self.kind_of_fault().unwrap_or(fault.kind), ..fault })?;
 
         if let Some((kind, check)) = &mut self.check {
-            check(server, input, &extended.answer, context.now).map_err(|text| Fault { kind, text })?;
+            check(server, input, &answer, context.now).map_err(|text| Fault { kind, text })?;
         }
-        Ok(extended)
+        Ok(answer)
     }
 
     fn stop(&mut self, server: ServerId) {

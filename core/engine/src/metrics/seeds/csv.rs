@@ -4,25 +4,15 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use super::{ExtraMeasure, ExtraMetrics, MEASURES, Problem, Sample, Spread, Summary};
+use super::{MEASURES, Measure, Problem, Sample, Spread, Summary};
 
 /// Writes the runs and their summary as one table. `link` returns the link of a seed.
 pub fn csv(samples: &[Sample], summary: &Summary, link: impl Fn(u64) -> String) -> String {
-    csv_with_extras(samples, &[], summary, link)
-}
-
-/// Writes the table of [`csv`]. The write latencies of a load come last, so that the other columns keep their place.
-pub fn csv_with_extras(
-    samples: &[Sample],
-    extras: &[ExtraMetrics],
-    summary: &Summary,
-    link: impl Fn(u64) -> String,
-) -> String {
-    let table = Table { summary, extras, load_measures: ExtraMeasure::of_load(extras) };
+    let table = Table { summary, load_measures: Measure::of_load(samples) };
     let mut out = table.header();
 
-    for (index, run) in samples.iter().enumerate() {
-        out += &table.run_row(run, extras.get(index), &link(run.seed));
+    for run in samples {
+        out += &table.run_row(run, &link(run.seed));
     }
 
     let blank = RunCounts::default();
@@ -49,9 +39,8 @@ struct RunCounts {
 
 struct Table<'a> {
     summary: &'a Summary,
-    extras: &'a [ExtraMetrics],
     /// The last columns; empty if no run has a load.
-    load_measures: &'a [ExtraMeasure],
+    load_measures: &'a [Measure],
 }
 
 impl Table<'_> {
@@ -61,9 +50,9 @@ impl Table<'_> {
         format!("row,seed,from,to{names},violations,problems,link{load_names}\n")
     }
 
-    fn run_row(&self, run: &Sample, extra: Option<&ExtraMetrics>, link: &str) -> String {
+    fn run_row(&self, run: &Sample, link: &str) -> String {
         let values = cells(MEASURES.iter().map(|measure| (measure.of)(run)));
-        let load_values = cells(self.load_measures.iter().map(|measure| extra.and_then(measure.of)));
+        let load_values = cells(self.load_measures.iter().map(|measure| (measure.of)(run)));
 
         let Sample { seed, from, to, violations, problems, .. } = run;
         let problems = problems.iter().map(problem_label).collect::<Vec<_>>().join(" ");
@@ -76,8 +65,7 @@ impl Table<'_> {
     fn summary_row(&self, row: &str, statistic: fn(&Spread) -> u64, counts: &RunCounts) -> String {
         let spread_of = |name| self.summary.metrics.iter().find(|spread| spread.metric == name);
         let values = cells(MEASURES.iter().map(|measure| spread_of(measure.name).map(statistic)));
-        let load_values =
-            cells(self.load_measures.iter().map(|measure| measure.spread(self.extras).as_ref().map(statistic)));
+        let load_values = cells(self.load_measures.iter().map(|measure| spread_of(measure.name).map(statistic)));
 
         let cell = |count: usize| if count == 0 { String::new() } else { count.to_string() };
         format!("{row},,,{values},{},{},{load_values}\n", cell(counts.with_violations), cell(counts.with_problems))

@@ -4,7 +4,20 @@ use raft_core::Time;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
 
-use super::{ProblemKind, SummedProblem, SummedViolation};
+use super::{ProblemKind, Sample, SummedProblem, SummedViolation};
+use crate::checks::linearizability::Verdict;
+
+impl Sample {
+    /// Returns a sentence and the first such seed, if the check of linearizability has given up in some runs.
+    pub fn unchecked(runs: &[Sample]) -> Option<(Text, u64)> {
+        let mut unchecked = runs.iter().filter(|run| run.is_unchecked);
+        let count = unchecked.clone().count();
+        let seed = unchecked.next()?.seed;
+        let all = runs.len();
+        let verdict = Verdict::GaveUp.text();
+        Some((text!("In {count} of {all} runs, {verdict}. First seed: {seed}.", count, all, verdict, seed), seed))
+    }
+}
 
 impl SummedViolation {
     /// Returns the number of runs in which the property is violated, as a sentence.

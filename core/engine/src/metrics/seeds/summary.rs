@@ -17,7 +17,7 @@ use crate::checks::safety::SafetyProperty;
 pub struct Summary {
     /// The number of runs.
     pub runs: usize,
-    /// The metrics that at least one run has, in the order of [`MEASURES`].
+    /// The metrics that at least one run has, in the order of [`MEASURES`], and then those of a load.
     pub metrics: Vec<Spread>,
     /// The violated safety properties.
     pub violations: Vec<SummedViolation>,
@@ -94,7 +94,7 @@ impl Summary {
     pub fn of(scenario: &Scenario, samples: &[Sample]) -> Summary {
         Summary {
             runs: samples.len(),
-            metrics: MEASURES.iter().filter_map(|measure| Spread::of(measure, samples)).collect(),
+            metrics: Spread::of_each(&MEASURES, samples),
             violations: sum_violations(scenario, samples),
             problems: sum_problems(samples),
         }
@@ -138,8 +138,12 @@ fn sum_problems(samples: &[Sample]) -> Vec<SummedProblem> {
 impl Spread {
     /// Returns the distribution of a metric; `None` if no run has a value.
     pub fn of(measure: &Measure, samples: &[Sample]) -> Option<Spread> {
-        let values = samples.iter().filter_map(|run| Some(Ranked { value: (measure.of)(run)?, seed: run.seed }));
-        Spread::of_values(measure.name, values.collect())
+        Spread::of_values(measure.name, measure.values(samples))
+    }
+
+    /// Returns the distributions of these metrics, and then those of a load.
+    pub fn of_each(measures: &[Measure], samples: &[Sample]) -> Vec<Spread> {
+        measures.iter().chain(Measure::of_load(samples)).filter_map(|measure| Spread::of(measure, samples)).collect()
     }
 
     /// Returns the distribution of the values of a metric; `None` if there are none.

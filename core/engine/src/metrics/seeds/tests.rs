@@ -29,6 +29,13 @@ fn run(seed: u64, leaderless: u64) -> Sample {
         elections: Default::default(),
         violations: vec![],
         problems: vec![],
+        longest_until_commit: 0,
+        has_load: false,
+        write_p50: None,
+        write_p99: None,
+        met_backlog_limit: false,
+        met_memory_limit: false,
+        is_unchecked: false,
     }
 }
 

@@ -11,7 +11,6 @@ use alloc::vec::Vec;
 
 use raft_core::{Cause, Command, Index, Membership, Note, Payload, Position, RoleName, ServerId, StepDown, Time};
 use raft_sim_scenario::programs::contract::{Answer, Effect, Input, Report, Terms};
-use raft_sim_scenario::programs::extensions::ExtendedAnswer;
 
 use super::Outside;
 use crate::programs::checks::{Problem, Promise};
@@ -53,10 +52,9 @@ impl World {
         &mut self,
         id: ServerId,
         input: &Input,
-        extended: &ExtendedAnswer,
+        answer: &Answer,
         trace: &mut Trace,
     ) -> Result<(), Problem> {
-        let answer = &extended.answer;
         let Some(outside) = &mut self.outside else { return Ok(()) };
         let server = self.servers.iter_mut().find(|server| server.id == id);
         let Some(Server { host: Host::Up(process), stored: Some(stored), .. }) = server else { return Ok(()) };
@@ -67,10 +65,10 @@ impl World {
         let changed_log = answer.report.log.as_ref().filter(|log| program.report.log.as_ref() != Some(log));
         let is_start = matches!(input, Input::Start(_));
         if is_start {
-            outside.store_start_answer(id, program, extended, self.now);
+            outside.store_start_answer(id, program, answer, self.now);
         }
-        if !extended.fields.is_empty() {
-            Arc::make_mut(outside.fields.entry(id).or_default()).update(self.now, extended);
+        if !answer.fields.is_empty() {
+            Arc::make_mut(outside.fields.entry(id).or_default()).update(self.now, answer);
         }
         program.effects.extend(answer.effects.iter().cloned());
 
@@ -93,7 +91,7 @@ impl World {
 
         // The printed lines of each heartbeat would bury the event list.
         let is_notable = before != after || has_decided || checked.is_err() || !answer.effects.iter().all(is_routine);
-        let printed = if is_notable { &extended.printed[..] } else { &[] };
+        let printed = if is_notable { &answer.printed[..] } else { &[] };
         for text in printed.iter().chain(&answer.note) {
             self.record(&mut trace.recorder, || What::Notes(id, text.clone()));
         }
@@ -192,10 +190,10 @@ impl World {
 
 impl Outside {
     /// Stores the features that a starting program announces, and tells its shown variables of the restart.
-    fn store_start_answer(&mut self, id: ServerId, program: &mut Program, extended: &ExtendedAnswer, now: Time) {
-        program.supports.clone_from(&extended.answer.supports);
-        program.context.extensions = extended.extensions;
-        self.extensions = extended.extensions;
+    fn store_start_answer(&mut self, id: ServerId, program: &mut Program, answer: &Answer, now: Time) {
+        program.supports.clone_from(&answer.supports);
+        program.context.extensions = answer.extensions;
+        self.extensions = answer.extensions;
         if let Some(fields) = self.fields.get_mut(&id) {
             Arc::make_mut(fields).restart(now);
         }

@@ -188,7 +188,7 @@ impl World {
             return;
         };
 
-        let is_idle = matches!(&*reply, Ok(extended) if extended.answer.effects.is_empty());
+        let is_idle = matches!(&*reply, Ok(answer) if answer.effects.is_empty());
         // A program that polls its clock is not in an endless loop.
         let is_idle_wake_up = is_idle && context.extensions.is_wake(&input);
         if !is_idle_wake_up {

@@ -6,7 +6,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::Time;
-use raft_sim_engine::metrics::{ColumnReport, FullReport, Shape};
+use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
 use raft_sim_scenario::text::Text;
 
 use super::super::Excerpt;
@@ -46,8 +46,8 @@ fn charts() -> [Chart; 5] {
 
 /// Returns the picture with the numbers and the charts.
 pub fn metrics(excerpt: &Excerpt) -> String {
-    let FullReport { report, write_latency, .. } = FullReport::of(excerpt.world());
-    let mut rows = Vec::from_iter(write_latency.as_ref().map(|shape| (text!("write latency"), shape)));
+    let report = Report::of(excerpt.world());
+    let mut rows = Vec::from_iter(report.write_latency.as_ref().map(|shape| (text!("write latency"), shape)));
     rows.extend([
         (text!("commit latency"), &report.commits),
         (text!("client latency"), &report.answers),
