@@ -1,8 +1,7 @@
 //! An exchange, message by message: a request, its receiver's checks, its reply, and the vote, commit or retry that
 //! results.
 //!
-//! No message says which one has caused it, so [`follow`] finds that out on demand, in a bounded replay of a copy of
-//! the run. The run itself stays as it is.
+//! [`follow`] finds the future of a message in a bounded replay of a copy of the run. The run itself stays as it is.
 //!
 //! The way of one message is a [`Leg`]. It has two *cards*: one with the message's fields while it is in flight, and
 //! one that adds the receiver's checks and the result.
@@ -270,7 +269,7 @@ impl Leg {
         self.ended.notes.extend(self.duplicate_note(replay.world()));
 
         if fate == Fate::Arrives {
-            self.next = next::find(&self.flight, &before, replay, &mut self.ended.notes);
+            self.next = next::find(&self.flight, replay, &mut self.ended.notes);
         }
     }
 

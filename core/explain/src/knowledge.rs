@@ -149,7 +149,16 @@ mod tests {
     fn arrives(from: usize, to: usize, sent: u64, at: u64) -> Record {
         let (from, to) = (Place::Server(S[from]), Place::Server(S[to]));
         let kind = MessageKind::Heartbeat;
-        let trip = Trip { id: at, from, to, kind, sent: Time::millis(sent), gist: Default::default() };
+        let trip = Trip {
+            id: at,
+            from,
+            to,
+            kind,
+            sent: Time::millis(sent),
+            gist: Default::default(),
+            request: None,
+            is_routine: false,
+        };
         Record { at: Time::millis(at), event: at, what: What::Arrived(trip) }
     }
 

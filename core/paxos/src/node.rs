@@ -193,6 +193,11 @@ impl Node {
         self.config = config;
     }
 
+    /// See [`raft_core::Node::withheld_messages`]. Votes wait apart from these.
+    pub fn withheld_messages(&self) -> usize {
+        self.storage.withheld_messages()
+    }
+
     /// Returns the log in memory. It can contain [holes](crate::HOLE), and its terms have no order.
     pub fn log(&self) -> &Log {
         self.storage.log()

@@ -351,6 +351,12 @@ impl Storage {
         }
     }
 
+    /// Returns the number of messages that wait for a write.
+    #[inline]
+    pub fn withheld_messages(&self) -> usize {
+        self.withheld.len()
+    }
+
     /// Records that a write and all earlier ones are on disk, and sends the messages that waited for them.
     pub fn persisted(&mut self, token: Token, out: &mut impl Sink) {
         self.persisted = self.persisted.max(token.min(self.last_issued));

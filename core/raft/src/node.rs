@@ -221,6 +221,13 @@ impl Node {
         &self.config
     }
 
+    /// Returns the number of messages that wait for a disk write. They leave in their order, as the first messages of
+    /// a step with [`Input::Persisted`].
+    #[inline]
+    pub fn withheld_messages(&self) -> usize {
+        self.storage.withheld_messages()
+    }
+
     /// Returns the log in memory.
     pub fn log(&self) -> &Log {
         self.storage.log()

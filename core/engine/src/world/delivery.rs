@@ -21,6 +21,7 @@ use super::kv_store::Request;
 use super::lane_queue::Transmission;
 use super::network::{Flight, Full, Lane, Loss, Parcel, Place};
 use super::node_host::{Host, Server};
+use super::open_requests::{OpenRequest, is_routine};
 use super::rng::Purpose;
 use crate::world::World;
 
@@ -51,11 +52,12 @@ impl World {
         let percent = if between_servers { self.settings_between(from, to).duplicate_percent } else { 0 };
         let is_duplicated = self.setup.random.happens(percent, Purpose::Duplicate, random_key, self.now, nth);
         let copy = is_duplicated.then(|| parcel.clone());
+        let request = self.close_request(from, to, &parcel);
 
         // Originals get even numbers and copies odd ones, so that each has its own latency and loss.
-        self.dispatch(from, to, parcel, vote.clone(), 2 * nth);
+        self.dispatch(from, to, parcel, vote.clone(), request, 2 * nth);
         if let Some(copy) = copy {
-            self.dispatch(from, to, copy, vote, 2 * nth + 1);
+            self.dispatch(from, to, copy, vote, request, 2 * nth + 1);
         }
     }
 
@@ -65,7 +67,15 @@ impl World {
     }
 
     /// Puts one message in flight. `nth` selects its random numbers among the messages of this link and instant.
-    fn dispatch(&mut self, from: Place, to: Place, parcel: Parcel, vote: Option<Arc<Vote>>, nth: u64) {
+    fn dispatch(
+        &mut self,
+        from: Place,
+        to: Place,
+        parcel: Parcel,
+        vote: Option<Arc<Vote>>,
+        request: Option<OpenRequest>,
+        nth: u64,
+    ) {
         if self.is_full(&parcel) {
             self.network.full.get_or_insert(Full { since: self.now, is_reported: false });
             return;
@@ -79,7 +89,22 @@ impl World {
         let travel_time = if is_manual && !between_servers { Time::ZERO } else { self.travel_time(from, to, nth) };
         let lost = self.loss_at_departure(from, to, nth);
         let due = self.transmit(id, from, to, &parcel, vote.as_deref(), travel_time);
-        let mut flight = Flight { id, from, to, sent: self.now, due, held: None, lost, waited: false, parcel, vote };
+        let is_routine = is_routine(&parcel, request);
+        let request = request.map(|request| request.id);
+        let mut flight = Flight {
+            id,
+            from,
+            to,
+            sent: self.now,
+            due,
+            held: None,
+            lost,
+            waited: false,
+            parcel,
+            vote,
+            request,
+            is_routine,
+        };
         if self.metrics.counts() {
             self.metrics.sent(flight.kind(), flight.size());
         }
@@ -282,6 +307,7 @@ impl World {
     /// Passes the content of a message to its receiver.
     #[inline(always)]
     fn receive(&mut self, flight: Arc<Flight>, trace: &mut Trace) {
+        self.open_request(&flight);
         let Flight { from, to, parcel, vote, .. } = Arc::unwrap_or_clone(flight);
         if let Some(vote) = vote {
             return self.drive_paxos(vote.to, Some(raft_paxos::Input::Vote(vote)), trace);
@@ -328,6 +354,7 @@ impl Flight {
     /// Returns the data of the message that its line in the event list needs.
     pub fn trip(&self) -> Trip {
         let gist = self.vote.as_deref().map_or_else(|| MessageSummary::of(&self.parcel), MessageSummary::of_vote);
-        Trip { id: self.id, from: self.from, to: self.to, kind: self.kind(), sent: self.sent, gist }
+        let Flight { id, from, to, sent, request, is_routine, .. } = *self;
+        Trip { id, from, to, kind: self.kind(), sent, gist, request, is_routine }
     }
 }

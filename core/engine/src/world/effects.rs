@@ -44,7 +44,9 @@ impl World {
             let before = after_last_step.unwrap_or_else(|| ServerSummary::of(&process.node));
 
             let Participant::Raft(node) = &mut process.node else { break };
+            let is_message = matches!(input, Input::Message(_));
             node.step(input, &self.setup.in_force.rules, &mut trace.outbox);
+            process.requests.follow_step(is_message, node.withheld_messages());
             let after = ServerSummary::of(&process.node);
             after_last_step = Some(after);
             // The checks read the step's effects, so they come before the next iteration empties the outbox.

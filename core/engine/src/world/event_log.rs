@@ -263,6 +263,10 @@ pub struct Trip {
     pub sent: Time,
     /// The state of its sender when it was sent.
     pub gist: MessageSummary,
+    /// See [`Flight::request`].
+    pub request: Option<u64>,
+    /// See [`Flight::is_routine`].
+    pub is_routine: bool,
 }
 
 /// The recorder of a world's events, and the outbox that its servers share.

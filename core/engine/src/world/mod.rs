@@ -39,6 +39,7 @@ pub(crate) mod proposals;
 mod monitoring;
 mod forgetting;
 pub(crate) mod delivery;
+mod open_requests;
 pub(crate) mod client_retry;
 mod redirects;
 pub(crate) mod expiry;

@@ -69,6 +69,17 @@ pub enum Lane {
 }
 
 impl Parcel {
+    /// Returns its kind.
+    #[inline]
+    pub fn kind(&self) -> MessageKind {
+        match self {
+            Parcel::Raft(envelope) => envelope.message.kind().into(),
+            Parcel::Request { .. } => MessageKind::Request,
+            Parcel::Answer { .. } => MessageKind::Answer,
+            Parcel::Program { kind, .. } => *kind,
+        }
+    }
+
     /// Returns the approximate size on the wire in bytes.
     pub fn size(&self) -> usize {
         match self {
@@ -163,6 +174,10 @@ pub struct Flight {
     pub parcel: Parcel,
     /// The entries that a granted vote carries in Multi-Paxos.
     pub vote: Option<Arc<Vote>>,
+    /// The ID of the request that it answers, if it is a reply.
+    pub request: Option<u64>,
+    /// True for a heartbeat without entries, and for the reply that accepts one.
+    pub is_routine: bool,
 }
 
 impl Flight {
@@ -173,12 +188,7 @@ impl Flight {
 
     /// Returns its kind.
     pub fn kind(&self) -> MessageKind {
-        match &self.parcel {
-            Parcel::Raft(envelope) => envelope.message.kind().into(),
-            Parcel::Request { .. } => MessageKind::Request,
-            Parcel::Answer { .. } => MessageKind::Answer,
-            Parcel::Program { kind, .. } => *kind,
-        }
+        self.parcel.kind()
     }
 
     /// Returns its progress at a time, in thousandths of the distance.

@@ -14,6 +14,7 @@ use raft_sim_scenario::clock::Pace;
 use super::compacted_terms::CompactedTerms;
 use super::event_queue::Event;
 use super::kv_store::{ClientId, Store};
+use super::open_requests::OpenRequests;
 use super::participant::{Participant, ProgramDisk};
 
 /// A server of the world.
@@ -89,9 +90,10 @@ pub struct Process {
     pub reads: Reads,
     /// No message waits for the process in the event queue after this time.
     pub(crate) messages_wait_until: Time,
+    pub(crate) requests: OpenRequests,
 }
 
-clone_by_field!(Process { node, disk, timers, store, waiting, applied, reads, messages_wait_until });
+clone_by_field!(Process { node, disk, timers, store, waiting, applied, reads, messages_wait_until, requests });
 
 /// A client that waits for an entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -44,7 +44,9 @@ impl World {
             let before = ServerSummary::of(&process.node);
 
             let Participant::Paxos(node) = &mut process.node else { break };
+            let is_message = matches!(input, Input::Common(raft_core::Input::Message(_)));
             node.step(input, &rules, &mut out);
+            process.requests.follow_step(is_message, node.withheld_messages());
             let after = ServerSummary::of(&process.node);
             self.after_server_step(id, before, after, heartbeat_from, trace);
             self.forward_effects(id, &mut out, trace);

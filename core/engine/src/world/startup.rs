@@ -16,6 +16,7 @@ use super::kv_store::{ClientId, Request, Sessions, Store};
 use super::load::Load;
 use super::network::Network;
 use super::node_host::{Disk, Host, Process, Server, Timers};
+use super::open_requests::OpenRequests;
 use super::outside::Outside;
 use super::participant::Participant;
 use super::progress::Progress;
@@ -100,6 +101,7 @@ impl World {
             applied: Index(0),
             reads: SortedMap::new(),
             messages_wait_until: Time::ZERO,
+            requests: OpenRequests::default(),
         };
         if let Some(server) = self.server_mut(id) {
             server.host = Host::Up(Box::new(process));

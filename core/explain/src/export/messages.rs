@@ -1,6 +1,6 @@
 //! The messages of an excerpt: those that matter, those that are not delivered, and those without a record.
 //!
-//! The viewer's diagram decides which messages are *routine* (`chronicle/traffic.rs`).
+//! The viewer's diagram decides which messages are *idle* (`chronicle/traffic.rs`).
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -81,7 +81,7 @@ impl Excerpt {
     }
 
     /// Returns the numbers of the messages that change nothing, and that no stop is about.
-    pub(super) fn routine_messages(&self) -> BTreeSet<u64> {
+    pub(super) fn idle_messages(&self) -> BTreeSet<u64> {
         let with_records = |MoveOutline { at, sent, records }: &MoveOutline| {
             let records = self.records.iter().take(records.end).skip(records.start).cloned().collect();
             Move { at: *at, line: None, records, sent: sent.clone(), is_remark: false, stop: None }
@@ -95,11 +95,11 @@ impl Excerpt {
             let records = arrival.map_or(&[][..], |end| &moves[end.step].records);
             message.is_shown || brings_news(&message.trip, records) || records.iter().any(needs_its_arrow)
         };
-        let is_routine = |index: &usize| {
+        let is_idle = |index: &usize| {
             let exchange = [Some(*index), all[*index].request, all[*index].reply];
             !exchange.into_iter().flatten().any(matters)
         };
-        (0..all.len()).filter(is_routine).map(|index| all[index].trip.id).collect()
+        (0..all.len()).filter(is_idle).map(|index| all[index].trip.id).collect()
     }
 
     /// Returns the number of records that a load has hidden.

@@ -137,7 +137,7 @@ fn with_items(
 
 fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
     // The author of a drawn story has sent each heartbeat on purpose.
-    let routine = if all || excerpt.story().is_drawn() { BTreeSet::new() } else { excerpt.routine_messages() };
+    let routine = if all || excerpt.story().is_drawn() { BTreeSet::new() } else { excerpt.idle_messages() };
 
     // The remarks come first, because a long diagram loses its end.
     let mut remarks = excerpt.omissions();

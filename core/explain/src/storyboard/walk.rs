@@ -488,7 +488,7 @@ impl Walk {
 
         // A drawn story keeps the waiting messages that its author saw on the whiteboard.
         if !self.story.is_drawn() || !stop.message_choices.is_empty() {
-            let candidates = Candidates::new(&self.past_messages, world, &self.recent, self.parts);
+            let candidates = Candidates::new(&self.past_messages, world, self.parts);
             let mut cause = stop.cause(&candidates, self.followed.is_some(), world.now(), &mut self.unmet_choices);
             for id in self.pointed.and_then(Pointed::message).into_iter().chain(self.followed_message()) {
                 cause.add_flight(id);
@@ -575,7 +575,7 @@ impl Iterator for Walk {
         // `update_stop` reads `recent` and `past_messages`, so both must have this move first.
         self.remember(&records);
         let ended = self.trace.ended_flights.as_deref().unwrap_or_default();
-        self.past_messages.add(self.run.run().world(), &records, ended, first_sent, &self.recent);
+        self.past_messages.add(self.run.run().world(), &records, ended, first_sent);
         if is_settling {
             self.past_messages.forget_trigger();
         }

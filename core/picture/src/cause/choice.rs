@@ -3,20 +3,17 @@
 //! A [`Candidate`] is such a message, and not a server in an election. A choice starts with all that match the author's
 //! words, narrows them down with [`prefer`], and keeps one for each pair of *asker* (the sender of a request) and
 //! receiver.
-//!
-//! A *routine* message is a heartbeat, or the reply that accepts one. That decides its name, but not its importance: a
-//! message is *news* unless it is a heartbeat, or an acknowledgement of what its leader knows already.
 
 use alloc::vec::Vec;
 
 use raft_core::Position;
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::Record;
 use raft_sim_scenario::{Fate, MessageChoice, MessageKind};
 
-use super::past::{PastMessages, Period};
-use super::{Cause, EndedMessage};
-use crate::moment::{MessageState, ShownParts, message_state, read_request, request_of};
+use super::Cause;
+use super::ended::{EndedMessage, is_news};
+use super::past::{PastMessage, PastMessages, Period};
+use crate::moment::{MessageState, ShownParts, message_state, request_of};
 
 /// The most messages of one link that a cause has.
 const MAX_QUEUE: usize = 32;
@@ -39,19 +36,18 @@ pub(super) struct Candidate<'a> {
 }
 
 impl<'a> Candidates<'a> {
-    /// Collects the messages that a picture with these parts can show. `recent` has the latest records of the story.
-    pub fn new(past: &'a PastMessages, world: &'a World, recent: &[Record], parts: ShownParts) -> Candidates<'a> {
+    /// Collects the messages that a picture with these parts can show.
+    pub fn new(past: &'a PastMessages, world: &'a World, parts: ShownParts) -> Candidates<'a> {
         let mut all = Vec::new();
-        for (ended, period) in &past.ended {
+        for PastMessage { ended, period } in &past.messages {
             let message = ended.state(world);
             // A duplicate that a step has just delivered is what its stop is about.
             let is_news = ended.is_news || (!message.is_routine && past.is_trigger(&message, world.now()));
             all.push(Candidate { message, period: *period, is_news, ended: Some(ended) });
         }
         for flight in world.flights().into_iter().filter(|flight| !past.is_repetition(flight)) {
-            let mut message = message_state(world, flight);
-            let is_news = !message.is_routine;
-            read_request(&mut message, flight, recent);
+            let message = message_state(world, flight);
+            let is_news = is_news(world, &message);
             all.push(Candidate { message, period: past.period_of(flight), is_news, ended: None });
         }
 

@@ -107,7 +107,7 @@ impl Candidates<'_> {
         if matches!(request_of(message.kind), MessageKind::Vote | MessageKind::PreVote) {
             let candidate = message.asker().server();
             let leads = candidate.and_then(|id| self.world.server(id)).is_some_and(Server::leads);
-            return leads && self.past.winner != candidate;
+            return leads && self.past.latest.winner != candidate;
         }
 
         let is_repair = |later: &MessageState<'_>| {
@@ -136,8 +136,8 @@ impl Candidates<'_> {
 
     /// Groups messages between servers into exchanges, the most important one first. A message can be in several.
     fn exchanges<'c>(&self, news: &[&'c Candidate<'c>]) -> Vec<Vec<&'c Candidate<'c>>> {
-        let winner = self.past.winner;
-        let committer = self.past.committer;
+        let winner = self.past.latest.winner;
+        let committer = self.past.latest.committer;
         // A lost message gets no exchange of its own if the leader has committed anyway.
         let latest_loss =
             if committer.is_none() { news.iter().rfind(|candidate| candidate.message.is_lost) } else { None };

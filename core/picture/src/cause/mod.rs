@@ -1,25 +1,26 @@
 //! The messages that a stop shows: those that caused it, although most of them have arrived.
 //!
+//! - `ended` describes a message whose flight is over, and says which messages are news.
 //! - `past` remembers the latest messages of each link while a story runs.
 //! - `choice` selects among them as the author's `point messages` says.
 //! - `guess` selects for a stop without such a line.
 
+mod ended;
 mod past;
 mod choice;
 mod guess;
 
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Note, Position, ServerId};
+use raft_core::{Position, ServerId};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
-use crate::moment::{MessageState, Moment, Pointed, message_state, read_request, request_of};
+use crate::moment::{MessageState, Moment, Pointed, message_state, request_of};
 pub use choice::Candidates;
+use ended::EndedMessage;
 pub use past::PastMessages;
 
 /// The messages that a stop is about. The default has none.
@@ -32,54 +33,6 @@ pub struct Cause {
     last_entries: Vec<(Place, Position)>,
     /// True if the author has chosen whatever was in flight. These messages keep their look from the sandbox.
     has_all_flights: bool,
-}
-
-/// A message whose flight is over.
-#[derive(Clone, PartialEq, Debug)]
-struct EndedMessage {
-    flight: Arc<Flight>,
-    is_lost: bool,
-    is_refusal: bool,
-    /// True for a heartbeat, and for the reply that accepts one.
-    is_routine: bool,
-    /// See [`choice`].
-    is_news: bool,
-}
-
-impl EndedMessage {
-    /// Describes a message that has just ended. `records` are those of its move, and `recent` the latest of the story.
-    fn new(world: &World, flight: &Arc<Flight>, is_lost: bool, records: &[Record], recent: &[Record]) -> EndedMessage {
-        let mut state = message_state(world, flight);
-        // The leader has processed a reply by now, so any acknowledgement seems to be known.
-        let seems_known = state.is_routine;
-        let has_progress = records.iter().any(|record| matches!(record.what, What::Decided(_, Note::Matches { .. })));
-
-        read_request(&mut state, flight, recent);
-        let is_routine = state.is_routine && !state.has_unknown_request;
-        let receiver = flight.to.server().and_then(|id| world.server(id));
-        let is_too_late = !is_routine && !receiver.is_some_and(|leader| leader.leads() && leader.term() == state.term);
-
-        EndedMessage {
-            flight: flight.clone(),
-            is_lost,
-            is_refusal: state.agrees == Some(false),
-            is_routine,
-            is_news: !seems_known || has_progress || is_too_late,
-        }
-    }
-
-    fn state(&self, world: &World) -> MessageState<'_> {
-        MessageState {
-            share: 1.0,
-            has_ended: true,
-            is_held: false,
-            is_lost: self.is_lost,
-            is_routine: self.is_routine,
-            has_unknown_request: false,
-            cut_at: None,
-            ..message_state(world, &self.flight)
-        }
-    }
 }
 
 impl Cause {
@@ -146,10 +99,7 @@ impl<'a> Moment<'a> {
 
     /// Adds a message that has just reached its receiver.
     pub fn show_arrived(&mut self, world: &World, flight: &'a Flight) {
-        let mut state = message_state(world, flight);
-        // The leader has processed the reply by now, so `message_state` would take any acknowledgement for routine.
-        state.is_routine &= !state.is_reply();
-
+        let state = message_state(world, flight);
         self.messages.retain(|message| message.id != flight.id);
         self.insert_message(MessageState { share: 1.0, has_ended: true, is_held: false, cut_at: None, ..state });
     }

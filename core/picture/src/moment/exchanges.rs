@@ -1,5 +1,5 @@
-//! The facts about messages that only the latest records know: which request a reply answers, when a link was cut, and
-//! what has just arrived.
+//! The facts about messages that only the latest records know: whether a heartbeat repeats entries, when a link was
+//! cut, and what has just arrived.
 //!
 //! The records are sorted by time. A *share* is the part of its way that a message has covered, from 0 to 1.
 
@@ -64,18 +64,6 @@ fn add_recorded_facts(message: &mut MessageState<'_>, world: &World, flight: &Fl
     // A crashed server never acknowledges, so every heartbeat repeats the same entries for as long as it is down.
     let receiver = flight.to.server().and_then(|id| world.server(id));
     message.is_routine |= message.is_repeat && receiver.is_some_and(|server| !server.is_up());
-
-    read_request(message, flight, records);
-}
-
-/// Lets an acknowledgement be routine if it answers a heartbeat, as far as the records tell.
-pub(crate) fn read_request(message: &mut MessageState<'_>, flight: &Flight, records: &[Record]) {
-    if let Some(index) = message.acknowledged
-        && let Some(is_routine) = answers_heartbeat(flight, index, records)
-    {
-        message.is_routine = is_routine;
-        message.has_unknown_request = false;
-    }
 }
 
 fn records_since(records: &[Record], time: Time) -> &[Record] {
@@ -154,48 +142,6 @@ fn after_waiting(share: f64) -> f64 {
     mix(WAITING_SHARE, 1.0, (2.0 * share - 1.0).max(0.0))
 }
 
-/// Returns whether a reply that confirms an index answers a heartbeat; `None` if the records do not tell.
-///
-/// A reply leaves when its request arrives, or else when a disk write ends. Releasing or duplicating it shifts its
-/// `sent`, so an earlier heartbeat proves nothing.
-fn answers_heartbeat(reply: &Flight, index: Index, records: &[Record]) -> Option<bool> {
-    let earlier = &records[..records.partition_point(|record| record.at <= reply.sent)];
-
-    let mut has_heartbeat = false;
-    for record in earlier.iter().rev().take(EXCHANGE_RECORDS) {
-        let is_at_departure = record.at == reply.sent;
-        if has_heartbeat && !is_at_departure {
-            break;
-        }
-
-        match &record.what {
-            What::Synced(server) if is_at_departure && reply.from == Place::Server(*server) => return Some(false),
-            What::Arrived(request) if can_be_request(request, reply, index) => {
-                if !is_heartbeat(request) {
-                    return Some(false);
-                }
-                if !is_at_departure {
-                    return None;
-                }
-                has_heartbeat = true;
-            }
-            _ => {}
-        }
-    }
-    has_heartbeat.then_some(true)
-}
-
-fn can_be_request(request: &Trip, reply: &Flight, index: Index) -> bool {
-    use MessageKind::{Append, Heartbeat, Snapshot, Stream};
-    let is_on_link = request.from == reply.to && request.to == reply.from;
-    let is_replication = matches!(request.kind, Append | Heartbeat | Snapshot | Stream);
-    is_on_link && is_replication && request.id < reply.id && request.gist.last().index == index
-}
-
-fn is_heartbeat(trip: &Trip) -> bool {
-    trip.kind == MessageKind::Heartbeat || (trip.kind == MessageKind::Stream && trip.gist.first().is_none())
-}
-
 /// Returns the records of the last `span` of time. Many steps of a scenario can have the same time, so the result also
 /// starts after the latest crash or start of an election.
 pub(super) fn recent_records<'r>(world: &World, records: &'r [Record], span: Time) -> &'r [Record] {
@@ -213,7 +159,7 @@ fn latest_request(world: &World, records: &[Record], span: Time) -> Option<Messa
         let What::Arrived(trip) = &record.what else { return None };
         // The messages of clients and of programs have no term.
         let is_of_raft = trip.gist.term().0 > 0;
-        (is_of_raft && request_of(trip.kind) == trip.kind && !is_heartbeat(trip)).then_some(trip)
+        (is_of_raft && request_of(trip.kind) == trip.kind && !trip.is_routine).then_some(trip)
     })?;
 
     Some(MessageState { is_repeat: is_repeat(world, trip, records), ..ended_message(world, trip) })

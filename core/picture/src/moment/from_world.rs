@@ -342,11 +342,13 @@ pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageSta
     state.is_lost = flight.lost.is_some();
     state.is_on_cut_link = !flight.waited && world.network().is_cut(flight.from, flight.to);
     state.agrees = flight.parcel.agrees();
+    state.request = flight.request;
+    state.is_routine = flight.is_routine;
 
     match &flight.parcel {
         Parcel::Raft(envelope) => {
             state.term = envelope.term;
-            describe(&mut state, &envelope.message, world);
+            describe(&mut state, &envelope.message);
         }
         Parcel::Program { body, .. } => {
             state.body = Some(body);
@@ -367,26 +369,16 @@ pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageSta
 }
 
 /// Adds what a message between servers says.
-fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, world: &World) {
+fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message) {
     match message {
         Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } => {
             state.load = Load::Entries(previous.index.next(), entries);
             state.position = Some(*previous);
-            state.is_routine = entries.is_empty();
         }
         Message::RequestVote { last, .. } | Message::RequestPreVote { last, .. } => state.position = Some(*last),
         Message::InstallSnapshot { last, .. } => state.load = Load::Snapshot(last.index),
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
-            // Use the receiver's own `matchIndex`, because it can be a partitioned old leader, and not the current one.
-            let receiver = state.to.server().and_then(|id| world.server(id)).and_then(Server::view);
-            let followers = receiver.map_or(&[][..], |view| view.followers);
-            let known = followers.iter().find(|progress| state.from.server() == Some(progress.server));
-
             state.acknowledged = Some(*matched);
-            // Guess that a reply without news answers a heartbeat. `read_request` corrects this from the records.
-            let is_known = known.is_none_or(|progress| progress.matched >= *matched);
-            state.is_routine = is_known && world.settings().all().load == 0;
-            state.has_unknown_request = true;
         }
         _ => {}
     }

@@ -35,13 +35,13 @@ pub struct MessageState<'a> {
     pub(crate) refuses_operation: bool,
     /// The result in the answer to a read.
     pub(crate) read: Option<ReadResult<'a>>,
-    /// True for a heartbeat, and for the reply that accepts it. One that repeats entries counts only if its receiver is
-    /// down.
+    /// The number of the request that it answers.
+    pub(crate) request: Option<u64>,
+    /// True if its flight is [routine](raft_sim_engine::world::network::Flight::is_routine). A heartbeat that repeats
+    /// entries for a server that is down has the same look.
     pub is_routine: bool,
     /// True for a heartbeat that repeats unacknowledged entries.
     pub(crate) is_repeat: bool,
-    /// True for an acknowledgement whose request is not in the records, so that `is_routine` is only a guess.
-    pub(crate) has_unknown_request: bool,
     /// True if it is held.
     pub is_held: bool,
     /// True if it will be lost, or has been.
@@ -85,9 +85,9 @@ impl MessageState<'_> {
             agrees: None,
             refuses_operation: false,
             read: None,
+            request: None,
             is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
             is_repeat: false,
-            has_unknown_request: false,
             is_held: false,
             is_lost: false,
             is_on_cut_link: false,

@@ -37,7 +37,6 @@ use crate::mechanisms::keywords::captions_name;
 use crate::mechanisms::{Mechanism, Mechanisms};
 use crate::setup::is_request_of_setup;
 pub use conflicts::first_conflict;
-pub(crate) use exchanges::read_request;
 pub use exchanges::{EXCHANGE_RECORDS, is_repeat};
 pub use from_world::members;
 pub(crate) use from_world::message_state;

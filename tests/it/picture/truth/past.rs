@@ -1,14 +1,16 @@
 //! What has really happened in a run, noted after each move: the entries that the servers have held, and the request
-//! that each reply answers. The picture has to infer both from much less.
+//! that each reply answers. Both are found here without the engine's help.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::{Index, Log, Message, Note, Position, Term};
-use raft_sim::explain::storyboard::Move;
-use raft_sim::scenario::MessageKind;
+use raft_sim::explain::storyboard::{Move, Walk};
+use raft_sim::explore::{Chance, draw};
+use raft_sim::scenario::{MessageKind, parse};
 use raft_sim::world::World;
 use raft_sim::world::event_log::{Record, What};
 use raft_sim::world::network::{Flight, Parcel, Place};
+use raft_sim_picture::moment::request_of;
 
 /// The past of a run. The default knows nothing.
 #[derive(Default)]
@@ -160,5 +162,65 @@ fn can_answer(reply: &Flight, request: &Flight) -> bool {
         | (PieceAccepted { .. }, InstallSnapshot { .. })
         | (PreVoteReply { .. }, RequestPreVote { .. }) => true,
         _ => false,
+    }
+}
+
+#[test]
+fn the_engine_knows_the_request_of_each_reply() {
+    let mut late_replies = 0;
+    for seed in 0..effort::runs(200) {
+        let chance = &mut Chance::new(seed);
+        let mut lines = vec![format!("raft 1\nservers 3\nclients 2\nseed {seed}\nset loss 5%")];
+        lines.extend(draw::settings(&["replication", "batch", "pre-vote"], chance));
+        lines.push(format!(
+            "set fsync {}ms\nset disk-blocks {}",
+            chance.pick(&[0, 5, 30]),
+            chance.pick(&["on", "off"])
+        ));
+        for step in 1..20 {
+            let action = chance.pick(&["write x=1", "write x=2 by C2", "read x", "isolate S1", "isolate S2", "heal"]);
+            lines.push(format!("at {}ms {action}", 70 * step));
+        }
+
+        let mut walk = Walk::from_start(&parse(&lines.join("\n")).unwrap().scenario.into());
+        let mut past = Past::starting_in(walk.world());
+        while let Some(step) = walk.next() {
+            past.add(&step, walk.world());
+            for flight in walk.world().flights().into_iter().filter(|flight| step.sent.contains(&flight.id)) {
+                let request = past.request_of(flight.id);
+                let is_reply = request_of(flight.kind()) != flight.kind();
+                assert_eq!(flight.request.is_some(), is_reply, "seed {seed}: {flight:?}");
+                assert!(request.is_none_or(|request| flight.request == Some(request.id)), "seed {seed}: {flight:?}");
+
+                let is_heartbeat = flight.kind() != MessageKind::Append && flight.parcel.agrees() != Some(false);
+                let is_routine = past.is_of_heartbeat(flight.id).map(|is_of_one| is_of_one && is_heartbeat);
+                assert!(is_routine.is_none_or(|is_routine| flight.is_routine == is_routine), "seed {seed}: {flight:?}");
+                late_replies += usize::from(request.is_some_and(|request| request.due < flight.sent));
+            }
+        }
+    }
+    assert!(late_replies > 20, "{late_replies}");
+}
+
+#[test]
+fn late_votes_of_multi_paxos_and_forwarded_reads_have_their_requests() {
+    for (setting, kind) in
+        [("protocol multi-paxos", MessageKind::VoteReply), ("protocol raft", MessageKind::ReadIndexReply)]
+    {
+        let steps = "at 0ms timeout S1\nat 200ms read x from S2\nread x from S3 by C2\nat 400ms mark end";
+        let text = format!("raft 1\nservers 3\nclients 2\n{setting}\nset reads index\nset fsync 5ms\n{steps}");
+        let mut walk = Walk::from_start(&parse(&text).unwrap().scenario.into());
+        let mut flights = BTreeMap::new();
+        while walk.next().is_some() {
+            flights.extend(walk.world().flights().into_iter().map(|flight| (flight.id, flight.clone())));
+        }
+
+        let replies = Vec::from_iter(flights.values().filter(|flight| flight.kind() == kind));
+        assert_eq!(replies.len(), 2, "{setting}");
+        for reply in replies {
+            let request = &flights[&reply.request.unwrap()];
+            assert_eq!((request.kind(), request.from), (request_of(kind), reply.to), "{setting}");
+            assert!(request.due < reply.sent, "{setting}");
+        }
     }
 }

@@ -20,9 +20,6 @@ use raft_sim_scenario::MessageKind;
 use super::seeking::is_listed;
 use super::{Drive, Playback};
 
-/// The number of requests that are replayed in search of the one that caused a reply. Only a slow disk needs several.
-const MAX_TRIED_REQUESTS: usize = 8;
-
 /// The message whose card is open, and the way that has led to it.
 pub(super) struct Following {
     message: Followed,
@@ -343,19 +340,14 @@ fn request_of(timeline: &Timeline, reply: &Flight) -> Option<EarlierMessage> {
         return None;
     }
 
-    // The candidates came the opposite way, and arrived before the reply left.
-    let candidates = timeline.records().iter().rev().filter_map(|record| match &record.what {
-        What::Arrived(trip) if trip.from == reply.to && trip.to == reply.from && record.at <= reply.sent => {
-            Some(Followed::new(trip.id, record.event.saturating_sub(1)))
-        }
-        _ => None,
-    });
+    let request = reply.request?;
+    let is_arrival = |record: &&Record| matches!(record.what, What::Arrived(trip) if trip.id == request);
+    let arrival = timeline.records().iter().rfind(is_arrival)?;
+    let message = Followed::new(request, arrival.event.saturating_sub(1));
 
-    candidates.take(MAX_TRIED_REQUESTS).find_map(|message| {
-        let leg = exchange::follow(timeline, message)?;
-        let has_caused_reply = leg.next?.message.id == reply.id;
-        has_caused_reply.then_some(EarlierMessage { message, arrival: leg.end? })
-    })
+    // A step forward must lead back to this reply, and not to its duplicate.
+    let leg = exchange::follow(timeline, message)?;
+    (leg.next?.message.id == reply.id).then_some(EarlierMessage { message, arrival: leg.end? })
 }
 
 /// Returns false if a change of the run has given the number of a message to another one.

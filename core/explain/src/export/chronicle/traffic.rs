@@ -1,7 +1,7 @@
 //! The messages of a story, and the choice of those that its sequence diagram shows.
 //!
 //! A message is shown if it brings news, or if a stop is about it. A request and its reply are shown together. The
-//! others are *routine*, such as a heartbeat that changes nothing.
+//! others are *idle*: heartbeats and repetitions that change nothing, and their replies.
 
 use alloc::vec::Vec;
 
@@ -10,7 +10,6 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
 use raft_sim_picture::cause::Cause;
-use raft_sim_picture::moment::request_of;
 use raft_sim_picture::stroke::Stroke;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
@@ -18,7 +17,7 @@ use raft_sim_scenario::text::Text;
 use crate::message::{outcome, value_of};
 use crate::storyboard::Move;
 
-/// The number of earlier messages among which one looks for its request, or for an equal message.
+/// The number of earlier messages among which one looks for an equal message.
 const MAX_LOOK_BACK: usize = 200;
 
 /// A message of the story.
@@ -64,7 +63,7 @@ pub(in crate::export) fn of(moves: &[Move], in_flight: Vec<Trip>, causes: &[&Cau
     for message in &mut all {
         message.is_shown |= causes.iter().any(|cause| cause.has(message.trip.id));
     }
-    join_replies(&mut all, moves);
+    join_replies(&mut all);
 
     // A story that has only heartbeats is about them.
     if !all.iter().any(|message| message.is_shown) {
@@ -74,13 +73,14 @@ pub(in crate::export) fn of(moves: &[Move], in_flight: Vec<Trip>, causes: &[&Cau
 }
 
 /// Joins each reply with its request, and shows all messages of a request if it shows one.
-fn join_replies(all: &mut [Sent], moves: &[Move]) {
-    // A server answers in the order of the requests, but the network can reorder its replies.
-    let mut in_sending_order: Vec<usize> = (0..all.len()).collect();
-    compact::sort_by_key(&mut in_sending_order, |index| all[*index].trip.id);
+fn join_replies(all: &mut [Sent]) {
+    let mut in_sending_order: Vec<(u64, usize)> = all.iter().map(|message| message.trip.id).zip(0..).collect();
+    compact::sort_by_key(&mut in_sending_order, |(id, _)| *id);
+    // A request is missing if it has arrived before the first move, or if a load hides it.
+    let index_of = |id| Some(in_sending_order[in_sending_order.binary_search_by_key(&id, |(id, _)| *id).ok()?].1);
 
-    for (number, &index) in in_sending_order.iter().enumerate() {
-        let Some(request) = find_request(&all[index].trip, &in_sending_order[..number], all, moves) else { continue };
+    for &(_, index) in &in_sending_order {
+        let Some(request) = all[index].trip.request.and_then(index_of) else { continue };
         all[index].request = Some(request);
         all[request].reply.get_or_insert(index);
         all[request].is_shown |= all[index].is_shown;
@@ -89,73 +89,6 @@ fn join_replies(all: &mut [Sent], moves: &[Move]) {
     for index in 0..all.len() {
         all[index].is_shown |= all[index].request.is_some_and(|request| all[request].is_shown);
     }
-}
-
-/// Returns the index of the request that a message answers. `earlier` has those of the messages sent before it.
-fn find_request(reply: &Trip, earlier: &[usize], all: &[Sent], moves: &[Move]) -> Option<usize> {
-    let sending_step = moves.partition_point(|step| step.sent.end <= reply.id);
-
-    // A duplicate answers the same request as its original.
-    let is_in_flight = |other: &&Sent| other.end.is_none_or(|end| end.step > sending_step);
-    let mut in_flight = earlier.iter().map(|index| &all[*index]).filter(is_in_flight);
-    if let Some(original) = find_original(reply, &moves.get(sending_step)?.records, &mut in_flight) {
-        return original.request;
-    }
-
-    let ended_count = all.partition_point(|other| other.end.is_some_and(|end| end.step <= sending_step));
-    let is_possible = |index: &usize| {
-        let Sent { trip, end, .. } = &all[*index];
-        let has_arrived = end.is_some_and(|end| !end.is_lost);
-        has_arrived && trip.from == reply.to && trip.to == reply.from && answers(reply.kind, trip.kind)
-    };
-    let mut possible = (ended_count.saturating_sub(MAX_LOOK_BACK)..ended_count).filter(is_possible);
-
-    // Most replies leave when their request arrives, and a client waits only for its latest request.
-    let latest = possible.clone().next_back()?;
-    if all[latest].end?.step == sending_step || reply.kind == MessageKind::Answer {
-        return Some(latest);
-    }
-
-    // The others wait for the disk, and leave in the order of their requests.
-    possible.find(|index| awaits(&all[*index], reply, moves)).or(Some(latest))
-}
-
-/// Returns true if a request has had no reply yet, and this one fits it.
-fn awaits(request: &Sent, reply: &Trip, moves: &[Move]) -> bool {
-    let (asked, confirmed) = (request.trip.gist.last().index, reply.gist.last().index);
-    let has_fitting_index = match reply.kind {
-        MessageKind::AppendReply => asked == confirmed,
-        MessageKind::StreamAck => asked <= confirmed,
-        _ => true,
-    };
-
-    let ignores =
-        |record: &Record| matches!(record.what, What::Decided(_, Note::IgnoresLate { .. } | Note::StreamBreaks { .. }));
-    let was_ignored = request.end.is_some_and(|end| moves[end.step].records.iter().any(ignores));
-    request.reply.is_none() && request.trip.gist.term() == reply.gist.term() && has_fitting_index && !was_ignored
-}
-
-/// Returns the original of a message, if the records of its sending say that it is a duplicate.
-fn find_original<'a>(
-    message: &Trip,
-    records: &[Record],
-    in_flight: &mut dyn Iterator<Item = &'a Sent>,
-) -> Option<&'a Sent> {
-    let copy = records.iter().find_map(|record| match record.what {
-        What::Duplicated(copy) if copy.id == message.id => Some(copy),
-        _ => None,
-    })?;
-
-    // The record has the time at which the original was sent, which a later release can shift.
-    let look = |trip: &Trip| (trip.from, trip.to, trip.kind, trip.gist);
-    let equal = in_flight.filter(|other| look(&other.trip) == look(&copy));
-    equal.min_by_key(|other| other.trip.sent.0.abs_diff(copy.sent.0))
-}
-
-fn answers(reply: MessageKind, request: MessageKind) -> bool {
-    use MessageKind::{AppendReply, Heartbeat, Snapshot};
-    let is_usual_reply = reply != request && request_of(reply) == request;
-    is_usual_reply || matches!((reply, request), (AppendReply, Heartbeat | Snapshot))
 }
 
 /// Returns true for the kinds of messages that a leader and its followers exchange for ever.

@@ -44,7 +44,7 @@ impl DrawnMessages {
         let all: Vec<DrawnMessage> = all.collect();
         let total = all.len();
 
-        let routine_ids = excerpt.routine_messages();
+        let routine_ids = excerpt.idle_messages();
         let mut others = Sampler { total: total - routine_ids.len(), quota: max, seen: 0 };
         let room = if wanted == Routine::None { 0 } else { max.saturating_sub(others.total) };
         let mut routine = Sampler { total: routine_ids.len(), quota: room, seen: 0 };

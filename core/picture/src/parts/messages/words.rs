@@ -33,9 +33,7 @@ pub fn exchange(message: &MessageState<'_>, parts: ShownParts) -> Text {
     match request_of(message.kind) {
         MessageKind::Vote if !parts.has(RaftPart::Terms) => text!("Are you there?"),
         MessageKind::Vote if !parts.has(RaftPart::Names) => text!("vote request"),
-        MessageKind::Append | MessageKind::Stream if message.is_routine && !message.has_unknown_request => {
-            text::HEARTBEAT.into()
-        }
+        MessageKind::Append | MessageKind::Stream if message.is_routine => text::HEARTBEAT.into(),
         MessageKind::Append if !parts.has(RaftPart::Names) => text!("copy"),
         MessageKind::Request if message.is_reply() => text!("answer"),
         MessageKind::Request => text!("request"),
@@ -45,7 +43,7 @@ pub fn exchange(message: &MessageState<'_>, parts: ShownParts) -> Text {
 
 /// Returns true if two messages agree in all that [`exchange`] reads, which is cheaper to find out than their names.
 pub fn are_alike(a: &MessageState<'_>, b: &MessageState<'_>) -> bool {
-    let key = |it: &MessageState<'_>| (it.kind, it.is_routine, it.has_unknown_request, it.is_reply());
+    let key = |it: &MessageState<'_>| (it.kind, it.is_routine, it.is_reply());
     a.body.is_none() && b.body.is_none() && key(a) == key(b)
 }
 
