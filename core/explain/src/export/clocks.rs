@@ -41,7 +41,7 @@ pub fn shiviz(excerpt: &Excerpt) -> String {
 struct ShivizLog {
     out: String,
     clocks: BTreeMap<Place, VectorClock>,
-    /// The messages that are not sent yet, in order.
+    /// The messages that are not sent yet, ordered by their times and numbers.
     unsent: VecDeque<Trip>,
     /// The clock of the sender of each message, at the time of sending.
     sender_clocks: BTreeMap<u64, VectorClock>,
@@ -80,7 +80,7 @@ impl ShivizLog {
             _ => None,
         };
         if let Some(trip) = arrived
-            && let Some(index) = self.unsent.iter().position(|other| other.id == trip.id)
+            && let Ok(index) = self.unsent.binary_search_by_key(&(trip.sent, trip.id), |other| (other.sent, other.id))
         {
             // The message took no time, so `send_before` has not sent it.
             self.unsent.remove(index);

@@ -234,29 +234,57 @@ fn note(excerpt: &Excerpt, index: usize) -> Option<Item> {
 
 /// Escapes characters that end a statement, begin a comment or could be markup.
 fn escape_mermaid(text: &str) -> String {
-    let escaped = escaped_with(
-        text,
-        |c| matches!(c, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '`' | '\\' | '{' | '}'),
-        |c| format!("#{};", u32::from(c)),
-    );
+    let escaped = escaped_with(text, |_, c| "#;<>&\"%`\\{}".contains(c).then(|| format!("#{};", u32::from(c))));
     // At the start of a text, Mermaid takes this word for an option.
     escaped.replace("wrap:", "wrap#58;")
 }
 
-/// Escapes characters that begin markup.
+/// Escapes characters that begin markup. Some signs are markup only at the start or in pairs, as in `= Heading` and
+/// `--struck out--`.
 fn escape_plantuml(text: &str) -> String {
-    let is_plain = |c: char| !c.is_ascii() || c.is_ascii_alphanumeric() || " .,:;()'=@§+-?".contains(c);
-    escaped_with(&text.replace("--", "- -"), |c| !is_plain(c), |c| format!("<U+{:04X}>", u32::from(c)))
+    escaped_with(text, |offset, c| {
+        let before = &text[..offset];
+        let after = &text[offset + c.len_utf8()..];
+        let is_plain = match c {
+            '-' | '=' | '.' | ':' => !before.trim().is_empty() && !before.ends_with(c) && !after.starts_with(c),
+            _ => !c.is_ascii() || c.is_ascii_alphanumeric() || " ,;()'@+?".contains(c),
+        };
+
+        // When it wraps a text, PlantUML reads `\t` and `\n` even after an escape. A space without width parts them.
+        let separator = if c == '\\' { "<U+200B>" } else { "" };
+        (!is_plain).then(|| format!("<U+{:04X}>{separator}", u32::from(c)))
+    })
 }
 
-fn escaped_with(text: &str, is_special: impl Fn(char) -> bool, code: impl Fn(char) -> String) -> String {
+/// Replaces each character for which `code` has a text. It also gets the character's byte offset.
+fn escaped_with(text: &str, code: impl Fn(usize, char) -> Option<String>) -> String {
     let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            c if c.is_control() => out.push(' '),
-            c if is_special(c) => out.push_str(&code(c)),
-            c => out.push(c),
+    for (offset, c) in text.char_indices() {
+        match code(offset, c) {
+            _ if c.is_control() => out.push(' '),
+            Some(code) => out.push_str(&code),
+            None => out.push(c),
         }
     }
     in_direction_of(text, &out)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn plantuml_gets_each_sign_of_a_text_and_no_markup() {
+        for (text, escaped) in [
+            ("S1: x=1, a pre-vote (§5.2).", "S1: x=1, a pre-vote (§5.2)."),
+            ("use --force-new", "use <U+002D><U+002D>force-new"),
+            ("=SUM(1)", "<U+003D>SUM(1)"),
+            ("== a ==", "<U+003D><U+003D> a <U+003D><U+003D>"),
+            ("..so..", "<U+002E><U+002E>so<U+002E><U+002E>"),
+            (": a", "<U+003A> a"),
+            ("C:\\temp", "C:<U+005C><U+200B>temp"),
+        ] {
+            assert_eq!(escape_plantuml(text), escaped);
+        }
+    }
 }

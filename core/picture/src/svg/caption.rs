@@ -14,9 +14,6 @@ use crate::view::View;
 const FONT: Font = Font::regular(18.0);
 const LINE_HEIGHT: f64 = 25.0;
 
-/// A longer caption would be higher than the picture.
-const MAX_LINES: usize = 20;
-
 /// The space above the caption and on each side.
 const MARGIN: f64 = 8.0;
 
@@ -48,18 +45,39 @@ pub fn caption_elements(text: &str, view: &View<'_>) -> Vec<String> {
     elements
 }
 
-/// Breaks a caption into lines. The last line takes all the rest, and ends with `…` if that is too long.
+/// Breaks a caption into lines. A word that is wider than a line can break after any letter.
 fn wrap(text: &str, width: f64) -> Vec<String> {
-    // Each line keeps room for one more character, such as a punctuation mark.
-    let fits = |line: &str, word: &str| FONT.width(line) + FONT.width(word) + FONT.size <= width;
+    let words = text.split_inclusive(|letter| letter == ' ' || letter >= FIRST_CJK);
+    let pieces = words.flat_map(|word| {
+        let is_too_wide = FONT.width(word.trim_end()) > width;
+        word.split_inclusive(move |_| is_too_wide)
+    });
 
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split_inclusive(|letter| letter == ' ' || letter >= FIRST_CJK) {
-        let must_stay_on_line = lines.len() == MAX_LINES || word.starts_with(CJK_PUNCTUATION);
+    for piece in pieces {
+        // Each line keeps room for one more character, which only punctuation may use.
+        let room = if piece.starts_with(CJK_PUNCTUATION) { width } else { width - FONT.size };
         match lines.last_mut() {
-            Some(line) if must_stay_on_line || fits(line, word) => line.push_str(word),
-            _ => lines.push(word.into()),
+            Some(line) if piece == " " || FONT.width(line) + FONT.width(piece) <= room => line.push_str(piece),
+            _ => lines.push(piece.into()),
         }
     }
-    lines.into_iter().map(|line| FONT.fit(line.trim_end().into(), width)).collect()
+    lines.iter().map(|line| line.trim_end().into()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_letter_of_a_caption_is_on_a_line_that_fits() {
+        let url = ["See https://example.org/", &"a-long-path/".repeat(20), " for more."].concat();
+        for text in [url, "ผู้นำ".repeat(60), "领导者。".repeat(500), "。".repeat(99), "A word. ".repeat(250)]
+        {
+            let lines = wrap(&text, 600.0);
+            assert_eq!(lines.concat().replace(' ', ""), text.replace(' ', ""));
+            assert!(lines.iter().all(|line| FONT.width(line) <= 600.0), "{lines:?}");
+        }
+        assert!(wrap(&"A word. ".repeat(250), 600.0).iter().all(|line| line.ends_with(['A', '.'])));
+    }
 }
