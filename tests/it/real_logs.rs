@@ -185,7 +185,7 @@ fn line(form: Form, cluster: u64, (at, server, term, event): Change) -> String {
 
 /// Returns the changes in a run that real systems log.
 fn changes(text: &str, until: Option<Time>) -> Vec<Change> {
-    let trace = write(Arc::new(parse(text).expect("a scenario").scenario), until, 1_000_000);
+    let trace = write(Arc::new(parse(text).expect("a scenario").scenario), until, 1_000_000).text;
     let field = |line: &str, name: &str| -> Option<String> {
         let (_, rest) = line.split_once(&format!("\"{name}\":"))?;
         Some(rest.trim_start_matches(['"', 'S']).split(['"', ',', '}']).next()?.to_owned())

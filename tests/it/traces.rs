@@ -91,7 +91,7 @@ fn what_runs_right_is_a_trace_in_which_nothing_is_found() {
     }
     all.extend((0..30).map(|seed| (format!("chaos {seed}"), chaos::scenario(seed), Some(Time::seconds(10)))));
     for (name, scenario, until) in all {
-        let text = write(Arc::new(scenario), until, 1_000_000);
+        let text = write(Arc::new(scenario), until, 1_000_000).text;
         let report = check(&text, Some(Format::Lines)).unwrap_or_else(|error| panic!("{name}: {error}"));
         assert!(report.findings.is_empty(), "{name}: {:?}", report.findings);
     }
@@ -101,7 +101,7 @@ fn what_runs_right_is_a_trace_in_which_nothing_is_found() {
 #[test]
 fn a_lost_vote_is_a_second_vote() {
     let text = fs::read_to_string(root().join("core/library/scenarios/lost-vote.raft")).expect("a text");
-    let trace = write(Arc::new(parse(&text).expect("a scenario").scenario), None, 1_000_000);
+    let trace = write(Arc::new(parse(&text).expect("a scenario").scenario), None, 1_000_000).text;
     let report = check(&trace, None).expect("a trace");
     assert_eq!(report.findings[0].text, "S2 voted twice in term 2: for S1, then for S3");
 }
@@ -116,7 +116,7 @@ fn what_a_bug_breaks_is_found_in_its_trace() {
         ("no-prev-check", "log-matching"),
     ] {
         let text = fs::read_to_string(root().join(format!("core/library/scenarios/bugs/{bug}.raft"))).expect("a text");
-        let trace = write(Arc::new(parse(&text).expect("a scenario").scenario), None, 1_000_000);
+        let trace = write(Arc::new(parse(&text).expect("a scenario").scenario), None, 1_000_000).text;
         let report = check(&trace, None).unwrap_or_else(|error| panic!("{bug}: {error}"));
         let found: Vec<&str> = report.findings.iter().map(|found| found.rule.name()).collect();
         assert!(found.contains(&rule), "{bug}: {found:?}");

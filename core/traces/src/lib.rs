@@ -81,7 +81,7 @@ pub use rerun::rerun;
 pub use server::{Change, Server};
 pub use sightings::Sighting;
 pub use time_stamps::Moment;
-pub use write::write;
+pub use write::{WrittenTrace, write};
 
 use facts::{Basis, Event, Fact};
 use names::ServerNames;

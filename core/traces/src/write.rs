@@ -15,7 +15,46 @@ use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::run::Run;
 use raft_sim_engine::world::run::by_move::RunByMove;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, Protocol, Scenario};
+
+use crate::{MOST_BYTES, MOST_LINES};
+
+/// The room that stays free for the last line, and for the renaming of lost votes.
+const RESERVED_BYTES: usize = 4_096;
+
+/// The trace of a run.
+#[derive(Clone, Debug, Default)]
+pub struct WrittenTrace {
+    /// The lines.
+    pub text: String,
+    /// The time of the first move that is left out, because the reader would refuse a longer trace.
+    pub cut_at: Option<Time>,
+    lines: u64,
+}
+
+impl WrittenTrace {
+    /// Returns the sentence about a trace that is cut.
+    pub fn warning(&self) -> Option<Text> {
+        Some(text!(
+            "The trace ends at {time}, and the rest of the run is left out: a log has at most {size} MiB and {lines} lines.",
+            time = Text::verbatim(self.cut_at?),
+            size = MOST_BYTES / 1024 / 1024,
+            lines = MOST_LINES
+        ))
+    }
+
+    /// Adds the lines of a move if the reader accepts them all, and one more. Returns false otherwise.
+    fn add(&mut self, lines: &str) -> bool {
+        let count = self.lines + lines.lines().count() as u64;
+        let fits = count < MOST_LINES && self.text.len() + lines.len() + RESERVED_BYTES <= MOST_BYTES;
+        if fits {
+            self.text.push_str(lines);
+            self.lines = count;
+        }
+        fits
+    }
+}
 
 /// The last written state of a server.
 #[derive(Default)]
@@ -33,10 +72,10 @@ struct WrittenState {
 }
 
 /// Returns the trace of a scenario up to a time; without a time, up to its last step. `budget` limits the events.
-pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> String {
+pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> WrittenTrace {
     let mut trace = Trace::silent();
     let mut position = RunByMove::new(Run::new(scenario, &mut trace));
-    let mut out = String::new();
+    let mut out = WrittenTrace::default();
     let mut written: BTreeMap<ServerId, WrittenState> = BTreeMap::new();
 
     // The start of the run counts as an event.
@@ -44,9 +83,16 @@ pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> Str
     while remaining > 0 {
         let world = position.run().world();
         let ended = trace.ended_flights.replace(Vec::new()).unwrap_or_default();
+        let mut lines = String::new();
         for server in world.servers() {
             let received = ended.iter().rfind(|flight| flight.to == Place::Server(server.id));
-            written.entry(server.id).or_default().write_changes(world, server, received.map(Arc::as_ref), &mut out);
+            let state = written.entry(server.id).or_default();
+            state.mark_lost_votes(world, server, &mut out.text);
+            state.write_changes(world, server, received.map(Arc::as_ref), &mut lines);
+        }
+        if !out.add(&lines) {
+            out.cut_at = Some(world.now());
+            break;
         }
 
         if !position.is_inside_step() {
@@ -65,7 +111,7 @@ pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> Str
     if !world.checker().violations().is_empty()
         && let Some(first) = world.servers().first()
     {
-        out += &line(world.now(), first.id, "one-cluster", "");
+        out.text += &line(world.now(), first.id, "one-cluster", "");
     }
     out
 }
@@ -78,8 +124,6 @@ fn line(at: Time, server: ServerId, event: &str, fields: &str) -> String {
 impl WrittenState {
     /// Writes the changes of the last move, in which the server may have received a message.
     fn write_changes(&mut self, world: &World, server: &Server, received: Option<&Flight>, out: &mut String) {
-        self.mark_lost_votes(world, server, out);
-
         let mut write_line = |event: &str, fields: &str| out.push_str(&line(world.now(), server.id, event, fields));
         self.write_restarts(server, &mut write_line);
         if !server.is_up() {
@@ -232,4 +276,29 @@ fn with_received_entries(log: &Log, received: Option<&Flight>, wanted: Position)
         log.append_all(entries);
     }
     log
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_sim_scenario::parse;
+
+    use super::*;
+
+    #[test]
+    fn a_move_is_added_whole_and_only_while_the_last_line_has_room() {
+        let mut trace = WrittenTrace { lines: MOST_LINES - 3, ..WrittenTrace::default() };
+        assert_eq!(["a\nb\nc\n", "d\ne\n", "f\n"].map(|lines| trace.add(lines)), [false, true, false]);
+        assert_eq!(trace.text, "d\ne\n");
+    }
+
+    #[test]
+    #[ignore = "long: a trace of 64 MiB"]
+    fn the_trace_of_a_long_load_ends_within_the_limits_of_the_reader() {
+        let text =
+            "raft 1\nset load 10000/s\nset batch 1000\nset snapshot-every 1000\nat 0ms timeout S1\nat 80s mark end";
+        let trace = write(Arc::new(parse(text).expect("a scenario").scenario), None, usize::MAX);
+        assert!(trace.warning().is_some_and(|warning| warning.contains("at most 64 MiB")));
+        assert!((MOST_BYTES / 2..=MOST_BYTES).contains(&trace.text.len()));
+        assert!(trace.text.lines().count() as u64 <= MOST_LINES);
+    }
 }

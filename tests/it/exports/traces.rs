@@ -13,7 +13,7 @@ use super::stories::{MAX_EVENTS, State, Story};
 use super::{Faults, between};
 
 pub fn check(story: &Story, faults: &mut Faults) {
-    let trace = foreign_traces::write(story.scenario.clone(), None, MAX_EVENTS);
+    let trace = foreign_traces::write(story.scenario.clone(), None, MAX_EVENTS).text;
     let mut fault = |kind: &str, example: String| faults.add(kind, story.example(&example));
 
     for (id, states) in &story.states {
@@ -95,7 +95,7 @@ fn the_trace_of_a_library_story_has_a_violation_if_and_only_if_its_run_breaks_fi
         let (run, _) = Run::played(scenario.clone(), 1_000_000);
         let is_unsafe = !run.world().checker().violations().iter().all(is_about_clients);
 
-        let found = violations(&foreign_traces::write(Arc::new(scenario), None, 1_000_000));
+        let found = violations(&foreign_traces::write(Arc::new(scenario), None, 1_000_000).text);
         if found.is_empty() == is_unsafe {
             wrong.push(format!("{}: {found:?}", story.name));
         }
