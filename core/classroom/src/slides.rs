@@ -21,6 +21,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::Note;
+use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::export::{answer, choices};
 use raft_sim_explain::narration::{Line, Weight, line_at};
@@ -112,7 +113,11 @@ impl Deck {
         (self.translate)(self.labels.named(text.into()))
     }
 
+    /// Returns the words and the URL of a slide's link. Both are empty if no page could open it.
     fn link(&self, url: String) -> (String, String) {
+        if url.is_empty() || url.len() > MAX_LINK {
+            return Default::default();
+        }
         (self.localise(text!("Play from here")), url)
     }
 

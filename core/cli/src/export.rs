@@ -173,11 +173,15 @@ impl Export {
                 if story.protocol != Protocol::Raft {
                     note("a trace of Multi-Paxos has no entries and commits, because its checks are those of Raft");
                 }
-                foreign_traces::write(
+                let trace = foreign_traces::write(
                     story.without_labels().into(),
                     loaded.time(self.to),
                     until.states_within(MAX_EVENTS),
-                )
+                );
+                if let Some(warning) = trace.warning() {
+                    note(warning);
+                }
+                trace.text
             }
             Format::Report => export::report(story, until, MAX_EVENTS, "en", String::from),
             Format::Figure => export::linked(&self.figure(story)?, &self.link(Place::Scenario(story.clone()).into())?),
@@ -268,9 +272,15 @@ impl Export {
     }
 
     /// Returns the link to a moment of a run. Without a URL, it still opens when its picture is dropped on the page.
+    /// The link is empty if no page could open it.
     fn link(&self, route: Route) -> Result<String, String> {
         let base = configured_url(self.url.clone())?.unwrap_or_default();
-        Ok(format!("{base}{route}"))
+        let link = format!("{base}{route}");
+        if Route::parse(&link).is_err() {
+            note_missing_links(&self.input);
+            return Ok(String::new());
+        }
+        Ok(link)
     }
 
     /// Writes slides to the folder of `--out`, and their headings and notes to standard output.
@@ -306,7 +316,8 @@ impl Export {
         let link = self.link(Place::Scenario(story.clone()).into())?;
         let frames = (0..).map_while(|number| {
             let svg = reel.next_frame()?;
-            Some(export::linked(&svg, &format!("{link}&at={}", reel.moment(number))))
+            let link = if link.is_empty() { String::new() } else { format!("{link}&at={}", reel.moment(number)) };
+            Some(export::linked(&svg, &link))
         });
         let count = write_pictures(&folder, 0, frames)?;
         Ok(format!("{count} pictures, each to be shown for {} ms\n", FRAME.0 / 1_000))
@@ -316,6 +327,11 @@ impl Export {
 /// Says that an export does not have the whole story.
 pub fn note_shortfall(input: &Input, warning: &str) {
     note(format!("{}: {warning} Try \"raftlab check\".", input.file));
+}
+
+/// Says that the pictures of an export cannot reopen their run.
+pub fn note_missing_links(input: &Input) {
+    note(format!("{}: the story is too long for a link, so the export has no link that reopens it", input.file));
 }
 
 /// Reads the number of a stop, or a range of them.

@@ -11,13 +11,21 @@ use raft_sim_engine::share_link::{View, encode};
 use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, Walk};
 use raft_sim_scenario::document::DocumentKind;
 
-use crate::export::note_shortfall;
+use crate::export::{note_missing_links, note_shortfall};
 use crate::input::{Input, Loaded};
 use crate::output::files::{picture_name, write_pictures};
 use crate::output::note;
 
 /// Returns the slides of a scenario or a lesson. The run of a scenario lasts at least until `until`.
 pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, String> {
+    let deck = deck_of_document(input, until, base_url)?;
+    if deck.slides().iter().any(|slide| slide.link().is_empty()) {
+        note_missing_links(input);
+    }
+    Ok(deck)
+}
+
+fn deck_of_document(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, String> {
     // The argument translates texts, and `String::from` leaves them in English.
     let mut deck = Deck::new(String::from);
     let open = input.open()?;
@@ -43,7 +51,7 @@ pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, 
     let until = loaded.time(until).unwrap_or_default();
     let link = format!("{base_url}{}", Route::from(Place::Scenario(loaded.story.clone())));
     deck.set_library_story(has_library_captions(&loaded.story));
-    deck.add_run(&loaded.story, until, &link);
+    deck.add_run(&loaded.story, until, if Route::parse(&link).is_ok() { &link } else { "" });
     if let Some(failure) = deck.failure() {
         note_shortfall(input, failure);
     }

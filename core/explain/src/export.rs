@@ -35,7 +35,7 @@ pub use figure::{figure, stop_caption};
 pub use json::{json, to_json};
 pub use one_file::page_with_run;
 pub use quiz::{answer, choices};
-pub use raft_sim_picture::link::{MOST_PICTURE_BYTES, link_in, linked};
+pub use raft_sim_picture::link::{MOST_PICTURE_BYTES, is_exported, link_in, linked};
 pub use reel::{FRAME, MOST_FRAMES, Reel};
 pub use report::report;
 pub use sequence::{mermaid, plantuml};

@@ -3,6 +3,8 @@
 use alloc::format;
 use alloc::string::String;
 
+use raft_sim_engine::share_link::MAX_LINK;
+
 use crate::svg::escaped;
 
 /// The size up to which a picture is searched for its link.
@@ -14,15 +16,22 @@ const IN_SVG: (&str, &str) = ("<metadata id=\"raft-link\">", "</metadata>");
 /// The type and the keyword of the chunk with the link in a PNG. `www/film.js` writes it.
 const IN_PNG: &[u8] = b"tEXtRaft link\0";
 
-/// Returns an SVG with a link inserted after its first line.
+/// Returns an SVG with a link inserted after its first line. A link that is too long to open is stored as an empty one.
 pub fn linked(svg: &str, link: &str) -> String {
+    let link = if link.len() > MAX_LINK { "" } else { link };
     let (start, rest) = svg.split_at(svg.find('\n').map_or(0, |end| end + 1));
     format!("{start}{}{}{}\n{rest}", IN_SVG.0, escaped(link), IN_SVG.1)
 }
 
 /// Returns the link in the bytes of an SVG or a PNG, if the picture has one.
 pub fn link_in(picture: &[u8]) -> Option<String> {
-    if picture.starts_with(b"\x89PNG") { link_in_png(picture) } else { link_in_svg(picture) }
+    let link = if picture.starts_with(b"\x89PNG") { link_in_png(picture) } else { link_in_svg(picture) };
+    link.filter(|link| !link.is_empty())
+}
+
+/// Returns true for an SVG that [`linked`] has written, even if its link is empty.
+pub fn is_exported(svg: &str) -> bool {
+    link_in_svg(svg.as_bytes()).is_some()
 }
 
 fn link_in_png(picture: &[u8]) -> Option<String> {

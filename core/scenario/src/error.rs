@@ -11,7 +11,7 @@ use core::fmt;
 use raft_core::{ServerId, Time};
 
 use super::characters::{is_right_to_left, suggested};
-use super::{MAX_BYTES, MAX_SERVERS};
+use super::{MAX_BYTES, MAX_SERVERS, MAX_TIME};
 use crate::operation::ClientId;
 use crate::text::Text;
 
@@ -85,6 +85,8 @@ pub enum Problem {
     Backwards,
     /// The time of `at` is earlier than the previous step.
     Over(Time),
+    /// The times of the steps add up to this, which is beyond the longest run.
+    PastEnd(Time),
     /// Too many of something.
     TooMany(&'static str, usize),
     /// A text with too many characters.
@@ -196,6 +198,9 @@ impl Problem {
             Problem::TooFine => text!("\"{found}\" is not a whole number of microseconds", found),
             Problem::Backwards => text!("the range \"{found}\" does not go from low to high", found),
             Problem::Over(_) => text!("\"{found}\" is before the previous step", found),
+            Problem::PastEnd(sum) => {
+                text!("with \"{found}\", the steps take {sum} together", found, sum = Text::verbatim(sum))
+            }
             Problem::TooMany(what, _) => text!("too many {what}", what = *what),
             Problem::TooLong(_) => "this text is too long".into(),
             Problem::Reserved => text!("\"{found}\" is a word of the language", found),
@@ -235,6 +240,7 @@ impl Problem {
                 text!("write {forms}", forms = either([format!("{low}..{high}")]))
             }
             Problem::Over(earliest) => text!("write \"{time}\" or later", time = Text::verbatim(earliest)),
+            Problem::PastEnd(_) => text!("a run lasts at most {time}", time = Text::verbatim(MAX_TIME)),
             Problem::TooMany(_, most) => text!("at most {most} are allowed", most),
             Problem::TooLong(most) => text!("at most {most} characters are allowed", most),
             Problem::Reserved => "choose another key".into(),

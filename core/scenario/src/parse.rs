@@ -370,7 +370,7 @@ impl Parser {
             Trigger::After(time) => self.earliest + time,
             Trigger::When { .. } => self.earliest,
         };
-        if self.earliest > MAX_TIME { Err(Problem::Times(Time::ZERO, MAX_TIME)) } else { Ok(()) }
+        if self.earliest > MAX_TIME { Err(Problem::PastEnd(self.earliest)) } else { Ok(()) }
     }
 
     /// Keeps a mistake in a line from causing more in the lines below it.

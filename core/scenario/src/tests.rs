@@ -270,7 +270,10 @@ fn wrong_triggers() {
         "raft 1\nat 10ms\nwhen leader\nafter 2ms\nat 11ms",
         "5:4: \"11ms\" is before the previous step: write \"12ms\" or later",
     );
-    check_refused("raft 1\nat 86400s\nafter 1ms", "3:7: this time must be from 0ms to 86400s, not \"1ms\"");
+    check_refused(
+        "raft 1\nafter 50000s\nafter 50000s",
+        "3:7: with \"50000s\", the steps take 100000s together: a run lasts at most 86400s",
+    );
     check_refused("raft 1\nwen leader", "2:1: unknown statement \"wen\"; did you mean \"when\"?");
     check_refused("raft 1\nwhen leader whithin 2s", "2:13: unknown action \"whithin\"; did you mean \"within\"?");
     let steps = "after 1ms\n".repeat(2_001);

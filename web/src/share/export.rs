@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, Until};
@@ -39,6 +40,8 @@ enum Kind {
     Text(fn(&Excerpt) -> String),
     /// An export of the run from its start.
     Whole(fn(&Arc<Scenario>, Until, usize) -> String),
+    /// The changes of the servers from the start, as a log.
+    Trace,
     /// An animation as GIF.
     Gif,
 }
@@ -83,14 +86,7 @@ const FORMATS: [Format; 16] = [
     Format::new(texts::SHIVIZ, ".log", Kind::Data(export::shiviz)),
     Format::new(texts::TRANSCRIPT, ".txt", Kind::Text(|excerpt| export::transcript(excerpt, WITH_ROUTINE))),
     Format::new(texts::JSON, ".json", Kind::Data(export::json)),
-    Format::new(
-        texts::TRACE,
-        ".jsonl",
-        Kind::Whole(|story, until, budget| {
-            foreign_traces::write(story.clone(), until.time(), until.states_within(budget))
-        }),
-    )
-    .without_start(),
+    Format::new(texts::TRACE, ".jsonl", Kind::Trace).without_start(),
     Format::new(
         texts::REPORT,
         "-report.html",
@@ -245,6 +241,18 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
             let excerpt = Excerpt::for_programs(&story, from.unwrap_or_default(), until, MAX_EVENTS);
             excerpt.as_ref().map(render).map(saved_text)
         }
+        Kind::Trace => {
+            let trace = foreign_traces::write(story.clone(), end.time(), end.states_within(MAX_EVENTS));
+            let warning = trace.warning();
+            let text = saved_text(trace.text);
+            Some(
+                view! {
+                    <Shortfall warning />
+                    {text}
+                }
+                .into_any(),
+            )
+        }
         Kind::Whole(render) => Some(saved_text(render(&story, end, MAX_EVENTS))),
     };
     let Some(result) = result else { return view! { <TooLong /> }.into_any() };
@@ -296,8 +304,10 @@ fn SavedText(text: String, words: &'static str, file: String) -> impl IntoView {
 pub fn SavedPicture(svg: String, link: String, file: String) -> impl IntoView {
     let svg = export::linked(&svg, &link);
     let url = url_of("image/svg+xml", &svg);
+    let warning = (link.len() > MAX_LINK).then(|| Text::from(texts::NO_LINK_IN_PICTURE));
 
     view! {
+        <Shortfall warning />
         <div class="form-preview">
             <img src=url.clone() alt=t(texts::PREVIEW) />
         </div>

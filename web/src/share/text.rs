@@ -134,6 +134,8 @@ pub const SAVE: &str = "Save as a file";
 /// The warning below a link that no page opens.
 pub const TOO_LONG_LINK: &str =
     "This link is too long to open. Shorten your texts, or save the text below as a file with the extension .raft.";
+/// The warning above a picture that cannot reopen its run.
+pub const NO_LINK_IN_PICTURE: &str = "This story is too long for a link, so its picture cannot reopen it.";
 /// The button that creates a PNG.
 pub const PNG: &str = "Create a PNG";
 /// The button that saves the PNG.

@@ -22,7 +22,7 @@ pub fn PrintedSlides(deck: StoredValue<Deck>) -> impl IntoView {
         // In a PDF, a link that differs from the printed page only after the `#` would lead to a place in the PDF.
         let link = slide.link().replacen('#', if slide.link().contains('?') { "#" } else { "?#" }, 1);
         view! {
-            <a href=link>
+            <a href=(!link.is_empty()).then_some(link)>
                 <img src=url_of("image/svg+xml", &slide.svg()) alt=slide.heading().to_owned() on:load=on_load />
             </a>
         }

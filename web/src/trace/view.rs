@@ -94,7 +94,12 @@ fn TraceSource(desk: TraceDesk) -> impl IntoView {
     };
     let open_this_run = move |_| {
         let states = page.read(|playback| playback.until_present()).states_within(MAX_EVENTS);
-        desk.open_text(foreign_traces::write(page.scenario(), Some(page.now()), states));
+        let trace = foreign_traces::write(page.scenario(), Some(page.now()), states);
+        // A verdict on a part of the run would look like one on all of it.
+        match trace.warning() {
+            Some(warning) => desk.error.set(warning),
+            None => desk.open_text(trace.text),
+        }
     };
 
     let example = "{\"server\":\"S2\",\"event\":\"vote\",\"term\":5,\"for\":\"S1\"}";

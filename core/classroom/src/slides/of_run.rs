@@ -140,6 +140,7 @@ impl RunSlides<'_> {
     /// Returns the link to a stop in the viewer, or else to the present event.
     fn link(&self, stop: Option<&StopText>) -> String {
         match self.walk.stops().iter().position(|other| Some(other) == stop) {
+            _ if self.link.is_empty() => String::new(),
             Some(index) if self.opens_viewer => format!("{}&stop={}", self.link, index + 1),
             _ => format!("{}&event={}", self.link, self.walk.world().events()),
         }

@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use raft_sim_explain::export::link_in;
+use raft_sim_explain::export::is_exported;
 use tempfile::TempPath;
 
 use crate::source::is_input;
@@ -53,7 +53,7 @@ pub fn picture_name(number: usize) -> String {
 fn is_our_picture(path: &Path) -> bool {
     // The frames of early versions contain no link.
     let is_frame = |svg: &str| svg.starts_with("<svg ") && svg.contains(": the cluster at ");
-    path.is_file() && fs::read_to_string(path).is_ok_and(|svg| link_in(svg.as_bytes()).is_some() || is_frame(&svg))
+    path.is_file() && fs::read_to_string(path).is_ok_and(|svg| is_exported(&svg) || is_frame(&svg))
 }
 
 /// Fails if a file in an output folder exists and does not come from this program.

@@ -16,6 +16,7 @@ mod logs;
 mod manual;
 mod random_classes;
 mod seeds;
+mod sizes;
 mod slides;
 mod spreadsheets;
 mod stories;

@@ -6,7 +6,7 @@ use super::Document;
 use super::parse::{after_only, first_word};
 use crate::lex::{Line, Roster};
 use crate::parse::is_trigger;
-use crate::{Class, tokens};
+use crate::{Class, MAX_BYTES, tokens};
 
 /// Returns true if any line has a comment.
 pub fn has_comments(text: &str) -> bool {
@@ -14,10 +14,13 @@ pub fn has_comments(text: &str) -> bool {
 }
 
 /// Returns the text in canonical form; `None` if it has errors. A text with comments is only repaired and indented.
+///
+/// The result can always be read again: a text that would grow beyond [`MAX_BYTES`] is only repaired.
 pub fn formatted(text: &str) -> Option<String> {
     let text = Document::repaired(text).ok()?;
     let text = text.strip_prefix('\u{FEFF}').unwrap_or(&text);
-    Some(if has_comments(text) { indented(text) } else { Document::parse(text).ok()?.format() })
+    let tidy = if has_comments(text) { indented(text) } else { Document::parse(text).ok()?.format() };
+    Some(if tidy.len() <= MAX_BYTES { tidy } else { text.into() })
 }
 
 /// Indents the lines under each trigger, such as `at 5ms`, and collapses repeated blank lines.
