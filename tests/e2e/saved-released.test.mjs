@@ -8,6 +8,8 @@ import { fileURLToPath } from "node:url";
 import { pages } from "./lib/browser.mjs";
 import { settled } from "./lib/place.mjs";
 import { button, scenario, state, until } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
+import { write } from "./lib/program.mjs";
 import { dialog, names, openSaved } from "./lib/saved.mjs";
 import { chooseForm } from "./lib/share.mjs";
 import { says } from "./lib/viewer.mjs";
@@ -70,6 +72,27 @@ test("a boxed embed of 0.1.12 is found by its story's title, and keeps its id", 
 
   await inline.check();
   assert.equal(await page.getByRole("textbox", { name: "Id for your links" }).inputValue(), "raft-first");
+});
+
+test("the scenario and the program that 0.1.13 has set aside can be restored", async (t) => {
+  const page = await openWithStorageOf(t, "0.1.13", "#s2.IvW4vAU0WO34v&at=157.604ms&in=tools");
+  const restore = (line) => button(page.locator(".versions .with").filter({ hasText: line }), "Restore it").click();
+
+  await page.getByRole("tab", { name: "Text" }).click();
+  await restore("# My own scenario.");
+  await poll(
+    "the scenario is back",
+    () => page.getByRole("textbox", { name: "Text of this run" }).inputValue(),
+    (text) => text === "raft 1\n# My own scenario.\nservers 3\nat 0ms timeout S1\n",
+  );
+
+  const editor = await write(page);
+  await restore("// My own program.");
+  await poll(
+    "the program is back",
+    () => editor.innerText(),
+    (code) => code.trim() === "// My own program.",
+  );
 });
 
 /** Checks the two runs of 0.1.12, of which that version could open only the first. */

@@ -10,7 +10,10 @@ import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { eventually, place } from "./lib/place.mjs";
+import { button } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
 import { loadAnew, typeOver } from "./lib/reuse.mjs";
+import { serveSite } from "./lib/server.mjs";
 
 const openPage = pages({ before, after });
 
@@ -39,4 +42,33 @@ test("each released form of URL opens the same place at the same moment", { time
       assert.deepEqual(await eventually(() => place(page), expected), expected);
     });
   }
+});
+
+test("a released link with a diagram shows that diagram", async (t) => {
+  const urls = ROWS.map((row) => JSON.parse(row).url).filter((url) => url.includes("&diagram="));
+  assert.equal(urls.length, 3);
+  for (const url of urls) {
+    const page = await openPage(t, { hash: url, reducedMotion: "reduce" });
+    const chosen = page.getByRole("combobox", { name: "View of the story" }).locator("option:checked");
+    await poll(
+      `the diagram of ${url}`,
+      () => chosen.textContent(),
+      (name) => url.endsWith(`&diagram=${name.toLowerCase()}`),
+    );
+  }
+});
+
+test("the released snippets of a sandbox open at their moment, with the action buttons", async (t) => {
+  const text = readFileSync(new URL("../embeds/v1/sandbox.html", import.meta.url), "utf8");
+  const site = await serveSite({ "/": text.replaceAll("{PLAYGROUND}", openPage.server.url()) });
+  t.after(site.close);
+  const viewport = { width: 800, height: 1400 };
+  const page = await openPage(t, { url: site.url(), wait: null, viewport, reducedMotion: "reduce" });
+
+  for (const frame of ["raft-playground iframe", "body > iframe"]) {
+    await button(page.frameLocator(frame), "Crash leader").waitFor();
+    await button(page.frameLocator(frame), /^Write x=/).waitFor();
+  }
+  const { t: time, digest } = await page.locator("raft-playground").evaluate((embed) => embed.state());
+  assert.deepEqual([time, digest], [1_000_000, "d66656158e924f3f"]);
 });

@@ -3,6 +3,7 @@
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
 
+mod traces;
 mod urls;
 mod why;
 
