@@ -15,7 +15,7 @@ use raft_sim::explain::why::{Answer, Question};
 use raft_sim::explain::{exchange, figure_2, situation};
 use raft_sim::explore::Chance;
 use raft_sim::formats::{exam_files, share_link, slides};
-use raft_sim::possible_logs::exam::ExamPlan;
+use raft_sim::possible_logs::exam::Exam;
 use raft_sim::scenario::document::Document;
 use raft_sim::scenario::{Scenario, highlighting};
 use raft_sim::timeline::Timeline;
@@ -54,7 +54,7 @@ fn write_outputs() {
     let mut out = Output::create(&folder, "exams");
     for edition in ["", "2."] {
         for level in ["easy", "medium", "hard"] {
-            let exam = ExamPlan::read(&format!("#exam={edition}mixed.{level}.30.4711")).unwrap();
+            let exam = Exam::read(&format!("#exam={edition}mixed.{level}.30.4711")).unwrap();
             out.text("key", exam_files::key_page(&exam, &exam.sheet(1), ""));
         }
     }

@@ -9,9 +9,7 @@ use alloc::string::String;
 use raft_sim_explain::export::escaped;
 
 pub use self::moodle::moodle_xml;
-use crate::possible_logs::exam::{
-    AnswerField, AnswerSheet, Edition, Exam, ExamPlan, Misconception, Sheet, SheetQuestion,
-};
+use crate::possible_logs::exam::{AnswerField, Edition, Exam, Misconception, Question, Sheet};
 
 const STYLE: &str = "body{font:11pt/1.4 system-ui,sans-serif;max-width:48rem;margin:1rem auto;padding:0 1rem}\
     h1{font-size:16pt}section{break-inside:avoid;border-top:1px solid #888;padding:.2em 0 .8em}p{margin:.5em 0}\
@@ -26,7 +24,7 @@ const NAME_BLANK: usize = 36;
 const INDEX_BLANK: usize = 6;
 
 /// Returns a web page with the questions.
-pub fn sheet_page(sheet: &AnswerSheet) -> String {
+pub fn sheet_page(sheet: &Sheet) -> String {
     let mut html = head("Questions about Raft", sheet);
     html += &format!("<p>Name: {}</p>\n<p>{}</p>\n", "_".repeat(NAME_BLANK), sheet.rules());
     for (position, question) in sheet.questions().iter().enumerate() {
@@ -36,7 +34,7 @@ pub fn sheet_page(sheet: &AnswerSheet) -> String {
 }
 
 /// Returns a web page with the right answers, their reasons and runs, and the student's answers if the sheet has any.
-pub fn key_page(exam: &ExamPlan, sheet: &AnswerSheet, page: &str) -> String {
+pub fn key_page(exam: &Exam, sheet: &Sheet, page: &str) -> String {
     let mut answers = String::new();
     let mut sections = String::new();
     for (position, question) in sheet.questions().iter().enumerate() {
@@ -56,7 +54,7 @@ pub fn key_page(exam: &ExamPlan, sheet: &AnswerSheet, page: &str) -> String {
 }
 
 /// Returns a table with a link for each student, as CSV.
-pub fn class_links(exam: &ExamPlan, students: u32, page: &str) -> String {
+pub fn class_links(exam: &Exam, students: u32, page: &str) -> String {
     let mut csv = String::from("sheet,link\n");
     for student in 1..=students {
         csv += &format!("{student},\"{}{}\"\n", page.replace('"', "%22"), exam.sheet(student).link());
@@ -64,27 +62,7 @@ pub fn class_links(exam: &ExamPlan, students: u32, page: &str) -> String {
     csv
 }
 
-/// Returns [`sheet_page`] for a sheet of edition 1.
-pub fn sheet(sheet: &Sheet) -> String {
-    sheet_page(&sheet.into())
-}
-
-/// Returns [`key_page`] for a sheet of edition 1.
-pub fn key(exam: &Exam, sheet: &Sheet, page: &str) -> String {
-    key_page(&exam.into(), &sheet.into(), page)
-}
-
-/// Returns [`class_links`] for an exam of edition 1.
-pub fn links(exam: &Exam, students: u32, page: &str) -> String {
-    class_links(&exam.into(), students, page)
-}
-
-/// Returns [`moodle_xml`] for a sheet of edition 1.
-pub fn moodle(sheet: &Sheet, page: &str) -> String {
-    moodle_xml(&sheet.into(), page)
-}
-
-fn head(title: &str, sheet: &AnswerSheet) -> String {
+fn head(title: &str, sheet: &Sheet) -> String {
     let title = format!("{title}, sheet {}", sheet.name());
     let more = if sheet.edition() == Edition::First { "" } else { STYLE_OF_EDITION_2 };
     format!(
@@ -94,7 +72,7 @@ fn head(title: &str, sheet: &AnswerSheet) -> String {
 }
 
 /// Returns a question with the list items of its answer field, and the notes of a key below them.
-fn section(position: usize, question: &SheetQuestion, items: &str, notes: &str) -> String {
+fn section(position: usize, question: &Question, items: &str, notes: &str) -> String {
     let opening = format!(
         "<section><p><b>{}.</b> {}</p><div>{}<ul{}>",
         position + 1,
@@ -105,7 +83,7 @@ fn section(position: usize, question: &SheetQuestion, items: &str, notes: &str) 
     opening + items + "</ul></div>" + notes + "</section>\n"
 }
 
-fn has_letters(question: &SheetQuestion) -> bool {
+fn has_letters(question: &Question) -> bool {
     matches!(question.field, AnswerField::OneOf(_))
 }
 
@@ -117,8 +95,8 @@ fn blank_field(field: &AnswerField) -> String {
 }
 
 /// Returns the answer field with the right answer. Each wrong answer with a letter names its misconceptions.
-fn solved_field(question: &SheetQuestion) -> String {
-    let SheetQuestion { field, right, .. } = question;
+fn solved_field(question: &Question) -> String {
+    let Question { field, right, .. } = question;
     if let AnswerField::Index(_) = field {
         return format!("<li>Up to index <b>{right}</b></li>");
     }
@@ -137,7 +115,7 @@ fn solved_field(question: &SheetQuestion) -> String {
 }
 
 /// Lists the wrong answers with their misconceptions, unless [`solved_field`] shows them already.
-fn typical_wrong_answers(question: &SheetQuestion) -> String {
+fn typical_wrong_answers(question: &Question) -> String {
     let mut html = String::new();
     if !has_letters(question) {
         for (wrong, causes) in &question.wrong {
@@ -152,7 +130,7 @@ fn typical_wrong_answers(question: &SheetQuestion) -> String {
 }
 
 /// Returns the logs. Their style is in attributes, because a question in Moodle has no style sheet.
-fn table(question: &SheetQuestion) -> String {
+fn table(question: &Question) -> String {
     let rows = question.rows();
     if rows.is_empty() {
         return String::new();
@@ -176,7 +154,7 @@ fn table(question: &SheetQuestion) -> String {
     html + "</tr></table>"
 }
 
-fn reason(question: &SheetQuestion, page: &str) -> String {
+fn reason(question: &Question, page: &str) -> String {
     let link = escaped(&[page, &question.link()].concat());
     let words = question.proof.words();
     format!("<p>{} <a href=\"{link}\">{words}</a></p>", escaped(&question.reason))

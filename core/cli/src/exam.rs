@@ -7,8 +7,8 @@ use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueEnum, value_parser};
 use raft_sim_classroom::exam_files;
 use raft_sim_classroom::possible_logs::exam::{
-    AnswerField, AnswerSheet, Edition, ExamPlan, Level, MOST_OWN_QUESTIONS, MOST_QUESTIONS, MOST_STUDENTS,
-    Misconception, OwnQuestion, QuestionKind, SheetQuestion, letter,
+    AnswerField, Edition, Exam, Level, MOST_OWN_QUESTIONS, MOST_QUESTIONS, MOST_STUDENTS, Misconception, OwnQuestion,
+    Question, QuestionKind, Sheet, letter,
 };
 use serde_json::{Value, json};
 
@@ -24,7 +24,7 @@ const COMMON_SHEET: u32 = 0;
 
 /// Write exam questions with a key
 #[derive(Args)]
-pub struct Exam {
+pub struct WriteExam {
     /// Set the edition: 2 has checkboxes, numbers and changed rules, and its answers are hard to guess [default: 1]
     #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=2))]
     edition: Option<u8>,
@@ -77,7 +77,7 @@ enum ExamFormat {
     Moodle,
 }
 
-impl Exam {
+impl WriteExam {
     /// Prints the exam in one format.
     pub fn run(self, out: &mut Output) -> Outcome {
         let exam = self.plan()?;
@@ -100,7 +100,7 @@ impl Exam {
         Ok(ExitCode::SUCCESS)
     }
 
-    fn format_sheet(&self, exam: &ExamPlan, sheet: &AnswerSheet) -> Result<String, String> {
+    fn format_sheet(&self, exam: &Exam, sheet: &Sheet) -> Result<String, String> {
         let numbered = || sheet.questions().into_iter().zip(1..);
         Ok(match self.format {
             ExamFormat::Text => {
@@ -124,8 +124,8 @@ impl Exam {
     }
 
     /// Builds the plan from the text that its link has, such as `2.mixed.medium.30.7`. Edition 1 has no prefix.
-    fn plan(&self) -> Result<ExamPlan, String> {
-        let Exam { kind, level, questions, seed, own, .. } = self;
+    fn plan(&self) -> Result<Exam, String> {
+        let WriteExam { kind, level, questions, seed, own, .. } = self;
         let is_first_edition = self.edition != Some(2);
         if is_first_edition && kind == QuestionKind::Rule.name() {
             return Err("edition 1 has no --kind rule: add --edition 2".into());
@@ -140,7 +140,7 @@ impl Exam {
         let edition = if is_first_edition { "" } else { "2." };
         // `read` refuses an exam without questions, but `--questions 0` is valid with `--own`, so it is set afterwards.
         let drawn = if own.is_empty() { *questions } else { (*questions).max(1) };
-        let exam = ExamPlan::read(&format!("{edition}{kind}.{level}.{drawn}.{seed}"));
+        let exam = Exam::read(&format!("{edition}{kind}.{level}.{drawn}.{seed}"));
         let mut exam = exam.map_err(|error| format!("--questions: {error}"))?;
         exam.count = *questions;
 
@@ -161,7 +161,7 @@ fn own_question(text: &str) -> Result<OwnQuestion, String> {
     OwnQuestion::read(text)
 }
 
-fn question_text(number: usize, question: &SheetQuestion) -> String {
+fn question_text(number: usize, question: &Question) -> String {
     let boxes = question.field.boxes().into_iter();
     let answer_field: String = match question.field {
         AnswerField::OneOf(_) => boxes.map(|words| format!("   {words}\n")).collect(),
@@ -179,7 +179,7 @@ fn question_text(number: usize, question: &SheetQuestion) -> String {
 ///    S1    [1][1][2]
 ///    S2    [1]
 /// ```
-fn logs_text(question: &SheetQuestion) -> String {
+fn logs_text(question: &Question) -> String {
     let rows = question.rows();
     if rows.is_empty() {
         return String::new();
@@ -201,7 +201,7 @@ fn logs_text(question: &SheetQuestion) -> String {
     text
 }
 
-fn key_text(number: usize, question: &SheetQuestion, page: &str) -> String {
+fn key_text(number: usize, question: &Question, page: &str) -> String {
     let right = match question.field {
         AnswerField::OneOf(_) => question.field.boxes().swap_remove(question.right),
         _ => question.field.words(question.right),
@@ -220,13 +220,13 @@ fn key_text(number: usize, question: &SheetQuestion, page: &str) -> String {
     text + &format!("   {page}{}\n", question.link())
 }
 
-fn sheet_json(exam: &ExamPlan, sheet: &AnswerSheet, page: &str) -> Value {
+fn sheet_json(exam: &Exam, sheet: &Sheet, page: &str) -> Value {
     let questions: Value =
         sheet.questions().iter().map(|question| question_json(question, exam.edition, page)).collect();
     json!({ "exam": exam.link(), "sheet": sheet.name(), "rules": sheet.rules(), "questions": questions })
 }
 
-fn question_json(question: &SheetQuestion, edition: Edition, page: &str) -> Value {
+fn question_json(question: &Question, edition: Edition, page: &str) -> Value {
     let rows = question.rows();
     let field = &question.field;
     let logs = rows.iter().map(|row| row.terms.iter().map(|term| term.0).collect::<Vec<_>>());
@@ -251,7 +251,7 @@ fn question_json(question: &SheetQuestion, edition: Edition, page: &str) -> Valu
     object
 }
 
-fn choices_json(question: &SheetQuestion) -> Vec<Value> {
+fn choices_json(question: &Question) -> Vec<Value> {
     let AnswerField::OneOf(texts) = &question.field else { return Vec::new() };
     let choice = |(index, text)| {
         let misconceptions = names(question.mistakes(index));

@@ -12,7 +12,7 @@ use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
 use raft_sim_classroom::class_list::{Count, LevelMark, Results, Row, Submission};
 use raft_sim_classroom::exercise::{Exercise, Verdict};
-use raft_sim_classroom::possible_logs::exam::ExamPlan;
+use raft_sim_classroom::possible_logs::exam::Exam;
 use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_scenario::document::DocumentKind;
 use serde::Serialize;
@@ -98,7 +98,7 @@ impl Grade {
     /// Judges every solution and prints a line for each.
     pub fn run(self, out: &mut Output) -> Outcome {
         if let Ok(Route { overlay: Some(Overlay::Exam(link)), .. }) = Route::parse(&self.exercise) {
-            let exam = ExamPlan::read(&link).map_err(|error| format!("link: {error}"))?;
+            let exam = Exam::read(&link).map_err(|error| format!("link: {error}"))?;
             return self.judge(|results, submission| results.add_answers(&exam, submission), out);
         }
 
@@ -163,7 +163,7 @@ fn json_row(results: &Results, index: usize, row: &Row) -> GradedRow {
         same_run_as: results.same_run(index),
         answers: answers(results, row).collect(),
         explanations: row.written.explanations.clone(),
-        marks: row.sheet_marks().map(|marks| ExamMarks {
+        marks: row.marks.as_ref().map(|marks| ExamMarks {
             sheet: marks.sheet.student,
             points: marks.points,
             misconceptions: marks.misconceptions().map(|(mistake, count)| (mistake.name(), count)).collect(),
@@ -201,7 +201,7 @@ fn print_row(results: &Results, index: usize, row: &Row, out: &mut Output) -> st
     write!(out, "{:<12}{}:{name} {}", row.word(), index + 1, row.reason())?;
     match &*results.same_run(index) {
         [] => writeln!(out)?,
-        same if row.sheet_marks().is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
+        same if row.marks.is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
         same => writeln!(out, "; same run as {}", same.join(", "))?,
     }
 

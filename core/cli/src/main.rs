@@ -86,7 +86,7 @@ enum Command {
     Rule(rule::Rule),
     Why(why::Why),
     Logs(logs::Logs),
-    Exam(exam::Exam),
+    Exam(exam::WriteExam),
     Grade(grade::Grade),
     Export(export::Export),
     Trace(trace::Trace),

@@ -1,7 +1,7 @@
 //! The fields in which a student answers a question.
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::exam::{AnswerField, SheetQuestion};
+use raft_sim_classroom::possible_logs::exam::{AnswerField, Question};
 use raft_sim_scenario::text::Text;
 
 use super::paper_view::{ExamQuestion, UP_TO};
@@ -14,7 +14,7 @@ use crate::text::language::{t, verbatim};
 pub fn OpenQuestion(
     /// Its position on the sheet, from 0.
     position: usize,
-    question: SheetQuestion,
+    question: Question,
     /// The answer as one number, in the encoding of its [`AnswerField`].
     answer: Signal<Option<usize>>,
     choose: Callback<Option<usize>>,

@@ -1,7 +1,7 @@
 //! The preview of an exam: each question with its key.
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::exam::{AnswerField, AnswerSheet, Misconception, SheetQuestion};
+use raft_sim_classroom::possible_logs::exam::{AnswerField, Misconception, Question, Sheet};
 
 use super::paper_view::{ExamPaper, ExamQuestion, UP_TO};
 use crate::state::app_state::use_page;
@@ -10,7 +10,7 @@ use crate::text::language::{t, verbatim};
 
 /// The questions of a sheet with their right answers.
 #[component]
-pub fn ExamKey(sheet: AnswerSheet) -> impl IntoView {
+pub fn ExamKey(sheet: Sheet) -> impl IntoView {
     let rules = sheet.rules();
     let questions = sheet.questions().into_iter().enumerate();
 
@@ -23,9 +23,9 @@ pub fn ExamKey(sheet: AnswerSheet) -> impl IntoView {
 
 /// A question with its right answer, the misconceptions behind others, and the button that shows the proof.
 #[component]
-fn QuestionWithKey(position: usize, question: SheetQuestion) -> impl IntoView {
+fn QuestionWithKey(position: usize, question: Question) -> impl IntoView {
     let page = use_page();
-    let SheetQuestion { field, right, .. } = &question;
+    let Question { field, right, .. } = &question;
 
     let boxes = field.boxes().into_iter().enumerate().map(|(index, words)| match field.is_ticked(*right, index) {
         true => view! { <b>"☒ " {words}</b> }.into_any(),

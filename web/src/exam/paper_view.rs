@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_core::Term;
-use raft_sim_classroom::possible_logs::exam::{AnswerField, SheetQuestion, ShownLog};
+use raft_sim_classroom::possible_logs::exam::{AnswerField, Question, ShownLog};
 
 use crate::text::language::verbatim;
 
@@ -24,7 +24,7 @@ pub fn ExamPaper(rules: &'static str, children: Children) -> impl IntoView {
 #[component]
 pub fn ExamQuestion(
     position: usize,
-    question: SheetQuestion,
+    question: Question,
     choices: AnyView,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use raft_sim_classroom::possible_logs::exam::{ExamPlan, Level, QuestionKind, SheetQuestion};
+use raft_sim_classroom::possible_logs::exam::{Exam, Level, Question, QuestionKind};
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
 use super::practice_text::PROOF;
@@ -18,34 +18,34 @@ pub const QUESTIONS: usize = EXAM_QUESTIONS + story_question::COUNT;
 
 /// A question of a round.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Question {
+pub enum RoundQuestion {
     /// One of the exam.
-    Exam(SheetQuestion),
+    Exam(Question),
     /// One of a library story.
     Story(StoryQuestion),
 }
 
-impl Question {
+impl RoundQuestion {
     /// Returns the right answer.
     pub fn right(&self) -> usize {
         match self {
-            Question::Exam(question) => question.right,
-            Question::Story(question) => question.right,
+            RoundQuestion::Exam(question) => question.right,
+            RoundQuestion::Story(question) => question.right,
         }
     }
 
     /// Returns the name of the chapter to revisit; `None` after the right answer.
     pub fn chapter_to_revisit(&self, answer: usize) -> Option<&'static str> {
         (answer != self.right()).then(|| match self {
-            Question::Exam(question) => chapter_for(question, answer),
-            Question::Story(question) => question.chapter,
+            RoundQuestion::Exam(question) => chapter_for(question, answer),
+            RoundQuestion::Story(question) => question.chapter,
         })
     }
 
     fn accepts(&self, answer: usize) -> bool {
         match self {
-            Question::Exam(question) => question.field.accepts(answer),
-            Question::Story(question) => answer < question.quiz.answers.listed().len(),
+            RoundQuestion::Exam(question) => question.field.accepts(answer),
+            RoundQuestion::Story(question) => answer < question.quiz.answers.listed().len(),
         }
     }
 }
@@ -53,8 +53,8 @@ impl Question {
 /// The questions of a round, and the student's way through them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Round {
-    exam: ExamPlan,
-    questions: Vec<Question>,
+    exam: Exam,
+    questions: Vec<RoundQuestion>,
     /// The answers to the first questions.
     answers: Vec<usize>,
     /// The question on the screen, at most the first open one. [`QUESTIONS`] stands for the result.
@@ -64,16 +64,16 @@ pub struct Round {
 impl Round {
     /// Draws the questions for a seed.
     pub fn new(level: Level, seed: u32) -> Round {
-        let exam = ExamPlan::new(QuestionKind::Mixed, level, EXAM_QUESTIONS as u32, seed);
-        let mut questions: Vec<_> = exam.sheet(0).questions().into_iter().map(Question::Exam).collect();
-        questions.extend(StoryQuestion::draw(seed).into_iter().map(Question::Story));
+        let exam = Exam::new(QuestionKind::Mixed, level, EXAM_QUESTIONS as u32, seed);
+        let mut questions: Vec<_> = exam.sheet(0).questions().into_iter().map(RoundQuestion::Exam).collect();
+        questions.extend(StoryQuestion::draw(seed).into_iter().map(RoundQuestion::Story));
         Round { questions, exam, answers: Vec::new(), position: 0 }
     }
 
     /// Reads the text of [`Round::write`]. Returns `None` for any other text.
     pub fn read(text: &str) -> Option<Round> {
         let mut words = text.split(' ');
-        let exam = ExamPlan::read(words.next()?).ok()?;
+        let exam = Exam::read(words.next()?).ok()?;
         let position = words.next()?.parse().ok()?;
 
         let mut round = Round::new(exam.level, exam.seed);
@@ -95,12 +95,12 @@ impl Round {
     }
 
     /// Returns the exam from which the questions come.
-    pub fn exam(&self) -> &ExamPlan {
+    pub fn exam(&self) -> &Exam {
         &self.exam
     }
 
     /// Returns the question on the screen with its position; `None` at the result.
-    pub fn question(&self) -> Option<(usize, &Question)> {
+    pub fn question(&self) -> Option<(usize, &RoundQuestion)> {
         Some((self.position, self.questions.get(self.position)?))
     }
 
@@ -132,7 +132,7 @@ impl Round {
     }
 
     /// Returns the answered questions, each with its answer.
-    pub fn answered(&self) -> impl Iterator<Item = (&Question, usize)> {
+    pub fn answered(&self) -> impl Iterator<Item = (&RoundQuestion, usize)> {
         self.questions.iter().zip(self.answers.iter().copied())
     }
 
@@ -143,7 +143,7 @@ impl Round {
 }
 
 /// Returns the route to the proof of a question, with the way back.
-pub fn proof_of(question: &SheetQuestion) -> Route {
+pub fn proof_of(question: &Question) -> Route {
     let mut route = Route::parse(&question.link()).expect("a question links to its proof");
     // The run's own description only lists the logs that its picture shows.
     if let Place::Scenario(run) = &mut route.place {

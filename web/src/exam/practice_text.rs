@@ -1,6 +1,6 @@
 //! The texts around the questions of "Test yourself".
 
-use raft_sim_classroom::possible_logs::exam::{Proof, SheetQuestion};
+use raft_sim_classroom::possible_logs::exam::{Proof, Question};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -54,7 +54,7 @@ pub fn score(points: usize, all: usize) -> Text {
 }
 
 /// Returns the addition to the reason of an answer that a reader of the course needs.
-pub fn note(question: &SheetQuestion) -> Option<Text> {
+pub fn note(question: &Question) -> Option<Text> {
     (question.proof == Proof::Bug("no-noop")).then(|| {
         text!("Reads still wait for the leader's first commit. The outdated read in chapter 14 needs a leader that skips this wait, too.")
     })

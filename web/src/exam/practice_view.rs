@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, MouseEvent};
-use raft_sim_classroom::possible_logs::exam::{AnswerField, Level, SheetQuestion};
+use raft_sim_classroom::possible_logs::exam::{AnswerField, Level, Question};
 use raft_sim_engine::share_link::route::{Place, Route};
 
 use super::answer_view::OpenQuestion;
-use super::practice::{QUESTIONS, Question, Round, proof_of};
+use super::practice::{QUESTIONS, Round, RoundQuestion, proof_of};
 use super::practice_text as texts;
 use super::settings_view::ExamSelect;
 use super::story_question_view::{OpenStoryQuestion, translated};
@@ -101,7 +101,7 @@ pub fn PracticeDialog() -> impl IntoView {
 
 /// A question with its fields, and after the answer with its verdict.
 #[component]
-fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
+fn PracticeQuestion(position: usize, question: RoundQuestion) -> impl IntoView {
     let practice = use_page().state::<Practice>();
     let submitted = Memo::new(move |_| practice.round.with(Round::answer));
     let chosen = RwSignal::new(submitted.get_untracked());
@@ -120,7 +120,7 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
         }
     };
 
-    let is_set_of_servers = matches!(question, Question::Exam(SheetQuestion { field: AnswerField::Servers(_), .. }));
+    let is_set_of_servers = matches!(question, RoundQuestion::Exam(Question { field: AnswerField::Servers(_), .. }));
     let asked = question.clone();
     let verdict_or_button = move || match submitted.get() {
         Some(answer) => view! { <Verdict question=asked.clone() answer /> }.into_any(),
@@ -137,13 +137,13 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
 
     let rules = practice.round.with_untracked(|round| round.exam().sheet(0).rules());
     // Only the exam is in English, and has assumptions.
-    let is_of_exam = matches!(question, Question::Exam(_));
+    let is_of_exam = matches!(question, RoundQuestion::Exam(_));
     let is_checked = Signal::derive(move || submitted.get().is_some());
     let fields = match question {
-        Question::Exam(question) => {
+        RoundQuestion::Exam(question) => {
             view! { <OpenQuestion position question answer=chosen.into() choose is_checked /> }.into_any()
         }
-        Question::Story(question) => view! { <OpenStoryQuestion question chosen is_checked /> }.into_any(),
+        RoundQuestion::Story(question) => view! { <OpenStoryQuestion question chosen is_checked /> }.into_any(),
     };
 
     view! {
@@ -168,7 +168,7 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
 
 /// The verdict on an answer, the reason for the right one, and the buttons that continue.
 #[component]
-fn Verdict(question: Question, answer: usize) -> impl IntoView {
+fn Verdict(question: RoundQuestion, answer: usize) -> impl IntoView {
     let page = use_page();
     let practice = page.state::<Practice>();
     let is_right = answer == question.right();
@@ -176,15 +176,15 @@ fn Verdict(question: Question, answer: usize) -> impl IntoView {
 
     let right = right_answer_text(&question);
     let (proof_label, reason) = match question.clone() {
-        Question::Exam(question) => (question.proof.words(), view! { <ExamReason question answer /> }.into_any()),
-        Question::Story(question) => (texts::TO_STORY, view! { <p>{translated(&question.reason)}</p> }.into_any()),
+        RoundQuestion::Exam(question) => (question.proof.words(), view! { <ExamReason question answer /> }.into_any()),
+        RoundQuestion::Story(question) => (texts::TO_STORY, view! { <p>{translated(&question.reason)}</p> }.into_any()),
     };
     let next_label = if practice.round.with_untracked(Round::is_complete) { texts::TO_RESULT } else { texts::NEXT };
 
     let show_proof = move |_| {
         let route = match &question {
-            Question::Exam(question) => proof_of(question),
-            Question::Story(question) => question.route(),
+            RoundQuestion::Exam(question) => proof_of(question),
+            RoundQuestion::Story(question) => question.route(),
         };
         page.leave_dialog(move || _ = page.go(route));
     };
@@ -206,19 +206,19 @@ fn Verdict(question: Question, answer: usize) -> impl IntoView {
     }
 }
 
-fn right_answer_text(question: &Question) -> String {
+fn right_answer_text(question: &RoundQuestion) -> String {
     match question {
-        Question::Exam(question) => match &question.field {
+        RoundQuestion::Exam(question) => match &question.field {
             AnswerField::OneOf(options) => options[question.right].clone(),
             field => field.words(question.right),
         },
-        Question::Story(question) => translated(&question.quiz.answers.listed()[question.right].text),
+        RoundQuestion::Story(question) => translated(&question.quiz.answers.listed()[question.right].text),
     }
 }
 
 /// The belief behind an answer to an exam question, and the reason for the right one.
 #[component]
-fn ExamReason(question: SheetQuestion, answer: usize) -> impl IntoView {
+fn ExamReason(question: Question, answer: usize) -> impl IntoView {
     let belief = belief(&question, answer).map(|belief| {
         view! { <p>{t(texts::BELIEF)} " " <span lang="en">{belief}</span></p> }
     });
@@ -255,7 +255,7 @@ fn RevisitLink(chapter: &'static str) -> impl IntoView {
 }
 
 /// Returns the misconceptions behind an answer, if it is a typical wrong one.
-fn belief(question: &SheetQuestion, answer: usize) -> Option<String> {
+fn belief(question: &Question, answer: usize) -> Option<String> {
     let beliefs: Vec<&str> = question.mistakes(answer).iter().map(|mistake| mistake.belief()).collect();
     (!beliefs.is_empty()).then(|| format!("“{}”", beliefs.join(" ")))
 }
@@ -266,10 +266,10 @@ fn RoundResult() -> impl IntoView {
     let practice = use_page().state::<Practice>();
     let round = practice.round.get_untracked();
 
-    let row = |(position, (question, answer)): (usize, (&Question, usize))| {
+    let row = |(position, (question, answer)): (usize, (&RoundQuestion, usize))| {
         let title = match question {
-            Question::Exam(question) => t(question.kind.title()),
-            Question::Story(question) => translated(&question.quiz.question),
+            RoundQuestion::Exam(question) => t(question.kind.title()),
+            RoundQuestion::Story(question) => translated(&question.quiz.question),
         };
         let sign = if answer == question.right() { '✓' } else { '✕' };
         let review = move |_| practice.change_and_refocus(|round| round.review(position));

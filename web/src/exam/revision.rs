@@ -1,6 +1,6 @@
 //! The chapter to revisit after a wrong answer to an exam question.
 
-use raft_sim_classroom::possible_logs::exam::{Proof, QuestionKind, SheetQuestion};
+use raft_sim_classroom::possible_logs::exam::{Proof, Question, QuestionKind};
 
 /// The chapters, each with the names of the misconceptions and bugs that it is about.
 const SUBJECTS: [(&str, &[&str]); 16] = [
@@ -63,7 +63,7 @@ const SUBJECTS: [(&str, &[&str]); 16] = [
 ];
 
 /// Returns the chapter about the misconception behind an answer, or else about the question's subject.
-pub fn chapter_for(question: &SheetQuestion, answer: usize) -> &'static str {
+pub fn chapter_for(question: &Question, answer: usize) -> &'static str {
     let subject = match question.proof {
         Proof::Bug(name) => Some(name),
         _ => question.mistakes(answer).first().map(|mistake| mistake.name()),
@@ -83,7 +83,7 @@ fn chapter_about(subject: &str) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim_classroom::possible_logs::exam::{ExamPlan, Level, Misconception};
+    use raft_sim_classroom::possible_logs::exam::{Exam, Level, Misconception};
 
     use super::*;
     use crate::state::course::Course;
@@ -92,8 +92,7 @@ mod tests {
     fn each_misconception_and_each_changed_rule_has_a_chapter() {
         let mut subjects = Misconception::ALL.map(Misconception::name).to_vec();
         for level in Level::ALL {
-            for question in
-                (0..10).flat_map(|seed| ExamPlan::new(QuestionKind::Rule, level, 10, seed).sheet(0).questions())
+            for question in (0..10).flat_map(|seed| Exam::new(QuestionKind::Rule, level, 10, seed).sheet(0).questions())
             {
                 if let Proof::Bug(name) = question.proof {
                     subjects.push(name);

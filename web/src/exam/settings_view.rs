@@ -1,7 +1,7 @@
 //! The fields that determine an exam.
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::exam::{Edition, ExamPlan, Level, OwnQuestion, QuestionKind};
+use raft_sim_classroom::possible_logs::exam::{Edition, Exam, Level, OwnQuestion, QuestionKind};
 use raft_sim_scenario::text::Text;
 
 use super::text as texts;
@@ -35,7 +35,7 @@ pub fn ExamSettings(
     };
 
     let restore = move |link: &str| {
-        if let Ok(exam) = ExamPlan::read(link) {
+        if let Ok(exam) = Exam::read(link) {
             chosen.choose(exam);
         }
     };

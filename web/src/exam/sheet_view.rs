@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::exam::{AnswerSheet, SheetQuestion};
+use raft_sim_classroom::possible_logs::exam::{Question, Sheet};
 
 use super::answer_view::OpenQuestion;
 use super::paper_view::ExamPaper;
@@ -25,10 +25,10 @@ use crate::text::language::t;
 
 /// The sheet of the last link.
 #[derive(Default)]
-struct LinkedSheet(RefCell<Option<AnswerSheet>>);
+struct LinkedSheet(RefCell<Option<Sheet>>);
 
 /// Takes the sheet of a link.
-pub(super) fn take(page: Page, sheet: AnswerSheet) {
+pub(super) fn take(page: Page, sheet: Sheet) {
     page.state::<LinkedSheet>().0.replace(Some(sheet));
 }
 
@@ -41,7 +41,7 @@ pub fn SheetDialog() -> impl IntoView {
 
 /// The questions, the progress, and the link to hand in.
 #[component]
-fn SheetForm(given: AnswerSheet) -> impl IntoView {
+fn SheetForm(given: Sheet) -> impl IntoView {
     let questions = given.questions().into_iter().enumerate();
     let rules = given.rules();
     let answers = Answers::of(given);
@@ -60,7 +60,7 @@ fn SheetForm(given: AnswerSheet) -> impl IntoView {
             <CopyField
                 id="sheet-link"
                 name=texts::HAND_IN
-                text=move || link_base::get() + &sheet.with(AnswerSheet::link)
+                text=move || link_base::get() + &sheet.with(Sheet::link)
             />
             <LinkNotice is_hand_in=true />
         </div>
@@ -69,7 +69,7 @@ fn SheetForm(given: AnswerSheet) -> impl IntoView {
 
 /// A question whose answer the sheet stores.
 #[component]
-fn StoredQuestion(answers: Answers, position: usize, question: SheetQuestion) -> impl IntoView {
+fn StoredQuestion(answers: Answers, position: usize, question: Question) -> impl IntoView {
     let answer = Signal::derive(move || answers.sheet.with(|sheet| sheet.answers[position]));
     let choose = Callback::new(move |answer| answers.choose(position, answer));
     view! { <OpenQuestion position question answer choose /> }
@@ -104,7 +104,7 @@ fn SheetNotes(answers: Answers) -> impl IntoView {
 /// The answers on the sheet and in the storage. They differ only if the link has brought answers.
 #[derive(Clone, Copy)]
 struct Answers {
-    sheet: RwSignal<AnswerSheet>,
+    sheet: RwSignal<Sheet>,
     /// The stored answers as this tab last read them.
     stored: RwSignal<Vec<Option<usize>>>,
     /// True if the last change of the sheet came from another tab.
@@ -114,7 +114,7 @@ struct Answers {
 
 impl Answers {
     /// A link without answers gets those that the student chose earlier in this browser.
-    fn of(sheet: AnswerSheet) -> Answers {
+    fn of(sheet: Sheet) -> Answers {
         let is_blank = sheet.answered() == 0;
         let stored = answers_in(&storage::read(&storage_key(&sheet)).text);
         let sheet = RwSignal::new(sheet);
@@ -165,7 +165,7 @@ impl Answers {
         self.stored.set_if_new(now);
     }
 
-    fn with_stored(self) -> AnswerSheet {
+    fn with_stored(self) -> Sheet {
         with_answers(&self.sheet.get(), self.stored.get())
     }
 
@@ -174,17 +174,17 @@ impl Answers {
     }
 }
 
-fn storage_key(sheet: &AnswerSheet) -> String {
+fn storage_key(sheet: &Sheet) -> String {
     let name = format!("sheet.{}.{}", sheet.form(), sheet.name());
-    storage::usable_name(&name, |link| AnswerSheet::read(link).is_ok())
+    storage::usable_name(&name, |link| Sheet::read(link).is_ok())
 }
 
 fn answers_in(link: &str) -> Vec<Option<usize>> {
-    AnswerSheet::read(link).map(|sheet| sheet.answers).unwrap_or_default()
+    Sheet::read(link).map(|sheet| sheet.answers).unwrap_or_default()
 }
 
 /// Returns a sheet with other answers. It keeps its own answer where the list has none.
-fn with_answers(sheet: &AnswerSheet, answers: Vec<Option<usize>>) -> AnswerSheet {
+fn with_answers(sheet: &Sheet, answers: Vec<Option<usize>>) -> Sheet {
     let mut sheet = sheet.clone();
     for (own, other) in sheet.answers.iter_mut().zip(answers) {
         *own = other.or(*own);

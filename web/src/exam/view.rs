@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_sim_classroom::exam_files;
-use raft_sim_classroom::possible_logs::exam::{AnswerSheet, ExamPlan, MOST_STUDENTS};
+use raft_sim_classroom::possible_logs::exam::{Exam, MOST_STUDENTS, Sheet};
 use raft_sim_engine::share_link::route::Overlay;
 
 use super::key_view::ExamKey;
@@ -26,12 +26,12 @@ const DEFAULT_STUDENTS: u32 = 30;
 
 /// Takes the exam of a link. Returns false if the link has an error.
 pub fn take_exam(page: Page, link: &str) -> bool {
-    check_link(page, ExamPlan::read(link).map(|exam| page.state::<ChosenExam>().open(exam)))
+    check_link(page, Exam::read(link).map(|exam| page.state::<ChosenExam>().open(exam)))
 }
 
 /// Takes the sheet of a link. Returns false if the link has an error.
 pub fn take_sheet(page: Page, link: &str) -> bool {
-    check_link(page, AnswerSheet::read(link).map(|sheet| sheet_view::take(page, sheet)))
+    check_link(page, Sheet::read(link).map(|sheet| sheet_view::take(page, sheet)))
 }
 
 /// Shows the error of a link. Returns true if it has none.
@@ -54,7 +54,7 @@ pub fn ExamDialog() -> impl IntoView {
     let students = RwSignal::new(DEFAULT_STUDENTS);
 
     // Returns the click handler for a file, which is built from the exam, the number of students and the page's URL.
-    let save = move |name: &'static str, file: fn(&ExamPlan, u32, &str) -> String| {
+    let save = move |name: &'static str, file: fn(&Exam, u32, &str) -> String| {
         move |_| save_file(name, &file(&chosen.get(), students.get_untracked(), &link_base::get()))
     };
     // Each student number has its own sheet. The printed files and the preview all use number 0.

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use raft_sim_classroom::class_list::Count;
 use raft_sim_classroom::exam_files;
-use raft_sim_classroom::possible_logs::exam::ExamPlan;
+use raft_sim_classroom::possible_logs::exam::Exam;
 
 use super::results_view::{SaveResults, identity_cells, identity_heads};
 use super::view::with_class;
@@ -52,17 +52,17 @@ fn misconception_row(Count { misconception, students, chosen, offered }: Count) 
     .into_any()
 }
 
-fn student_row(class: &Class, exam: &ExamPlan, index: usize) -> AnyView {
+fn student_row(class: &Class, exam: &Exam, index: usize) -> AnyView {
     let results = &class.results;
     let row = &results.rows()[index];
     let name = class.name(index);
-    let result = match row.sheet_marks() {
+    let result = match row.marks.as_ref() {
         Some(marks) => marks.points.to_string(),
         None if class.has_other_exam(index) => t(texts::OF_OTHER_EXAM),
         None => t(texts::result(row.word())),
     };
 
-    let report_button = row.sheet_marks().map(|marks| {
+    let report_button = row.marks.as_ref().map(|marks| {
         let exam = exam.clone();
         let sheet = marks.sheet.clone();
         let save = move |_| {

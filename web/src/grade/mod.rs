@@ -19,7 +19,7 @@ use raft_sim_classroom::class_list::{
 };
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::game::Solutions;
-use raft_sim_classroom::possible_logs::exam::ExamPlan;
+use raft_sim_classroom::possible_logs::exam::Exam;
 use raft_sim_engine::share_link::exam::{DAMAGED, read_sheet};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
@@ -35,7 +35,7 @@ pub enum Assignment {
     /// A scenario with a goal.
     Exercise(Box<Exercise>),
     /// Exam questions.
-    Exam(ExamPlan),
+    Exam(Exam),
     /// Levels of the game.
     Levels(Homework),
 }
@@ -107,7 +107,7 @@ impl Class {
     pub fn has_other_exam(&self, row: usize) -> bool {
         let Some(Solution::Link(link)) = self.solution(row) else { return false };
         let Some(result) = self.results.rows().get(row) else { return false };
-        read_sheet(link).is_ok() && result.sheet_marks().is_none() && result.reason() != DAMAGED
+        read_sheet(link).is_ok() && result.marks.is_none() && result.reason() != DAMAGED
     }
 
     /// Returns the name of a student, or the number of the row.
@@ -202,7 +202,7 @@ pub fn are_sheets(roster: &Roster) -> bool {
 }
 
 /// Returns true if a solution is a sheet of this exam.
-pub fn has_sheet_of(exam: &ExamPlan, roster: &Roster) -> bool {
+pub fn has_sheet_of(exam: &Exam, roster: &Roster) -> bool {
     solutions(roster).any(|(Solution::Link(link) | Solution::Text(link))| exam.grade(link).is_ok())
 }
 

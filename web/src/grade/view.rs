@@ -12,7 +12,7 @@ use raft_library::levels;
 use raft_sim_classroom::class_list::{Homework, Roster, is_mail, is_workbook};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::level::Level;
-use raft_sim_classroom::possible_logs::exam::ExamPlan;
+use raft_sim_classroom::possible_logs::exam::Exam;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
 use wasm_bindgen_futures::JsFuture;
@@ -193,7 +193,7 @@ fn ExamLinkField() -> impl IntoView {
     let link = RwSignal::new(String::new());
     let &Grading { error, waiting, .. } = page.state();
 
-    let grade = move || match ExamPlan::read(link.get_untracked().trim()) {
+    let grade = move || match Exam::read(link.get_untracked().trim()) {
         Ok(exam) => {
             page.state::<ChosenExam>().open(exam);
             start_grading(page, waiting.get_untracked());
@@ -370,7 +370,7 @@ fn start_grading(page: Page, roster: Roster) {
 }
 
 /// Sets aside sheets of which none belongs to the chosen exam, and asks for the link to theirs.
-fn ask_for_exam(page: Page, chosen: &ExamPlan, sheets: Roster) {
+fn ask_for_exam(page: Page, chosen: &Exam, sheets: Roster) {
     let &Grading { class, error, waiting, .. } = page.state();
     class.set(None);
     waiting.set(sheets);

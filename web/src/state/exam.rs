@@ -1,7 +1,7 @@
 //! The exam that an instructor has chosen. Its dialog and the check of a class share it, and the browser stores it.
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::exam::{Edition, ExamPlan, Level, QuestionKind};
+use raft_sim_classroom::possible_logs::exam::{Edition, Exam, Level, QuestionKind};
 
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::versions::Versions;
@@ -11,7 +11,7 @@ const DEFAULT_QUESTION_COUNT: u32 = 10;
 
 /// The chosen exam: `page.state::<ChosenExam>()`.
 pub struct ChosenExam {
-    exam: RwSignal<ExamPlan>,
+    exam: RwSignal<Exam>,
     /// The links of the stored exams. Each tab keeps its exam, because the check of a class needs its seed.
     pub stored: Versions,
 }
@@ -23,7 +23,7 @@ impl Default for ChosenExam {
         let stored = Versions::new("exam");
         let link = stored.latest().unwrap_or_default();
 
-        let exam = match ExamPlan::read(&link) {
+        let exam = match Exam::read(&link) {
             Ok(exam) if exam.edition != Edition::First => {
                 // Later changes replace this stored version instead of adding one.
                 stored.edit(&link);
@@ -31,7 +31,7 @@ impl Default for ChosenExam {
             }
             _ => {
                 let seed = 1 + getrandom::u32().unwrap_or_default() % MAX_RANDOM_SEED;
-                ExamPlan::new(QuestionKind::Mixed, Level::Medium, DEFAULT_QUESTION_COUNT, seed)
+                Exam::new(QuestionKind::Mixed, Level::Medium, DEFAULT_QUESTION_COUNT, seed)
             }
         };
         ChosenExam { exam: RwSignal::new(exam), stored }
@@ -40,24 +40,24 @@ impl Default for ChosenExam {
 
 impl ChosenExam {
     /// Returns the exam, and subscribes to it.
-    pub fn get(&self) -> ExamPlan {
+    pub fn get(&self) -> Exam {
         self.exam.get()
     }
 
     /// Takes the exam of a link. The exam before it stays stored.
-    pub fn open(&self, new: ExamPlan) {
+    pub fn open(&self, new: Exam) {
         self.stored.add(&new.link());
         self.exam.set_if_new(new);
     }
 
     /// Replaces the exam.
-    pub fn choose(&self, new: ExamPlan) {
+    pub fn choose(&self, new: Exam) {
         self.stored.write(&new.link());
         self.exam.set_if_new(new);
     }
 
     /// Changes a part of the exam. The other parts follow, if they no longer fit.
-    pub fn change(&self, change: impl FnOnce(&mut ExamPlan)) {
+    pub fn change(&self, change: impl FnOnce(&mut Exam)) {
         let mut exam = self.exam.get_untracked();
         change(&mut exam);
         self.choose(exam.fitted());

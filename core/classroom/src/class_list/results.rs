@@ -18,7 +18,7 @@ use super::doubts::{self, Doubt, name_or_number};
 use super::{Homework, Identity, LevelMark, Solution, Student, Submission};
 use crate::exercise::{Exercise, Graded, Verdict, Written};
 use crate::game::Solutions;
-use crate::possible_logs::exam::{ExamPlan, Marks, Misconception, SheetMarks};
+use crate::possible_logs::exam::{Exam, Marks, Misconception};
 
 /// The maximum number of names for equal runs in one row.
 const MAX_NAMES: usize = 5;
@@ -65,10 +65,9 @@ pub struct Row {
     pub best: usize,
     /// The student's answers and explanations.
     pub written: Written,
-    /// The graded sheet of an exam of edition 1. [`Row::sheet_marks`] has that of any edition.
+    /// The graded sheet of an exam.
     pub marks: Option<Marks>,
     identity: Identity,
-    sheet_marks: Option<SheetMarks>,
     /// A text that is equal for students who hand in the same run or the same exam sheet.
     run: Option<String>,
     /// The number of solutions that the student submitted.
@@ -130,11 +129,11 @@ impl Results {
 
     /// Grades the sheet of a student and adds its row. Of several sheets, the last one with the most answers counts: if
     /// the best one did, a student could hand in every answer.
-    pub fn add_answers(&mut self, exam: &ExamPlan, submission: &Submission) {
+    pub fn add_answers(&mut self, exam: &Exam, submission: &Submission) {
         self.is_exam = true;
 
         let grade = |(Solution::Link(link) | Solution::Text(link)): &Solution| exam.grade(link);
-        let mut all: Vec<Result<SheetMarks, String>> = submission.solutions.iter().map(grade).collect();
+        let mut all: Vec<Result<Marks, String>> = submission.solutions.iter().map(grade).collect();
         // An error counts only if no sheet can be read.
         let answered = |position: &usize| all[*position].as_ref().ok().map(|marks| marks.sheet.answered());
         let Some(best) = (0..all.len()).max_by_key(answered) else {
@@ -158,8 +157,7 @@ impl Results {
                 sheets,
                 skipped,
                 run: Some(marks.sheet.name()),
-                marks: marks.of_edition_1(),
-                sheet_marks: Some(marks),
+                marks: Some(marks),
                 ..Row::default()
             },
             Err(why) => Row { best, unread: Some(why), ..Row::default() },
@@ -237,7 +235,7 @@ impl Results {
         let mut counts: Vec<Count> = Vec::new();
         for (position, misconception) in Misconception::ALL.into_iter().enumerate() {
             let mut count = Count { misconception, students: 0, chosen: 0, offered: 0 };
-            for marks in self.rows.iter().filter_map(Row::sheet_marks) {
+            for marks in self.rows.iter().filter_map(|row| row.marks.as_ref()) {
                 count.students += usize::from(marks.chosen[position] > 0);
                 count.chosen += marks.chosen[position];
                 count.offered += marks.offered[position];
@@ -293,11 +291,6 @@ impl Row {
         &self.identity
     }
 
-    /// Returns the graded sheet of an exam.
-    pub fn sheet_marks(&self) -> Option<&SheetMarks> {
-        self.sheet_marks.as_ref()
-    }
-
     /// Returns the mark for each level of a homework; none if the student has no link that can be read.
     pub fn levels(&self) -> &[LevelMark] {
         self.levels.as_ref().map_or(&[], |(marks, _)| marks)
@@ -307,7 +300,7 @@ impl Row {
     pub fn word(&self) -> &'static str {
         if let Some(verdict) = &self.verdict {
             verdict.word()
-        } else if let Some(marks) = &self.sheet_marks {
+        } else if let Some(marks) = &self.marks {
             if marks.points == marks.sheet.answers.len() { "solved" } else { "graded" }
         } else if let Some((marks, _)) = &self.levels {
             if marks.iter().all(|mark| mark.moves().is_some()) { "solved" } else { "not-reached" }
@@ -349,7 +342,7 @@ impl Row {
         if let Some((_, reason)) = &self.levels {
             return reason.clone();
         }
-        if let Some(marks) = &self.sheet_marks {
+        if let Some(marks) = &self.marks {
             return if self.tries > 1 {
                 format!("{marks}; link {} of {}", self.best + 1, self.tries)
             } else {

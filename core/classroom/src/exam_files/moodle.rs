@@ -6,13 +6,13 @@ use alloc::string::String;
 use raft_sim_explain::export::escaped;
 
 use super::{mistakes, reason, table};
-use crate::possible_logs::exam::{AnswerField, AnswerSheet, Edition, QuestionKind, SheetQuestion};
+use crate::possible_logs::exam::{AnswerField, Edition, Question, QuestionKind, Sheet};
 
 /// The percentage for each right tick box, if one to seven boxes are right. Moodle refuses other values.
 const SHARES: [&str; 7] = ["100", "50", "33.33333", "25", "20", "16.66667", "14.28571"];
 
 /// Returns the questions as Moodle XML. From edition 2, each kind has a category, so a quiz can draw one of each.
-pub fn moodle_xml(sheet: &AnswerSheet, page: &str) -> String {
+pub fn moodle_xml(sheet: &Sheet, page: &str) -> String {
     let category = |below: &str| {
         let name = format!("$course$/Raft {} {}{below}", sheet.short_form(), sheet.name());
         format!("<question type=\"category\"><category><text>{name}</text></category></question>\n")
@@ -34,7 +34,7 @@ pub fn moodle_xml(sheet: &AnswerSheet, page: &str) -> String {
 }
 
 /// Returns a question. One with logs has the assumptions, because a quiz can show it alone.
-fn element(number: usize, question: &SheetQuestion, rules: &str, page: &str) -> String {
+fn element(number: usize, question: &Question, rules: &str, page: &str) -> String {
     let rules =
         if question.kind == QuestionKind::Rule { String::new() } else { format!("<p><small>{rules}</small></p>") };
     format!(
@@ -48,8 +48,8 @@ fn element(number: usize, question: &SheetQuestion, rules: &str, page: &str) -> 
 }
 
 /// Returns the options and the `<answer>` elements of a question.
-fn answers(question: &SheetQuestion) -> String {
-    let SheetQuestion { field, right, wrong, .. } = question;
+fn answers(question: &Question) -> String {
+    let Question { field, right, wrong, .. } = question;
     let all_or_nothing = |given: usize, text: &str| {
         let fraction = if given == *right { "100" } else { "0" };
         answer(fraction, text, &mistakes(question.mistakes(given)))

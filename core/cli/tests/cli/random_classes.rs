@@ -5,7 +5,7 @@
 
 use std::fs;
 
-use raft_sim_classroom::possible_logs::exam::{ExamPlan, Level, QuestionKind};
+use raft_sim_classroom::possible_logs::exam::{Exam, Level, QuestionKind};
 use raft_sim_engine::world::rng::Chance;
 use serde_json::Value;
 
@@ -24,7 +24,7 @@ const TUTORS: [&str; 2] = ["Lee", "Novak"];
 struct Links(Vec<Vec<String>>);
 
 impl Links {
-    fn of(exam: &ExamPlan) -> Links {
+    fn of(exam: &Exam) -> Links {
         let link = |student: u32, points: usize| {
             let mut sheet = exam.sheet(student);
             let keys = sheet.questions().into_iter().map(|question| question.right).enumerate();
@@ -205,7 +205,7 @@ impl Writer<'_> {
 }
 
 /// Returns the rows and the notes of `raftlab grade`.
-fn grade(exam: &ExamPlan, files: &Files) -> (Vec<Value>, String) {
+fn grade(exam: &Exam, files: &Files) -> (Vec<Value>, String) {
     let folder = tempfile::TempDir::new().expect("a folder");
     for (path, text) in files {
         let path = folder.path().join(path);
@@ -220,7 +220,7 @@ fn grade(exam: &ExamPlan, files: &Files) -> (Vec<Value>, String) {
 }
 
 /// Returns the fault in the grading of the class of a seed.
-fn fault(seed: u64, exam: &ExamPlan, links: &Links) -> Option<String> {
+fn fault(seed: u64, exam: &Exam, links: &Links) -> Option<String> {
     let chance = &mut Chance::new(seed);
     let is_clean = seed.is_multiple_of(4);
     let size = 3 + chance.below(u64::from(MAX_STUDENTS) - 2) as u32;
@@ -302,7 +302,7 @@ fn fault(seed: u64, exam: &ExamPlan, links: &Links) -> Option<String> {
 
 #[test]
 fn each_student_gets_their_own_mark_or_a_note_names_their_row() {
-    let exam = ExamPlan::new(QuestionKind::Rule, Level::Easy, QUESTIONS as u32, 7);
+    let exam = Exam::new(QuestionKind::Rule, Level::Easy, QUESTIONS as u32, 7);
     let links = Links::of(&exam);
 
     let classes = effort::runs(2_000);

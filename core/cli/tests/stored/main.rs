@@ -11,7 +11,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use raft_sim::possible_logs::exam::{Choice, Exam, Question, Sheet, letter};
+use raft_sim::possible_logs::exam::{AnswerField, Exam, Question, Sheet, letter};
 use raft_sim::possible_logs::{LogTable, Logs};
 use raft_sim::programs::{What, recording};
 use raft_sim_classroom::lesson::LessonScript;
@@ -33,12 +33,13 @@ fn an_exam_has_the_same_questions_and_a_sheet_the_same_points() {
 
 /// Returns the logs, the values in the question, the right letter, and the values and misconceptions of each choice.
 fn meaning(question: &Question) -> String {
-    let choice = |choice: &Choice| {
-        let mistakes: Vec<&str> = choice.mistakes.iter().map(|mistake| mistake.name()).collect();
-        format!(" ({}:{})", values(&choice.text), mistakes.join(","))
+    let AnswerField::OneOf(texts) = &question.field else { panic!("edition 1 has only letters: {question:?}") };
+    let choice = |(position, text): (usize, &String)| {
+        let mistakes: Vec<&str> = question.mistakes(position).iter().map(|mistake| mistake.name()).collect();
+        format!(" ({}:{})", values(text), mistakes.join(","))
     };
-    let choices: String = question.choices.iter().map(choice).collect();
-    format!("{} ({}) {}{choices}", question.logs.link(), values(&question.text), letter(question.right()))
+    let choices: String = texts.iter().enumerate().map(choice).collect();
+    format!("{} ({}) {}{choices}", question.table.logs.link(), values(&question.text), letter(question.right))
 }
 
 /// Returns the numbers and truth values of a sentence. A server counts as its number.

@@ -77,7 +77,7 @@ impl Results {
         let header = format!("reason,same_sheet_as,sheet,points{names}");
 
         let line = |(position, row): (usize, &Row)| {
-            let marks = match row.sheet_marks() {
+            let marks = match row.marks.as_ref() {
                 Some(marks) => {
                     let chosen = counts.iter().map(|count| marks.chosen[count.misconception as usize].to_string());
                     format!(",{},{}{}", marks.sheet.student, marks.points, cells(chosen))

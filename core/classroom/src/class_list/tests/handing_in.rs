@@ -3,7 +3,7 @@
 use raft_sim_engine::world::rng::Chance;
 
 use super::*;
-use crate::possible_logs::exam::{ExamPlan, Level, QuestionKind};
+use crate::possible_logs::exam::{Exam, Level, QuestionKind};
 
 #[test]
 fn words_beside_a_link_name_no_student() {
@@ -80,18 +80,18 @@ fn a_doubt_about_the_owner_gets_a_note_and_drops_no_link() {
 }
 
 /// Returns the link of a student's sheet with this number of right answers.
-fn sheet(exam: &ExamPlan, student: u32, right: usize) -> String {
+fn sheet(exam: &Exam, student: u32, right: usize) -> String {
     let mut sheet = exam.sheet(student);
     let answer = |(position, key): (usize, usize)| Some(if position < right { key } else { usize::from(key == 0) });
     sheet.answers = sheet.questions().iter().map(|question| question.right).enumerate().map(answer).collect();
     format!("https://example.org/{}", sheet.link())
 }
 
-fn exam() -> ExamPlan {
-    ExamPlan::new(QuestionKind::Rule, Level::Easy, 4, 7)
+fn exam() -> Exam {
+    Exam::new(QuestionKind::Rule, Level::Easy, 4, 7)
 }
 
-fn graded(exam: &ExamPlan, text: &str) -> Vec<Row> {
+fn graded(exam: &Exam, text: &str) -> Vec<Row> {
     let mut results = Results::default();
     for student in Roster::read(text).merged().students {
         results.add_answers(exam, &student.submission);
@@ -184,7 +184,7 @@ fn each_sender_gets_the_points_of_the_latest_own_link() {
         }
 
         let text = mails.concat();
-        let result = |row: &Row| (row.name.clone(), row.sheet_marks().map(|marks| marks.points));
+        let result = |row: &Row| (row.name.clone(), row.marks.as_ref().map(|marks| marks.points));
         let mut found: Vec<_> = graded(&exam, &text).iter().map(result).collect();
         // A mail without a link may forward that of Eve, who then gets a row.
         found.retain(|(name, _)| name != "Eve");

@@ -18,7 +18,7 @@ use super::Misconception::*;
 use super::edition_2::{Aim, Key, ticks};
 use super::receiver::{AppendCase, OF_ENTRIES, OF_VOTES, VoteCase};
 use super::reply::sent;
-use super::{AimsByLevel, AnswerField, Level, Proof, QuestionKind, SheetQuestion, draw};
+use super::{AimsByLevel, AnswerField, Level, Proof, Question, QuestionKind, draw};
 
 pub const TESTED: AimsByLevel = [
     &[VotesTwice, VoteStays, OldTermCounts, LongerLogWins, EqualLogLoses],
@@ -43,7 +43,7 @@ struct Broadcast {
     term: Term,
 }
 
-pub fn question(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
+pub fn question(chance: &mut Chance, aim: Aim) -> Option<Question> {
     let logs = aim.logs(chance, SERVERS)?;
 
     // No current term has entries, so the logs say nothing about the votes in it.
@@ -98,7 +98,7 @@ impl Broadcast {
     }
 
     /// Asks which receivers grant their votes.
-    fn vote(self, aim: Aim) -> Option<SheetQuestion> {
+    fn vote(self, aim: Aim) -> Option<Question> {
         let from = self.from.server;
         let term = self.term;
         let last = end(&self.from.log);
@@ -132,7 +132,7 @@ impl Broadcast {
     }
 
     /// Asks about an AppendEntries with the entries that the sender has appended since its election.
-    fn append(self, aim: Aim, new_entries: usize) -> Option<SheetQuestion> {
+    fn append(self, aim: Aim, new_entries: usize) -> Option<Question> {
         let from = self.from.server;
         let term = self.term;
         let previous = end(&self.from.log);
@@ -232,15 +232,8 @@ impl Broadcast {
         text + &format!("stop {reason}\n")
     }
 
-    fn sheet_question(
-        &self,
-        sender: ServerLog,
-        text: String,
-        key: Key,
-        reason: String,
-        proof: String,
-    ) -> SheetQuestion {
-        SheetQuestion {
+    fn sheet_question(&self, sender: ServerLog, text: String, key: Key, reason: String, proof: String) -> Question {
+        Question {
             kind: QuestionKind::Reply,
             table: LogTable { logs: self.logs(sender), ..LogTable::default() },
             text,

@@ -12,7 +12,7 @@ use raft_sim_scenario::bugs::Bug;
 use raft_sim_scenario::property::SafetyProperty::{self, *};
 
 use super::super::LogTable;
-use super::{AnswerField, Level, Proof, QuestionKind, SheetQuestion, draw};
+use super::{AnswerField, Level, Proof, Question, QuestionKind, draw};
 
 /// The number of rules.
 pub const COUNT: usize = RULES.len() * RULES[0].len();
@@ -112,7 +112,7 @@ const PREMISES: [(&str, &str); 27] = [
 ];
 
 /// Returns all questions: those of this level first, and then those of the other levels from the easiest.
-pub fn in_random_order(chance: &mut Chance, level: Level) -> impl Iterator<Item = SheetQuestion> + use<> {
+pub fn in_random_order(chance: &mut Chance, level: Level) -> impl Iterator<Item = Question> + use<> {
     let mut levels = RULES;
     levels[..=level as usize].rotate_right(1);
     for rules in &mut levels {
@@ -121,11 +121,11 @@ pub fn in_random_order(chance: &mut Chance, level: Level) -> impl Iterator<Item 
     levels.into_iter().flatten().map(|(name, reason)| question(name, reason))
 }
 
-fn question(name: &'static str, reason: &str) -> SheetQuestion {
+fn question(name: &'static str, reason: &str) -> Question {
     let row = Bug::find(name).expect("the table has names of bugs").row();
     let premise = PREMISES.iter().find(|(bug, _)| *bug == name).map(|(_, premise)| format!(" {premise}"));
     let members = if WITH_CHANGES.contains(&name) { "" } else { " The members of the cluster do not change." };
-    SheetQuestion {
+    Question {
         kind: QuestionKind::Rule,
         table: LogTable::default(),
         // Figure 2 alone protects neither retries nor reads, so two of the answers would always be right.
@@ -150,7 +150,7 @@ mod tests {
 
     #[test]
     fn each_premise_is_printed_in_its_question() {
-        let questions: Vec<SheetQuestion> = in_random_order(&mut Chance::new(1), Level::Easy).collect();
+        let questions: Vec<Question> = in_random_order(&mut Chance::new(1), Level::Easy).collect();
         let text = |bug| &questions.iter().find(|question| question.proof == Proof::Bug(bug)).expect(bug).text;
         for (bug, premise) in PREMISES {
             assert!(text(bug).contains(premise), "{bug}");

@@ -21,8 +21,8 @@ use super::Misconception::{self, *};
 use super::draw::Leaders;
 use super::election::{Electorate, OF_SAFE_ENTRIES, SAFE, beliefs_about_winners};
 use super::{
-    AimsByLevel, AnswerField, ExamPlan, Level, Proof, QuestionKind, SheetQuestion, broadcast, changed_rule, draw,
-    possible, wrong_answers,
+    AimsByLevel, AnswerField, Exam, Level, Proof, Question, QuestionKind, broadcast, changed_rule, draw, possible,
+    wrong_answers,
 };
 
 /// The assumptions of all questions.
@@ -68,19 +68,19 @@ pub struct Key {
 }
 
 /// Draws logs, and returns a question about them if they fit the aim.
-type DrawQuestion = fn(&mut Chance, Aim) -> Option<SheetQuestion>;
+type DrawQuestion = fn(&mut Chance, Aim) -> Option<Question>;
 
 /// Returns the drawn questions of a sheet. No two have the same logs or the same rule.
-pub fn questions(plan: &ExamPlan, code: u32) -> Vec<SheetQuestion> {
+pub fn questions(exam: &Exam, code: u32) -> Vec<Question> {
     let chance = &mut Chance::new(u64::from(code));
-    let level = plan.level;
+    let level = exam.level;
     let mut rules = changed_rule::in_random_order(chance, level);
     // `Mixed` is the first kind, and stands for the others in turn.
     let kinds =
-        if plan.kind == QuestionKind::Mixed { &QuestionKind::ALL[1..] } else { core::slice::from_ref(&plan.kind) };
+        if exam.kind == QuestionKind::Mixed { &QuestionKind::ALL[1..] } else { core::slice::from_ref(&exam.kind) };
 
-    let mut questions: Vec<SheetQuestion> = Vec::new();
-    while questions.len() < plan.count as usize {
+    let mut questions: Vec<Question> = Vec::new();
+    while questions.len() < exam.count as usize {
         let (aim, ask): (Aim, DrawQuestion) = match kinds[questions.len() % kinds.len()] {
             QuestionKind::Mixed | QuestionKind::Possible => (aim_at_history(chance, level), history),
             QuestionKind::Winner => (Aim::draw(chance, level, TESTED_BY_WINNER), winner),
@@ -92,8 +92,7 @@ pub fn questions(plan: &ExamPlan, code: u32) -> Vec<SheetQuestion> {
             }
         };
 
-        let is_new =
-            |new: &SheetQuestion| questions.iter().all(|old| !draw::are_alike(&old.table.logs, &new.table.logs));
+        let is_new = |new: &Question| questions.iter().all(|old| !draw::are_alike(&old.table.logs, &new.table.logs));
         questions.extend((0..TRIES).find_map(|_| ask(chance, aim).filter(is_new)));
     }
     questions
@@ -163,7 +162,7 @@ fn aim_at_history(chance: &mut Chance, level: Level) -> Aim {
 }
 
 /// Draws "Can these logs exist?".
-fn history(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
+fn history(chance: &mut Chance, aim: Aim) -> Option<Question> {
     let Aim { level, mistake, shared, .. } = aim;
     let logs = draw::logs_after(chance, level, possible::servers(level), possible::leaders(mistake), shared);
     let logs = possible::spoiled(chance, draw::without_empty(logs)?, mistake);
@@ -179,11 +178,11 @@ fn history(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     if !has_look || differs_at_first != (shared == 0) {
         return None;
     }
-    Some(SheetQuestion::of(QuestionKind::Possible, possible::about(logs, level, mistake)?))
+    Some(possible::about(logs, level, mistake)?.into_question(QuestionKind::Possible))
 }
 
 /// Draws "Who can win?". Servers are down at each level, because otherwise a majority can always win.
-fn winner(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
+fn winner(chance: &mut Chance, aim: Aim) -> Option<Question> {
     // Three servers would allow too few answers.
     let count = if aim.level == Level::Hard { 7 } else { 5 };
     let majority = count / 2 + 1;
@@ -204,7 +203,7 @@ fn winner(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     let down = (0..count).filter(|row| !cluster.is_up(*row)).map(|row| cluster.logs.servers[row].server).collect();
     let table = LogTable { logs: cluster.logs, down, ..LogTable::default() };
     let field = all_servers(&table);
-    Some(SheetQuestion { kind: QuestionKind::Winner, table, text, field, right, wrong, reason, proof })
+    Some(Question { kind: QuestionKind::Winner, table, text, field, right, wrong, reason, proof })
 }
 
 /// Returns the ticks of the servers that can win. Unlike in edition 1, `NewestLogWins` also demands a majority.
@@ -225,7 +224,7 @@ pub fn safe_up_to() -> String {
 }
 
 /// Draws "Which entries are safe?".
-fn safe(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
+fn safe(chance: &mut Chance, aim: Aim) -> Option<Question> {
     let count = if aim.level == Level::Easy { 3 } else { 5 };
     let logs = Aim { shared: aim.shared.min(2), ..aim }.logs(chance, count)?;
     let mut cluster = Electorate { logs, down: 0 };
@@ -249,7 +248,7 @@ fn safe(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     let Key { right, wrong } = aim.key(OF_SAFE_ENTRIES, &|belief| cluster.safe(belief).len(), guesses)?;
 
     let (reason, proof) = cluster.proof_of_safe_entries()?;
-    Some(SheetQuestion {
+    Some(Question {
         kind: QuestionKind::Safe,
         text: format!("All servers are followers, and no message is in flight. {}", safe_up_to()),
         field: AnswerField::Index(cluster.logs.longest()),

@@ -16,8 +16,9 @@ use super::super::run::shown;
 use super::super::{Logs, ServerSet, common, end};
 use super::Misconception::{self, *};
 use super::draw::Leaders;
+use super::multiple_choice::{Choice, MultipleChoice, choices};
 use super::question::NO_SERVER;
-use super::{AimsByLevel, Choice, Level, Question, boxes, choices, draw, entry};
+use super::{AimsByLevel, Level, boxes, draw, entry};
 
 pub const TESTED_BY_WINNER: AimsByLevel = [
     &[AnyLogWins, NewestLogWins, NewestLogWins, LongerLogWins],
@@ -61,7 +62,7 @@ pub struct Electorate {
 }
 
 /// Draws a question about the possible winners.
-pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
+pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<MultipleChoice> {
     let (count, crashes) = match level {
         Level::Easy => (3, 0),
         Level::Medium => (5, 0),
@@ -92,11 +93,11 @@ pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Q
     let text = format!("{state}, and no message is in flight. Exactly which servers can become the next leader?");
     let reason = cluster.tally();
     let proof = cluster.proof_of_winners();
-    Some(Question { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
+    Some(MultipleChoice { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
 }
 
 /// Draws a question about the safe entries.
-pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
+pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<MultipleChoice> {
     let count = if level == Level::Easy { 3 } else { 5 };
     let cluster = Electorate { logs: draw::logs(chance, level, count, Leaders::Elected), down: 0 };
     if !cluster.suits(aim) {
@@ -112,7 +113,7 @@ pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Que
     let (reason, proof) = cluster.proof_of_safe_entries()?;
     let text =
         format!("All servers are followers, and no message is in flight. {SAFE} Exactly which entries are safe?");
-    Some(Question { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
+    Some(MultipleChoice { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
 }
 
 /// Accepts three or four answers, and sometimes two. Otherwise a student could always pick the medium-sized answer.

@@ -5,20 +5,20 @@ use alloc::string::{String, ToString};
 
 use raft_sim_engine::share_link::exam::{EXAM_LINK, Form, SheetLink, from_hex, read_exam, read_sheet, to_hex};
 
-use super::{AnswerSheet, Edition, Exam, ExamPlan, Level, OwnQuestion, QuestionKind, Sheet};
+use super::{Edition, Exam, Level, OwnQuestion, QuestionKind, Sheet};
 
-impl ExamPlan {
+impl Exam {
     /// Returns the link that opens the exam with its key.
     pub fn link(&self) -> String {
         format!("{EXAM_LINK}{}.{}", self.clone().fitted().link_form(), self.seed)
     }
 
     /// Reads a link, or its part after the `=`.
-    pub fn read(link: &str) -> Result<ExamPlan, String> {
-        read_exam(link).and_then(|(form, seed)| ExamPlan::of(form, seed))
+    pub fn read(link: &str) -> Result<Exam, String> {
+        read_exam(link).and_then(|(form, seed)| Exam::of(form, seed))
     }
 
-    fn of(Form { edition, kind, level, count, own }: Form, seed: u32) -> Result<ExamPlan, String> {
+    fn of(Form { edition, kind, level, count, own }: Form, seed: u32) -> Result<Exam, String> {
         let (kind, level) = (QuestionKind::ALL[kind], Level::ALL[level]);
         if count > kind.most() {
             let (kind, most) = (kind.name(), kind.most());
@@ -27,7 +27,7 @@ impl ExamPlan {
 
         let own = own.iter().map(|hex| OwnQuestion::read(&from_hex(hex)?)).collect::<Result<_, _>>()?;
         let edition = if edition == 1 { Edition::First } else { Edition::Second };
-        Ok(ExamPlan { edition, kind, level, count, seed, own })
+        Ok(Exam { edition, kind, level, count, seed, own })
     }
 
     pub(super) fn link_form(&self) -> Form {
@@ -42,57 +42,27 @@ impl ExamPlan {
     }
 }
 
-impl AnswerSheet {
+impl Sheet {
     /// Returns the link that opens the questions with the chosen answers, and without the key.
     pub fn link(&self) -> String {
-        SheetLink { form: self.plan.link_form(), student: self.student, answers: self.answers.clone(), code: self.code }
+        SheetLink { form: self.exam.link_form(), student: self.student, answers: self.answers.clone(), code: self.code }
             .to_string()
     }
 
     /// Reads a link, also one that a mail filter has percent-encoded.
-    pub fn read(link: &str) -> Result<AnswerSheet, String> {
+    pub fn read(link: &str) -> Result<Sheet, String> {
         let SheetLink { form, student, answers, code } = read_sheet(link)?;
         // A sheet does not know the exam's seed, because `code` determines its questions.
-        Ok(AnswerSheet { plan: ExamPlan::of(form, 0)?, student, code, answers })
+        Ok(Sheet { exam: Exam::of(form, 0)?, student, code, answers })
     }
 
     /// Returns the part of its link that names the questions: `2.mixed.easy.30`.
     pub fn form(&self) -> String {
-        self.plan.link_form().to_string()
+        self.exam.link_form().to_string()
     }
 
-    /// Returns [`AnswerSheet::form`] without the instructor's own logs.
+    /// Returns [`Sheet::form`] without the instructor's own logs.
     pub(crate) fn short_form(&self) -> String {
-        self.plan.link_form().without_own()
-    }
-}
-
-impl Exam {
-    /// Returns the link that opens the exam with its key.
-    pub fn link(&self) -> String {
-        ExamPlan::from(self).link()
-    }
-
-    /// Reads a link of edition 1, or its part after the `=`.
-    pub fn read(link: &str) -> Result<Exam, String> {
-        ExamPlan::read(link)?.of_edition_1().ok_or_else(|| "the link is of edition 2: read it as an ExamPlan".into())
-    }
-}
-
-impl Sheet {
-    /// Returns the link that opens the questions with the chosen answers, and without the key.
-    pub fn link(&self) -> String {
-        AnswerSheet::from(self).link()
-    }
-
-    /// Reads a link of edition 1, also one that a mail filter has percent-encoded.
-    pub fn read(link: &str) -> Result<Sheet, String> {
-        let sheet = AnswerSheet::read(link)?.of_edition_1();
-        sheet.ok_or_else(|| "the link is of edition 2: read it as an AnswerSheet".into())
-    }
-
-    /// Returns the kind, the level and the number of the questions: `mixed.easy.30`.
-    pub fn form(&self) -> String {
-        AnswerSheet::from(self).form()
+        self.exam.link_form().without_own()
     }
 }

@@ -6,13 +6,13 @@ use core::fmt;
 
 use raft_sim_engine::share_link::exam::{DAMAGED, read_sheet};
 
-use super::{AnswerSheet, Edition, ExamPlan, Marks, Misconception};
+use super::{Edition, Exam, Misconception, Sheet};
 
-/// A graded sheet of any edition.
+/// A graded sheet.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SheetMarks {
+pub struct Marks {
     /// The sheet with its answers.
-    pub sheet: AnswerSheet,
+    pub sheet: Sheet,
     /// The number of right answers.
     pub points: usize,
     /// For each of [`Misconception::ALL`], the number of answers that show it.
@@ -21,11 +21,11 @@ pub struct SheetMarks {
     pub(crate) offered: [usize; Misconception::ALL.len()],
 }
 
-impl ExamPlan {
+impl Exam {
     /// Grades the link that a student hands in. The error says why it is no sheet of this exam.
-    pub fn grade(&self, link: &str) -> Result<SheetMarks, String> {
+    pub fn grade(&self, link: &str) -> Result<Marks, String> {
         let sheet = self.read_own_sheet(link)?;
-        let mut marks = SheetMarks { sheet, points: 0, chosen: Default::default(), offered: Default::default() };
+        let mut marks = Marks { sheet, points: 0, chosen: Default::default(), offered: Default::default() };
         for (question, answer) in marks.sheet.questions().iter().zip(&marks.sheet.answers) {
             let answer = match *answer {
                 None => continue,
@@ -45,15 +45,15 @@ impl ExamPlan {
     }
 
     /// Returns the sheet of a link with its answers, if this exam gives that student the same questions.
-    fn read_own_sheet(&self, link: &str) -> Result<AnswerSheet, String> {
+    fn read_own_sheet(&self, link: &str) -> Result<Sheet, String> {
         let given = read_sheet(link)?;
         let mut sheet = self.sheet(given.student);
 
-        let (theirs, ours) = (given.form.without_own(), sheet.plan.link_form().without_own());
+        let (theirs, ours) = (given.form.without_own(), sheet.exam.link_form().without_own());
         if theirs != ours {
             return Err(format!("the sheet has the questions {theirs}, and the exam has {ours}"));
         }
-        if given.form != sheet.plan.link_form() {
+        if given.form != sheet.exam.link_form() {
             return Err("the sheet and the exam differ in the instructor's own logs: use the link of its exam".into());
         }
         if given.code != sheet.code {
@@ -65,26 +65,14 @@ impl ExamPlan {
     }
 }
 
-impl SheetMarks {
+impl Marks {
     /// Returns the student's misconceptions, each with the number of its answers.
     pub fn misconceptions(&self) -> impl Iterator<Item = (Misconception, usize)> + use<> {
         Misconception::ALL.into_iter().zip(self.chosen).filter(|(_, count)| *count > 0)
     }
-
-    /// Returns the same marks as the type of edition 1, if the sheet is of this edition.
-    pub(crate) fn of_edition_1(&self) -> Option<Marks> {
-        let SheetMarks { points, chosen, offered, .. } = *self;
-        Some(Marks { sheet: self.sheet.of_edition_1()?, points, chosen, offered })
-    }
 }
 
-impl From<&Marks> for SheetMarks {
-    fn from(marks: &Marks) -> SheetMarks {
-        SheetMarks { sheet: (&marks.sheet).into(), points: marks.points, chosen: marks.chosen, offered: marks.offered }
-    }
-}
-
-impl fmt::Display for SheetMarks {
+impl fmt::Display for Marks {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let all = self.sheet.answers.len();
         write!(f, "{} of {all} right on sheet {}", self.points, self.sheet.student)?;

@@ -10,11 +10,11 @@ use raft_sim_scenario::text::Text;
 use super::super::{LogAnswer, LogTable, ServerSet};
 use super::edition_2::{Key, all_servers, key, safe_up_to, winners};
 use super::election::{Electorate, OF_WINNERS};
-use super::{AnswerField, Proof, QuestionKind, SheetQuestion, possible};
+use super::{AnswerField, Proof, Question, QuestionKind, possible};
 
 /// A question about given logs, with its key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct OwnQuestion(SheetQuestion);
+pub struct OwnQuestion(Question);
 
 impl OwnQuestion {
     /// The kinds that ask about logs alone.
@@ -27,7 +27,7 @@ impl OwnQuestion {
         let answer = table.answer();
 
         // This is "Can these logs exist?", with 0 for yes and 1 for no. Other kinds replace its text, field and key.
-        let mut question = SheetQuestion {
+        let mut question = Question {
             kind,
             text: possible::ASKED.into(),
             field: AnswerField::OneOf(vec!["Yes".into(), "No".into()]),
@@ -81,14 +81,14 @@ impl OwnQuestion {
     }
 
     /// Returns the question with its key.
-    pub fn question(&self) -> &SheetQuestion {
+    pub fn question(&self) -> &Question {
         &self.0
     }
 }
 
 /// Returns the text of a question after the sentences that its key depends on.
-fn with_assumptions(question: &SheetQuestion) -> Text {
-    let SheetQuestion { kind, table, text, .. } = question;
+fn with_assumptions(question: &Question) -> Text {
+    let Question { kind, table, text, .. } = question;
     let crashes_matter = !table.down.is_empty() && *kind != QuestionKind::Possible;
     let notes = [
         table.logs.no_op.then(|| Text::verbatim("In this question, each new leader appends a no-op entry.")),
@@ -103,7 +103,7 @@ fn no_kind(given: &str) -> String {
 }
 
 /// Makes it a question about the next election, and returns the reason.
-fn ask_for_winners(question: &mut SheetQuestion, answer: LogAnswer) -> Text {
+fn ask_for_winners(question: &mut Question, answer: LogAnswer) -> Text {
     let table = &question.table;
     let mut down: ServerSet = 0;
     for (position, row) in table.logs.servers.iter().enumerate() {
@@ -121,7 +121,7 @@ fn ask_for_winners(question: &mut SheetQuestion, answer: LogAnswer) -> Text {
 }
 
 /// Makes it a question about the safe entries, and returns the reason.
-fn ask_for_safe_entries(question: &mut SheetQuestion, answer: &LogAnswer) -> Result<Text, String> {
+fn ask_for_safe_entries(question: &mut Question, answer: &LogAnswer) -> Result<Text, String> {
     let table = &question.table;
     let winners = table.logs.winners(&table.down);
     if winners.is_empty() || table.stranded_leader(&winners).is_some() {

@@ -1,16 +1,16 @@
-//! An exam of any edition, and the sheet of each student.
+//! An exam, and the sheet of each student.
 //!
 //! The numbers of the variants of [`Edition`], [`QuestionKind`] and [`Level`] go into the seed of each sheet, so they
-//! must not change. [`QuestionKind`] has the order of `KINDS_OF_EDITION_2`, and starts with the variants of [`Kind`].
+//! must not change. [`QuestionKind`] has the order of `KINDS_OF_EDITION_2`.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
-use raft_sim_engine::share_link::exam::{KINDS_OF_EDITION_2, MOST_OWN_QUESTIONS};
+use raft_sim_engine::share_link::exam::{KINDS_OF_EDITION_2, LEVELS, MOST_OWN_QUESTIONS};
 use raft_sim_engine::world::rng::Chance;
 
-use super::{Exam, Kind, Level, MOST_QUESTIONS, OwnQuestion, RULES, Sheet, SheetQuestion, changed_rule, edition_2};
+use super::{MOST_QUESTIONS, OwnQuestion, Question, changed_rule, edition_1, edition_2};
 
 /// A way to draw questions from a seed. The questions of an edition never change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -65,9 +65,27 @@ impl QuestionKind {
     }
 }
 
+/// The level of a question: the size of its logs, and the misconceptions that it tests.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Level {
+    /// Three servers, and the basic rules.
+    Easy,
+    /// Up to five servers, and conflicting entries.
+    Medium,
+    /// Up to seven servers, crashes, and the case of Figure 8.
+    Hard,
+}
+
+impl Level {
+    /// All levels.
+    pub const ALL: [Level; 3] = [Level::Easy, Level::Medium, Level::Hard];
+    /// Their words in links and options.
+    pub const NAMES: [&str; 3] = LEVELS;
+}
+
 /// The choices of an instructor. They determine all sheets.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ExamPlan {
+pub struct Exam {
     /// The edition.
     pub edition: Edition,
     /// The kind of the drawn questions.
@@ -84,9 +102,9 @@ pub struct ExamPlan {
 
 /// The questions of one student, and the student's answers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct AnswerSheet {
+pub struct Sheet {
     /// The exam without its seed.
-    pub(super) plan: ExamPlan,
+    pub(super) exam: Exam,
     /// The number of the student, from 1. Sheet 0 is the common one for print and Moodle.
     pub student: u32,
     /// The seed of the questions.
@@ -95,15 +113,15 @@ pub struct AnswerSheet {
     pub answers: Vec<Option<usize>>,
 }
 
-impl ExamPlan {
+impl Exam {
     /// Creates an exam of edition 2.
-    pub fn new(kind: QuestionKind, level: Level, count: u32, seed: u32) -> ExamPlan {
-        ExamPlan { edition: Edition::Second, kind, level, count, seed, own: Vec::new() }.fitted()
+    pub fn new(kind: QuestionKind, level: Level, count: u32, seed: u32) -> Exam {
+        Exam { edition: Edition::Second, kind, level, count, seed, own: Vec::new() }.fitted()
     }
 
     /// Returns the exam with numbers within their limits, and with an edition that has its questions.
     #[must_use]
-    pub fn fitted(mut self) -> ExamPlan {
+    pub fn fitted(mut self) -> Exam {
         self.own.truncate(MOST_OWN_QUESTIONS);
         self.count = self.count.clamp(self.least(), self.kind.most());
         if self.kind == QuestionKind::Rule || !self.own.is_empty() {
@@ -118,55 +136,41 @@ impl ExamPlan {
     }
 
     /// Returns the sheet of a student, without answers.
-    pub fn sheet(&self, student: u32) -> AnswerSheet {
-        let plan = ExamPlan { seed: 0, ..self.clone().fitted() };
+    pub fn sheet(&self, student: u32) -> Sheet {
+        let exam = Exam { seed: 0, ..self.clone().fitted() };
 
         // The sheet gets a seed of its own, so its link does not show that of the exam. It is drawn from one number
         // that holds, from the highest bits down: the exam's seed, the kind, the level, the edition and the student.
-        let choices = (plan.kind as u64) << 28 | (plan.level as u64) << 24 | (plan.edition as u64 - 1) << 20;
+        let choices = (exam.kind as u64) << 28 | (exam.level as u64) << 24 | (exam.edition as u64 - 1) << 20;
         let packed = (u64::from(self.seed) << 32 | choices) ^ u64::from(student);
         let code = Chance::new(packed).below(1 << 32) as u32;
 
-        AnswerSheet { answers: vec![None; plan.own.len() + plan.count as usize], plan, student, code }
-    }
-
-    /// Returns the same exam as the type of edition 1, if it is of this edition.
-    pub(super) fn of_edition_1(&self) -> Option<Exam> {
-        if self.edition != Edition::First {
-            return None;
-        }
-        let kind = *Kind::ALL.get(self.kind as usize)?;
-        Some(Exam { kind, level: self.level, count: self.count, seed: self.seed })
+        Sheet { answers: vec![None; exam.own.len() + exam.count as usize], exam, student, code }
     }
 }
 
-impl AnswerSheet {
+impl Sheet {
     /// Returns the questions.
-    pub fn questions(&self) -> Vec<SheetQuestion> {
-        match self.of_edition_1() {
-            Some(sheet) => {
-                let numbered = sheet.questions().into_iter().enumerate();
-                numbered
-                    .map(|(position, question)| SheetQuestion::of(sheet.kind_at(position).into(), question))
-                    .collect()
-            }
-            None => {
-                let own = self.plan.own.iter().map(|own| own.question().clone());
-                own.chain(edition_2::questions(&self.plan, self.code)).collect()
+    pub fn questions(&self) -> Vec<Question> {
+        match self.edition() {
+            Edition::First => edition_1::questions(&self.exam, self.code),
+            Edition::Second => {
+                let own = self.exam.own.iter().map(|own| own.question().clone());
+                own.chain(edition_2::questions(&self.exam, self.code)).collect()
             }
         }
     }
 
     /// Returns the edition.
     pub fn edition(&self) -> Edition {
-        self.plan.edition
+        self.exam.edition
     }
 
     /// Returns the assumptions of its questions.
     pub fn rules(&self) -> &'static str {
-        let has_logs = self.plan.kind != QuestionKind::Rule || !self.plan.own.is_empty();
+        let has_logs = self.exam.kind != QuestionKind::Rule || !self.exam.own.is_empty();
         match self.edition() {
-            Edition::First => RULES,
+            Edition::First => edition_1::RULES,
             Edition::Second if has_logs => edition_2::RULES,
             Edition::Second => edition_2::RULES_WITHOUT_LOGS,
         }
@@ -180,30 +184,5 @@ impl AnswerSheet {
     /// Returns the number of questions with an answer.
     pub fn answered(&self) -> usize {
         self.answers.iter().flatten().count()
-    }
-
-    /// Returns the same sheet as the type of edition 1, if it is of this edition.
-    pub(super) fn of_edition_1(&self) -> Option<Sheet> {
-        let Exam { kind, level, .. } = self.plan.of_edition_1()?;
-        Some(Sheet { kind, level, student: self.student, code: self.code, answers: self.answers.clone() })
-    }
-}
-
-impl From<Kind> for QuestionKind {
-    fn from(kind: Kind) -> QuestionKind {
-        QuestionKind::ALL[kind as usize]
-    }
-}
-
-impl From<&Exam> for ExamPlan {
-    fn from(&Exam { kind, level, count, seed }: &Exam) -> ExamPlan {
-        ExamPlan { edition: Edition::First, kind: kind.into(), level, count, seed, own: Vec::new() }
-    }
-}
-
-impl From<&Sheet> for AnswerSheet {
-    fn from(sheet: &Sheet) -> AnswerSheet {
-        let exam = Exam { kind: sheet.kind, level: sheet.level, count: sheet.answers.len() as u32, seed: 0 };
-        AnswerSheet { plan: (&exam).into(), student: sheet.student, code: sheet.code, answers: sheet.answers.clone() }
     }
 }

@@ -24,7 +24,8 @@ use super::super::log::{EMPTY, common, end, end_before, has};
 use super::super::{Cell, Contradiction, Logs};
 use super::Misconception::{self, *};
 use super::draw::Leaders;
-use super::{AimsByLevel, Choice, Level, Question, draw, entry};
+use super::multiple_choice::{Choice, MultipleChoice};
+use super::{AimsByLevel, Level, draw, entry};
 
 /// At each level, half of the answers are yes.
 pub const TESTED: AimsByLevel = [
@@ -39,7 +40,7 @@ pub const ASKED: &str = "Can the servers have these logs at the same moment?";
 const MAX_CHANGED_TERM: u64 = 4;
 
 /// Draws a question of edition 1.
-pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
+pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option<MultipleChoice> {
     let logs = draw::logs(chance, level, servers(level), leaders(aim));
     about(spoiled(chance, logs, aim), level, aim)
 }
@@ -65,7 +66,7 @@ pub fn spoiled(chance: &mut Chance, mut logs: Logs, aim: Misconception) -> Logs 
 }
 
 /// Returns the question about some logs, if they show the misconception.
-pub fn about(logs: Logs, level: Level, aim: Misconception) -> Option<Question> {
+pub fn about(logs: Logs, level: Level, aim: Misconception) -> Option<MultipleChoice> {
     let contradiction = logs.static_contradiction();
     let shown = match &contradiction {
         Some(reason) => overlooked_by(reason.cells),
@@ -93,7 +94,7 @@ pub fn about(logs: Logs, level: Level, aim: Misconception) -> Option<Question> {
     let choice =
         |text: &str, is_right| Choice { text: text.into(), mistakes: if is_right { vec![] } else { vec![aim] } };
     let choices = vec![choice("Yes", is_possible), choice("No", !is_possible)];
-    Some(Question { logs, text: ASKED.into(), choices, reason, proof })
+    Some(MultipleChoice { logs, text: ASKED.into(), choices, reason, proof })
 }
 
 /// Returns the misconception by which a student overlooks the contradiction between two cells.

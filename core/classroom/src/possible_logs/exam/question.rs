@@ -1,4 +1,4 @@
-//! A question of any edition, as sheets, keys and the grading need it.
+//! A question, as sheets, keys and the grading need it.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -10,14 +10,14 @@ use raft_sim_scenario::parse;
 use raft_sim_scenario::text::Text;
 
 use super::super::{LogTable, ServerLog};
-use super::{Misconception, Question, QuestionKind, letter};
+use super::{Misconception, QuestionKind, letter};
 
 /// The answer for an empty set of servers.
 pub(super) const NO_SERVER: &str = "No server";
 
 /// A question with its key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SheetQuestion {
+pub struct Question {
     /// Its kind.
     pub kind: QuestionKind,
     /// The logs in its picture. A question about a rule has none.
@@ -71,22 +71,7 @@ pub struct ShownLog {
     pub facts: String,
 }
 
-impl SheetQuestion {
-    /// Converts a question of edition 1.
-    pub(crate) fn of(kind: QuestionKind, question: Question) -> SheetQuestion {
-        let wrong = question.choices.iter().map(|choice| choice.mistakes.clone()).enumerate();
-        SheetQuestion {
-            kind,
-            right: question.right(),
-            wrong: wrong.filter(|(_, mistakes)| !mistakes.is_empty()).collect(),
-            field: AnswerField::OneOf(question.choices.into_iter().map(|choice| choice.text).collect()),
-            table: LogTable { logs: question.logs, ..LogTable::default() },
-            text: question.text,
-            reason: question.reason,
-            proof: question.proof.map_or(Proof::Contradiction, Proof::Run),
-        }
-    }
-
+impl Question {
     /// Returns the misconceptions that an answer shows.
     pub fn mistakes(&self, answer: usize) -> &[Misconception] {
         self.wrong.iter().find(|(wrong, _)| *wrong == answer).map_or(&[], |(_, mistakes)| mistakes)

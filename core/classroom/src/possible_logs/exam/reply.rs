@@ -15,8 +15,9 @@ use super::super::run::shown;
 use super::super::{Logs, common, end, has};
 use super::Misconception::{self, *};
 use super::draw::Leaders;
+use super::multiple_choice::{Choice, MultipleChoice, choices};
 use super::receiver::{AppendCase, OF_ENTRIES, OF_VOTES, VoteCase};
-use super::{AimsByLevel, Choice, Level, Question, boxes, choices, draw};
+use super::{AimsByLevel, Level, boxes, draw};
 
 pub const TESTED: AimsByLevel = [
     &[VotesTwice, VoteStays, OldTermCounts, LongerLogWins, EqualLogLoses],
@@ -36,7 +37,7 @@ struct ExamRequest {
     receiver_term: Term,
 }
 
-pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
+pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option<MultipleChoice> {
     let logs = draw::logs(chance, level, 3, Leaders::Elected);
 
     // A start and a direction around the three servers give each of their six orders.
@@ -73,7 +74,7 @@ impl ExamRequest {
     }
 
     /// Asks about a RequestVote. `vote` is the receiver's vote in its own term.
-    fn vote(self, aim: Misconception, vote: Option<ServerId>) -> Option<Question> {
+    fn vote(self, aim: Misconception, vote: Option<ServerId>) -> Option<MultipleChoice> {
         let ExamRequest { from, to, third, term, receiver_term: own, .. } = self;
         let candidate_end = end(self.log(from));
         let voter_end = end(self.log(to));
@@ -97,7 +98,7 @@ impl ExamRequest {
         let reason = self.reason(self.vote_decision(&case));
         let expected = format!("vote {} {from}", if case.is_granted(None) { "=" } else { "!=" });
         let proof = self.proof(vote, "", &expected, &reason);
-        Some(Question { logs: self.logs, text, choices, reason, proof: Some(proof) })
+        Some(MultipleChoice { logs: self.logs, text, choices, reason, proof: Some(proof) })
     }
 
     fn vote_decision(&self, case: &VoteCase) -> String {
@@ -121,7 +122,7 @@ impl ExamRequest {
     }
 
     /// Asks about an AppendEntries, after the leader has appended entries and the receiver has rejected some requests.
-    fn append(mut self, aim: Misconception, new_entries: usize, rejections: usize) -> Option<Question> {
+    fn append(mut self, aim: Misconception, new_entries: usize, rejections: usize) -> Option<MultipleChoice> {
         let ExamRequest { from, to, third, term, receiver_term: own, .. } = self;
         // The sender needs the vote of the third server.
         if end(self.log(from)) < end(self.log(third)) {
@@ -158,7 +159,7 @@ impl ExamRequest {
 
         // The picture shows the sender with its new entries.
         self.logs.servers[row_of(from)].log = leader_log;
-        Some(Question { logs: self.logs, text, choices, reason, proof: Some(proof) })
+        Some(MultipleChoice { logs: self.logs, text, choices, reason, proof: Some(proof) })
     }
 
     /// Returns prevLogIndex after so many rejected requests; `None` if the receiver cannot have rejected so many.

@@ -6,6 +6,7 @@ mod model;
 
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
+use alloc::vec;
 
 use raft_core::{Envelope, Message, ServerId};
 use raft_sim_engine::world::event_log::Trace;
@@ -15,19 +16,25 @@ use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::parse;
 
 use super::super::ServerLog;
+use super::multiple_choice::MultipleChoice;
 use super::*;
 
-fn questions(kind: Kind) -> impl Iterator<Item = Question> {
-    Level::ALL.into_iter().flat_map(move |level| Exam { kind, level, count: 100, seed: 5 }.sheet(0).questions())
+fn of_edition_1(kind: QuestionKind, level: Level, count: u32) -> Exam {
+    Exam { edition: Edition::First, ..Exam::new(kind, level, count, 5) }
 }
 
-fn answer(question: &Question) -> &str {
+fn questions(kind: QuestionKind) -> impl Iterator<Item = MultipleChoice> {
+    let exams = Level::ALL.map(|level| of_edition_1(kind, level, 100));
+    exams.into_iter().flat_map(|exam| edition_1::multiple_choices(&exam, exam.sheet(0).code))
+}
+
+fn answer(question: &MultipleChoice) -> &str {
     &question.choices[question.right()].text
 }
 
 /// Plays the proof in the real core, and returns its messages in the order of sending.
 #[track_caller]
-fn play(question: &Question) -> Vec<Envelope> {
+fn play(question: &MultipleChoice) -> Vec<Envelope> {
     assert!(question.logs.run().is_ok(), "{question:?}");
     play_text(question.proof.as_ref().expect("possible logs"))
 }
@@ -65,7 +72,7 @@ fn fields(request: &Message) -> String {
 #[test]
 fn about_half_of_the_logs_are_possible_with_and_without_empty_entries() {
     let mut possible = 0;
-    for question in questions(Kind::Possible) {
+    for question in questions(QuestionKind::Possible) {
         for no_op in [false, true] {
             assert_eq!(question.logs.clone().with_no_op(no_op).run().is_ok(), answer(&question) == "Yes");
         }
@@ -79,7 +86,7 @@ fn about_half_of_the_logs_are_possible_with_and_without_empty_entries() {
 
 #[test]
 fn the_winners_of_the_key_are_the_leaders_of_the_run() {
-    for question in questions(Kind::Winner) {
+    for question in questions(QuestionKind::Winner) {
         let sent = play(&question).into_iter().filter(|sent| matches!(sent.message, Message::AppendEntries { .. }));
         assert_eq!(Text::list(sent.map(|sent| sent.from).collect::<BTreeSet<_>>()), answer(&question));
     }
@@ -87,7 +94,7 @@ fn the_winners_of_the_key_are_the_leaders_of_the_run() {
 
 #[test]
 fn the_safe_entries_of_the_key_are_those_that_cannot_be_lost() {
-    for question in questions(Kind::Safe) {
+    for question in questions(QuestionKind::Safe) {
         play(&question);
         let safe = question.logs.outlook().entries.into_iter().filter(|fate| fate.lost_if_wins.is_none());
         let terms: Vec<_> = safe.map(|fate| fate.at.term).collect();
@@ -97,7 +104,7 @@ fn the_safe_entries_of_the_key_are_those_that_cannot_be_lost() {
 
 #[test]
 fn the_core_sends_the_request_of_the_question_and_the_reply_of_the_key() {
-    for question in questions(Kind::Reply) {
+    for question in questions(QuestionKind::Reply) {
         let messages = play(&question);
         let place =
             messages.iter().rposition(|sent| question.text.starts_with(&sent.from.to_string())).expect("a reply");
@@ -122,7 +129,7 @@ fn the_core_sends_the_request_of_the_question_and_the_reply_of_the_key() {
 #[test]
 fn answers_differ_one_is_right_and_each_misconception_occurs() {
     let (mut names, mut places) = (BTreeSet::new(), BTreeSet::new());
-    for question in questions(Kind::Mixed) {
+    for question in questions(QuestionKind::Mixed) {
         let choices = &question.choices;
         assert!((2..=4).contains(&choices.len()));
         assert_eq!(choices.iter().map(|choice| &choice.text).collect::<BTreeSet<_>>().len(), choices.len());
@@ -138,7 +145,7 @@ fn answers_differ_one_is_right_and_each_misconception_occurs() {
 #[test]
 fn a_seed_gives_the_same_questions_in_each_version() {
     let mut all = String::new();
-    for question in questions(Kind::Mixed) {
+    for question in questions(QuestionKind::Mixed) {
         all += &question.logs.link();
         all.extend(question.choices.iter().map(|choice| format!("{:?}", choice.mistakes)));
     }
@@ -167,7 +174,7 @@ fn a_link_that_is_cut_or_of_another_exam_gets_no_points() {
 
 #[test]
 fn no_election_is_under_way_in_a_question_about_the_next_leaders() {
-    for question in questions(Kind::Winner).chain(questions(Kind::Safe)) {
+    for question in questions(QuestionKind::Winner).chain(questions(QuestionKind::Safe)) {
         assert!(question.text.contains("servers are followers, and no message is in flight"), "{}", question.text);
     }
 }

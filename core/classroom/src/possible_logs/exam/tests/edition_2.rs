@@ -6,7 +6,7 @@ use super::model::can_exist;
 use super::*;
 
 /// Returns the answer with a tick for each of these servers.
-fn ticked(question: &SheetQuestion, servers: impl Iterator<Item = ServerId>) -> usize {
+fn ticked(question: &Question, servers: impl Iterator<Item = ServerId>) -> usize {
     let (boxes, names) = (question.field.boxes(), servers.map(|server| server.to_string()).collect::<BTreeSet<_>>());
     names.iter().map(|name| 1 << boxes.iter().position(|other| other == name).expect("a box")).sum()
 }
@@ -14,8 +14,8 @@ fn ticked(question: &SheetQuestion, servers: impl Iterator<Item = ServerId>) -> 
 /// Checks the key of a question about logs. The key of a changed rule is the property that the run of its bug violates,
 /// which the tests of the library check.
 #[track_caller]
-pub fn confirm(question: &SheetQuestion) {
-    let SheetQuestion { kind, table, right, .. } = question;
+pub fn confirm(question: &Question) {
+    let Question { kind, table, right, .. } = question;
     let messages = match &question.proof {
         Proof::Run(text) => play_text(text),
         Proof::Contradiction => return assert!(*right == 1 && !can_exist(&table.logs), "{question:?}"),
@@ -48,7 +48,7 @@ pub fn confirm(question: &SheetQuestion) {
 }
 
 /// Checks the last request to each receiver against the question, and returns the answer that the core gives.
-fn replies(question: &SheetQuestion, messages: &[Envelope]) -> usize {
+fn replies(question: &Question, messages: &[Envelope]) -> usize {
     let rows = &question.table.logs.servers;
     let sender = rows.iter().find(|row| question.text.starts_with(&row.server.to_string())).expect("a sender");
     let is_ticked = |row: &&ServerLog| {
@@ -66,8 +66,8 @@ fn replies(question: &SheetQuestion, messages: &[Envelope]) -> usize {
     ticked(question, rows.iter().filter(|row| row.server != sender.server).filter(is_ticked).map(|row| row.server))
 }
 
-fn mixed() -> Vec<SheetQuestion> {
-    Level::ALL.into_iter().flat_map(|level| drawn(&ExamPlan::new(QuestionKind::Mixed, level, 50, 5), 0, 50)).collect()
+fn mixed() -> Vec<Question> {
+    Level::ALL.into_iter().flat_map(|level| drawn(&Exam::new(QuestionKind::Mixed, level, 50, 5), 0, 50)).collect()
 }
 
 /// A student's link has only a seed and numbers. If the questions of a seed change, old links get wrong points.
@@ -89,16 +89,16 @@ fn the_exhaustive_search_finds_a_run_only_to_possible_logs() {
     {
         assert_eq!(can_exist(&Logs::read([logs]).expect("logs")), is_possible, "{logs}");
     }
-    for question in drawn(&ExamPlan::new(QuestionKind::Possible, Level::Hard, 10, 5), 0, 10) {
+    for question in drawn(&Exam::new(QuestionKind::Possible, Level::Hard, 10, 5), 0, 10) {
         assert_eq!(can_exist(&question.table.logs), question.right == 0, "{question:?}");
     }
 }
 
 #[test]
 fn a_sheet_has_each_rule_once_and_those_of_its_level_first() {
-    let all = |level| ExamPlan::new(QuestionKind::Rule, level, 100, 5).sheet(0).questions();
-    let links = |questions: &[SheetQuestion]| questions.iter().map(SheetQuestion::link).collect::<BTreeSet<_>>();
-    let first: Vec<SheetQuestion> = Level::ALL.into_iter().flat_map(|level| all(level)[..12].to_vec()).collect();
+    let all = |level| Exam::new(QuestionKind::Rule, level, 100, 5).sheet(0).questions();
+    let links = |questions: &[Question]| questions.iter().map(Question::link).collect::<BTreeSet<_>>();
+    let first: Vec<Question> = Level::ALL.into_iter().flat_map(|level| all(level)[..12].to_vec()).collect();
     assert_eq!(links(&first).len(), 36);
     assert_eq!(links(&all(Level::Hard)), links(&first));
 }
@@ -160,20 +160,19 @@ fn only_possible_logs_have_an_old_leader() {
 
 #[test]
 fn a_link_that_is_cut_or_of_another_exam_gets_no_points() {
-    let mut exam = ExamPlan::new(QuestionKind::Winner, Level::Easy, 3, 7);
+    let mut exam = Exam::new(QuestionKind::Winner, Level::Easy, 3, 7);
     assert_eq!(exam.link(), "#exam=2.winner.easy.3.7");
     let without_own = exam.clone();
     exam.own.push(OwnQuestion::read("safe=(a) 1 1; (b) 1 1 leader; (c) 1").expect("a question"));
-    assert_eq!(ExamPlan::read(&exam.link()).as_ref(), Ok(&exam));
+    assert_eq!(Exam::read(&exam.link()).as_ref(), Ok(&exam));
     let mut sheet = exam.sheet(12);
     sheet.answers = vec![Some(2), None, Some(0), Some(7)];
     let link = sheet.link();
     assert!(link.starts_with("#sheet=2.winner.easy.3.") && link.contains(".12.02xx0007."), "{link}");
-    assert_eq!(AnswerSheet::read(&format!("<https://example.org/{link}.>")), Ok(sheet));
+    assert_eq!(Sheet::read(&format!("<https://example.org/{link}.>")), Ok(sheet));
     assert!(exam.grade(&link).is_ok_and(|marks| marks.points > 0));
-    assert!((0..link.len()).all(|end| AnswerSheet::read(&link[..end]).is_err()));
-    assert!(Sheet::read(&link).is_err() && Exam::read(&exam.link()).is_err());
-    let first_edition = ExamPlan::read("winner.easy.3.7").expect("an exam");
+    assert!((0..link.len()).all(|end| Sheet::read(&link[..end]).is_err()));
+    let first_edition = Exam::read("winner.easy.3.7").expect("an exam");
     for (exam, link, error) in [
         (&first_edition, link.clone(), "the sheet has the questions 2.winner.easy.3, and the exam has winner.easy.3"),
         (&without_own, link.clone(), "the sheet and the exam differ in the instructor's own logs"),
@@ -190,14 +189,13 @@ fn a_link_that_is_cut_or_of_another_exam_gets_no_points() {
         ("2.safe.easy.7", "\"2.safe.easy.7\" is no exam"),
         ("2.safe.easy.1.abc.7", "the link is incomplete or damaged"),
     ] {
-        assert!(ExamPlan::read(link).is_err_and(|why| why.starts_with(error)), "{link}");
+        assert!(Exam::read(link).is_err_and(|why| why.starts_with(error)), "{link}");
     }
 }
 
 #[test]
 fn the_introduction_of_a_sheet_does_not_deny_the_subject_of_a_question() {
-    let [mixed, rules] =
-        [QuestionKind::Mixed, QuestionKind::Rule].map(|it| ExamPlan::new(it, Level::Hard, 12, 1).sheet(0));
+    let [mixed, rules] = [QuestionKind::Mixed, QuestionKind::Rule].map(|it| Exam::new(it, Level::Hard, 12, 1).sheet(0));
     assert!(rules.questions().iter().any(|question| question.text.contains("snapshot")));
     assert!(!rules.rules().contains("snapshot") && !rules.rules().contains("row"));
     assert!(mixed.rules().ends_with("only a question without logs can be about snapshots or membership changes."));

@@ -13,12 +13,12 @@ type Guess = (String, usize);
 const QUESTIONS: usize = 300;
 
 /// Returns the questions of sheets with ten questions each.
-pub fn drawn(exam: &ExamPlan, first_student: u32, count: usize) -> Vec<SheetQuestion> {
+pub fn drawn(exam: &Exam, first_student: u32, count: usize) -> Vec<Question> {
     (first_student..).flat_map(|student| exam.sheet(student).questions()).take(count).collect()
 }
 
 /// Returns the answer of each fixed rule. The rules see the lengths of the logs, and which servers are down.
-fn guesses(question: &SheetQuestion) -> Vec<Guess> {
+fn guesses(question: &Question) -> Vec<Guess> {
     let rows = question.rows();
     let mut all = Vec::new();
     match &question.field {
@@ -63,7 +63,7 @@ fn guesses(question: &SheetQuestion) -> Vec<Guess> {
 }
 
 /// Returns things that a student sees at a glance. A rule can be another one for each value of one of them.
-fn looks(question: &SheetQuestion) -> [(&'static str, usize); 7] {
+fn looks(question: &Question) -> [(&'static str, usize); 7] {
     let rows = question.rows();
     let differ = |index: usize| rows.iter().filter_map(|row| row.terms.get(index)).collect::<BTreeSet<_>>().len() > 1;
     [
@@ -78,13 +78,13 @@ fn looks(question: &SheetQuestion) -> [(&'static str, usize); 7] {
 }
 
 /// Returns the names of the rules that are right for a question. One of them is to give always this answer.
-fn hits(question: &SheetQuestion) -> Vec<String> {
+fn hits(question: &Question) -> Vec<String> {
     let right = guesses(question).into_iter().filter(|(_, answer)| *answer == question.right).map(|(name, _)| name);
     right.chain([format!("always {}", question.field.words(question.right))]).collect()
 }
 
 /// Returns the best score in percent, and its rule. Each rule is scored alone, and so is the best choice for each look.
-fn best_score(fitted: &[SheetQuestion], scored: &[SheetQuestion]) -> (usize, String) {
+fn best_score(fitted: &[Question], scored: &[Question]) -> (usize, String) {
     let [fitted, scored] = [fitted, scored].map(|all| all.iter().map(|it| (looks(it), hits(it))).collect::<Vec<_>>());
     let mut scores: BTreeMap<String, usize> = BTreeMap::new();
     for name in scored.iter().flat_map(|(_, hits)| hits) {
@@ -112,7 +112,7 @@ fn check_kind(kind: QuestionKind, most_percent: usize) {
     let count = std::env::var("QUESTIONS").map_or(QUESTIONS, |count| count.parse().expect("QUESTIONS is a number"));
     let mut guessed = Vec::new();
     for level in Level::ALL {
-        let exam = ExamPlan::new(kind, level, 10, 5);
+        let exam = Exam::new(kind, level, 10, 5);
         let [fitted, scored] = [1, 1_001].map(|first_student| drawn(&exam, first_student, count));
         let (percent, rule) = best_score(&fitted, &scored);
         let line = format!("{} {level:?}: {percent} % with {rule}", kind.name());
@@ -155,8 +155,8 @@ fn no_blind_rule_knows_what_a_changed_rule_breaks() {
 /// The rules are strong enough to find the weakness of edition 1.
 #[test]
 fn a_blind_rule_passes_edition_1() {
-    for kind in [Kind::Possible, Kind::Winner] {
-        let exam = ExamPlan::from(&Exam { kind, level: Level::Easy, count: 10, seed: 5 });
+    for kind in [QuestionKind::Possible, QuestionKind::Winner] {
+        let exam = of_edition_1(kind, Level::Easy, 10);
         let (percent, rule) = best_score(&drawn(&exam, 1, 100), &drawn(&exam, 1_001, 100));
         assert!(percent > 60, "{kind:?}: {percent} % with {rule}");
     }
