@@ -11,6 +11,12 @@ const SPLITMIX_MULTIPLIER: u64 = 0xbf58_476d_1ce4_e5b9;
 #[derive(Clone, Debug)]
 pub struct Digest(u64);
 
+impl Default for Digest {
+    fn default() -> Digest {
+        Digest::new()
+    }
+}
+
 impl Digest {
     pub fn new() -> Digest {
         Digest(FNV_OFFSET_BASIS)
