@@ -20,12 +20,13 @@ use std::sync::{Arc, mpsc};
 use std::time::Duration;
 use std::{fs, thread};
 
-use cluster::{Cluster, LIMIT};
+use cluster::{Cluster, LIMIT, wait_for};
 use example::calls::{Calls, MAX_BYTES, MAX_CALLS};
 use example::file::HEAD_RECORDS;
 use example::inbox::MAX_LINE;
 use example::protocol::{Client, Reply, Request};
-use raft_core::{Envelope, Message, ServerId, Term};
+use example::trace::MAX_TRACE_BYTES;
+use raft_core::{Envelope, Index, Message, Position, ServerId, Term};
 
 #[test]
 fn every_acknowledged_write_survives_sigkill_of_the_leader() {
@@ -42,7 +43,8 @@ fn every_acknowledged_write_survives_sigkill_of_the_leader() {
         let (mut client, acknowledge, is_over) = (Client::new(&cluster.folder), acknowledge.clone(), is_over.clone());
         thread::spawn(move || {
             for key in (0..).map(|n| format!("{number}-{n}")).take_while(|_| !is_over.load(Ordering::Relaxed)) {
-                let value = client.call(&Request::Put(key.clone(), key.clone()), LIMIT).expect("a leader");
+                // Each key has only one value, so a put with an unknown outcome can be repeated.
+                let value = wait_for("a leader", || client.call(&Request::Put(key.clone(), key.clone()), LIMIT).ok());
                 assert_eq!(value.as_ref(), Some(&key));
                 acknowledge.send(key).expect("the test runs");
             }
@@ -132,15 +134,86 @@ fn a_bad_request_gets_an_error_and_leaves_the_connection_usable() {
 }
 
 #[test]
-fn only_an_unanswered_put_warns_of_a_later_effect() {
+fn a_request_that_reaches_no_server_has_no_effect() {
     let cluster = Cluster::new("kv-store-no-servers");
-    let error_of = |request| {
-        let limit = Duration::from_millis(100);
-        Client::new(&cluster.folder).call(&request, limit).expect_err("no server runs").to_string()
-    };
+    for request in [Request::Get("x".into()), Request::Put("x".into(), "1".into())] {
+        let error = Client::new(&cluster.folder).call(&request, Duration::from_millis(100)).expect_err("no server");
+        assert_eq!(error.to_string(), "no leader answers");
+    }
+}
 
-    assert_eq!(error_of(Request::Get("x".into())), "no leader answers");
-    assert_eq!(error_of(Request::Put("x".into(), "1".into())), "no leader answers: the put may still take effect");
+#[test]
+fn a_client_repeats_a_put_only_after_a_refusal_that_rules_out_its_effect() {
+    let put = Request::Put("x".into(), "1".into());
+    let get = Request::Get("x".into());
+    let refused = r#"{"unavailable":"no leader","may_take_effect":false}"#;
+    let timed_out = r#"{"unavailable":"too late","may_take_effect":true}"#;
+    let value = r#""1""#;
+    // An empty reply closes the connection.
+    for (request, replies, outcome) in [
+        (&put, &[refused, value][..], "1"),
+        (&put, &[refused, timed_out], "too late: the put may still take effect"),
+        (&put, &[""], "the server has not replied: the put may still take effect"),
+        (&get, &["", value], "1"),
+    ] {
+        let cluster = Cluster::new("kv-store-repeats");
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
+        let greeting = format!("[{},0]\n", listener.local_addr().expect("an address").port());
+        fs::write(cluster.file(1, "port"), &greeting).expect("a file");
+
+        let found = thread::scope(|scope| {
+            scope.spawn(|| {
+                for reply in replies {
+                    let (mut client, _) = listener.accept().expect("the client");
+                    client.write_all(greeting.as_bytes()).expect("an open connection");
+                    BufReader::new(&client).read_line(&mut String::new()).expect("a request");
+                    client.write_all(reply.as_bytes()).expect("an open connection");
+                }
+            });
+            Client::new(&cluster.folder).call(request, Duration::from_secs(30))
+        });
+        assert_eq!(found.map_or_else(|error| error.to_string(), Option::unwrap_or_default), outcome);
+    }
+}
+
+#[test]
+fn a_put_without_a_majority_may_still_take_effect() {
+    let mut calls = Calls::default();
+    calls.accept(mio::Token(1), "x".into(), Some("1".into()));
+    calls.take_puts(7).expect("a command");
+    calls.await_entries(7, Position { term: Term(1), index: Index(4) });
+    // This one waits for the first batch, so no log has it.
+    calls.accept(mio::Token(2), "x".into(), Some("2".into()));
+
+    wait_for("two timeouts", || {
+        calls.expire();
+        (calls.replies.len() == 2).then_some(())
+    });
+    for (client, reply) in calls.replies {
+        let unavailable = "the request has timed out".into();
+        assert_eq!(reply, Reply::Unavailable { unavailable, may_take_effect: client == mio::Token(1) });
+    }
+}
+
+#[test]
+fn the_trace_ends_at_a_size_that_raftlab_reads_and_the_store_goes_on() {
+    let mut cluster = Cluster::new("kv-store-long-trace");
+    let trace = cluster.folder.join("trace.jsonl");
+    fs::File::create(&trace).and_then(|file| file.set_len(MAX_TRACE_BYTES - 100_000)).expect("a file");
+    cluster.start_all();
+
+    let notes = |cluster: &Cluster| {
+        let errors = |id| fs::read_to_string(cluster.file(id, "errors")).expect("a file");
+        [1, 2, 3].map(|id| errors(id).matches("ends its trace").count())
+    };
+    let size = || fs::metadata(&trace).expect("a trace").len();
+    cluster.write_until("the end of the trace", |cluster| notes(cluster) == [1; 3]);
+    let last_size = size();
+    assert!(last_size <= raft_sim_traces::MOST_BYTES as u64);
+
+    cluster.put("x", "1");
+    assert_eq!(cluster.read(1, &["x"]), [Some("1".into())]);
+    assert_eq!((size(), notes(&cluster)), (last_size, [1; 3]));
 }
 
 #[test]
@@ -150,7 +223,7 @@ fn a_full_server_refuses_a_call_at_once() {
         for client in 0..=capacity {
             calls.accept(mio::Token(client), "x".into(), Some("1".repeat(value_bytes)));
         }
-        let refusal = Reply::Unavailable { unavailable: "this server is overloaded".into() };
+        let refusal = Reply::Unavailable { unavailable: "this server is overloaded".into(), may_take_effect: false };
         assert_eq!(calls.replies, [(mio::Token(capacity), refusal)]);
     }
 }

@@ -36,8 +36,14 @@ impl Call {
         self.key.len() + self.value.as_ref().map_or(0, String::len)
     }
 
+    /// Returns the reply to a call that never takes effect.
     fn refusal(self, reason: &str) -> (ConnectionId, Reply) {
-        (self.client, Reply::Unavailable { unavailable: reason.into() })
+        (self.client, Reply::Unavailable { unavailable: reason.into(), may_take_effect: false })
+    }
+
+    /// Returns the reply to a call that the core has got, and whose outcome this server does not know.
+    fn abandonment(self, reason: &str) -> (ConnectionId, Reply) {
+        (self.client, Reply::Unavailable { unavailable: reason.into(), may_take_effect: self.value.is_some() })
     }
 }
 
@@ -129,7 +135,7 @@ impl Calls {
                 // The same index and term mean the same entry (§5.3).
                 (Some(proposed), Some(applied)) if proposed == applied => (call.client, Reply::Value(call.value)),
                 (Some(_), Some(_)) => call.refusal("a later leader has replaced the entry"),
-                (Some(_), None) => call.refusal("the outcome is unknown: a snapshot has replaced the entry"),
+                (Some(_), None) => call.abandonment("the outcome is unknown: a snapshot has replaced the entry"),
             };
             self.replies.push(reply);
         }
@@ -137,13 +143,16 @@ impl Calls {
 
     /// Gives up on the calls that have waited too long, for example because no majority answers.
     pub fn expire(&mut self) {
+        const TIMED_OUT: &str = "the request has timed out";
         let now = Instant::now();
+
         // Only puts stay new for longer than a turn, while the leader's last batch is on its way.
         let new = self.new_puts.extract_if(.., |call| call.deadline <= now);
+        self.replies.extend(new.map(|call| call.refusal(TIMED_OUT)));
+
         let submitted = self.submitted.extract_if(.., |_, batch| batch.iter().any(|call| call.deadline <= now));
         let waiting = self.waiting.extract_if(.., |waiting| waiting.call.deadline <= now);
-
-        let expired = new.chain(submitted.flat_map(|(_, batch)| batch)).chain(waiting.map(|waiting| waiting.call));
-        self.replies.extend(expired.map(|call| call.refusal("the request has timed out")));
+        let in_core = submitted.flat_map(|(_, batch)| batch).chain(waiting.map(|waiting| waiting.call));
+        self.replies.extend(in_core.map(|call| call.abandonment(TIMED_OUT)));
     }
 }

@@ -17,8 +17,8 @@
 //! Five files teach Raft: `server.rs`, `calls.rs`, `state.rs`, `disk.rs` and `file.rs`. You can skip the others, which
 //! have only the sockets, the encoding and the trace.
 //!
-//! The store has no sessions (§8), so a `put` that the client repeats after a lost reply can be applied twice. It
-//! trusts every program on this machine.
+//! The store has no sessions (§8), so after a lost reply, its client reports that the outcome of a `put` is unknown
+//! instead of repeating it. It trusts every program on this machine.
 
 mod server;
 
@@ -30,7 +30,7 @@ pub mod inbox;
 pub mod link;
 pub mod protocol;
 pub mod state;
-mod trace;
+pub mod trace;
 
 use std::hash::{BuildHasher, RandomState};
 use std::io::{self, Write};

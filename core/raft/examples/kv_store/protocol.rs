@@ -41,10 +41,12 @@ pub enum Request {
 pub enum Reply {
     /// The value that was written or read.
     Value(Option<String>),
-    /// Another server or a later attempt may succeed. A put may still take effect.
+    /// Another server or a later attempt may succeed.
     Unavailable {
         /// The reason.
         unavailable: String,
+        /// True if this is a put whose entry may be committed, now or later.
+        may_take_effect: bool,
     },
     /// No server accepts this request.
     Invalid {
@@ -73,7 +75,13 @@ impl Client {
     }
 
     /// Asks the servers in turn until one answers.
+    ///
+    /// A put is repeated only after a refusal that rules out its effect. Otherwise both copies could be applied, and the
+    /// second one would undo a write that another client has made between them (§8).
     pub fn call(&mut self, request: &Request, limit: Duration) -> io::Result<Option<String>> {
+        let is_put = matches!(request, Request::Put(..));
+        let unknown = |reason: &str| io::Error::other(format!("{reason}: the put may still take effect"));
+
         let start = Instant::now();
         while start.elapsed() < limit {
             // New connections are opened only if there is no last one, or if it fails.
@@ -85,16 +93,15 @@ impl Client {
                         return Ok(value);
                     }
                     Ok(Reply::Invalid { invalid }) => return Err(io::Error::other(invalid)),
+                    Ok(Reply::Unavailable { unavailable, may_take_effect: true }) => return Err(unknown(&unavailable)),
+                    Err(_) if is_put => return Err(unknown("the server has not replied")),
                     Ok(Reply::Unavailable { .. }) | Err(_) => {}
                 }
             }
             thread::sleep(RETRY_PAUSE);
         }
 
-        Err(io::Error::other(match request {
-            Request::Put(..) => "no leader answers: the put may still take effect",
-            Request::Get(_) | Request::Raft(..) => "no leader answers",
-        }))
+        Err(io::Error::other("no leader answers"))
     }
 }
 

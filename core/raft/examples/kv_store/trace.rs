@@ -5,6 +5,7 @@
 
 use std::fs::File;
 use std::io::{self, Write as _};
+use std::mem;
 use std::path::Path;
 use std::time::SystemTime;
 
@@ -13,9 +14,12 @@ use serde_json::{Value, json};
 
 use super::file::writes_of;
 
+/// The size at which the trace ends. The last writes go beyond it, and `raftlab trace` reads at most 64 MiB.
+pub const MAX_TRACE_BYTES: u64 = 48 << 20;
+
 /// A server's writer of the trace.
 pub struct Trace {
-    /// `None` if the trace is off.
+    /// `None` if the trace is off, or has ended.
     file: Option<File>,
     unwritten: String,
     server: ServerId,
@@ -97,11 +101,19 @@ impl Trace {
 
     /// Writes the recorded lines at once, so that no line of another server gets between their bytes.
     pub fn flush(&mut self) -> io::Result<()> {
-        if let Some(file) = &mut self.file {
-            file.write_all(self.unwritten.as_bytes())?;
-            self.unwritten.clear();
+        let lines = mem::take(&mut self.unwritten);
+        let Some(file) = &mut self.file else { return Ok(()) };
+        if lines.is_empty() {
+            return Ok(());
         }
-        Ok(())
+
+        // All servers see the same size, so once one has left out a line, none writes an effect of that line.
+        if file.metadata()?.len() >= MAX_TRACE_BYTES {
+            _ = writeln!(io::stderr(), "{} ends its trace at {} MiB", self.server, MAX_TRACE_BYTES >> 20);
+            self.file = None;
+            return Ok(());
+        }
+        file.write_all(lines.as_bytes())
     }
 
     fn event(&mut self, event: &str, fields: impl FnOnce() -> Value) {

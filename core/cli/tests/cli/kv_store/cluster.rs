@@ -122,9 +122,11 @@ impl Cluster {
         stream
     }
 
+    /// Repeats a put until it is acknowledged, which is safe because no other client writes its key.
     pub fn put(&self, key: &str, value: &str) {
-        let written = Client::new(&self.folder).call(&Request::Put(key.into(), value.into()), LIMIT);
-        assert_eq!(written.expect("a leader").as_deref(), Some(value));
+        let request = Request::Put(key.into(), value.into());
+        let written = wait_for("a leader", || Client::new(&self.folder).call(&request, LIMIT).ok());
+        assert_eq!(written.as_deref(), Some(value));
     }
 
     /// Gives new keys their [`large_value`] until a condition holds, and returns them.

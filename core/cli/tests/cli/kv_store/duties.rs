@@ -54,7 +54,10 @@ fn puts_are_refused_before_the_indexes_run_out() {
     for id in 1..=3 {
         assert_eq!(cluster.read(id, &["x"]), [None]);
         let reply = cluster.connect(id).ask(&Request::Put("x".into(), "1".into())).expect("a reply");
-        assert_eq!(reply, Reply::Unavailable { unavailable: "the log has no indexes left".into() });
+        assert_eq!(
+            reply,
+            Reply::Unavailable { unavailable: "the log has no indexes left".into(), may_take_effect: false }
+        );
     }
 }
 

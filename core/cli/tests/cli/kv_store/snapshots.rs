@@ -81,7 +81,9 @@ fn a_put_has_an_unknown_outcome_if_a_snapshot_hides_its_entry() {
     let mut state = State::default();
     state.applied = Index(5);
     calls.answer(&state, &Log::after(at(5)));
-    let unknown =
-        Reply::Unavailable { unavailable: "the outcome is unknown: a snapshot has replaced the entry".into() };
+    let unknown = Reply::Unavailable {
+        unavailable: "the outcome is unknown: a snapshot has replaced the entry".into(),
+        may_take_effect: true,
+    };
     assert_eq!(calls.replies, [(mio::Token(1), unknown), (mio::Token(2), Reply::Value(Some("1".into())))]);
 }
