@@ -14,6 +14,7 @@ use raft_sim_suite::expected::expected;
 use raft_sim_suite::failure::{Answered, Failure as ShortenedRun};
 use raft_sim_suite::run::Until;
 use raft_sim_suite::runner::Test;
+use serde_json::Value;
 
 use super::TestSuite;
 use super::events::events;
@@ -21,7 +22,7 @@ use super::lab::diagnosis::Diagnosis;
 use super::recording::recording;
 use super::report::Failure;
 use super::story::story;
-use crate::output::files::{refuse_foreign, write_file};
+use crate::output::files::write_file;
 use crate::output::note;
 
 const MAX_SHORTENING_TIME: Duration = Duration::from_secs(20);
@@ -103,20 +104,36 @@ impl TestSuite {
     }
 }
 
-/// Writes the scenario and the recording of a failure, and returns their paths.
+/// Writes the scenario and the recording of a failure, and returns their paths. If the user has edited the files of
+/// this name, the new ones are `NAME.2.raft` and `NAME.2.jsonl`, and so on.
 fn save(folder: &Path, name: &str, scenario: &str, recording: &str) -> io::Result<(String, String)> {
     let words: Vec<&str> = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let stem = folder.join(words.join("-"));
-    let scenario_file = stem.with_extension("raft");
-    let recording_file = stem.with_extension("jsonl");
-
-    // Only the files of an earlier failure may be replaced. They are recognised by the `problem` in the recording.
-    let are_ours = fs::read_to_string(&recording_file).is_ok_and(|old| old.contains(r#""event":"problem""#));
-    refuse_foreign(&scenario_file, are_ours)?;
-    refuse_foreign(&recording_file, are_ours)?;
+    let name = words.join("-");
+    let stems = [name.clone()].into_iter().chain((2..).map(|number| format!("{name}.{number}")));
+    let mut pairs = stems.map(|stem| ["raft", "jsonl"].map(|ending| folder.join(format!("{stem}.{ending}"))));
+    let [scenario_file, recording_file] =
+        pairs.find(|[scenario, recording]| may_replace(scenario, recording)).expect("a folder has finitely many files");
 
     fs::create_dir_all(folder)?;
     write_file(&recording_file, recording)?;
     write_file(&scenario_file, scenario)?;
     Ok((scenario_file.display().to_string(), recording_file.display().to_string()))
+}
+
+/// Returns true if each file is missing, or is still as an earlier failure has left it.
+fn may_replace(scenario_file: &Path, recording_file: &Path) -> bool {
+    if !recording_file.exists() {
+        return !scenario_file.exists();
+    }
+
+    let Some(recorded) = recorded_scenario(recording_file) else { return false };
+    !scenario_file.exists() || fs::read_to_string(scenario_file).is_ok_and(|text| text == recorded)
+}
+
+/// Returns the scenario in the recording of a failure, which is the text that was saved beside it.
+fn recorded_scenario(recording_file: &Path) -> Option<String> {
+    let recording = fs::read_to_string(recording_file).ok()?;
+    let first_line: Value = serde_json::from_str(recording.lines().next()?).ok()?;
+    let scenario = first_line["scenario"].as_str()?;
+    recording.contains(r#""event":"problem""#).then(|| scenario.to_owned())
 }

@@ -54,13 +54,13 @@ use crate::arguments::{count, seeds, threads};
 use crate::input::load;
 use crate::lab::LabParts;
 use crate::outcome::{Outcome, verdict};
-use crate::output::Output;
+use crate::output::{Output, note};
 use cluster::Pool;
 use lab::contract::{self, Rule};
 use lab::diagnosis::Diagnosis;
 use lab::summary;
 pub use program::{Program, shell_word};
-use report::{Failure, Report, StageResult, TestResult};
+use report::{Counts, Failure, Report, StageResult, TestResult};
 
 const DEFAULT_SEEDS: Range<u64> = 1..31;
 const MAX_JOBS: usize = 256;
@@ -166,7 +166,27 @@ impl TestSuite {
             self.print_end(&report, out)?;
         }
 
-        Ok(verdict(report.failed == 0))
+        let gap = self.gap_in(&report);
+        if let Some(gap) = &gap {
+            note(gap);
+        }
+        Ok(verdict(report.failed == 0 && gap.is_none()))
+    }
+
+    /// Says what was asked for and has not been tested. Other skipped tests are harmless.
+    fn gap_in(&self, report: &Report) -> Option<String> {
+        let is_tested = |name: &str| {
+            let tests = report.stages.iter().filter(|stage| stage.name == name).flat_map(|stage| &stage.tests);
+            let Counts { passed, failed, .. } = Counts::of(tests);
+            passed + failed > 0
+        };
+        // `--replay` runs its scenario instead of the stages.
+        let named = if self.replay.is_some() { &[][..] } else { &self.stages };
+
+        if let Some(name) = named.iter().find(|name| !is_tested(name)) {
+            return Some(format!("the stage {name} has not passed, because all its tests were skipped"));
+        }
+        (report.passed + report.failed == 0).then(|| "nothing has passed, because all tests were skipped".into())
     }
 
     fn print_end(&self, report: &Report, out: &mut Output) -> io::Result<()> {

@@ -200,16 +200,26 @@ fn pictures_replace_neither_a_foreign_file_nor_their_input() {
 
 #[cfg(unix)]
 #[test]
-fn a_test_replaces_its_own_failures_but_no_foreign_file_and_not_its_program() {
+fn a_test_replaces_its_own_failures_but_no_edited_file_and_not_its_program() {
     let here = Workspace::new(&[("idle.sh", IDLE_PROGRAM)]);
     let line = "test --stage election --random --seeds 1..2 --failures saved -- sh idle.sh";
     for _ in 0..2 {
         here.check(line, &[1], "--replay saved/");
     }
     let saved: Vec<_> = here.path("saved").read_dir().expect("a folder").flatten().map(|file| file.path()).collect();
-    saved.iter().for_each(|file| fs::write(file, "mine").expect("a file"));
-    here.check(line, &[1], "raftlab did not write this file");
-    assert!(saved.iter().all(|file| fs::read(file).expect("a file") == b"mine"));
+    assert_eq!(saved.len(), 2);
+
+    let scenario = "saved/election-seed-1.raft";
+    let edited = here.read(scenario) + "after 1s crash S1\n";
+    here.write(scenario, &edited);
+    for _ in 0..2 {
+        here.check(line, &[1], "--replay saved/election-seed-1.2.raft");
+    }
+    assert_eq!(here.read(scenario), edited);
+
+    here.write("saved/election-seed-1.2.jsonl", "mine");
+    here.check(line, &[1], "--replay saved/election-seed-1.3.raft");
+    assert_eq!(here.read("saved/election-seed-1.2.jsonl"), "mine");
     here.check(&line.replace("--random", "--random --junit idle.sh"), &[2], "would replace this input");
 }
 

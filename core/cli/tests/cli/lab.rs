@@ -218,7 +218,7 @@ fn a_half_finished_lab_hears_what_comes_next_and_can_paste_the_command_of_a_fail
     let skipped = ["skipped: needs part C, persistence", "agreement    3 skipped: needs part B, the log"];
     check(&suite, 1, &[skipped[0], skipped[1], "Next comes part B, the log"]);
     assert!(!suite.out.contains("membership") && !suite.out.contains(" crashes"), "{}", suite.out);
-    check(&answer(&mut desk.test(&["--random", "--stage", "failures"])), 0, &["0 failed, 1 skipped"]);
+    check(&answer(&mut desk.test(&["--random", "--stage", "failures"])), 1, &["0 failed, 1 skipped"]);
     let pasted = suite.out.lines().find_map(|line| line.split_once("raftlab test --replay")).expect("a command").1;
     let line = format!("\"$0\" test --replay{pasted}");
     let again = answer(desk.command("sh").args(["-c", &line, env!("CARGO_BIN_EXE_raftlab")]));

@@ -107,10 +107,20 @@ fn a_wrong_answer_gets_its_reason_without_escape_codes() {
 }
 
 #[test]
-fn a_run_with_mostly_skipped_tests_says_so_and_passes() {
-    let (answer, _) = test("skipped", "", &["--stage", "reads"], &[OWN_CLOCK]);
-    let last = answer.out.lines().last().unwrap_or_default();
-    assert!(answer.code == 0 && last.contains(" skipped: most tests were skipped"), "{}", answer.out);
+fn a_run_fails_if_what_it_was_asked_for_is_skipped() {
+    let election = ["--stage", "election", "--random", "--seeds", "1..2"];
+    let (answer, _) = test("skipped", "", &election, &[OWN_CLOCK]);
+    assert_eq!(answer.code, 0, "{}{}", answer.out, answer.err);
+
+    let (answer, _) = test("skipped", "", &[&election[..], &["--stage", "reads"]].concat(), &[OWN_CLOCK]);
+    assert!(answer.out.contains("1 passed, 0 failed, 1 skipped"), "{}", answer.out);
+    assert!(answer.code == 1 && answer.err.contains("the stage reads has not passed"), "{}", answer.err);
+
+    // A leader cannot time out, so this scenario has no verdict.
+    let leader = program("timeout", "a['role'] = 'leader'");
+    let (answer, _) = test("skipped", "servers 1\nat 1ms timeout S1", &["--replay", "run.raft"], &["-c", &leader]);
+    assert!(answer.out.contains("0 passed, 0 failed, 1 skipped: most tests were skipped"), "{}", answer.out);
+    assert!(answer.code == 1 && answer.err.contains("nothing has passed"), "{}", answer.err);
 }
 
 #[test]

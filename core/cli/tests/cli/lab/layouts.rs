@@ -50,7 +50,7 @@ fn a_skeleton_without_a_persister_is_never_restarted() {
     desk.write("raft/persister.go", &PERSISTER.replace("Persister", "Memory").replace("Save(", "Keep("));
     check(&desk.replay("", APPLIES), 0, &["1 passed"]);
     let stages = answer(&mut desk.test(&["--stage", "persistence"]));
-    check(&stages, 0, &["15 skipped: the lab has no such part"]);
+    check(&stages, 1, &["15 skipped: the lab has no such part"]);
     assert!(!stages.out.contains("Next comes"), "{}", stages.out);
 }
 
