@@ -21,6 +21,9 @@ const PAGE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/page.html"));
 /// The limit for the file of `--page`, with room for a debug build.
 const MAX_PAGE_BYTES: usize = 1 << 30;
 
+/// The answer to a browser that another site has sent here.
+const OTHER_SITE_MESSAGE: &str = "This page opens only at the URL that raftlab printed. Paste that URL into a new tab.";
+
 /// The source of the page, and its address.
 #[derive(Args)]
 pub struct PageOptions {
@@ -56,9 +59,23 @@ impl PageOptions {
             note("no browser was found: open the URL above");
         }
         note("the page is available until you press Ctrl+C");
-        http::serve(&listener, handler);
+        http::serve(&listener, &|request| {
+            if names_this_machine(request) { handler(request) } else { refusal(request) }
+        });
         Ok(ExitCode::SUCCESS)
     }
+}
+
+/// Returns false for a site that has pointed its own name to this machine (DNS rebinding). The browser would let that
+/// site read the page, with the user's recording or the key to the user's program.
+fn names_this_machine(request: &Request) -> bool {
+    let host = request.header("host").and_then(|host| host.split(':').next());
+    matches!(host, Some("127.0.0.1" | "localhost"))
+}
+
+/// Returns the response to a request of another site.
+pub fn refusal(request: &Request) -> Response {
+    (request.route == "GET /").then(|| ("text/plain", OTHER_SITE_MESSAGE.into()))
 }
 
 /// Reads the page from the file of `--page`, or else from this program.

@@ -28,15 +28,12 @@ use raft_sim_suite::{Played, What, refused};
 use crate::input::load;
 use crate::outcome::Outcome;
 use crate::output::Output;
-use crate::page::{PageOptions, Request, Response, with_element};
+use crate::page::{PageOptions, Request, Response, refusal, with_element};
 use crate::suite::{Program, play_until, recording_for_page};
 use watch::Files;
 
 /// The header with the key. Only the page of this command knows the key, so a page of another site cannot send it.
 const KEY_HEADER: &str = "x-raftlab";
-
-/// The answer to a browser that another site has sent here.
-const OTHER_SITE_MESSAGE: &str = "raftlab play opens only at the URL that it printed. Paste that URL into a new tab.";
 
 /// See your own Raft on the page
 ///
@@ -111,7 +108,7 @@ struct Backend {
 impl Backend {
     fn respond(&self, request: &Request) -> Response {
         if is_of_another_site(request) {
-            return (request.route == "GET /").then(|| ("text/plain", OTHER_SITE_MESSAGE.into()));
+            return refusal(request);
         }
         if request.route == "GET /" {
             return Some(("text/html", self.page.clone()));
@@ -179,12 +176,8 @@ fn random() -> u64 {
     RandomState::new().build_hasher().finish()
 }
 
-/// Returns true if another site sent a request. Such a site must not get the page with the key:
-///
-/// - It can point its own name to this machine (DNS rebinding) and read the page. `Host` shows this.
-/// - It can open the page in an iframe or a window and send commands to it. `Sec-Fetch-Site` shows this.
+/// Returns true if another site sent a request. Such a site could open the page with the key in an iframe or a window,
+/// and send commands to it.
 fn is_of_another_site(request: &Request) -> bool {
-    let host = request.header("host").and_then(|host| host.split(':').next());
-    !matches!(host, Some("127.0.0.1" | "localhost"))
-        || matches!(request.header("sec-fetch-site"), Some("cross-site" | "same-site"))
+    matches!(request.header("sec-fetch-site"), Some("cross-site" | "same-site"))
 }

@@ -88,6 +88,12 @@ fn open_serves_the_page_with_a_recording() {
         element.contains(r#""text":"{\"server\":\"S1\""#) && element.ends_with("<title>The page</title>"),
         "{answer}"
     );
+
+    let foreign = ask(&address, "GET /", "Host: other.invalid\r\n");
+    assert!(!foreign.contains("data-dropped") && foreign.contains("only at the URL that raftlab printed"), "{foreign}");
+    // A link in the user's mail or notes still opens the page.
+    assert_eq!(ask(&address, "GET /", "Sec-Fetch-Site: cross-site\r\n"), answer);
+
     std::fs::write(&recording, "no recording").expect("a temporary file");
     let refused = raftlab(&["open", "--no-browser", recording.to_str().expect("a path in UTF-8")], "");
     assert!(refused.code == 2 && refused.err.contains(".jsonl: nothing was checked"), "{}", refused.err);
@@ -143,7 +149,7 @@ fn play_runs_the_program_for_its_own_page_only() {
     }
     for lines in ["Host: other.invalid\r\n", "Sec-Fetch-Site: cross-site\r\n", "Sec-Fetch-Site: same-site\r\n"] {
         let answer = ask(&address, "GET /", lines);
-        assert!(!answer.contains(key) && answer.contains("only at the URL that it printed"), "{answer}");
+        assert!(!answer.contains(key) && answer.contains("only at the URL that raftlab printed"), "{answer}");
         assert!(ask(&address, "POST /run?1000", &format!("{lines}X-Raftlab: {key}\r\n")).starts_with("HTTP/1.1 404"));
     }
     let answer = ask(&address, "POST /run?1000", &format!("X-Raftlab: {key}\r\n"));
