@@ -82,6 +82,18 @@ impl FileVerdict {
         }
         FileVerdict::Ok { steps: run.steps_done(), events: run.world().events(), simulated_us: run.world().now().0 }
     }
+
+    /// Returns the verdict after more failures, which come first.
+    fn with_failures(self, mut more: Vec<CheckFailure>) -> FileVerdict {
+        match self {
+            FileVerdict::Ok { .. } if !more.is_empty() => FileVerdict::Failed { failures: more },
+            FileVerdict::Failed { failures } => {
+                more.extend(failures);
+                FileVerdict::Failed { failures: more }
+            }
+            verdict => verdict,
+        }
+    }
 }
 
 /// An expectation that failed, or a safety property that is violated although no line expects it.
@@ -95,7 +107,7 @@ struct CheckFailure {
 }
 
 /// Something that the author of the scenario may not have meant. The check passes all the same.
-#[derive(Serialize)]
+#[derive(Serialize, PartialEq)]
 pub struct Warning {
     /// The line in the file; `None` if the whole run causes the warning.
     pub line: Option<u32>,
@@ -169,7 +181,7 @@ impl CheckedFile {
 
 fn check(file: &str) -> Result<(FileVerdict, Vec<Warning>), String> {
     let open = OpenDocument::read(file)?;
-    Ok(match open.document.kind() {
+    let (verdict, mut warnings) = match open.document.kind() {
         DocumentKind::Level => (check_level(&open.game()?), Vec::new()),
         DocumentKind::Lesson => {
             let script = open.unchecked_lesson()?;
@@ -181,7 +193,12 @@ fn check(file: &str) -> Result<(FileVerdict, Vec<Warning>), String> {
         }
         _ if let Some(variant) = &open.variant => check_variant(variant),
         _ => check_scenario(&open, &Loaded::of_scenario(&open)?),
-    })
+    };
+
+    let failing = line_warnings::failing(&open.document).into_iter().map(Warning::from).collect::<Vec<_>>();
+    warnings.retain(|warning| !failing.contains(warning));
+    let failures = failing.into_iter().map(|Warning { line, text }| CheckFailure { line, text, at_us: 0 });
+    Ok((verdict.with_failures(failures.collect()), warnings))
 }
 
 /// Returns the warnings that need no simulation. `raftlab run` prints them, too.

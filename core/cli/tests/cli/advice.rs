@@ -57,10 +57,25 @@ fn an_expectation_about_a_span_of_time_gets_advice() {
 
 #[test]
 fn a_warning_has_its_line_and_keeps_the_exit_code() {
-    let text = "raft 1\nat 0ms timeout S1\nwhen leader remove S4\nexpect safe within 1s\n";
+    let text = "raft 1\nat 0ms timeout S1\nwhen leader remove S4\nexpect S1 commit >= 0\n";
     let answer = raftlab(&["check", "-"], text);
     assert_eq!(answer.code, 0);
     assert!(answer.out.contains("warning -:3: S1 rejects") && answer.out.contains("warning -:4: "), "{}", answer.out);
+}
+
+#[test]
+fn an_expectation_that_only_seems_to_cover_a_time_fails() {
+    // Two leaders appear at 177 ms.
+    let two_leaders = "raft 1\nservers 3\nbug double-vote\nset election-timeout 150ms..151ms\nat 0ms";
+    for condition in ["safe", "not violated election-safety"] {
+        let answer = raftlab(&["check", "-"], &format!("{two_leaders} expect {condition} within 10s\n"));
+        let advice = format!("write \"after 10s expect {condition}\"");
+        assert!(answer.code == 1 && answer.out.starts_with("FAILED  -:5: "), "{}", answer.out);
+        assert_eq!(answer.out.matches(&advice).count(), 1, "{}", answer.out);
+    }
+
+    let waits = raftlab(&["check", "-"], "raft 1\nat 0ms expect leader and safe within 10s\n");
+    assert_eq!(waits.code, 0, "{}", waits.out);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use raft_core::{Index, Position, Time};
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_engine::world::load;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Change, Compare, Parsed, Predicate, Scenario, Trigger, format_predicate};
+use raft_sim_scenario::{Action, Change, Compare, Lines, Parsed, Predicate, Scenario, Trigger, format_predicate};
 
 use super::LineWarning;
 
@@ -40,6 +40,21 @@ pub(super) fn warnings(Parsed { scenario, lines }: &Parsed) -> Vec<LineWarning> 
                 .or_else(|| always_true(scenario, predicate))
                 .or_else(|| needless_limit(predicate, (*within)?));
             warn(lines.action(step_index, action_index), text);
+        }
+    }
+    warnings
+}
+
+/// Returns the warnings of [`needless_limit`] alone.
+pub(super) fn needless_limits(scenario: &Scenario, lines: &Lines) -> Vec<LineWarning> {
+    let mut warnings = Vec::new();
+    for (step_index, step) in scenario.steps.iter().enumerate() {
+        for (action_index, action) in step.actions.iter().enumerate() {
+            if let Action::Expect { predicate, within: Some(within) } = action
+                && let Some(text) = needless_limit(predicate, *within)
+            {
+                warnings.push(LineWarning { line: lines.action(step_index, action_index), text });
+            }
         }
     }
     warnings

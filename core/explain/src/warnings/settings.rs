@@ -5,7 +5,7 @@
 //! The others are its *leftovers*.
 
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::Time;
@@ -26,8 +26,6 @@ struct SetLine<'a> {
     number: u32,
     /// The number of triggers up to this line.
     step: usize,
-    /// The words between `set` and `on`.
-    words: Vec<&'a str>,
     /// The word after `on`; `None` for the whole cluster.
     scope: Option<&'a str>,
     changes: Vec<Change>,
@@ -40,15 +38,14 @@ pub(super) fn warnings(source: &str) -> Vec<LineWarning> {
         for (position, line) in lines.iter().enumerate() {
             // The runs of a lesson share most of their lines.
             if warnings.iter().all(|warning| warning.line != line.number) {
-                let text = line.bits_as_bytes().or_else(|| leftover(&lines, position));
-                warnings.extend(text.map(|text| LineWarning { line: line.number, text }));
+                warnings.extend(leftover(&lines, position).map(|text| LineWarning { line: line.number, text }));
             }
         }
     }
     warnings
 }
 
-/// Returns the statements of a run about disks, latencies and bandwidths.
+/// Returns the statements of a run about disks and latencies.
 fn set_lines(run: &[(u32, String)]) -> Vec<SetLine<'_>> {
     let mut lines = Vec::new();
     let mut step = 0;
@@ -60,16 +57,16 @@ fn set_lines(run: &[(u32, String)]) -> Vec<SetLine<'_>> {
         let Some(start) = words.iter().position(|word| word.eq_ignore_ascii_case("set")) else { continue };
         let is_statement = start == 0 || starts_step && !words[..start].iter().any(|word| TEXTS.contains(word));
         let mut parts = words[start + 1..].split(|word| *word == "on");
-        let words = parts.next().unwrap_or_default().to_vec();
+        let words = parts.next().unwrap_or_default();
         let scope = parts.next().and_then(|scope| scope.first().copied());
 
-        let is_relevant = |name: &&str| ["fsync", "latency", "bandwidth"].iter().any(|start| name.starts_with(start));
+        let is_relevant = |name: &&str| ["fsync", "latency"].iter().any(|start| name.starts_with(start));
         if is_statement
             && words.first().is_some_and(is_relevant)
             && let Ok(parsed) = read(&format!("raft 1\nset {}\n", words.join(" ")))
         {
             let changes = parsed.scenario.settings.into_iter().map(|set| set.change).collect();
-            lines.push(SetLine { number: *number, step, words, scope, changes });
+            lines.push(SetLine { number: *number, step, scope, changes });
         }
     }
     lines
@@ -78,31 +75,6 @@ fn set_lines(run: &[(u32, String)]) -> Vec<SetLine<'_>> {
 impl SetLine<'_> {
     fn change_of(&self, setting: &str) -> Option<&Change> {
         self.changes.iter().find(|change| change.name() == setting)
-    }
-
-    /// Returns a warning for a rate such as `100Mb/s`, which is read as `100MB/s`.
-    fn bits_as_bytes(&self) -> Option<Text> {
-        let [change @ Change::Bandwidth(bytes @ 8..)] = &self.changes[..] else { return None };
-        let written = self.words[1..].join(" ");
-        let unit = written.trim_start_matches(|c: char| !c.is_alphabetic()).split(['/', ' ']).next()?;
-        if !unit.ends_with('b') {
-            return None;
-        }
-
-        // `100MB/s` has the amount 100, and an eighth of that is 12.5.
-        let counted = change.to_string();
-        let unit = counted.trim_start_matches(|c: char| c.is_ascii_digit());
-        let thousandths = counted[..counted.len() - unit.len()].parse::<u64>().ok()? * 125;
-        let eighth = format!("{}.{:03}", thousandths / 1_000, thousandths % 1_000);
-        let eighth = format!("{} {unit}", eighth.trim_end_matches('0').trim_end_matches('.'));
-
-        Some(text!(
-            "\"{written}\" counts as {counted}, in bytes: if you mean bits, that is {eighth}, so write \"{right}\"",
-            written = Text::verbatim(written),
-            counted = Text::verbatim(&counted),
-            eighth = Text::verbatim(eighth),
-            right = Text::verbatim(Change::Bandwidth(bytes / 8))
-        ))
     }
 }
 

@@ -91,8 +91,7 @@ fn a_setting_that_is_not_what_it_seems_gets_a_warning() {
     check(range, 4, "up to 100ms: add \"set fsync-jitter 0ms\"", ("2s", "2s set fsync-jitter 0ms\n"));
     check(&format!("{range} on S2"), 4, "0ms on S2", ("on S2", "on S2\nset fsync-jitter 0ms on S2"));
     check("set latency 5ms rarely 1s\nat 2s set latency 5ms..9ms", 4, "latency-slow 0ms", ("9ms", "9ms rarely 0ms"));
-    check("set bandwidth 100Mb/s", 3, "12.5 MB/s, so write \"12500KB/s\"", ("Mb", "MB"));
-    assert_eq!(warnings("set fsync-jitter 9ms\nat 1s set fsync 1ms\nnote We set bandwidth 8Mb/s"), [""; 0]);
+    assert_eq!(warnings("set fsync-jitter 9ms\nat 1s set fsync 1ms\nnote We set fsync 1ms..9ms"), [""; 0]);
 }
 
 #[test]
@@ -109,5 +108,4 @@ fn each_run_of_a_lesson_has_its_own_settings() {
     assert_eq!(warned_lines("set latency 5ms rarely 1s", "set latency 10ms"), [0; 0]);
     assert_eq!(warned_lines("only 1 set latency 5ms rarely 1s\nonly 2 set latency 10ms", ""), [0; 0]);
     assert_eq!(warned_lines("set latency 5ms rarely 1s\nonly 2 at 5ms set latency 10ms", ""), [3]);
-    assert_eq!(warned_lines("only 2 set bandwidth 100Mb/s", ""), [2]);
 }

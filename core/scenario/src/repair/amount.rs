@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 
 use super::scan::{is_digit_at, letters, skip_punctuation, skip_spaces};
 use super::word::{Ambiguity, Replacement};
+use crate::units::{Bytes, misspelt_bytes};
 
 /// Units as people write them, each with the unit of the language and a factor.
 const UNITS: &[(&str, &str, u64)] = &[
@@ -74,6 +75,12 @@ pub(super) fn ambiguity(line: &[char], at: usize, wanted: &str) -> Option<Ambigu
     let wants_time = !wants_size && wanted.contains("time");
 
     let choices = match (low.unit.as_str(), &high) {
+        (unit, None) if wants_size && low.may_count_bits => {
+            let (unit, _) = unit_and_factor(unit)?;
+            let Bytes(bytes) = misspelt_bytes(&format!("{}{unit}", decimal(&low.number)?))?;
+            let rates = [bytes / 8, bytes].into_iter().filter(|rate| *rate > 0);
+            rates.map(|rate| format!("{}/s", Bytes(rate))).collect()
+        }
         ("k", _) if wants_size => Vec::from([with_unit("KB"), with_unit("KiB")]),
         ("m", _) if wants_size => Vec::from([with_unit("MB"), with_unit("MiB")]),
         // `5m` can be milliseconds or minutes.
@@ -93,7 +100,7 @@ pub(super) fn ambiguity(line: &[char], at: usize, wanted: &str) -> Option<Ambigu
         }
         _ => return None,
     };
-    Some(Ambiguity { range: at..end, choices })
+    (!choices.is_empty()).then_some(Ambiguity { range: at..end, choices })
 }
 
 /// A number with its unit, as the user wrote it.
@@ -103,19 +110,23 @@ struct Amount {
     unit: String,
     /// True if it is a rate: `/s`.
     per_second: bool,
+    /// True for a rate with a small `b`, such as `100Mb/s`. That is the sign for bits, but people also write it for bytes.
+    may_count_bits: bool,
     /// The position after it in the line.
     end: usize,
 }
 
 impl Amount {
-    /// Parses `1,5 Sec` or `64 kb / s`.
+    /// Parses `1,5 Sec` or `64 KB / s`.
     fn read(line: &[char], at: usize) -> Option<Amount> {
         let number_end = skip_number(line, at)?;
         let (unit, unit_end) = read_unit(line, number_end).unwrap_or((String::new(), number_end));
         let rate_end = skip_per_second(line, unit_end);
 
         let number = line[at..number_end].iter().collect();
-        Some(Amount { number, unit, per_second: rate_end.is_some(), end: rate_end.unwrap_or(unit_end) })
+        let per_second = rate_end.is_some();
+        let may_count_bits = per_second && line[..unit_end].ends_with(&['b']);
+        Some(Amount { number, unit, per_second, may_count_bits, end: rate_end.unwrap_or(unit_end) })
     }
 
     /// Parses the second half of a range: `..20ms`.
@@ -125,6 +136,10 @@ impl Amount {
 
     /// Returns the amount as the language writes it.
     fn text(&self, default_unit: &str) -> Option<String> {
+        if self.may_count_bits {
+            return None;
+        }
+
         let written_unit = if self.unit.is_empty() { default_unit } else { &self.unit };
         let rate = if self.per_second { "/s" } else { "" };
 

@@ -197,6 +197,8 @@ fn ambiguous_text_is_refused_with_its_possible_meanings() {
     refused("set fsync 5m", "3:11: \"5m\" is unclear: write \"5ms\" or \"300s\"");
     refused("set latency 10–20", "3:13: \"10–20\" is unclear: write \"10ms..20ms\"");
     refused("set batch-bytes 64K", "3:17: \"64K\" is unclear: write \"64KB\" or \"64KiB\"");
+    refused("set bandwidth 100Mb/s", "3:15: \"100Mb/s\" is unclear: write \"12500KB/s\" or \"100MB/s\"");
+    refused("set bandwidth 64 kb / s", "3:15: \"64 kb / s\" is unclear: write \"8KB/s\" or \"64KB/s\"");
     refused("partition S1,S2 S3,S4,S5", "3:11: \"S1,S2 S3,S4,S5\" is unclear: write \"S1 S2 | S3 S4 S5\"");
     refused("partition S1 S2 - S3", "3:11: \"S1 S2 - S3\" is unclear: write \"S1 S2 | S3\"");
     check_refused(
