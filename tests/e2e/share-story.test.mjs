@@ -43,6 +43,18 @@ for (const file of [DRAWN, TIMED]) {
   });
 }
 
+test("a picture that ends with a question links nowhere", async (t) => {
+  const text = 'raft 1\nservers 3\nat 0ms timeout S1\nstop S1 starts.\nat 5ms ask "Will S2 win?" = S2 is leader\n';
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}` });
+  await chooseForm(page, "Picture");
+  const markdown = page.getByRole("textbox", { name: "Markdown for the saved picture" });
+  assert.match(await shownPicture(page), /Will S2 win/);
+  assert.doesNotMatch((await shownPicture(page)) + (await markdown.inputValue()), /#s\d/);
+  await page.getByRole("checkbox", { name: /^Stop 2/ }).uncheck();
+  assert.match(await shownPicture(page), /#s\d/);
+  assert.match(await markdown.inputValue(), /#s\d/);
+});
+
 test("the picture shows the chosen stops, or the chosen moment", async (t) => {
   const page = await openStory(t, DRAWN);
   // Only the whiteboard has moments between the stops.

@@ -184,7 +184,7 @@ impl Export {
                 trace.text
             }
             Format::Report => export::report(story, until, MAX_EVENTS, "en", String::from),
-            Format::Figure => export::linked(&self.figure(story)?, &self.link(Place::Scenario(story.clone()).into())?),
+            Format::Figure => self.figure(story)?,
             Format::Svg => {
                 let excerpt = story_excerpt()?;
                 export::linked(&self.svg(&excerpt), &self.link(excerpt.route())?)
@@ -239,7 +239,12 @@ impl Export {
             )),
         };
         let stops = numbers.iter().cloned().flatten().map(stop).collect::<Result<Vec<_>, _>>()?;
-        Ok(export::figure(&board, &stops, String::from))
+
+        let svg = export::figure(&board, &stops, String::from);
+        if export::withholds_answer(&stops) {
+            return Ok(svg);
+        }
+        Ok(export::linked(&svg, &self.link(Place::Scenario(story.clone()).into())?))
     }
 
     /// Reports a part that is too long, empty or incomplete.

@@ -219,7 +219,7 @@ impl Run {
 
     /// Returns the Markdown of a picture in this file, which links to the run.
     pub fn picture(&self, file: &str) -> String {
-        format!("[![{}]({file})]({}#{})", escape_markdown(&self.title), self.page, self.fragment)
+        format!("[{}]({}#{})", markdown_picture(&self.title, file), self.page, self.fragment)
     }
 
     /// Returns the options that differ from their defaults, each after a separator and with its value in quotes.
@@ -281,6 +281,11 @@ fn escape_content(text: &str) -> String {
         }
     }
     out
+}
+
+/// Returns the Markdown of a picture in this file.
+pub fn markdown_picture(title: &str, file: &str) -> String {
+    format!("![{}]({file})", escape_markdown(title))
 }
 
 /// Returns a text in which Markdown has no special characters.

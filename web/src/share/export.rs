@@ -233,7 +233,8 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
     let result = match &format.kind {
         Kind::Gif => story_excerpt().map(|excerpt| view! { <GifMaker excerpt file /> }.into_any()),
         Kind::Picture(render) => story_excerpt().map(|excerpt| {
-            view! { <SavedPicture svg=render(&excerpt) link=picture_link(page, excerpt.route()) file /> }.into_any()
+            view! { <SavedPicture svg=render(&excerpt) link=Some(picture_link(page, excerpt.route())) file /> }
+                .into_any()
         }),
         Kind::Text(render) => story_excerpt().as_ref().map(render).map(saved_text),
         Kind::Data(render) => {
@@ -299,12 +300,12 @@ fn SavedText(text: String, words: &'static str, file: String) -> impl IntoView {
     }
 }
 
-/// A picture, with the buttons that save it as SVG and as PNG. Both contain the link.
+/// A picture, with the buttons that save it as SVG and as PNG. Both contain the link, if it has one.
 #[component]
-pub fn SavedPicture(svg: String, link: String, file: String) -> impl IntoView {
-    let svg = export::linked(&svg, &link);
+pub fn SavedPicture(svg: String, link: Option<String>, file: String) -> impl IntoView {
+    let svg = link.as_ref().map(|link| export::linked(&svg, link)).unwrap_or(svg);
     let url = url_of("image/svg+xml", &svg);
-    let warning = (link.len() > MAX_LINK).then(|| Text::from(texts::NO_LINK_IN_PICTURE));
+    let warning = link.is_some_and(|link| link.len() > MAX_LINK).then(|| Text::from(texts::NO_LINK_IN_PICTURE));
 
     view! {
         <Shortfall warning />

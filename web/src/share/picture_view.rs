@@ -9,7 +9,7 @@ use raft_sim_explain::export::Until;
 use raft_sim_explain::storyboard::{Stop, Storyboard, stops_in};
 use raft_sim_scenario::text::Text;
 
-use super::embed_snippets::Run;
+use super::embed_snippets::{Run, markdown_picture};
 use super::export::{SavedPicture, Shortfall, TooLong, cluster_picture, picture_link};
 use super::moments::{MomentField, TickBox, moments};
 use super::text as texts;
@@ -50,7 +50,7 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
         let file = page.file_name(if has_logs.get() { "-rows.svg" } else { "-ring.svg" });
         link_base::track();
         Some(match cluster_picture(&story, moments.get(index)?.until, has_logs.get()) {
-            Some((svg, opens)) => view! { <PictureResult svg opens file /> }.into_any(),
+            Some((svg, opens)) => view! { <PictureResult svg opens=Some(opens) file /> }.into_any(),
             None => view! { <TooLong /> }.into_any(),
         })
     };
@@ -95,7 +95,7 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
 
         link_base::track();
         let svg = export::figure(&storyboard, &stops, t);
-        let opens = Route::from(Place::Scenario(page.scenario()));
+        let opens = (!export::withholds_answer(&stops)).then(|| Route::from(Place::Scenario(page.scenario())));
         view! { <PictureResult svg opens file=page.file_name(".svg") /> }.into_any()
     };
 
@@ -115,13 +115,16 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
     }
 }
 
-/// A picture with its files and its Markdown. `opens` is the target of its link.
+/// A picture with its files and its Markdown. `opens` is the target of its link, if it has one.
 #[component]
-fn PictureResult(svg: String, opens: Route, file: String) -> impl IntoView {
+fn PictureResult(svg: String, opens: Option<Route>, file: String) -> impl IntoView {
     let page = use_page();
-    let link = picture_link(page, opens);
-    let run = Run::of_link(link_base::get(), &link, untrack(|| page.shared_title(common::NAME)));
-    let markdown = run.picture(&file);
+    let link = opens.map(|route| picture_link(page, route));
+    let title = untrack(|| page.shared_title(common::NAME));
+    let markdown = match &link {
+        Some(link) => Run::of_link(link_base::get(), link, title).picture(&file),
+        None => markdown_picture(&title, &file),
+    };
 
     view! {
         <SavedPicture svg link file />

@@ -183,6 +183,17 @@ fn a_figure_has_the_chosen_stops_as_lettered_panels() {
 }
 
 #[test]
+fn a_figure_that_ends_with_a_question_has_no_link_to_its_answer() {
+    let story = "raft 1\nservers 3\nat 0ms timeout S1\nask \"Will S2 win?\" = S2 is leader\nat 50ms stop S1 leads.\n";
+    let has_link = |stops| {
+        let svg = raftlab(&["export", "-", "--as", "figure", "--stops", stops], story).out;
+        assert!(svg.contains("Will S2 win?"), "{svg}");
+        svg.contains("#s2.")
+    };
+    assert_eq!(["1", "1-2"].map(has_link), [false, true]);
+}
+
+#[test]
 fn the_key_of_a_figure_explains_stored_entries_and_the_pointer() {
     let story = "raft 1\nservers 3\nstart S1 term 1 log 1\nat 0ms stop S1 has an entry.\npoint S1\n";
     let key = words(&raftlab(&["export", "-", "--as", "figure"], story).out).replace('|', " ");

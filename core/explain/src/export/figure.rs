@@ -30,6 +30,12 @@ pub fn figure<'b>(board: &'b Storyboard, stops: &[&'b Stop], translate: fn(Text)
     raft_sim_picture::figure::figure(&title, &panels, broken_rules, &story.labels, translate)
 }
 
+/// Returns true if the figure of these stops leaves a question to the reader. It must then lack its link, because the
+/// story has the answer.
+pub fn withholds_answer(stops: &[&Stop]) -> bool {
+    stops.last().is_some_and(|stop| stop.text.question.is_some())
+}
+
 fn panel<'b>(stop: &'b Stop, labels: &Labels, translate: fn(Text) -> String) -> Panel<'b> {
     let violation = stop.at.world().checker().violations().first();
     let warning =
