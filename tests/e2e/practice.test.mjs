@@ -88,3 +88,40 @@ test("a round gives each verdict with its reason and its proof, and survives a r
   await dialog.getByText("Question 1 of 15").waitFor();
   assert.equal(await dialog.locator("option:checked").textContent(), "medium");
 });
+
+/** Opens a round whose first question has a wrong answer. */
+function afterWrongAnswer(t, hash) {
+  const prepare = (page) =>
+    page.addInitScript(() => {
+      localStorage["raft-playground.practice"] ??= "#exam=2.mixed.easy.10.3 0 0";
+    });
+  return openPage(t, { ...STILL, hash, prepare });
+}
+
+test("another difficulty discards answers only if the student agrees", async (t) => {
+  const page = await afterWrongAnswer(t, "#practice");
+  const difficulty = page.getByRole("combobox", { name: "Difficulty" });
+  await difficulty.selectOption("hard");
+  await page.getByText("discards your answers").waitFor();
+  await axe(page);
+  await button(page, "Keep this round").click();
+  assert.equal(await difficulty.locator("option:checked").textContent(), "easy");
+  assert.ok(await page.getByLabel("A. Yes").isChecked());
+
+  await difficulty.selectOption("hard");
+  await button(page, "Start a new round").click();
+  await button(page, "Check answer").waitFor();
+  assert.equal(await difficulty.locator("option:checked").textContent(), "hard");
+
+  // This round has no answer to lose.
+  await difficulty.selectOption("medium");
+  await page.waitForFunction(() => localStorage["raft-playground.practice"].includes("medium"));
+});
+
+test("the chapter to revisit opens where the student has left it", async (t) => {
+  const page = await afterWrongAnswer(t, "#lesson=leftover-entry&stop=4");
+  await settled(page);
+  await page.goto(openPage.server.url("#practice"));
+  await page.getByRole("link", { name: /^Revisit chapter 9/ }).click();
+  await page.waitForURL(/#lesson=leftover-entry&stop=4$/);
+});

@@ -45,7 +45,7 @@ pub fn CourseContents() -> impl IntoView {
     }
 }
 
-/// The links to some chapters. The last visited chapter is highlighted. It and the unfinished one open where the
+/// The links to some chapters. The last visited chapter is highlighted. It and the unfinished ones open where the
 /// reader left them.
 #[component]
 fn ChapterList(indexes: Range<usize>) -> impl IntoView {
@@ -55,13 +55,13 @@ fn ChapterList(indexes: Range<usize>) -> impl IntoView {
 
     // The lesson or level from which the reader came takes priority over the position that the browser has stored.
     let came_from: Option<Route> = untrack(|| page.activity()).way_back().map(|back| *back);
-    let positions: Vec<Route> = came_from.into_iter().chain(chapter_link::unfinished()).collect();
+    let latest = came_from.clone().or_else(chapter_link::unfinished);
 
     let item = |index: usize| {
         let chapter = &course.chapters[index];
         let place = Place::Lesson(chapter.scenario.clone());
-        let resumed = positions.iter().find(|route| route.place == place).cloned();
-        let is_current = positions.first().is_some_and(|route| route.place == place);
+        let resumed = came_from.clone().filter(|route| route.place == place);
+        let is_current = latest.as_ref().is_some_and(|route| route.place == place);
         let number = if chapter.is_extra { "+".into() } else { (index + 1).to_string() };
         let title = authored(&chapter.title);
         let is_done = chapter.is_done(&done);
@@ -69,7 +69,7 @@ fn ChapterList(indexes: Range<usize>) -> impl IntoView {
         view! {
             <li>
                 <PlaceLink
-                    route=resumed.unwrap_or(place.into())
+                    route=resumed.unwrap_or_else(|| chapter_link::resume(index + 1))
                     class=if is_current { "button first" } else { "button" }
                     is_current=Signal::from(is_current)
                 >

@@ -6,6 +6,12 @@ use raft_sim_scenario::text::Text;
 
 /// The label of the choice that starts another round.
 pub const DIFFICULTY: &str = "Difficulty";
+/// The warning after that choice, if the round has answers.
+pub const DISCARDS: &str = "Another difficulty starts a new round, and discards your answers.";
+/// The button that accepts this.
+pub const NEW_ROUND: &str = "Start a new round";
+/// The button that declines it.
+pub const KEEP_ROUND: &str = "Keep this round";
 /// The heading of what all questions assume.
 pub const ASSUMPTIONS: &str = "Assumptions";
 /// The button that submits an answer.

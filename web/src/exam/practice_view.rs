@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, MouseEvent};
 use raft_sim_classroom::possible_logs::exam::{AnswerField, Level, Question};
-use raft_sim_engine::share_link::route::{Place, Route};
 
 use super::answer_view::OpenQuestion;
 use super::practice::{QUESTIONS, Round, RoundQuestion, proof_of};
@@ -13,8 +12,10 @@ use super::story_question_view::{OpenStoryQuestion, translated};
 use crate::components::modal::Modal;
 use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
+use crate::dom::signal::react;
 use crate::dom::{browser, scheduler, storage};
 use crate::state::app_state::use_page;
+use crate::state::chapter_link;
 use crate::state::course::Course;
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{t, verbatim};
@@ -79,6 +80,24 @@ pub fn PracticeDialog() -> impl IntoView {
         None => view! { <RoundResult /> }.into_any(),
     };
 
+    // Another difficulty means a new round, so it waits for the student's consent if this round has answers.
+    let wanted = RwSignal::new(None::<Level>);
+    let level = move || round.with(|round| round.exam().level);
+    let choose_level = move |index: usize| {
+        let chosen = Level::ALL[index];
+        if round.with_untracked(|round| round.answered().next().is_none()) {
+            practice.change(|round| *round = random_round(chosen));
+        } else {
+            wanted.set((chosen != untrack(level)).then_some(chosen));
+        }
+    };
+    // A student who goes on with the round has declined.
+    react(move || {
+        round.track();
+        wanted.set(None);
+    });
+    let consent = move || wanted.get().map(|level| view! { <NewRoundCard level wanted /> });
+
     view! {
         <Modal title=TEST_YOURSELF>
             <div class="exam">
@@ -89,13 +108,33 @@ pub fn PracticeDialog() -> impl IntoView {
                     <ExamSelect
                         name=texts::DIFFICULTY
                         options=Level::NAMES.into()
-                        selected=Signal::derive(move || round.with(|round| round.exam().level as usize))
-                        set=move |index| practice.change(|round| *round = random_round(Level::ALL[index]))
+                        selected=Signal::derive(move || wanted.get().unwrap_or_else(level) as usize)
+                        set=choose_level
                     />
                 </div>
+                <Anew view=consent />
                 <Anew view=body />
             </div>
         </Modal>
+    }
+}
+
+/// The question whether a round of another difficulty may replace one with answers.
+#[component]
+fn NewRoundCard(level: Level, wanted: RwSignal<Option<Level>>) -> impl IntoView {
+    let practice = use_page().state::<Practice>();
+    let start = move |_| practice.change_and_refocus(|round| *round = random_round(level));
+    let decline = move |_| {
+        wanted.set(None);
+        browser::focus(HEADING);
+    };
+
+    view! {
+        <div class="editor-card" role="alert">
+            <p>{t(texts::DISCARDS)}</p>
+            <button on:click=start>{t(texts::NEW_ROUND)}</button>
+            <button on:click=decline>{t(texts::KEEP_ROUND)}</button>
+        </div>
     }
 }
 
@@ -233,7 +272,7 @@ fn ExamReason(question: Question, answer: usize) -> impl IntoView {
     }
 }
 
-/// The link to the chapter that teaches the right answer.
+/// The link to the chapter that teaches the right answer. An unfinished one opens where the reader has left it.
 #[component]
 fn RevisitLink(chapter: &'static str) -> impl IntoView {
     let page = use_page();
@@ -241,7 +280,7 @@ fn RevisitLink(chapter: &'static str) -> impl IntoView {
     let number = course.number(chapter)?;
     let words = t(texts::revisit(number, &course.chapter(number)?.title));
 
-    let route = move || Route::from(Place::Lesson(chapter.into()));
+    let route = move || chapter_link::resume(number);
     let open = move |event: MouseEvent| {
         event.prevent_default();
         page.leave_dialog(move || _ = page.go(route()));
