@@ -1,5 +1,5 @@
-//! An exam as files: a sheet and its key to print, the links for a class, and Moodle XML. `page` is the URL of the
-//! playground, with which each link starts.
+//! An exam as files: a sheet and its key to print, the links for a class, Moodle XML, and the report of a student.
+//! `page` is the URL of the playground, with which each link starts.
 
 mod moodle;
 
@@ -9,7 +9,7 @@ use alloc::string::String;
 use raft_sim_explain::export::escaped;
 
 pub use self::moodle::moodle_xml;
-use crate::possible_logs::exam::{AnswerField, Edition, Exam, Misconception, Question, Sheet};
+use crate::possible_logs::exam::{AnswerField, Edition, Exam, Marks, Misconception, Question, Sheet};
 
 const STYLE: &str = "body{font:11pt/1.4 system-ui,sans-serif;max-width:48rem;margin:1rem auto;padding:0 1rem}\
     h1{font-size:16pt}section{break-inside:avoid;border-top:1px solid #888;padding:.2em 0 .8em}p{margin:.5em 0}\
@@ -33,8 +33,24 @@ pub fn sheet_page(sheet: &Sheet) -> String {
     html + "</main>\n</html>\n"
 }
 
-/// Returns a web page with the right answers, their reasons and runs, and the student's answers if the sheet has any.
+/// Returns a web page with the right answers, their reasons and runs. It prints the exam's link, which grading needs.
 pub fn key_page(exam: &Exam, sheet: &Sheet, page: &str) -> String {
+    let link = exam.link();
+    // Own logs make the link one word that is wider than the paper.
+    let style = if exam.own.is_empty() { "" } else { " style=\"overflow-wrap:anywhere\"" };
+    let exam = format!("<p>Exam: <a href=\"{}{link}\"{style}>{link}</a></p>\n", escaped(page));
+    head("Key", sheet) + &exam + &solved_questions(sheet, page)
+}
+
+/// Returns a web page for a student, with the points, and each answer beside the right one. It lacks the exam's link,
+/// which would open the keys of all other students.
+pub fn report_page(marks: &Marks, name: &str, page: &str) -> String {
+    let points = format!("<p><b>{marks}</b></p>\n");
+    head(&format!("Report for {}", escaped(name)), &marks.sheet) + &points + &solved_questions(&marks.sheet, page)
+}
+
+/// Returns the rest of a key or a report: the right answers in short, and then each question with its reason.
+fn solved_questions(sheet: &Sheet, page: &str) -> String {
     let mut answers = String::new();
     let mut sections = String::new();
     for (position, question) in sheet.questions().iter().enumerate() {
@@ -46,11 +62,7 @@ pub fn key_page(exam: &Exam, sheet: &Sheet, page: &str) -> String {
         sections += &section(position, question, &solved_field(question), &notes);
     }
 
-    let head = head("Key", sheet);
-    let page = escaped(page);
-    let link = exam.link();
-    let name = if exam.own.is_empty() { &link } else { "your link, with your own logs" };
-    format!("{head}<p>Exam: <a href=\"{page}{link}\">{name}</a></p>\n<p>{answers}</p>\n{sections}</main>\n</html>\n")
+    format!("<p>{answers}</p>\n{sections}</main>\n</html>\n")
 }
 
 /// Returns a table with a link for each student, as CSV.

@@ -1,5 +1,6 @@
 //! `raftlab exam`: writes exam questions and their key.
 
+use std::hash::{BuildHasher, RandomState};
 use std::io::Write;
 use std::process::ExitCode;
 
@@ -25,9 +26,9 @@ const COMMON_SHEET: u32 = 0;
 /// Write exam questions with a key
 #[derive(Args)]
 pub struct WriteExam {
-    /// Set the edition: 2 has checkboxes, numbers and changed rules, and its answers are hard to guess [default: 1]
-    #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=2))]
-    edition: Option<u8>,
+    /// Set the edition. Use 1 only to repeat an exam of that edition, because its answers can be guessed
+    #[arg(long, value_name = "N", default_value_t = 2, value_parser = value_parser!(u8).range(1..=2))]
+    edition: u8,
     /// Set the question: can these logs exist, who can win, which entries are safe, what does a request cause, what
     /// breaks with a changed rule
     #[arg(long, default_value = "mixed", value_parser = PossibleValuesParser::new(QuestionKind::ALL.iter().map(|kind| kind.name())))]
@@ -42,9 +43,9 @@ pub struct WriteExam {
     /// and LOGS is a table as for `raftlab logs`, its file or its link
     #[arg(long, value_name = "KIND=LOGS")]
     own: Vec<String>,
-    /// Set the seed; everyone who knows it can get the key
-    #[arg(long, value_name = "N", default_value_t = 1)]
-    seed: u32,
+    /// Set the seed of an exam that you have made before; everyone who knows it can get the key [default: a random one]
+    #[arg(long, value_name = "N")]
+    seed: Option<u32>,
     /// Set the format
     #[arg(long = "as", value_name = "FORMAT", default_value = "text")]
     format: ExamFormat,
@@ -80,7 +81,7 @@ enum ExamFormat {
 impl WriteExam {
     /// Prints the exam in one format.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let exam = self.plan()?;
+        let exam = self.exam(self.seed()?)?;
         let sheet = exam.sheet(self.sheet.unwrap_or(COMMON_SHEET));
 
         let text = if let Some(students) = self.class {
@@ -94,10 +95,26 @@ impl WriteExam {
         };
         out.write_all(text.as_bytes())?;
 
-        if self.edition.is_none() {
-            note("these questions are of edition 1, whose answers can be guessed: add --edition 2 for new ones");
+        if self.seed.is_none() {
+            let link = shell_word(exam.link());
+            note(format!("this is the exam {link}: for its key, pass the same options and --seed {}", exam.seed));
         }
         Ok(ExitCode::SUCCESS)
+    }
+
+    /// Returns the seed of `--seed`, or draws one for a new exam.
+    fn seed(&self) -> Result<u32, &'static str> {
+        match (self.seed, self.format) {
+            (Some(seed), _) => Ok(seed),
+            (None, ExamFormat::Key | ExamFormat::TextKey) => Err(
+                "a key needs the seed of its questions: add --seed with the number that was printed when you made them",
+            ),
+            (None, _) if self.sheet.is_some() => {
+                Err("--sheet needs the seed of its class: add --seed with the number that --class has printed")
+            }
+            // The standard library seeds its hash functions with random numbers of the system.
+            (None, _) => Ok((RandomState::new().hash_one(0) as u32).max(1)),
+        }
     }
 
     fn format_sheet(&self, exam: &Exam, sheet: &Sheet) -> Result<String, String> {
@@ -123,15 +140,15 @@ impl WriteExam {
         base_url(self.url.clone().unwrap_or_default())
     }
 
-    /// Builds the plan from the text that its link has, such as `2.mixed.medium.30.7`. Edition 1 has no prefix.
-    fn plan(&self) -> Result<Exam, String> {
-        let WriteExam { kind, level, questions, seed, own, .. } = self;
-        let is_first_edition = self.edition != Some(2);
+    /// Builds the exam from the text that its link has, such as `2.mixed.medium.30.7`. Edition 1 has no prefix.
+    fn exam(&self, seed: u32) -> Result<Exam, String> {
+        let WriteExam { kind, level, questions, own, .. } = self;
+        let is_first_edition = self.edition == 1;
         if is_first_edition && kind == QuestionKind::Rule.name() {
-            return Err("edition 1 has no --kind rule: add --edition 2".into());
+            return Err("edition 1 has no --kind rule: leave out --edition 1".into());
         }
         if is_first_edition && !own.is_empty() {
-            return Err("edition 1 has no --own: add --edition 2".into());
+            return Err("edition 1 has no --own: leave out --edition 1".into());
         }
         if own.len() > MOST_OWN_QUESTIONS {
             return Err(format!("--own is given {} times: use it at most {MOST_OWN_QUESTIONS} times", own.len()));

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::raftlab;
 
 fn exam(more: &[&str]) -> String {
-    let common = ["exam", "--kind", "winner", "--questions", "4", "--seed", "7", "--url", "https://example.org/"];
+    let common = ["exam", "--edition=1", "--kind=winner", "--questions=4", "--seed=7", "--url=https://example.org/"];
     let answer = raftlab(&[&common, more].concat(), "");
     assert_eq!(answer.code, 0, "{}", answer.err);
     answer.out
@@ -96,13 +96,47 @@ fn edition_2_is_graded_with_own_logs_and_each_key_links_to_a_run() {
 }
 
 #[test]
-fn without_an_edition_the_questions_are_the_old_ones_and_a_note_names_the_new_ones() {
-    let [old, first] =
-        [&["exam", "--questions=4"][..], &["exam", "--questions=4", "--edition=1"]].map(|line| raftlab(line, ""));
-    assert_eq!(old.out, first.out);
-    assert!(old.err.contains("--edition 2") && first.err.is_empty(), "{}{}", old.err, first.err);
-    let refused = raftlab(&["exam", "--kind=rule"], "");
-    assert!(refused.code == 2 && refused.err.contains("add --edition 2"), "{}", refused.err);
+fn the_default_edition_is_that_of_the_page() {
+    let [default, second] =
+        [&[][..], &["--edition=2"]].map(|more| raftlab(&[&["exam", "--questions=4", "--seed=7"], more].concat(), ""));
+    assert_eq!(default.out, second.out);
+    assert!(default.out.contains("[ ] S1") && default.err.is_empty(), "{}{}", default.out, default.err);
+    let refused = raftlab(&["exam", "--edition=1", "--kind=rule"], "");
+    assert!(refused.code == 2 && refused.err.contains("leave out --edition 1"), "{}", refused.err);
+}
+
+#[test]
+fn each_exam_without_a_seed_is_a_new_one_and_names_the_seed_of_its_key() {
+    let [first, second] = [(); 2].map(|()| raftlab(&["exam", "--questions=2"], ""));
+    assert_ne!(first.out, second.out);
+
+    let (_, seed) = first.err.trim().rsplit_once("--seed ").expect(&first.err);
+    assert!(first.err.contains(&format!("#exam=2.mixed.medium.2.{seed}")), "{}", first.err);
+    assert_eq!(raftlab(&["exam", "--questions=2", "--seed", seed], "").out, first.out);
+
+    for option in ["--as=key", "--as=text-key", "--sheet=3"] {
+        let refused = raftlab(&["exam", option], "");
+        assert!(refused.code == 2 && refused.out.is_empty() && refused.err.contains("add --seed"), "{}", refused.err);
+    }
+}
+
+#[test]
+fn an_exam_with_own_logs_is_graded_from_the_words_on_its_printed_key() {
+    let exam = |format| {
+        let own = "--own=winner=a: 1 1 2; b: 1 1 1 1; c: 1";
+        raftlab(&["exam", "--questions=0", "--seed=4711", own, format], "").out
+    };
+    let key = exam("--as=key");
+    let (_, printed) = key.split_once("</a>").and_then(|(start, _)| start.rsplit_once('>')).expect("a link");
+    // The first two servers can win.
+    let list = exam("--class=1").replace("sheet,link", "name,link").replace(".xx.", ".03.");
+
+    // The paper breaks a long link anywhere, even inside its seed.
+    for end_of_line in [printed.len(), printed.len() - 2, 40] {
+        let (first, second) = printed.split_at(end_of_line);
+        let graded = raftlab(&["grade", &format!("{first}\n{second}"), "-"], &list);
+        assert!(graded.out.contains("1 of 1 right"), "{end_of_line}: {}{}", graded.out, graded.err);
+    }
 }
 
 #[test]

@@ -40,7 +40,9 @@ fn examples(page: &str, folder: &Path) -> Vec<Example> {
         }
         for command in format!("\n{block}").split("\n$ ").skip(1).filter_map(|text| text.strip_prefix("raftlab ")) {
             let mut lines = command.lines();
-            let arguments = lines.next().and_then(shlex::split).expect("a shell command");
+            // The manual prints no seed of an exam, because students could open its key.
+            let command = lines.next().unwrap_or_default().replace("SEED", "7");
+            let arguments = shlex::split(&command).expect("a shell command");
             examples.push(Example { arguments, output: lines.map(String::from).collect() });
         }
     }

@@ -31,6 +31,21 @@ fn an_exam_has_the_same_questions_and_a_sheet_the_same_points() {
     }
 }
 
+/// A line has the link of an exam, that of a student, and the points and misconceptions that version 0.1.13 gave.
+#[test]
+fn a_sheet_of_either_edition_keeps_its_marks() {
+    for line in include_str!("files/marks-0.1.13.txt").lines() {
+        let [exam, sheet, points, ref released @ ..] = line.split(' ').collect::<Vec<_>>()[..] else {
+            panic!("no exam: {line}")
+        };
+        let marks = Exam::read(exam).and_then(|exam| exam.grade(sheet)).expect(line);
+        let mut shown: Vec<_> = marks.misconceptions().map(|(it, count)| format!("{}={count}", it.name())).collect();
+        shown.sort();
+        assert_eq!(marks.points.to_string(), points, "{line}");
+        assert_eq!(shown, released, "{line}");
+    }
+}
+
 /// Returns the logs, the values in the question, the right letter, and the values and misconceptions of each choice.
 fn meaning(question: &Question) -> String {
     let AnswerField::OneOf(texts) = &question.field else { panic!("edition 1 has only letters: {question:?}") };

@@ -13,9 +13,11 @@ impl Exam {
         format!("{EXAM_LINK}{}.{}", self.clone().fitted().link_form(), self.seed)
     }
 
-    /// Reads a link, or its part after the `=`.
+    /// Reads a link, or its part after the `=`. A long one can have the line breaks of a printed key.
     pub fn read(link: &str) -> Result<Exam, String> {
-        read_exam(link).and_then(|(form, seed)| Exam::of(form, seed))
+        let read = |link: &str| read_exam(link).and_then(|(form, seed)| Exam::of(form, seed));
+        // The blanks can also separate the link from a text after it.
+        read(&link.split_whitespace().collect::<String>()).or_else(|_| read(link))
     }
 
     fn of(Form { edition, kind, level, count, own }: Form, seed: u32) -> Result<Exam, String> {

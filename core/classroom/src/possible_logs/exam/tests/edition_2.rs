@@ -200,3 +200,16 @@ fn the_introduction_of_a_sheet_does_not_deny_the_subject_of_a_question() {
     assert!(!rules.rules().contains("snapshot") && !rules.rules().contains("row"));
     assert!(mixed.rules().ends_with("only a question without logs can be about snapshots or membership changes."));
 }
+
+#[test]
+fn the_report_of_a_student_starts_with_the_points_and_hides_the_seed() {
+    let exam = Exam::new(QuestionKind::Rule, Level::Easy, 3, 918_273);
+    let mut sheet = exam.sheet(4);
+    sheet.answers[0] = Some(sheet.questions()[0].right);
+    let report = crate::exam_files::report_page(&exam.grade(&sheet.link()).expect("its sheet"), "Ada <3", "");
+
+    let (top, questions) = report.split_once("<section>").expect("a question");
+    assert!(top.contains("<h1>Report for Ada &lt;3, sheet 4-") && top.contains("1 of 3 right"), "{top}");
+    assert_eq!(questions.matches("The student chose").count(), 1);
+    assert!(!report.contains("918273"));
+}
