@@ -6,12 +6,13 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { openLibrary } from "./lib/library.mjs";
+import { settled } from "./lib/place.mjs";
 import { button, raftlab } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
 const EXAM = "#exam=2.mixed.hard.8.7";
-const exam = (...more) => raftlab("exam", "--edition=2", "--level=hard", "--questions=8", "--seed=7", `--url=${openPage.server.url()}`, ...more);
+const exam = (...more) => raftlab("exam", "--level=hard", "--questions=8", "--seed=7", `--url=${openPage.server.url()}`, ...more);
 const questions = (...more) => JSON.parse(exam("--json", ...more)).questions;
 
 async function saved(page, name) {
@@ -112,7 +113,8 @@ test("a student's answers survive a reload, and the table of the class names the
   assert.equal(await question(1).getByRole("checkbox", { checked: true }).count(), asked[1].answer.length || 1);
   assert.ok(!(await student.content()).includes(asked[1].reason));
   await axe(student);
-  const list = `name,link\nAda,${await student.locator("#sheet-link").inputValue()}\nBen,\n`;
+  assert.equal(new URL(student.url()).hash, new URL(await student.locator("#sheet-link").inputValue()).hash);
+  const list = `name,link\nAda,${student.url()}\nBen,\n`;
   const file = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(list) };
 
   const page = await openPage(t, { paused: true });
@@ -128,7 +130,85 @@ test("a student's answers survive a reload, and the table of the class names the
   await page.getByRole("table", { name: "Misconceptions of the class" }).getByRole("row", { name: `${name} 1 1` }).waitFor();
   await axe(page);
   assert.ok((await saved(page, "Save the table (CSV)")).includes(`points,${name}\n`));
-  assert.ok((await saved(page, "Save the report of Ada")).includes(`The student chose ${wrong.answer}.`));
+  const report = await saved(page, "Save the report of Ada");
+  assert.match(report, /<h1>Report for Ada, sheet 1-\w+<\/h1>\n<p><b>6 of 8 right/);
+  assert.ok(report.includes(`The student chose ${wrong.answer}.`) && !report.includes("#exam="));
+});
+
+test("an instructor hands out two exams, and grades the first", async (t) => {
+  const page = await openPage(t, { hash: "#teach" });
+  const seed = page.getByRole("textbox", { name: "Seed", exact: true });
+  async function handOut() {
+    await page.getByText("Assign as homework").click();
+    return (await saved(page, "Save a link for each student (CSV)")).match(/#sheet[^"]+/)[0];
+  }
+  await button(page, "Make exam questions …").click();
+  await page.getByRole("combobox", { name: "Kind" }).selectOption("Could these logs exist?");
+  await type(page, "Questions", "1");
+  const firstSeed = await seed.inputValue();
+  const first = await handOut();
+
+  // A later visit changes the exam twice, and so does this one after it has saved the links.
+  await settled(page);
+  await page.reload();
+  assert.equal(await seed.inputValue(), firstSeed);
+  await type(page, "Seed", "1000001");
+  await type(page, "Seed", "1000002");
+  const second = await handOut();
+  await type(page, "Seed", "1000003");
+  await type(page, "Seed", "1000004");
+  const kept = await page.locator(".exam-stored code").allTextContents();
+  assert.deepEqual(kept, ["#exam=2.possible.medium.1.1000002", `#exam=2.possible.medium.1.${firstSeed}`]);
+
+  for (const [link, itsSeed] of [[first, firstSeed], [second, "1000002"]]) {
+    const key = raftlab("exam", "--kind=possible", "--questions=1", `--seed=${itsSeed}`, "--sheet=1", "--json");
+    const student = await openPage(t, { hash: link });
+    await student.getByRole("radio", { name: new RegExp(`^${JSON.parse(key).questions[0].answer}\\. `) }).check();
+    await student.waitForURL((url) => url.hash !== link);
+
+    await page.goto(openPage.server.url("#grade-exam"));
+    await page.reload();
+    const buffer = Buffer.from(`name,link\nAda,${student.url()}\n`);
+    await page.getByLabel("Class list, or files").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
+    await page.getByText(/^1 of 1 right on sheet 1/).waitFor();
+  }
+});
+
+test("an exam that an earlier version has stored survives a change, because it may be out", async (t) => {
+  const prepare = (page) => page.addInitScript((link) => (localStorage["raft-playground.exam"] ??= link), EXAM);
+  const page = await openPage(t, { hash: "#make-exam", prepare });
+  await type(page, "Seed", "8");
+  await button(page, "Restore it").click();
+  assert.ok((await page.locator("#exam-link").inputValue()).endsWith(EXAM));
+});
+
+test("the URL never has the seed, and a reload opens the exam again", async (t) => {
+  for (const link of ["#exam=2.mixed.hard.8.918273", "#exam=mixed.easy.4.918273"]) {
+    const page = await openPage(t, { hash: link });
+    await page.waitForURL((url) => url.hash.endsWith("make-exam"));
+    await page.reload();
+    assert.ok((await page.locator("#exam-link").inputValue()).endsWith(link));
+    await type(page, "Seed", "564738");
+    await settled(page);
+    assert.doesNotMatch(page.url(), /918273|564738/);
+  }
+});
+
+test("no file is saved while a field has an error", async (t) => {
+  const page = await openPage(t, { hash: EXAM });
+  const files = [];
+  page.on("download", (file) => files.push(file.suggestedFilename()));
+  const count = page.getByRole("textbox", { name: "Questions", exact: true });
+  await count.fill("120");
+  await button(page, "Save the sheet to print").click();
+  await count.and(page.locator(":focus")).waitFor();
+
+  // Other limits replace the wrong number and its error.
+  await page.getByRole("combobox", { name: "Kind" }).selectOption("A rule is changed: what can break?");
+  await page.getByText("is not a whole number").waitFor({ state: "detached" });
+  assert.equal(await count.inputValue(), "8");
+  await saved(page, "Save the key");
+  assert.deepEqual(files, ["raft-key.html"]);
 });
 
 test("a released link keeps the questions of edition 1, and its class is graded", async (t) => {

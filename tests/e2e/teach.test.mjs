@@ -69,6 +69,9 @@ test("the four tasks stand on one screen with their previews, and two of them co
   assert.match(homework, /^4\. Two votes: http/m);
   await button(page, "Grade solutions …").click();
   assert.equal(await page.getByRole("textbox", { name: "Level numbers" }).inputValue(), "3-4, 7");
+  await page.waitForURL(/grade$/);
+  await page.reload();
+  assert.equal(await page.getByRole("textbox", { name: "Level numbers" }).inputValue(), "3-4, 7");
 });
 
 test("a presentation has editable texts, the answer in the notes, and a link to each moment", async (t) => {

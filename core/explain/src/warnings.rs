@@ -1,7 +1,7 @@
 //! The lines of a scenario that are valid, but do not do what they seem to. `raftlab check` and the editor show them.
 //!
-//! None of them can become an error of the parser, because stored scenarios keep their meaning. Each warning is a clause with the
-//! mistake, then a colon and the right form.
+//! None of them can become an error of the parser, because stored scenarios keep their meaning. Each warning is a
+//! clause with the mistake, then a colon and the right form.
 
 mod conditions;
 mod missing_values;
@@ -48,8 +48,8 @@ pub fn of_document(document: &Document, source: &str, max_events: u64) -> Vec<Li
     warnings
 }
 
-/// Returns those warnings about a document that make `raftlab check` fail: lines such as `expect safe within 10s`, whose
-/// success would be taken for a check of that whole time.
+/// Returns those warnings about a document that make `raftlab check` fail: lines such as `expect safe within 10s`,
+/// whose success would be taken for a check of that whole time.
 pub fn failing(document: &Document) -> Vec<LineWarning> {
     let mut warnings = Vec::new();
     for run in document.runs() {

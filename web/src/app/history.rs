@@ -13,7 +13,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use raft_sim_engine::share_link::MAX_LINK;
-use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_engine::timeline::Branch;
 
 use super::screen_route::{self, Occasion, dialog_of};
@@ -296,8 +296,10 @@ fn replace_debounced(page: Page, route: Route) {
     let is_quiet = history(page).quiet_at.get() <= now_millis;
     history(page).quiet_at.set(now_millis + QUIET_MILLIS);
 
-    // The stops of a story and the moves of a level come one by one, and their URLs are cheap to format.
-    if is_quiet || page.has_lesson() || page.has_level() || page.is_in_viewer() {
+    // The stops of a story, the moves of a level and the answers on a sheet come one by one, and their URLs are cheap
+    // to format.
+    let is_sheet = matches!(route.overlay, Some(Overlay::Sheet(_)));
+    if is_quiet || is_sheet || page.has_lesson() || page.has_level() || page.is_in_viewer() {
         write(page, route, WriteMode::Replace);
     } else {
         update_later(page, QUIET_MILLIS);

@@ -56,7 +56,7 @@ pub fn dialog_of(overlay: &Overlay) -> Option<Dialog> {
         Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram | Overlay::CompareModes(_) => {
             Dialog::Compare
         }
-        Overlay::Exam(_) => Dialog::Exam,
+        Overlay::MakeExam | Overlay::Exam(_) => Dialog::Exam,
         Overlay::Sheet(_) => Dialog::Sheet,
         Overlay::Practice => Dialog::Practice,
         Overlay::Library | Overlay::Problems | Overlay::PossibleLogs(_) => return None,
@@ -197,7 +197,7 @@ fn title_of_overlay(overlay: &Overlay) -> &'static str {
         Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram | Overlay::CompareModes(_) => {
             compare::text::TITLE
         }
-        Overlay::Exam(_) => exam::text::TITLE,
+        Overlay::MakeExam | Overlay::Exam(_) => exam::text::TITLE,
         Overlay::Sheet(_) => exam::text::SHEET,
         Overlay::Practice => common::TEST_YOURSELF,
         Overlay::PossibleLogs(_) => common::POSSIBLE_LOGS,

@@ -45,7 +45,7 @@ impl Versions {
 
     /// Returns true if a text is a stored version.
     pub fn has(self, text: &str) -> bool {
-        self.stored().iter().any(|version| version == text)
+        self.all_stored().iter().any(|version| version == text)
     }
 
     /// Lets this tab edit a version.
@@ -99,7 +99,7 @@ impl Versions {
 
     /// Stores `new` as the latest version instead of `old`, and drops the other versions that are blank.
     fn replace(self, old: &str, new: &str) {
-        let mut all = self.stored();
+        let mut all = self.all_stored();
         // Remove only one copy of `old`, because an equal version can belong to another tab.
         if let Some(index) = all.iter().position(|text| text == old) {
             all.remove(index);
@@ -116,7 +116,7 @@ impl Versions {
 
     fn discard(self, old: &str) {
         // If the browser refuses, the card stays.
-        let _ = self.store(self.stored().into_iter().filter(|text| text != old).collect());
+        let _ = self.store(self.all_stored().into_iter().filter(|text| text != old).collect());
 
         // There may be room for a refused text now.
         if let Some((text, _)) = self.refused.get_untracked() {
@@ -125,7 +125,7 @@ impl Versions {
     }
 
     /// Reads all versions from the storage, the latest first.
-    fn stored(self) -> Vec<String> {
+    pub fn all_stored(self) -> Vec<String> {
         let others = browser::stored(&self.others_key()).and_then(|json| read_texts(&json));
         self.latest().into_iter().chain(others.unwrap_or_default()).collect()
     }
@@ -172,7 +172,7 @@ pub fn VersionCards(
     /// Replaces the text of this tab.
     show: impl Fn(&str) + Copy + 'static,
 ) -> impl IntoView {
-    let reload = move || versions.all.set_if_new(versions.stored());
+    let reload = move || versions.all.set_if_new(versions.all_stored());
     reload();
     storage::watch(reload);
 

@@ -9,6 +9,7 @@ use crate::dom::browser;
 use crate::dom::events::on_number;
 use crate::dom::fields::Labelled;
 use crate::dom::flow::Repeat;
+use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::VersionCards;
 use crate::state::app_state::use_page;
 use crate::state::exam::ChosenExam;
@@ -16,7 +17,7 @@ use crate::text::common;
 use crate::text::language::t;
 
 /// The id of the element around the fields.
-const FIELDS: &str = "exam-fields";
+pub(super) const FIELDS: &str = "exam-fields";
 
 /// The fields that determine the exam, and the other stored exams.
 #[component]
@@ -181,27 +182,32 @@ pub fn ExamNumber(
     name: &'static str,
     value: Signal<u32>,
     /// Returns the lowest and the highest number.
-    range: impl Fn() -> (u32, u32) + Send + 'static,
+    range: impl Fn() -> (u32, u32) + Send + Sync + 'static,
     set: impl Fn(u32) + Send + 'static,
 ) -> impl IntoView {
     number(name, value, Box::new(range), Box::new(set))
 }
 
-type RangeFn = dyn Fn() -> (u32, u32) + Send;
+type RangeFn = dyn Fn() -> (u32, u32) + Send + Sync;
 
 /// The body of [`ExamNumber`] without type parameters.
 fn number(name: &'static str, value: Signal<u32>, range: Box<RangeFn>, set: Box<dyn Fn(u32) + Send>) -> AnyView {
     const MIN_DIGITS: usize = 3;
 
-    // With a memo, the field keeps a wrong text while other fields change.
-    let value = Memo::new(move |_| value.get());
+    // The field keeps a wrong text while other fields change, unless they change its number or its limits.
+    let state = Memo::new(move |_| (value.get(), range()));
     let error = RwSignal::new(Text::default());
-    let (_, max) = untrack(&range);
+    react(move || {
+        state.get();
+        error.set_if_new(Text::default());
+    });
+
+    let (_, (_, max)) = state.get_untracked();
     let size = max.to_string().len().max(MIN_DIGITS).to_string();
 
     let change = move |event| {
         let typed = event_target_value(&event);
-        let (min, max) = untrack(&range);
+        let (_, (min, max)) = state.get_untracked();
         match typed.trim().parse() {
             Ok(number) if (min..=max).contains(&number) => {
                 set(number);
@@ -218,7 +224,8 @@ fn number(name: &'static str, value: Signal<u32>, range: Box<RangeFn>, set: Box<
                 <input
                     type="text"
                     inputmode="numeric"
-                    prop:value=move || value.get().to_string()
+                    aria-invalid=move || (error.get() != Text::default()).to_string()
+                    prop:value=move || state.get().0.to_string()
                     size=size
                     on:change=change
                 />

@@ -7,6 +7,7 @@ use std::cell::RefCell;
 
 use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{Question, Sheet};
+use raft_sim_engine::share_link::route::Overlay;
 
 use super::answer_view::OpenQuestion;
 use super::paper_view::ExamPaper;
@@ -16,7 +17,7 @@ use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::copy_and_save::CopyField;
 use crate::dom::flow::When;
-use crate::dom::signal::SetIfNew as _;
+use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage::{self, Refusal, Value};
 use crate::dom::versions::StorageWarning;
 use crate::state::app_state::{Page, use_page};
@@ -47,6 +48,10 @@ fn SheetForm(given: Sheet) -> impl IntoView {
     let answers = Answers::of(given);
     let sheet = answers.sheet;
 
+    // Some students hand in the URL.
+    let page = use_page();
+    react(move || page.dialog_content.set_if_new(Some(Overlay::Sheet(sheet.with(Sheet::link)))));
+
     view! {
         <div class="exam">
             <b>{t(texts::TASK)}</b>
@@ -57,11 +62,7 @@ fn SheetForm(given: Sheet) -> impl IntoView {
             </ExamPaper>
             <SheetNotes answers />
             <p role="status">{move || t(sheet.with(|sheet| texts::answered(sheet.answered(), sheet.answers.len())))}</p>
-            <CopyField
-                id="sheet-link"
-                name=texts::HAND_IN
-                text=move || link_base::get() + &sheet.with(Sheet::link)
-            />
+            <CopyField id="sheet-link" name=texts::HAND_IN text=move || link_base::get() + &sheet.with(Sheet::link) />
             <LinkNotice is_hand_in=true />
         </div>
     }

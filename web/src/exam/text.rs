@@ -38,7 +38,7 @@ pub const TASK: &str = "Choose your answers. Then hand in the link below the las
 /// The label of a student's link.
 pub const HAND_IN: &str = "Hand in this link: it contains your answers";
 /// The note about a stored exam that this tab does not show.
-pub const STORED: &str = "This browser has an exam from another tab or from an earlier visit:";
+pub const STORED: &str = "This browser also keeps an earlier exam, or one from another tab:";
 /// The note after the sheet has taken answers of another tab.
 pub const FOLLOWS: &str = "Another tab has changed answers. This sheet and its link now contain them.";
 /// The note about a link whose answers differ from the stored ones.

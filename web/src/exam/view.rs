@@ -6,15 +6,15 @@ use raft_sim_classroom::possible_logs::exam::{Exam, MOST_STUDENTS, Sheet};
 use raft_sim_engine::share_link::route::Overlay;
 
 use super::key_view::ExamKey;
-use super::settings_view::ExamNumber;
 pub use super::settings_view::ExamSettings;
+use super::settings_view::{ExamNumber, FIELDS};
 use super::{sheet_view, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
 use crate::components::one_file::OneFile;
+use crate::dom::browser;
 use crate::dom::copy_and_save::{CopyField, save_file};
 use crate::dom::flow::Anew;
-use crate::dom::signal::react;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::exam::ChosenExam;
 use crate::state::link_base;
@@ -24,9 +24,20 @@ use crate::text::language::t;
 
 const DEFAULT_STUDENTS: u32 = 30;
 
+/// The id of the element around the number of students.
+const CLASS_FIELDS: &str = "exam-class";
+
 /// Takes the exam of a link. Returns false if the link has an error.
 pub fn take_exam(page: Page, link: &str) -> bool {
     check_link(page, Exam::read(link).map(|exam| page.state::<ChosenExam>().open(exam)))
+}
+
+/// Takes the latest stored exam, unless this tab has one already. A URL without a seed names no other.
+pub fn take_stored_exam(page: Page) {
+    let chosen = page.state::<ChosenExam>();
+    if let Some(exam) = chosen.all().into_iter().find(|exam| chosen.stored.has(&exam.link())) {
+        chosen.open(exam);
+    }
 }
 
 /// Takes the sheet of a link. Returns false if the link has an error.
@@ -41,6 +52,15 @@ fn check_link(page: Page, result: Result<(), String>) -> bool {
     false
 }
 
+/// Moves the focus to the first field with an error inside these elements. Returns false if there is none.
+fn focus_wrong_field(ids: &[&str]) -> bool {
+    let field = ids.iter().find_map(|id| browser::find(&format!("#{id} [aria-invalid=true]")));
+    if let Some(field) = &field {
+        browser::focus_on(field);
+    }
+    field.is_some()
+}
+
 /// The dialog with the fields, the files and the key of an exam.
 #[component]
 pub fn ExamDialog() -> impl IntoView {
@@ -50,23 +70,31 @@ pub fn ExamDialog() -> impl IntoView {
 
     // Choosing the exam stores it, so that a new one keeps its random seed.
     chosen.choose(untrack(|| chosen.get()));
-    react(move || page.dialog_content.set(Some(Overlay::Exam(chosen.get().link()))));
+    page.dialog_content.set(Some(Overlay::MakeExam));
     let students = RwSignal::new(DEFAULT_STUDENTS);
 
     // Returns the click handler for a file, which is built from the exam, the number of students and the page's URL.
-    let save = move |name: &'static str, file: fn(&Exam, u32, &str) -> String| {
-        move |_| save_file(name, &file(&chosen.get(), students.get_untracked(), &link_base::get()))
+    // With an error in one of its `fields`, the file would have another number than the screen.
+    let save = move |name: &'static str, fields: &'static [&'static str], file: fn(&Exam, u32, &str) -> String| {
+        move |_| {
+            if !focus_wrong_field(fields) {
+                save_file(name, &file(&chosen.hand_out(), students.get_untracked(), &link_base::get()));
+            }
+        }
     };
     // Each student number has its own sheet. The printed files and the preview all use number 0.
-    let save_sheet = save("raft-sheet.html", |exam, _, _| exam_files::sheet_page(&exam.sheet(0)));
-    let save_key = save("raft-key.html", |exam, _, page_url| exam_files::key_page(exam, &exam.sheet(0), page_url));
-    let save_moodle = save("raft-moodle.xml", |exam, _, page_url| exam_files::moodle_xml(&exam.sheet(0), page_url));
-    let save_links = save("raft-links.csv", exam_files::class_links);
+    let save_sheet = save("raft-sheet.html", &[FIELDS], |exam, _, _| exam_files::sheet_page(&exam.sheet(0)));
+    let save_key = save("raft-key.html", &[FIELDS], |exam, _, url| exam_files::key_page(exam, &exam.sheet(0), url));
+    let save_moodle = save("raft-moodle.xml", &[FIELDS], |exam, _, url| exam_files::moodle_xml(&exam.sheet(0), url));
+    let save_links = save("raft-links.csv", &[FIELDS, CLASS_FIELDS], exam_files::class_links);
     let draw_logs = move |_| page.leave_dialog(move || _ = page.go(Overlay::PossibleLogs(SAMPLE_LOGS.into())));
 
     let key = move || view! { <ExamKey sheet=chosen.get().sheet(0) /> };
     // The link of the exam itself would show students the key.
-    let file = move || OneFile { title: texts::SHEET.into(), link: page.state::<ChosenExam>().get().sheet(0).link() };
+    let file = move || {
+        let link = page.state::<ChosenExam>().hand_out().sheet(0).link();
+        OneFile { title: texts::SHEET.into(), link }
+    };
 
     view! {
         <Modal title=texts::TITLE notice=move || view! { <LinkNotice file /> }>
@@ -85,7 +113,7 @@ pub fn ExamDialog() -> impl IntoView {
                         <summary>{t(texts::AS_HOMEWORK)}</summary>
                         <div class="exam">
                             <p>{t(texts::HOMEWORK)}</p>
-                            <div class="with">
+                            <div id=CLASS_FIELDS class="with">
                                 <ExamNumber
                                     name="Students"
                                     value=students.into()

@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 use raft_sim_classroom::class_list::Count;
 use raft_sim_classroom::exam_files;
-use raft_sim_classroom::possible_logs::exam::Exam;
 
 use super::results_view::{SaveResults, identity_cells, identity_heads};
 use super::view::with_class;
@@ -19,10 +18,10 @@ use crate::text::language::t;
 #[component]
 pub fn ExamResults() -> impl IntoView {
     with_class(use_page(), |class| {
-        let Assignment::Exam(exam) = &class.assignment else { return None };
+        let Assignment::Exam(_) = &class.assignment else { return None };
         let results = &class.results;
         let misconceptions = results.misconceptions().into_iter().map(misconception_row);
-        let students = (0..results.rows().len()).map(|index| student_row(class, exam, index));
+        let students = (0..results.rows().len()).map(|index| student_row(class, index));
         let heads = [texts::EXAM_COLUMNS.map(String::from).into(), identity_heads(results)].concat();
 
         Some(view! {
@@ -52,7 +51,7 @@ fn misconception_row(Count { misconception, students, chosen, offered }: Count) 
     .into_any()
 }
 
-fn student_row(class: &Class, exam: &Exam, index: usize) -> AnyView {
+fn student_row(class: &Class, index: usize) -> AnyView {
     let results = &class.results;
     let row = &results.rows()[index];
     let name = class.name(index);
@@ -63,10 +62,10 @@ fn student_row(class: &Class, exam: &Exam, index: usize) -> AnyView {
     };
 
     let report_button = row.marks.as_ref().map(|marks| {
-        let exam = exam.clone();
-        let sheet = marks.sheet.clone();
+        let marks = marks.clone();
+        let student = name.clone();
         let save = move |_| {
-            let report = exam_files::key_page(&exam, &sheet, &link_base::get());
+            let report = exam_files::report_page(&marks, &student, &link_base::get());
             save_file(&format!("report-{}.html", index + 1), &report);
         };
         view! {

@@ -31,6 +31,7 @@ use crate::dom::signal::WithSome as _;
 use crate::dom::{js, scheduler};
 use crate::state::app_state::{Page, use_page};
 use crate::state::exam::ChosenExam;
+use crate::state::homework::AssignedLevels;
 use crate::state::scenarios;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
@@ -88,17 +89,10 @@ impl Choice {
 struct Grading {
     class: RwSignal<Option<Class>>,
     choice: RwSignal<Choice>,
-    /// The typed numbers of the levels, such as `1-4`. A blank text stands for [`ALL_LEVELS`].
-    levels: RwSignal<String>,
     error: RwSignal<Text>,
     /// The sheets that wait for the link to their exam. [`ask_for_exam`] sets them, and a new grading or a new dialog
     /// clears them.
     waiting: RwSignal<Roster>,
-}
-
-/// Returns the numbers of the levels that the dialog checks.
-pub fn chosen_levels(page: Page) -> RwSignal<String> {
-    page.state::<Grading>().levels
 }
 
 /// Reads the class without subscribing, if there is one.
@@ -120,7 +114,8 @@ pub fn GradeDialog(
     let open_label =
         if own_level(page).is_some() { Some(texts::THIS_LEVEL) } else { has_goal.then_some(texts::THIS_RUN) };
 
-    let &Grading { class, choice, levels, error, waiting } = page.state();
+    let &Grading { class, choice, error, waiting } = page.state();
+    let levels = page.state::<AssignedLevels>();
     choice.set(match open_label {
         _ if is_exam => Choice::Exam,
         Some(_) => Choice::Open,
@@ -317,7 +312,7 @@ fn assignment(page: Page, choice: Choice) -> Result<Option<Assignment>, Text> {
     Ok(match (choice, own_level(page)) {
         (Choice::Exam, _) => Some(Assignment::Exam(untrack(|| page.state::<ChosenExam>().get()))),
         (Choice::Levels, _) => {
-            let list = chosen_levels(page).get_untracked();
+            let list = untrack(|| page.state::<AssignedLevels>().get());
             let homework = levels::homework(if list.trim().is_empty() { ALL_LEVELS } else { &list })?;
             Some(Assignment::Levels(homework))
         }
@@ -347,9 +342,10 @@ fn start_grading(page: Page, roster: Roster) {
 
     if are_sheets(&roster) {
         choice.set(Choice::Exam);
-        let exam = untrack(|| page.state::<ChosenExam>().get());
-        if !has_sheet_of(&exam, &roster) {
-            return ask_for_exam(page, &exam, roster);
+        let chosen = page.state::<ChosenExam>();
+        match chosen.all().into_iter().find(|exam| has_sheet_of(exam, &roster)) {
+            Some(exam) => chosen.open(exam),
+            None => return ask_for_exam(page, &untrack(|| chosen.get()), roster),
         }
     } else if are_games(&roster) {
         let grades_own_level = choice.get_untracked() == Choice::Open && own_level(page).is_some();
@@ -369,7 +365,7 @@ fn start_grading(page: Page, roster: Roster) {
     JUDGE.start(move || judge_slice(class));
 }
 
-/// Sets aside sheets of which none belongs to the chosen exam, and asks for the link to theirs.
+/// Sets aside sheets of which none belongs to an exam of this browser, and asks for the link to theirs.
 fn ask_for_exam(page: Page, chosen: &Exam, sheets: Roster) {
     let &Grading { class, error, waiting, .. } = page.state();
     class.set(None);

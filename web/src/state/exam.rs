@@ -1,10 +1,18 @@
 //! The exam that an instructor has chosen. Its dialog and the check of a class share it, and the browser stores it.
+//!
+//! Grading needs the seed of an exam, perhaps weeks after its links went out. So a change replaces only the *draft*:
+//! the exam that the last change has made, as long as no tab has saved a file of it. Each other exam stays stored until
+//! the instructor discards it.
 
 use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{Edition, Exam, Level, QuestionKind};
 
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::versions::Versions;
+use crate::dom::{browser, storage};
+
+/// The name under which the browser stores the link of the draft.
+const DRAFT: &str = "exam.draft";
 
 const MAX_RANDOM_SEED: u32 = 999_999;
 const DEFAULT_QUESTION_COUNT: u32 = 10;
@@ -12,7 +20,7 @@ const DEFAULT_QUESTION_COUNT: u32 = 10;
 /// The chosen exam: `page.state::<ChosenExam>()`.
 pub struct ChosenExam {
     exam: RwSignal<Exam>,
-    /// The links of the stored exams. Each tab keeps its exam, because the check of a class needs its seed.
+    /// The links of the stored exams.
     pub stored: Versions,
 }
 
@@ -25,7 +33,6 @@ impl Default for ChosenExam {
 
         let exam = match Exam::read(&link) {
             Ok(exam) if exam.edition != Edition::First => {
-                // Later changes replace this stored version instead of adding one.
                 stored.edit(&link);
                 exam
             }
@@ -44,16 +51,50 @@ impl ChosenExam {
         self.exam.get()
     }
 
+    /// Returns the exam of this tab, and then the other stored ones, the latest first.
+    pub fn all(&self) -> Vec<Exam> {
+        let chosen = self.exam.get_untracked();
+        let links = self.stored.all_stored();
+        let others = links.iter().filter_map(|link| Exam::read(link).ok()).filter(|exam| *exam != chosen);
+        [chosen.clone()].into_iter().chain(others).collect()
+    }
+
     /// Takes the exam of a link. The exam before it stays stored.
     pub fn open(&self, new: Exam) {
         self.stored.add(&new.link());
         self.exam.set_if_new(new);
     }
 
-    /// Replaces the exam.
+    /// Takes a changed exam. The exam before it stays stored, unless that is the draft.
     pub fn choose(&self, new: Exam) {
-        self.stored.write(&new.link());
+        let link = new.link();
+        if self.stored.has(&link) {
+            return self.open(new);
+        }
+
+        if self.is_draft() {
+            self.stored.write(&link);
+        } else {
+            self.stored.add(&link);
+        }
+        browser::store(DRAFT, &link);
         self.exam.set_if_new(new);
+    }
+
+    /// Returns the exam for a file that leaves the browser, and lets no later change replace it.
+    pub fn hand_out(&self) -> Exam {
+        let exam = self.exam.get_untracked();
+        // Another tab may have replaced it.
+        self.stored.add(&exam.link());
+        if self.is_draft() {
+            // Removing a value needs no room, and a page that may not store anything has no draft.
+            _ = storage::set(DRAFT, None);
+        }
+        exam
+    }
+
+    fn is_draft(&self) -> bool {
+        browser::stored(DRAFT) == Some(self.exam.with_untracked(Exam::link))
     }
 
     /// Changes a part of the exam. The other parts follow, if they no longer fit.

@@ -47,6 +47,8 @@ pub(crate) mod mode;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod exam;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod homework;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod layout;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod library_texts;

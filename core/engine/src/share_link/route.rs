@@ -139,6 +139,8 @@ pub enum Overlay {
     ServerLogs,
     /// The grading of homework, without the class list.
     Grade,
+    /// The instructor's exam in this browser. Its seed stays out of the URL, because people share URLs.
+    MakeExam,
     /// The grading of an exam, without the class list.
     GradeExam,
     /// "Test yourself". The questions stay out of the URL, so each student gets other ones.
@@ -195,6 +197,7 @@ const OVERLAYS: &[(&str, Overlay)] = &[
     ("teach", Overlay::Teach),
     ("server-logs", Overlay::ServerLogs),
     ("grade", Overlay::Grade),
+    ("make-exam", Overlay::MakeExam),
     ("grade-exam", Overlay::GradeExam),
     ("practice", Overlay::Practice),
     ("compare-settings", Overlay::CompareSettings),

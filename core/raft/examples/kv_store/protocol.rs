@@ -76,8 +76,8 @@ impl Client {
 
     /// Asks the servers in turn until one answers.
     ///
-    /// A put is repeated only after a refusal that rules out its effect. Otherwise both copies could be applied, and the
-    /// second one would undo a write that another client has made between them (§8).
+    /// A put is repeated only after a refusal that rules out its effect. Otherwise both copies could be applied, and
+    /// the second one would undo a write that another client has made between them (§8).
     pub fn call(&mut self, request: &Request, limit: Duration) -> io::Result<Option<String>> {
         let is_put = matches!(request, Request::Put(..));
         let unknown = |reason: &str| io::Error::other(format!("{reason}: the put may still take effect"));

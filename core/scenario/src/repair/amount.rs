@@ -110,7 +110,7 @@ struct Amount {
     unit: String,
     /// True if it is a rate: `/s`.
     per_second: bool,
-    /// True for a rate with a small `b`, such as `100Mb/s`. That is the sign for bits, but people also write it for bytes.
+    /// True for a rate with a small `b`, such as `100Mb/s`. It means bits, but people also write it for bytes.
     may_count_bits: bool,
     /// The position after it in the line.
     end: usize,

@@ -11,6 +11,7 @@ use crate::dom::copy_and_save::CopyButton;
 use crate::dom::fields::Labelled;
 use crate::library::Section;
 use crate::state::app_state::{Dialog, use_page};
+use crate::state::homework::AssignedLevels;
 use crate::state::link_base;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -27,11 +28,11 @@ const FIRST_LEVELS: &str = "1-6";
 pub fn HomeworkTask() -> impl IntoView {
     let page = use_page();
     // The grading dialog reads the same numbers.
-    let list = grade::view::chosen_levels(page);
-    if list.with_untracked(|list| list.trim().is_empty()) {
+    let list = page.state::<AssignedLevels>();
+    if untrack(|| list.get()).trim().is_empty() {
         list.set(FIRST_LEVELS.into());
     }
-    let task = Memo::new(move |_| list.with(|list| levels::homework(list)).map(|homework| task_text(&homework)));
+    let task = Memo::new(move |_| levels::homework(&list.get()).map(|homework| task_text(&homework)));
 
     let open_exercises = move |_| page.leave_dialog(move || _ = page.go(Section::Exercises.place()));
     let error = move || t(task.get().err().map(common::error).unwrap_or_default());
@@ -42,7 +43,7 @@ pub fn HomeworkTask() -> impl IntoView {
                     type="text"
                     size="9"
                     aria-invalid=move || task.with(Result::is_err).to_string()
-                    prop:value=list.get_untracked()
+                    prop:value=untrack(|| list.get())
                     on:input=move |event| list.set(event_target_value(&event))
                 />
             </Labelled>
