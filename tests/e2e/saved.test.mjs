@@ -161,12 +161,13 @@ describe("a stranger's file is refused whole, with what is wrong", () => {
     ["deep", "[".repeat(200_000), "the file is not valid JSON"],
     ["of something else", '{"runs": []}', "no saved work of this playground"],
     ["of another version", file([run], 2), "no saved work of this playground"],
-    ["too large", " ".repeat(5_000_000), "larger than 4 MiB"],
+    ["too large", " ".repeat(17_000_000), "larger than 16 MiB"],
     ["too many runs", file(Array.from({ length: 201 }, () => run)), "201 runs"],
     ["a script for a link", file([run, { ...run, link: "javascript:alert(1)" }]), "the link of run 2"],
     ["a link cut off", file([run, { ...run, link: "#s1.AAAA" }]), "the link of run 2"],
     ["a name too long", file([{ ...run, name: "n".repeat(81) }]), "run 1 needs a name"],
     ["what is done is no list", JSON.stringify({ raftPlayground: 1, runs: [], done: {} }), "not a list of names"],
+    ["other work that is no text", JSON.stringify({ raftPlayground: 1, runs: [run], values: { program: [1] } }), "list of texts"],
     ["no time", file([{ ...run, at: "yesterday" }]), "run 1 needs the time"],
   ]) {
     test(name, async (t) => {

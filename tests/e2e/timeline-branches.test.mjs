@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { settled } from "./lib/place.mjs";
 import { button, goTo, inWords, leader, openSettings, pause, playUntil, scenario, scrubTo, speed, state, until } from "./lib/play.mjs";
+import { names, openSaved, save } from "./lib/saved.mjs";
 import { keepStop } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
@@ -39,6 +41,56 @@ test("what was done in the past leaves the other future, and it can be gone back
   await button(page, "1 other branch").waitFor();
   await forget.click();
   await button(page, "1 other branch").waitFor({ state: "detached" });
+});
+
+test("branches and their names survive a reload, a rule, Undo, and saving under the same name", async (t) => {
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=first-election&at=900ms", reducedMotion: "reduce" });
+  const fields = page.getByRole("textbox", { name: /^Name of (this|the) branch/ });
+  const branchNames = async () => {
+    await button(page, "1 other branch").click();
+    await fields.first().waitFor();
+    const found = await fields.evaluateAll((all) => all.map((field) => field.value));
+    await page.keyboard.press("Escape");
+    return found;
+  };
+  const reload = async () => {
+    await settled(page);
+    await page.reload();
+    await settled(page);
+  };
+
+  await goTo(page, 600_000);
+  await button(page, "Crash leader").click();
+  await button(page, "1 other branch").click();
+  await fields.first().fill("crash");
+  await fields.last().fill("calm");
+  await page.keyboard.press("Escape");
+  await button(page, /^Undo$/).click();
+  assert.deepEqual(await branchNames(), ["calm", "crash"]);
+
+  await page.getByRole("tab", { name: "Rules" }).click();
+  await page.getByRole("switch", { name: "One vote per term" }).click();
+  await reload();
+  assert.deepEqual(await branchNames(), ["calm", "crash"]);
+
+  await openSaved(page);
+  await save(page, "both");
+  await button(page, /^both/).click();
+  await reload();
+  await openSaved(page);
+  await save(page, "both");
+  assert.deepEqual(await names(page), ["both"]);
+  await button(page, /^both.*1 other branch/).click();
+  await settled(page);
+  assert.deepEqual(await branchNames(), ["calm", "crash"]);
+});
+
+test("several changes can be redone without a keyboard", async (t) => {
+  const page = await openPage(t, { hash: "#tools&at=1s", reducedMotion: "reduce" });
+  for (let writes = 0; writes < 2; writes += 1) await button(page, /^Write x/).click();
+  const written = await scenario(page);
+  for (const name of [/^Undo$/, /^Undo$/, "Redo", "Redo"]) await button(page, name).click();
+  assert.equal(await scenario(page), written);
 });
 
 test("acting in the past begins another future", async (t) => {

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { RAFT } from "./lib/mistakes.mjs";
-import { button, goTo, leader, openLink, pause, speed, until } from "./lib/play.mjs";
+import { button, goTo, leader, openLink, pause, scenario, speed, until } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
 import { run, showFailure, write } from "./lib/program.mjs";
 
@@ -81,6 +81,22 @@ for (const [way, replace] of Object.entries(REPLACEMENTS_OF_TEXT)) {
     await shows(page, "the typed text is back", (text) => text === typed);
   });
 }
+
+test("with a running program, Undo takes back a rule and then a write", LONG, async (t) => {
+  const page = await openPage(t, { stored: ["tools", "panel"], paused: true, reducedMotion: "reduce" });
+  await write(page, RAFT);
+  await run(page);
+  await pause(page);
+  await button(page, /^Write x/).click();
+  await tab(page, "Rules");
+  await page.getByRole("switch", { name: "One vote per term" }).click();
+  await page.getByText(/built-in Raft/).first().waitFor();
+  for (const line of ["bug double-vote", "write x"]) {
+    assert.ok((await scenario(page)).includes(line), line);
+    await button(page, /^Undo$/).click();
+    await poll(`no ${line}`, () => scenario(page), (text) => !text.includes(line));
+  }
+});
 
 test("a rule, a write and a program leave the comments and the title of a text alone", LONG, async (t) => {
   const typed = TYPED.replace("servers", "title Mine\nservers");

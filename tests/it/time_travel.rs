@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use raft_core::Time;
 use raft_sim::scenario::{Action, Answers, Who, format, parse};
-use raft_sim::timeline::{MOST_BRANCHES, Timeline};
+use raft_sim::timeline::{MOST_NAMED_BRANCHES, MOST_UNNAMED_BRANCHES, Timeline};
 use raft_sim::world::World;
 use raft_sim::world::digest::Digest;
 use raft_sim::world::event_log::{Record, Trace, What};
@@ -97,7 +97,7 @@ fn an_old_future_can_be_taken_up_again() {
 #[test]
 fn what_has_a_name_outlives_what_has_none_and_what_was_forgotten_comes_back() {
     let mut timeline = Timeline::new(parse("raft 1\nservers 3\n").expect("a scenario").scenario);
-    for n in 0..MOST_BRANCHES as u64 + 4 {
+    for n in 0..MOST_UNNAMED_BRANCHES as u64 + 5 {
         timeline.seek(Time::seconds(2));
         timeline.seek(Time::millis(100 + n));
         timeline.act(Action::Heal(raft_sim::scenario::Heal::All)).expect("links can always be mended");
@@ -106,15 +106,22 @@ fn what_has_a_name_outlives_what_has_none_and_what_was_forgotten_comes_back() {
         }
     }
     let parted = |timeline: &Timeline| timeline.branches().iter().map(|old| old.from.0 / 1_000).collect::<Vec<_>>();
-    assert_eq!(parted(&timeline), [&[100][..], &(105..120).collect::<Vec<_>>()].concat(), "four made room");
+    assert_eq!(parted(&timeline), [&[100][..], &(105..121).collect::<Vec<_>>()].concat(), "four made room");
     let before = parted(&timeline);
     let old = timeline.drop_branch(3).expect("there is one");
-    assert_eq!(timeline.branches().len(), MOST_BRANCHES - 1);
-    timeline.put_branch(3, old.clone());
-    assert_eq!(parted(&timeline), before, "it is back in its place");
+    assert_eq!(timeline.branches().len(), MOST_UNNAMED_BRANCHES);
     timeline.put_branch(3, old);
-    assert_eq!(parted(&timeline), before, "there is no room for another");
-    assert!(timeline.drop_branch(MOST_BRANCHES).is_none());
+    assert_eq!(parted(&timeline), before, "it is back in its place");
+    assert!(timeline.drop_branch(before.len()).is_none());
+
+    assert!((1..MOST_NAMED_BRANCHES).all(|index| timeline.rename(Some(index), "named")));
+    assert!(!timeline.rename(None, "one too many") && timeline.rename(Some(0), "renamed"));
+    for n in 0..40 {
+        timeline.seek(Time::seconds(2));
+        timeline.seek(Time::millis(200 + n));
+        timeline.act(Action::Heal(raft_sim::scenario::Heal::All)).expect("links can always be mended");
+    }
+    assert_eq!(parted(&timeline)[..MOST_NAMED_BRANCHES], before[..MOST_NAMED_BRANCHES], "no named branch made room");
 }
 
 #[test]

@@ -16,6 +16,7 @@ use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_engine::timeline::Branch;
 
+use super::entry_state;
 use super::screen_route::{self, Occasion, dialog_of};
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
@@ -56,8 +57,16 @@ struct Entry {
     route: Route,
     /// The value of `Page::visit`.
     visit: u32,
+    /// The digest of the branches in the entry's state.
+    branches: u64,
     /// True if the fragment did not open, and nothing has been written since.
     has_not_opened: bool,
+}
+
+impl Entry {
+    fn is_up_to_date(&self, page: Page, route: &Route) -> bool {
+        self.route == *route && self.branches == entry_state::branches_digest(page)
+    }
 }
 
 /// A run that the user has left, with the parts that no URL contains. Back and Forward restore them in the same tab.
@@ -124,6 +133,7 @@ pub fn follow(page: Page) {
         position.get();
         diagram.get();
         page.version.track();
+        page.track_branches();
         page.pace.track();
         page.contrast.track();
         page.language.track();
@@ -189,6 +199,7 @@ pub fn end_opening(page: Page, arrival: Arrival) {
     if arrival == Arrival::Url && !page.is_embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), Occasion::Staying));
         entry.visit = page.visit.get_untracked();
+        entry.branches = entry_state::branches_digest(page);
         entry.has_not_opened = false;
     }
 
@@ -217,7 +228,7 @@ pub fn leave(page: Page) {
     }
 
     let route = untrack(|| screen_route::route(page, entry.route.overlay.clone(), Occasion::Leaving));
-    if route != entry.route {
+    if !entry.is_up_to_date(page, &route) {
         write(page, route, WriteMode::Replace);
     }
     keep_run(page);
@@ -242,21 +253,10 @@ pub fn return_from_dialog(page: Page) -> bool {
 pub fn left_run(page: Page) -> Option<LeftRun> {
     let fragment = browser::fragment();
     // A URL without a fragment can mean another run by now.
-    if !is_own_entry() || fragment.is_empty() {
+    if !entry_state::is_own_entry() || fragment.is_empty() {
         return None;
     }
     history(page).left_runs.borrow().iter().rfind(|left| left.fragment == fragment).cloned()
-}
-
-/// Returns true if this tab has written the current entry, also before a reload.
-pub fn is_own_entry() -> bool {
-    // `write` always stores a string, while the state of a typed or clicked URL is null.
-    js::get(&browser_history(), "state").is_string()
-}
-
-/// Returns the text that was too large for the URL. The browser stores it with the entry, and deletes both together.
-pub fn stored_text() -> Option<String> {
-    js::get(&browser_history(), "state").as_string().filter(|text| !text.is_empty())
 }
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
@@ -284,7 +284,7 @@ fn update(page: Page) {
     }
 
     // A run that waits for a program has not reached its moment yet.
-    if route == entry.route || page.read(Playback::needs_program) {
+    if entry.is_up_to_date(page, &route) || page.read(Playback::needs_program) {
         return set_url_outdated(false);
     }
     replace_debounced(page, route);
@@ -327,7 +327,7 @@ fn write(page: Page, route: Route, mode: WriteMode) {
 
     // An iframe shares the history of its host, and must not add entries to it.
     let pushes = mode == WriteMode::Push && fragment != browser::fragment() && browser::is_top();
-    let arguments = js_sys::Array::of3(&stored.into(), &"".into(), &[base, &fragment].concat().into());
+    let arguments = js_sys::Array::of3(&entry_state::of(page, stored), &"".into(), &[base, &fragment].concat().into());
     let method = js::function(&browser_history(), if pushes { "pushState" } else { "replaceState" });
     let is_refused = method.is_none_or(|method| method.apply(&browser_history(), &arguments).is_err());
 
@@ -337,7 +337,8 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     }
 
     let visit = page.visit.get_untracked();
-    history(page).entry.replace(Entry { fragment: browser::fragment(), route, visit, has_not_opened: false });
+    let branches = entry_state::branches_digest(page);
+    history(page).entry.replace(Entry { fragment: browser::fragment(), route, visit, branches, has_not_opened: false });
     set_url_outdated(false);
 }
 

@@ -298,9 +298,7 @@ fn play_edited(page: Page, edited: Scenario, edit: u32) {
 
 /// Takes the new answers. The steps after a mistake of the program stay: the corrected program needs them.
 fn replace_answers(page: Page, scenario: Scenario) {
-    let name = page.read(|playback| playback.name().to_owned());
     page.change(|playback| playback.replace(scenario.with_labels_of(playback.scenario())));
-    page.rename(None, &name);
 }
 
 /// Plays the same run with the changed program, as soon as the program has finished the last one.

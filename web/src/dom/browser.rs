@@ -5,7 +5,7 @@ use leptos::web_sys::{Document, Element, Event, File, HtmlElement, KeyboardEvent
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
-use super::{js, scheduler};
+use super::{js, scheduler, stored_values};
 
 /// The window.
 pub fn window() -> Window {
@@ -200,7 +200,20 @@ pub fn stored(name: &str) -> Option<String> {
 
 /// Returns the key of a value in the storage, which other pages of the same site share.
 pub(super) fn storage_key(name: &str) -> String {
-    ["raft-playground.", name].concat()
+    if stored_values::find(name).is_none() {
+        let error = ["dom/stored_values.rs does not list the stored value ", name].concat();
+        js::call(&js::get(&window(), "console"), "error", &[error.into()]);
+    }
+    [STORAGE_PREFIX, name].concat()
+}
+
+const STORAGE_PREFIX: &str = "raft-playground.";
+
+/// Returns the names of all stored values, including those of other releases.
+pub fn stored_names() -> Vec<String> {
+    let Some(storage) = storage() else { return Vec::new() };
+    let keys = (0..storage.length().unwrap_or_default()).filter_map(|index| storage.key(index).ok().flatten());
+    keys.filter_map(|key| key.strip_prefix(STORAGE_PREFIX).map(String::from)).collect()
 }
 
 /// Returns the computed value of a CSS property or variable, which is an empty string if it is not set.

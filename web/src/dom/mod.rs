@@ -25,5 +25,6 @@ pub(crate) mod log_advice;
 pub(crate) mod resize;
 pub(crate) mod storage;
 pub(crate) mod storage_text;
+pub(crate) mod stored_values;
 pub(crate) mod versions;
 pub(crate) mod zoom;

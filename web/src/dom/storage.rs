@@ -7,6 +7,8 @@
 //! Two edits of a text cannot be merged, so `versions` keeps both. A setting needs none of this, because the last
 //! choice counts (`browser::store`).
 //!
+//! `stored_values` lists all values.
+//!
 //! All releases on a site share the storage. A value that this one cannot read stays where it is, for the release that
 //! wrote it, and this one uses a spare name instead: see [`usable_name`]. A release that changes the form of a
 //! value must also migrate its spare names.
@@ -16,7 +18,7 @@ use std::cell::{Cell, RefCell};
 use js_sys::Promise;
 use leptos::prelude::{ArcTrigger, Notify, Track};
 use leptos::reactive::graph::Observer;
-use leptos::web_sys::Storage;
+use leptos::web_sys::{Event, Storage};
 use wasm_bindgen_futures::JsFuture;
 
 use super::events::on_window;
@@ -126,6 +128,20 @@ pub fn watch(on_change: impl Fn() + Copy + 'static) {
     for event in ["storage", "pageshow", "visibilitychange", "focus"] {
         on_window(event, move |_| on_change());
     }
+}
+
+/// Tells the callers of [`watch`] that this tab has changed their values behind their backs.
+pub fn announce_change() {
+    if let Ok(event) = Event::new("storage") {
+        _ = browser::window().dispatch_event(&event);
+    }
+}
+
+/// Returns the names of the values that are stored, or wait for that.
+pub fn names() -> Vec<String> {
+    let mut names = browser::stored_names();
+    PENDING.with_borrow(|pending| names.extend(pending.iter().map(|change| change.name.clone())));
+    names
 }
 
 /// Subscribes the current view, if there is one, to [`notify`].

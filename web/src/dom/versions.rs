@@ -126,37 +126,62 @@ impl Versions {
 
     /// Reads all versions from the storage, the latest first.
     pub fn all_stored(self) -> Vec<String> {
-        let others = browser::stored(&self.others_key()).and_then(|json| read_texts(&json));
-        self.latest().into_iter().chain(others.unwrap_or_default()).collect()
+        all_of(self.name)
     }
 
     /// Stores all versions, or changes nothing.
     fn store(self, all: Vec<String>) -> Result<(), Refusal> {
-        let others: Array = all.iter().skip(1).map(JsValue::from).collect();
-        let new_json = if all.len() > 1 { JSON::stringify(&others).ok().map(String::from) } else { None };
-        let others_key = self.others_key();
-        let old_json = browser::stored(&others_key);
-
-        // If the second write fails, roll back the first.
-        storage::set(&others_key, new_json.as_deref())?;
-        if let Err(refusal) = storage::set(self.name, all.first().map(String::as_str)) {
-            storage::set(&others_key, old_json.as_deref())?;
-            return Err(refusal);
-        }
-
+        store_all(self.name, &all)?;
         self.all.set(all);
         Ok(())
     }
+}
 
-    fn others_key(self) -> String {
-        storage::usable_name(&[self.name, ".others"].concat(), |json| read_texts(json).is_some())
+/// Reads all versions of a text from the storage, the latest first.
+pub fn all_of(name: &str) -> Vec<String> {
+    let others = browser::stored(&others_key(name)).and_then(|json| read_texts(&json));
+    browser::stored(name).into_iter().chain(others.unwrap_or_default()).collect()
+}
+
+/// Adds the versions of another browser behind the stored ones, or changes nothing.
+pub fn join(name: &str, versions: &[String]) -> Result<(), Refusal> {
+    let mut all = all_of(name);
+    all.retain(|text| !text.trim().is_empty());
+    for version in versions {
+        if !all.contains(version) {
+            all.push(version.clone());
+        }
     }
+    store_all(name, &all)
+}
+
+fn store_all(name: &str, all: &[String]) -> Result<(), Refusal> {
+    let others: Array = all.iter().skip(1).map(JsValue::from).collect();
+    let new_json = if all.len() > 1 { JSON::stringify(&others).ok().map(String::from) } else { None };
+    let others_key = others_key(name);
+    let old_json = browser::stored(&others_key);
+
+    // If the second write fails, roll back the first.
+    storage::set(&others_key, new_json.as_deref())?;
+    if let Err(refusal) = storage::set(name, all.first().map(String::as_str)) {
+        storage::set(&others_key, old_json.as_deref())?;
+        return Err(refusal);
+    }
+    Ok(())
+}
+
+fn others_key(name: &str) -> String {
+    storage::usable_name(&[name, ".others"].concat(), |json| read_texts(json).is_some())
 }
 
 /// Reads a JSON array of texts.
 fn read_texts(json: &str) -> Option<Vec<String>> {
-    let items: Array = JSON::parse(json).ok()?.dyn_into().ok()?;
-    items.iter().map(|item| item.as_string()).collect()
+    texts_in(JSON::parse(json).ok()?)
+}
+
+/// Returns the items of an array of texts.
+pub fn texts_in(array: JsValue) -> Option<Vec<String>> {
+    array.dyn_into::<Array>().ok()?.iter().map(|item| item.as_string()).collect()
 }
 
 /// The cards with the other versions of a text, and the warning about a text that is not stored.

@@ -9,11 +9,14 @@ use raft_sim_explain::warnings::{self, LineWarning};
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::{ParseError, Parsed, Scenario};
 
-use super::merge::{describes, merged};
+use super::merge::{added_steps, describes, merged};
 use crate::state::scenarios;
 
 /// The number of events that are played to find warnings. The page waits for them after each edit.
 const MAX_EVENTS_FOR_WARNINGS: u64 = 50_000;
+
+/// The number of earlier texts that are kept for the comments of their steps.
+const MAX_EARLIER_TEXTS: usize = 100;
 
 /// The text in the editor, which can differ from the run.
 #[derive(Clone, Debug)]
@@ -26,6 +29,10 @@ pub struct Draft {
     /// True if the run has changed while the text had errors or edits that were not run yet. [`Draft::follow`] sets it,
     /// and clears it when a new run matches the text. Typing a lesson or a level clears it too.
     pub outdated: bool,
+    /// The run from before the changes that the text has missed while it had errors.
+    before_missed: Option<Arc<Scenario>>,
+    /// The texts from before changes that removed steps, each with its run. Undo or a branch can bring the steps back.
+    earlier: Vec<(Arc<Scenario>, String)>,
 }
 
 /// The result of parsing a text.
@@ -42,7 +49,14 @@ impl Draft {
     /// Creates a draft that describes a run.
     pub fn of(run: &Arc<Scenario>, source: Option<&str>) -> Draft {
         let text = text_of(run, source);
-        Draft { content: parse_for(&run, &text), text, run: run.clone(), outdated: false }
+        Draft {
+            content: parse_for(&run, &text),
+            text,
+            run: run.clone(),
+            outdated: false,
+            before_missed: None,
+            earlier: Vec::new(),
+        }
     }
 
     /// Replaces the text after typing.
@@ -98,10 +112,16 @@ impl Draft {
         if is_text_of(new_run) {
             // The run has caught up with the text.
             self.outdated = false;
+            self.before_missed = None;
             return false;
         }
         if !is_text_of(&old_run) {
             // Unfinished edits are never overwritten.
+            if old_run.title != new_run.title {
+                self.before_missed = None;
+            } else if !self.errors().is_empty() {
+                self.before_missed.get_or_insert_with(|| old_run.clone());
+            }
             self.outdated |= self.standalone_kind().is_none() && !old_run.eq_without_labels(new_run);
             return false;
         }
@@ -110,9 +130,49 @@ impl Draft {
         let [old, new] = [&old_run, new_run].map(|run| run.without_labels());
         let is_other_story = old.title != new.title && (old.steps != new.steps || old.servers != new.servers);
         let is_unrelated = is_other_story || source.is_some_and(|text| describes(text, new_run));
-        self.write(if is_unrelated { text_of(new_run, source) } else { merged(&self.text, new_run) });
+        let earlier = self.earlier.iter().rfind(|(run, _)| run.steps == new_run.steps).map(|(_, text)| text.as_str());
+        let text = if is_unrelated { text_of(new_run, source) } else { merged(&self.text, new_run, earlier) };
+
+        if !new_run.steps.starts_with(&old_run.steps) {
+            if self.earlier.len() == MAX_EARLIER_TEXTS {
+                self.earlier.remove(0);
+            }
+            self.earlier.push((old_run, self.text.clone()));
+        }
+        self.write(text);
         true
     }
+
+    /// Appends the actions that the user has taken on the page while the text had errors, once it has none.
+    pub fn add_missed_actions(&mut self) -> Missed {
+        if self.parsed().is_none() {
+            return Missed::Nothing;
+        }
+        let Some(before) = self.before_missed.take() else { return Missed::Nothing };
+        let lines = added_steps(&before, &self.run);
+        if lines.is_empty() || describes(&self.text, &self.run) {
+            return Missed::Nothing;
+        }
+
+        let separator = if self.text.ends_with('\n') { "" } else { "\n" };
+        let text = [&self.text, separator, &lines].concat();
+        if Document::read(&text).is_err() {
+            return Missed::DoNotFit;
+        }
+        self.write(text);
+        Missed::Added
+    }
+}
+
+/// The fate of the actions that a text with errors has missed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Missed {
+    /// There are none.
+    Nothing,
+    /// The text has them now.
+    Added,
+    /// They cannot follow the steps of the text, such as one with a later time.
+    DoNotFit,
 }
 
 /// Parses the text of a run. A text cannot express `Scenario::programs`, so that field is copied from the run.

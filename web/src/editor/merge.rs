@@ -9,30 +9,48 @@ pub(super) fn describes(text: &str, run: &Scenario) -> bool {
 }
 
 /// Returns a text for `new`. It keeps the header of `typed` apart from the statements that differ, and its steps up to
-/// the first one that differs.
-pub(super) fn merged(typed: &str, new: &Scenario) -> String {
+/// the first one that differs. The other steps come from `earlier`, a text with the steps of `new`, if there is one.
+pub(super) fn merged(typed: &str, new: &Scenario, earlier: Option<&str>) -> String {
     let new_text = format(new);
     let Ok(document) = Document::read(typed) else { return new_text };
     let old_text = document.format();
 
     let typed = Sections::of(typed, &document);
-    let [old, new_sections] = [&old_text, &new_text].map(|text| Sections::of_canonical(text));
-    // One typed line can have several steps, as in `at 1s crash S1; at 2s restart S1`.
-    if typed.steps.len() != old.steps.len() {
-        return new_text;
+    let [old, canonical] = [&old_text, &new_text].map(|text| Sections::of_canonical(text));
+    let earlier = earlier.and_then(|text| Some(Sections::of(text, &Document::read(text).ok()?)));
+    let later = earlier.as_ref().filter(|earlier| earlier.steps.len() == canonical.steps.len()).unwrap_or(&canonical);
+
+    let common_steps = old.steps.iter().zip(&canonical.steps).take_while(|(old, new)| old == new).count();
+    // A line with several steps cannot be cut.
+    let ends_line = |count: &usize| {
+        [&typed, later].iter().all(|text| text.steps.get(count - 1).is_some_and(|lines| !lines.is_empty()))
+    };
+    let kept_steps = (1..=common_steps).rev().find(ends_line).unwrap_or_default();
+    let steps = [&typed.steps[..kept_steps], &later.steps[kept_steps..]].concat().concat();
+
+    // The order of settings can matter, and a typed line can differ from its canonical form. So the edited header and
+    // the typed steps are only attempts, and the canonical ones come next.
+    let headers = [edited_header(&typed.header, &old.header, &canonical.header), canonical.header.clone()];
+    for steps in [steps, canonical.steps.concat()] {
+        for header in &headers {
+            let text: String = header.iter().chain(&steps).flat_map(|line| [line, "\n"]).collect();
+            if describes(&text, new) {
+                return text;
+            }
+        }
     }
-
-    let common_steps = old.steps.iter().zip(&new_sections.steps).take_while(|(old, new)| old == new).count();
-    let steps = [&typed.steps[..common_steps], &new_sections.steps[common_steps..]].concat().concat();
-
-    // The order of settings can matter, and a typed line can differ from its canonical form. So the edited header is
-    // only an attempt, and the canonical one comes next.
-    let headers = [edited_header(&typed.header, &old.header, &new_sections.header), new_sections.header];
-    let texts = headers.map(|header| header.iter().chain(&steps).flat_map(|line| [line, "\n"]).collect::<String>());
-    texts.into_iter().find(|text| describes(text, new)).unwrap_or(new_text)
+    new_text
 }
 
-/// The lines of a text: those before its first step, and those of each step.
+/// Returns the lines of the steps that `new` has beyond those that it shares with `old`.
+pub(super) fn added_steps(old: &Scenario, new: &Scenario) -> String {
+    let common_steps = old.steps.iter().zip(&new.steps).take_while(|(old, new)| old == new).count();
+    let text = format(new);
+    Sections::of_canonical(&text).steps.iter().skip(common_steps).flatten().flat_map(|line| [line, "\n"]).collect()
+}
+
+/// The lines of a text: those before its first step, and those of each step. A line with several steps, such as
+/// `at 1s crash S1; at 2s restart S1`, belongs to the last of them.
 struct Sections<'a> {
     header: Vec<&'a str>,
     steps: Vec<Vec<&'a str>>,
@@ -40,21 +58,20 @@ struct Sections<'a> {
 
 impl<'a> Sections<'a> {
     fn of(text: &'a str, document: &Document) -> Sections<'a> {
-        let lines = &document.first_run().lines;
-        Sections::split(text, &|number, _, step| lines.trigger(step) == number)
+        let run = document.first_run();
+        let triggers: Vec<u32> = (0..run.scenario.steps.len()).map(|step| run.lines.trigger(step)).collect();
+        Sections::split(text, &|number, _| triggers.iter().filter(|trigger| **trigger == number).count())
     }
 
     fn of_canonical(text: &'a str) -> Sections<'a> {
-        Sections::split(text, &|_, line, _| matches!(line.split(' ').next(), Some("at" | "after" | "when")))
+        Sections::split(text, &|_, line| matches!(line.split(' ').next(), Some("at" | "after" | "when")).into())
     }
 
-    /// `begins_step` gets the number of a line, the line, and the index of the next step.
-    fn split(text: &'a str, begins_step: &dyn Fn(u32, &str, usize) -> bool) -> Sections<'a> {
+    /// `count_steps` gets the number of a line and the line, and returns the number of steps that begin there.
+    fn split(text: &'a str, count_steps: &dyn Fn(u32, &str) -> usize) -> Sections<'a> {
         let mut sections = Sections { header: Vec::new(), steps: Vec::new() };
         for (line, number) in text.lines().zip(1..) {
-            if begins_step(number, line, sections.steps.len()) {
-                sections.steps.push(Vec::new());
-            }
+            sections.steps.resize(sections.steps.len() + count_steps(number, line), Vec::new());
             sections.steps.last_mut().unwrap_or(&mut sections.header).push(line);
         }
         sections

@@ -20,7 +20,7 @@ pub(crate) mod completion;
 mod controls;
 
 pub use comments::fragment_with_comments;
-pub use draft::Draft;
+pub use draft::{Draft, Missed};
 pub use highlighting::{Piece, pieces, unchanged_lines};
 pub use offsets::{bytes_before, correction, error_offset, line_and_column, units_before};
 pub use raft_sim_scenario::document::{formatted, has_comments};

@@ -29,12 +29,12 @@ fn an_action_on_the_page_adds_a_line_to_the_text() {
     let mut playback = Playback::new(parsed.scenario.clone());
     playback.seek(Time::seconds(1));
     playback.act(Action::Restart(Who::Server(raft_core::ServerId(1)))).expect("it is down");
-    let text = merged(TEXT, playback.scenario());
+    let text = merged(TEXT, playback.scenario(), None);
     assert_eq!(text, [TEXT, "at 1s restart S1\n"].concat());
     // A change in the past removes the later steps. Comments before it stay.
     playback.seek(Time::millis(1));
     playback.act(Action::Pause(Who::Server(raft_core::ServerId(2)))).expect("it runs");
-    let text = merged(&text, playback.scenario());
+    let text = merged(&text, playback.scenario(), None);
     assert_eq!(text, "raft 1\n# Mine.\nservers 3\n\nat 0ms timeout S1 # go\nat 1ms pause S2\n");
 }
 
@@ -42,7 +42,7 @@ fn an_action_on_the_page_adds_a_line_to_the_text() {
 fn a_line_with_two_steps_follows_the_run() {
     let typed = "raft 1\nservers 3\nat 0ms timeout S1; at 100ms crash S2\n";
     let longer = run_of("raft 1\nservers 3\nat 0ms timeout S1\nat 100ms crash S2\nat 1s restart S2\n");
-    assert_eq!(run_of(&merged(typed, &longer)), longer);
+    assert_eq!(merged(typed, &longer, None), [typed, "at 1s restart S2\n"].concat());
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn the_text_keeps_its_comments_while_programs_are_the_servers() {
     assert_eq!(text_of(&Arc::new(run.clone()), Some(TEXT)), TEXT);
     let longer = [TEXT, "at 1s restart S1\n"].concat();
     let now = Scenario { steps: read(&longer).scenario.steps, ..run.clone() };
-    assert_eq!(merged(TEXT, &Arc::new(now)), longer);
+    assert_eq!(merged(TEXT, &Arc::new(now), None), longer);
 }
 
 #[test]
@@ -73,10 +73,10 @@ fn a_change_of_the_run_leaves_the_other_lines_as_they_were_written() {
     // A changed statement keeps its place.
     let four = "raft 1\nservers 4\nseed 9\nset fsync 2ms\n";
     let seven = four.replace("servers 4", "servers 7");
-    assert_eq!(merged(four, &run_of(&seven)), seven);
+    assert_eq!(merged(four, &run_of(&seven), None), seven);
 
     // A line that is not in its canonical form cannot be found, so the header is written anew.
-    let text = merged(&TEXT.replace("servers 3", "servers  3"), &run_of(&TEXT.replace("servers 3", "servers 4")));
+    let text = merged(&TEXT.replace("servers 3", "servers  3"), &run_of(&TEXT.replace("servers 3", "servers 4")), None);
     assert!(text.starts_with("raft 1\nservers 4\nat") && text.contains("  # later\n"), "{text}");
 }
 
@@ -230,4 +230,40 @@ fn comments_belong_to_the_text_and_to_its_link() {
     assert_eq!(fragment_with_comments(&raft_sim_scenario::format(&run), &view), None);
     let long = [TEXT, &"# and so on\n".repeat(2_000)].concat();
     assert_eq!(fragment_with_comments(&long, &view), None);
+}
+
+#[test]
+fn comments_survive_a_line_with_two_steps_and_come_back_with_their_steps() {
+    let text = "raft 1\n# Mine.\nservers 3\nat 500ms crash S1; at 600ms restart S1 # both\nat 900ms crash S2 # late\n";
+    let run = Arc::new(scenario::read(text).expect("a repairable text").scenario);
+    let mut draft = Draft::of(&run, Some(text));
+
+    let reseeded = Arc::new(Scenario { seed: 7, ..Scenario::clone(&run) });
+    draft.follow(&reseeded, None);
+    let whole = draft.text.clone();
+    assert_eq!(whole.replace("seed 7\n", ""), text);
+
+    let mut playback = Playback::new(Scenario::clone(&reseeded));
+    playback.seek(Time::millis(550));
+    playback.act(Action::Pause(Who::Server(raft_core::ServerId(3)))).expect("it runs");
+    draft.follow(playback.scenario(), None);
+    assert!(draft.text.contains("# Mine.") && draft.text.ends_with("at 500ms crash S1\nat 550ms pause S3\n"));
+
+    draft.follow(&reseeded, None);
+    assert_eq!(draft.text, whole);
+}
+
+#[test]
+fn an_action_that_is_taken_while_the_text_has_an_error_joins_the_corrected_text() {
+    for (corrected, missed) in [("at 5ms crash S1", Missed::Added), ("at 9s crash S1", Missed::DoNotFit)] {
+        let run = run_of("raft 1\n");
+        let mut draft = Draft::of(&run, None);
+        draft.write("raft 1\nat 5ms crash".into());
+        draft.follow(&run_of("raft 1\nat 1s write x=1\n"), None);
+        assert_eq!(draft.add_missed_actions(), Missed::Nothing, "the error is still there");
+
+        draft.write(format!("raft 1\n{corrected}"));
+        assert_eq!(draft.add_missed_actions(), missed);
+        assert_eq!(draft.text.ends_with("crash S1\nat 1s write x=1\n"), missed == Missed::Added);
+    }
 }

@@ -24,9 +24,10 @@ use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::{VersionCards, Versions};
 use crate::dom::{browser, scheduler};
-use crate::editor::{Draft, current_line, has_comments, step_of_line, time_of_step};
+use crate::editor::{Draft, Missed, current_line, has_comments, step_of_line, time_of_step};
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
+use crate::state::playback::Playback;
 use crate::state::side_panel::{Panel, scroll_to_top};
 use crate::state::tasks::Task;
 use crate::state::workspace::TEXT;
@@ -317,6 +318,7 @@ impl Editor {
         scheduler::later(DEBOUNCE_MILLIS, move || {
             if self.is_closed() {
                 // The text still becomes the run.
+                add_missed_actions(self.page);
                 run_draft(self.page);
             } else if self.edit_count.get_untracked() == this_edit {
                 self.apply();
@@ -326,6 +328,10 @@ impl Editor {
 
     /// Runs the text, or shows its errors.
     fn apply(self) {
+        if let Some(text) = add_missed_actions(self.page) {
+            self.field.show(&text);
+        }
+
         let errors = editor_texts(self.page).with_draft(|draft| draft.errors().to_vec()).unwrap_or_default();
         self.field.draw(&self.field.text(), &errors);
         if let Some((first, others)) = errors.split_first() {
@@ -401,6 +407,24 @@ impl Editor {
 /// Returns true if the list has this error, possibly on another line.
 fn is_among(error: &ParseError, errors: &[ParseError]) -> bool {
     errors.iter().any(|other| ParseError { line: error.line, ..other.clone() } == *error)
+}
+
+/// Keeps the actions that the user has taken while the text had errors: in the text, or else in a branch. Returns the
+/// text if it has changed.
+fn add_missed_actions(page: Page) -> Option<String> {
+    let texts = editor_texts(page);
+    match texts.with_draft(Draft::add_missed_actions)? {
+        Missed::Nothing => None,
+        Missed::Added => {
+            let text = texts.with_draft(|draft| draft.text.clone())?;
+            texts.stored.write(&text);
+            Some(text)
+        }
+        Missed::DoNotFit => {
+            page.change(Playback::copy_to_branch);
+            None
+        }
+    }
 }
 
 /// Gives the run the scenario and the labels of the draft.

@@ -6,7 +6,8 @@ use leptos::prelude::*;
 use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::{Place, Route};
 
-use crate::dom::{browser, storage};
+use crate::dom::browser;
+use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
 use crate::state::chapter_link;
 
@@ -19,7 +20,22 @@ pub(super) fn link() -> Option<String> {
     browser::stored(&storage::usable_name(LAST_KEY, can_open))
 }
 
-fn can_open(link: &str) -> bool {
+/// Returns the stored link if the user has edited its run.
+pub(super) fn edited_link() -> Option<String> {
+    link().filter(|link| browser::stored(WATCHED_KEY).as_ref() != Some(link))
+}
+
+/// Stores the edited run of another browser, unless this one has an edited run.
+pub(super) fn fill_in(link: &str) -> Result<(), Refusal> {
+    if edited_link().is_some() {
+        return Ok(());
+    }
+    storage::set(&storage::usable_name(LAST_KEY, can_open), Some(link))?;
+    storage::set(WATCHED_KEY, None)
+}
+
+/// Returns true if this version can open a link.
+pub(super) fn can_open(link: &str) -> bool {
     chapter_of(link).is_some() || decode(link).is_ok()
 }
 

@@ -10,6 +10,8 @@
 //! The format calls a branch a *future*: a run can have `future`, the name of its visible branch, and `futures`, its
 //! other branches. `stories.rs` adds the fields of a story.
 //!
+//! `backup.rs` adds all other work to a file.
+//!
 //! Users keep these files, and a tab with an earlier release can read the same storage, so the field names are frozen.
 //!
 //! A file can come from anyone: its size is limited, and it is read completely or refused with the position and the
@@ -199,7 +201,7 @@ fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
     }
     share_link::decode(link).map_err(|error| SavedRunError::Link(error.text()))?;
 
-    let branches = saved_branch::read(link, raw_json::field(text, "futures")).map_err(SavedRunError::Futures)?;
+    let branches = saved_branch::read(raw_json::field(text, "futures")).map_err(SavedRunError::Futures)?;
     let branch = string_field("future").map(clean).unwrap_or_default();
 
     let other_fields = raw_json::other_fields(text, &RUN_FIELDS);
@@ -242,6 +244,8 @@ pub enum ReadError {
     Run(usize, SavedRunError),
     /// The completed scenarios are not a list of names.
     Done,
+    /// The other work is not a list of texts for each name.
+    Values,
 }
 
 /// The error in a run.
@@ -271,6 +275,7 @@ impl ReadError {
             ReadError::TooMany(count) => {
                 raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MAX_RUNS)
             }
+            ReadError::Values => "its field “values” needs a short list of texts for each name".into(),
             ReadError::Done => "the list of finished scenarios is not a list of names".into(),
             ReadError::Run(n, SavedRunError::Name) => {
                 raft_sim_scenario::text!("run {n} needs a name of at most {most} characters", n, most = LONGEST_NAME)

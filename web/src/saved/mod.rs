@@ -1,6 +1,10 @@
 //! The saved runs as plain data. `json` has the text form of a [`SavedRunList`], and `store` keeps it in the browser.
+//! `backup` adds all other work to the exported file.
 
 mod json;
+pub mod merge;
+#[cfg(target_arch = "wasm32")]
+mod backup;
 mod raw_json;
 pub(crate) mod saved_branch;
 #[cfg(target_arch = "wasm32")]
@@ -32,10 +36,12 @@ pub use self::saved_branch::{SavedBranch, fitting};
 pub const MAX_RUNS: usize = 200;
 /// The maximum number of characters in a name.
 pub const LONGEST_NAME: usize = 80;
-/// The maximum size of a file in bytes.
-pub const MAX_FILE_BYTES: usize = 4 * 1024 * 1024;
+/// The maximum size of the stored runs in bytes.
+pub const MAX_LIST_BYTES: usize = 4 * 1024 * 1024;
+/// The maximum size of a file in bytes. A browser stores about five million characters, of up to three bytes each.
+pub const MAX_FILE_BYTES: usize = 16 * 1024 * 1024;
 
-const _: () = assert!((MAX_LINK + 1_000) * MAX_RUNS < MAX_FILE_BYTES, "all runs fit into a file");
+const _: () = assert!((MAX_LINK + 1_000) * MAX_RUNS < MAX_LIST_BYTES, "all runs fit into the list");
 
 /// A saved run. Its link contains the run, and its other branches are separate.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -98,9 +104,9 @@ pub fn clean(name: &str) -> String {
 }
 
 impl SavedRunList {
-    /// Saves a run. A run with the same link and name is replaced.
+    /// Saves a run. It replaces a run of which it has everything, including the branches.
     pub fn save(&mut self, run: SavedRun) -> Result<(), Full> {
-        self.runs.retain(|known| !known.has_content_of(&run));
+        self.runs.retain(|known| !run.has_content_of(known));
         if self.runs.len() >= MAX_RUNS {
             return Err(Full);
         }
@@ -267,7 +273,7 @@ mod tests {
         assert_eq!((list.restore(0, &saved_run("7", 7)), list.runs.len()), (Ok(()), MAX_RUNS), "it is there");
         let merged = list.merge(SavedRunList { runs: vec![saved_run("one more", 0)], ..SavedRunList::default() });
         assert_eq!(merged, Merged { new: 0, known: 0, left: 1 });
-        assert!(list.text().len() < MAX_FILE_BYTES);
+        assert!(list.text().len() < MAX_LIST_BYTES);
     }
 
     #[test]
@@ -292,7 +298,7 @@ mod tests {
         check_refused("{\"runs\": []}", "the file contains no saved work of this playground");
         check_refused("{\"raftPlayground\": 2, \"runs\": []}", "the file contains no saved work of this playground");
         check_refused("{\"raftPlayground\": 1, \"runs\": {}}", "the file contains no saved work of this playground");
-        check_refused(&" ".repeat(MAX_FILE_BYTES + 1), "the file is larger than 4 MiB");
+        check_refused(&" ".repeat(MAX_FILE_BYTES + 1), "the file is larger than 16 MiB");
         check_refused(&file(&vec![good; 201].join(",")), "the file has 201 runs, but at most 200 fit");
         let wrong = |more: &str| file(&format!("{good}, {more}"));
         check_refused(&wrong("7"), "run 2 needs a name of at most 80 characters");
@@ -324,7 +330,7 @@ mod tests {
         branch("", 1).write(&mut one);
         assert!(SavedRunList::read(&branches(&format!("[{one}]"))).is_ok());
         check_refused(
-            &branches(&format!("[{}]", vec![one; 17].join(","))),
+            &branches(&format!("[{}]", vec![one; 65].join(","))),
             "the other branches of run 2 cannot be read: they are too many or too long",
         );
         let long = wrong(&format!(r##"{{"name": "b", "at": 1, "link": "#s1.{}"}}"##, "A".repeat(MAX_LINK)));

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use raft_core::Time;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{MAX_LINK, Source, View};
-use raft_sim_engine::timeline::{Branch, MOST_BRANCHES};
+use raft_sim_engine::timeline::{Branch, MOST_NAMED_BRANCHES, MOST_UNNAMED_BRANCHES};
 use raft_sim_traces::value::Value;
 
 use super::json::{read_string, write_string};
@@ -15,6 +15,9 @@ use super::{clean, raw_json};
 
 /// The maximum number of bytes for a branch in the text form, without its link.
 const MAX_OVERHEAD: usize = 400;
+
+/// The maximum number of branches of a saved run. Undo can bring back more than the page lets a user make.
+const MAX_BRANCHES: usize = 2 * (MOST_NAMED_BRANCHES + MOST_UNNAMED_BRANCHES);
 
 /// A branch: a run that continued differently.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -50,6 +53,12 @@ impl SavedBranch {
         Some(Branch { scenario: Arc::from(scenario), from: Time(self.from).min(end), end, name: self.name.clone() })
     }
 
+    /// Returns true if it is the same run, however far it was shown, and has the other's name if that has one.
+    pub(super) fn has_content_of(&self, other: &SavedBranch) -> bool {
+        let is_same_run = self.link.split('&').next() == other.link.split('&').next();
+        is_same_run && (other.name.is_empty() || self.name == other.name)
+    }
+
     /// Adds its text form: JSON.
     pub(crate) fn write(&self, out: &mut String) {
         out.push_str("{\"name\": ");
@@ -76,36 +85,41 @@ impl SavedBranch {
     }
 }
 
-/// Returns the branches that are saved with a run. Together they are no longer than one link may be. The oldest
-/// branches without a name are removed first, as on the page.
+/// Returns the branches that are saved with a run. The oldest ones without a name are left out until all together are
+/// no longer than one link may be. One with a name stays, unless it is too long for a link of its own.
 pub fn fitting(link: &str, mut branches: Vec<SavedBranch>) -> Vec<SavedBranch> {
-    while !are_within_limits(link, &branches) {
-        let oldest = branches.iter().position(|branch| branch.name.is_empty()).unwrap_or_default();
+    branches.retain(|branch| branch.branch().is_some());
+
+    let bytes =
+        |branches: &[SavedBranch]| branches.iter().map(|branch| branch.link.len() + MAX_OVERHEAD).sum::<usize>();
+    while link.len() + bytes(&branches) > MAX_LINK
+        && let Some(oldest) = branches.iter().position(|branch| branch.name.is_empty())
+    {
         branches.remove(oldest);
     }
+    branches.truncate(MAX_BRANCHES);
     branches
 }
 
-fn are_within_limits(link: &str, branches: &[SavedBranch]) -> bool {
-    let branch_bytes: usize = branches.iter().map(|branch| branch.link.len() + MAX_OVERHEAD).sum();
-    branches.is_empty() || (branches.len() <= MOST_BRANCHES && link.len() + branch_bytes <= MAX_LINK)
-}
-
-/// Parses the branches of a run with this link; an empty text has none. The error describes the mistake.
-pub(crate) fn read(link: &str, list: &str) -> Result<Vec<SavedBranch>, Text> {
+/// Parses the branches of a run; an empty text has none. The error describes the mistake.
+pub(crate) fn read(list: &str) -> Result<Vec<SavedBranch>, Text> {
     if !list.is_empty() && !list.starts_with('[') {
         return Err("they are not a list".into());
     }
 
+    let items = raw_json::items(list);
+    if items.len() > MAX_BRANCHES {
+        return Err("they are too many or too long".into());
+    }
+
     let mut branches = Vec::new();
-    for (n, item) in (1u64..).zip(raw_json::items(list)) {
+    for (n, item) in (1u64..).zip(items) {
         let Some(branch) = SavedBranch::read(item) else {
             return Err(text!("branch {n} needs a name, a time and the link of a run", n));
         };
         branches.push(branch);
     }
-
-    if are_within_limits(link, &branches) { Ok(branches) } else { Err("they are too many or too long".into()) }
+    Ok(branches)
 }
 
 #[cfg(test)]
@@ -144,11 +158,11 @@ mod tests {
     }
 
     #[test]
-    fn branches_without_a_name_are_removed_first() {
+    fn only_branches_without_a_name_are_left_out() {
         let all: Vec<SavedBranch> = ["a", "", "b", ""].iter().map(|name| SavedBranch::of(&branch(name, 9))).collect();
         let one = all[0].link.len() + MAX_OVERHEAD;
         let rest: [(usize, &[&str]); 5] =
-            [(4, &["a", "", "b", ""]), (3, &["a", "b", ""]), (2, &["a", "b"]), (1, &["b"]), (0, &[])];
+            [(4, &["a", "", "b", ""]), (3, &["a", "b", ""]), (2, &["a", "b"]), (1, &["a", "b"]), (0, &["a", "b"])];
         for (room, names) in rest {
             let left = fitting(&"#".repeat(MAX_LINK - room * one), all.clone());
             assert_eq!(left.iter().map(|branch| &*branch.name).collect::<Vec<_>>(), names);

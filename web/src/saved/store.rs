@@ -8,7 +8,7 @@ use raft_sim_engine::share_link::decode;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::{MAX_FILE_BYTES, SavedRun, SavedRunList, clean, text as texts};
+use super::{MAX_LIST_BYTES, SavedRun, SavedRunList, clean, text as texts};
 use crate::dom::browser;
 use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
@@ -19,12 +19,12 @@ const SAVED_KEY: &str = "saved";
 const SET_ASIDE_KEY: &str = "saved.unread";
 
 /// Returns the name under which the runs are stored.
-pub(super) fn list_name() -> String {
+fn list_name() -> String {
     storage::usable_name(SAVED_KEY, SavedRunList::is_list)
 }
 
 /// Returns the runs in the text under [`list_name`], which is empty before the first one is saved.
-pub(super) fn parse(text: &str) -> SavedRunList {
+fn parse(text: &str) -> SavedRunList {
     SavedRunList::read_stored(text).unwrap_or_default()
 }
 
@@ -63,7 +63,7 @@ fn move_runs(from: &str, text: &str, to: &str) -> bool {
     let rest = list.take_over(parse(text));
     let rest_text = (!rest.runs.is_empty()).then(|| rest.stored_text());
     let list_text = list.stored_text();
-    if list_text.len() > MAX_FILE_BYTES {
+    if list_text.len() > MAX_LIST_BYTES {
         return false;
     }
 
@@ -75,7 +75,7 @@ fn move_runs(from: &str, text: &str, to: &str) -> bool {
     moved.is_ok() && rest.runs.is_empty()
 }
 
-/// The stored text as it was last seen, with its runs. Parsing checks every link, which is too slow for each keystroke.
+/// The stored text as it was last seen, with its runs. Parsing checks every link, which takes seconds for a full list.
 #[derive(Default)]
 struct Cache {
     name: String,
@@ -93,6 +93,41 @@ pub(super) fn load_list(page: Page) -> SavedRunList {
         *cache = Cache { name, list: parse(&text), text };
     }
     cache.list.clone()
+}
+
+/// Returns the reason why the runs last only as long as the page.
+pub(super) fn refusal() -> Option<Refusal> {
+    storage::read(&list_name()).refusal
+}
+
+/// Changes the runs that are saved at this moment. Returns the result of `change`, or `None` if the list would be too
+/// large.
+///
+/// `change` must affect only its list, because it runs again if another tab changes the storage while the browser
+/// refuses to store this change.
+pub(super) fn change_list<T>(page: Page, change: impl Fn(&mut SavedRunList) -> T + 'static) -> Option<T> {
+    let mut list = load_list(page);
+    let result = change(&mut list);
+    let text = list.stored_text();
+    // Names and links are limited, but a story's draft is not.
+    if text.len() > MAX_LIST_BYTES {
+        return None;
+    }
+
+    let cache = page.state::<RefCell<Cache>>();
+    let Cache { name, text: old_text, .. } = cache.take();
+    let new_text = text.clone();
+    storage::change(&name, move |stored| {
+        if stored == old_text {
+            return new_text.clone();
+        }
+        let mut list = parse(stored);
+        change(&mut list);
+        list.stored_text()
+    });
+
+    cache.replace(Cache { name, text, list });
+    Some(result)
 }
 
 /// Returns a saved story.
@@ -119,7 +154,7 @@ pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Resu
     list.save_story(run).map_err(|_| texts::full())?;
 
     let text = list.stored_text();
-    if text.len() > MAX_FILE_BYTES {
+    if text.len() > MAX_LIST_BYTES {
         return Err(no_room());
     }
     let name = page.state::<RefCell<Cache>>().borrow().name.clone();

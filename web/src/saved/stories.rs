@@ -36,8 +36,12 @@ impl SavedRun {
         }
     }
 
+    /// Returns true if it is the same run under the same name, and has all branches of the other with their names.
     pub(super) fn has_content_of(&self, other: &SavedRun) -> bool {
-        (&self.link, &self.name, &self.draft, &self.unread) == (&other.link, &other.name, &other.draft, &other.unread)
+        let is_same_run = (&self.link, &self.name, &self.draft, &self.unread)
+            == (&other.link, &other.name, &other.draft, &other.unread);
+        let has_branch = |theirs| self.branches.iter().any(|ours| ours.has_content_of(theirs));
+        is_same_run && (other.branch.is_empty() || self.branch == other.branch) && other.branches.iter().all(has_branch)
     }
 
     /// Adds the JSON fields of a story. Earlier releases ignore them.

@@ -85,7 +85,7 @@ pub fn copy_of(name: &str) -> Text {
     text!("{name} (copy)", name = common::original_name(name))
 }
 
-/// Returns the result of an import.
+/// Returns the result of an import for the saved runs.
 pub fn merged(merged: Merged, has_new_progress: bool) -> Text {
     let Merged { new, known, left } = merged;
     Text::sentences([
@@ -94,6 +94,14 @@ pub fn merged(merged: Merged, has_new_progress: bool) -> Text {
         if has_new_progress { "The scenarios done in the file are marked as done.".into() } else { Text::default() },
     ])
 }
+
+/// The message after an import has added other work than runs and progress.
+pub const OTHER_WORK: &str = "The other work in the file, such as programs and won levels, was added to yours.";
+/// The message about work in a file that this version cannot use.
+pub const UNKNOWN_WORK: &str =
+    "Some work in the file is damaged, or needs a newer version of the playground. Keep the file.";
+/// The message about work in a file that the browser does not store.
+pub const REFUSED_WORK: &str = "This browser could not store all the work in the file. Keep the file.";
 
 /// Returns the error for a refused file.
 pub fn refused(why: impl Into<Text>) -> Text {

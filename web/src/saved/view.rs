@@ -3,35 +3,62 @@
 //!
 //! Other tabs share the storage, so each action changes the list that is stored at that moment, not the one on screen.
 
+use std::cell::RefCell;
+
 use js_sys::Date;
 use leptos::prelude::*;
-use leptos::web_sys::KeyboardEvent;
+use leptos::web_sys::{File, KeyboardEvent};
 use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
 use super::autosave::fragment;
-use super::store::{list_name, parse, recover};
+use super::backup::Values;
+use super::store::{self, change_list, load_list, recover};
 use super::stories_view::time_of;
 use super::text as texts;
 use super::{Full, MAX_FILE_BYTES, ReadError, SavedBranch, SavedRun, SavedRunList, clean, fitting};
 use crate::components::modal::Modal;
-use crate::dom::browser;
 use crate::dom::fields::{Labelled, SubmitButton, on_file};
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::SetIfNew as _;
-use crate::dom::storage::{self, Refusal, Value};
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::dom::storage::{self, Refusal};
+use crate::dom::{browser, loading};
 use crate::state::activity::Layout;
-use crate::state::app_state::{Page, use_page};
+use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::progress::{self, Done};
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
 
 /// Returns the reason why saved runs last only as long as the page.
-fn storage_warning(value: &Value) -> Option<&'static str> {
-    value.refusal.map(|why| if why == Refusal::Full { texts::STORE_FULL } else { texts::REFUSED })
+fn storage_warning() -> Option<&'static str> {
+    store::refusal().map(|why| if why == Refusal::Full { texts::STORE_FULL } else { texts::REFUSED })
+}
+
+/// A backup that was dropped on the page, until the dialog takes it.
+#[derive(Default)]
+struct Dropped {
+    file: RefCell<Option<File>>,
+    has_arrived: Trigger,
+}
+
+/// Returns true if a file begins like a backup. A log can be too large to read it all for that.
+pub async fn is_backup(file: &File) -> bool {
+    const START_BYTES: i32 = 16 * 1024;
+
+    let Ok(start) = file.slice_with_i32_and_i32(0, START_BYTES) else { return false };
+    let start = JsFuture::from(start.text()).await.ok().and_then(|text| text.as_string()).unwrap_or_default();
+    start.trim_start().starts_with('{') && start.contains("\"raftPlayground\"")
+}
+
+/// Opens the dialog, and imports a file there.
+pub fn open_backup(page: Page, file: File) {
+    let dropped = page.state::<Dropped>();
+    dropped.file.replace(Some(file));
+    dropped.has_arrived.notify();
+    page.dialog.set_if_new(Some(Dialog::SavedWork));
 }
 
 /// The message below the form of the dialog.
@@ -54,6 +81,8 @@ struct DialogState {
     list: RwSignal<SavedRunList>,
     /// The completed scenarios, which the exported file contains.
     done: RwSignal<Done>,
+    /// All other work, which it contains too.
+    values: RwSignal<Values>,
     status: RwSignal<Status>,
     /// The index of the run whose name is being changed.
     renaming: RwSignal<Option<usize>>,
@@ -61,9 +90,6 @@ struct DialogState {
 
 impl DialogState {
     /// Changes the runs that are saved at this moment, and shows the result.
-    ///
-    /// `change` must affect only its list, because it runs several times: as a dry run, to store the list, and again
-    /// on each later `storage::read` while the browser refuses to store it.
     fn change(self, change: impl Fn(&mut SavedRunList) -> Status + 'static) {
         // The room of a deleted run is needed for its undo.
         let has_undo = self.status.try_with_untracked(|status| status.undo.is_some()).unwrap_or_default();
@@ -71,35 +97,26 @@ impl DialogState {
             recover();
         }
 
-        // A dry run finds the status and the new size.
-        let mut changed = parse(&storage::read(&list_name()).text);
-        let mut status = change(&mut changed);
-        // A larger list could not be imported again. Names and links are limited, but a story's draft is not.
-        if changed.stored_text().len() > MAX_FILE_BYTES {
+        let Some(mut status) = change_list(self.page, change) else {
             return self.show_error("The storage of this browser is full.");
-        }
-
-        let value = storage::change(&list_name(), move |stored| {
-            let mut list = parse(stored);
-            change(&mut list);
-            list.stored_text()
-        });
-        if let Some(why) = storage_warning(&value) {
+        };
+        if let Some(why) = storage_warning() {
             status.text = why.into();
         }
 
         // The dialog can be closed while a file is read. Like `try_set`, `set_if_new` ignores a disposed signal.
         self.renaming.try_set(None);
         self.status.try_set(status);
-        self.list.try_set(parse(&value.text));
+        self.list.try_set(load_list(self.page));
         self.done.set_if_new(progress::done());
     }
 
     /// Shows the changes of other tabs, unless this would remove the field for a new name.
     fn reload(self) {
         self.done.set_if_new(progress::done());
+        self.values.set_if_new(Values::of_browser());
 
-        let list = parse(&storage::read(&list_name()).text);
+        let list = load_list(self.page);
         if self.renaming.get_untracked().is_none() && self.list.with_untracked(|shown| *shown != list) {
             self.list.set(list);
             self.status.update(|status| {
@@ -171,7 +188,7 @@ impl DialogState {
         });
     }
 
-    fn import(self, file: leptos::web_sys::File) {
+    fn import(self, file: File) {
         if file.size() > MAX_FILE_BYTES as f64 {
             return self.show_error(texts::refused(ReadError::TooLarge.text()));
         }
@@ -179,15 +196,29 @@ impl DialogState {
         leptos::task::spawn_local(async move {
             let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
             let Some(text) = text else { return self.show_error(texts::NO_FILE) };
-            match SavedRunList::read(&text) {
-                Ok(mut imported) => {
-                    storage::ask_to_persist();
-                    let has_new_progress = progress::import(&std::mem::take(&mut imported.done));
-                    self.change(move |list| Status::of(texts::merged(list.merge(imported.clone()), has_new_progress)));
-                }
+            match SavedRunList::read(&text).and_then(|list| Ok((list, Values::read(&text)?))) {
+                Ok((list, values)) => self.add_work(list, &values),
                 Err(error) => self.show_error(texts::refused(error.text())),
             }
         });
+    }
+
+    /// Adds the content of a file to the work in this browser.
+    fn add_work(self, mut runs: SavedRunList, values: &Values) {
+        storage::ask_to_persist();
+        let has_new_progress = progress::import(&std::mem::take(&mut runs.done));
+        self.change(move |list| Status::of(texts::merged(list.merge(runs.clone()), has_new_progress)));
+
+        let imported = values.import();
+        let remarks = [
+            (imported.has_news, texts::OTHER_WORK),
+            (imported.has_unknown, texts::UNKNOWN_WORK),
+            (imported.refusal.is_some(), texts::REFUSED_WORK),
+        ];
+        let remarks = remarks.into_iter().filter(|(applies, _)| *applies).map(|(_, remark)| Text::from(remark));
+        self.status
+            .try_update(|status| status.text = Text::sentences([status.text.clone()].into_iter().chain(remarks)));
+        storage::announce_change();
     }
 }
 
@@ -207,16 +238,23 @@ pub fn SavedWorkDialog() -> impl IntoView {
 pub fn SavedWork(can_save: bool) -> impl IntoView {
     let page = use_page();
     let about_other_lists = recover();
-    let value = storage::read(&list_name());
-    let first_message = storage_warning(&value).or(about_other_lists).unwrap_or_default();
+    let first_message = storage_warning().or(about_other_lists).unwrap_or_default();
     let state = DialogState {
         page,
-        list: RwSignal::new(parse(&value.text)),
+        list: RwSignal::new(load_list(page)),
+        values: RwSignal::new(Values::of_browser()),
         done: RwSignal::new(progress::done()),
         status: RwSignal::new(Status::of(first_message)),
         renaming: RwSignal::new(None),
     };
     storage::watch(move || state.reload());
+    react(move || {
+        let dropped = page.state::<Dropped>();
+        dropped.has_arrived.track();
+        if let Some(file) = dropped.file.take() {
+            state.import(file);
+        }
+    });
 
     // A story on the whiteboard needs no form. The sandbox keeps it, because its autosave omits the other branches.
     let is_autosaved = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
@@ -328,9 +366,7 @@ fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoVie
 
     let to_open = run.clone();
     let open = move |_| {
-        if page.dispatch(Task::OpenLink(to_open.own_link())) {
-            page.restore_branches(&to_open.branch, to_open.branches.iter().filter_map(SavedBranch::branch));
-        }
+        open_run(page, to_open.clone());
         // The dialog closes even if the link is invalid, because it would hide the error on the page.
         page.leave_dialog(|| ());
     };
@@ -365,6 +401,27 @@ fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoVie
             <DeleteButton state run=run.clone() />
         </li>
     }
+}
+
+/// Opens a saved run with its branches.
+fn open_run(page: Page, run: SavedRun) {
+    let visit = page.visit.get_untracked();
+    let has_opened = move || page.visit.get_untracked() != visit;
+    if !page.dispatch(Task::OpenLink(run.own_link())) {
+        return;
+    }
+
+    let restore_branches =
+        move || page.restore_branches(&run.branch, run.branches.iter().filter_map(SavedBranch::branch));
+    if has_opened() {
+        return restore_branches();
+    }
+    // The run waits for a download, such as the whiteboard's code.
+    loading::after_code(move |has_arrived| {
+        if has_arrived && has_opened() {
+            restore_branches();
+        }
+    });
 }
 
 /// A run that this version cannot open. It can only be deleted.
@@ -431,11 +488,15 @@ fn RenameRunForm(state: DialogState, run: SavedRun) -> impl IntoView {
     }
 }
 
-/// The link that exports all runs, and the field that imports a file.
+/// The link that exports all work, and the field that imports a file.
 #[component]
 fn SavedRunFiles(state: DialogState) -> impl IntoView {
+    let has_work = move || {
+        state.list.with(|list| !list.runs.is_empty()) || state.values.with(|values| *values != Values::default())
+    };
     let export = move || {
-        let list = SavedRunList { done: state.done.get(), ..state.list.get() };
+        let mut list = SavedRunList { done: state.done.get(), ..state.list.get() };
+        list.other_fields += &state.values.with(Values::field);
         (list != SavedRunList::default()).then(|| {
             let url = format!("data:application/json,{}", js_sys::encode_uri_component(&list.text()));
             view! {
@@ -447,7 +508,7 @@ fn SavedRunFiles(state: DialogState) -> impl IntoView {
     };
 
     view! {
-        <When holds=move || state.list.with(|list| !list.runs.is_empty())>
+        <When holds=has_work>
             <p>{t(texts::MAY_BE_CLEARED)}</p>
         </When>
         <div class="with kept-files">

@@ -13,6 +13,10 @@ use super::keymap::Command;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
 
+/// Fires when a branch gets another name. `Page::branches` does not, or it would rebuild the field with the name.
+#[derive(Default)]
+struct BranchNames(Trigger);
+
 impl Page {
     /// Starts to play, after an unfinished seek has reached its goal.
     pub fn play(&self) {
@@ -54,22 +58,26 @@ impl Page {
         self.change(|playback| playback.seek(to));
     }
 
-    /// Adds the other branches of a saved run, and names the current one.
+    /// Gives a run that has just been opened its other branches, and names the current one.
     pub fn restore_branches(&self, name: &str, branches: impl Iterator<Item = Branch>) {
         // `change` would cancel the seek to the saved moment, which takes several frames in a long run.
-        self.update(|model| {
-            model.playback.rename(None, name);
-            for (index, branch) in branches.enumerate() {
-                model.playback.put_branch(index, branch);
-            }
-        });
+        self.update(|model| model.playback.set_branches(name.into(), branches.collect()));
         self.refresh();
+        self.state::<BranchNames>().0.notify();
     }
 
-    /// Names another branch, or the current one for `None`.
-    pub fn rename(&self, index: Option<usize>, name: &str) {
-        self.update(|model| model.playback.rename(index, name));
+    /// Names another branch, or the current one for `None`. Returns false if there is no room for another name.
+    pub fn rename(&self, index: Option<usize>, name: &str) -> bool {
+        let has_room = self.update(|model| model.playback.rename(index, name));
         self.refresh();
+        self.state::<BranchNames>().0.notify();
+        has_room
+    }
+
+    /// Subscribes to the branches and their names.
+    pub fn track_branches(&self) {
+        self.branches.track();
+        self.state::<BranchNames>().0.track();
     }
 
     /// Goes to the moment after an event.

@@ -20,6 +20,8 @@ pub enum Surprise {
     Branched(Time),
     /// Undo has returned to this time.
     Undone(Time),
+    /// Redo has returned to this time, and can go on.
+    Redone(Time),
 }
 
 /// The state of Undo outside the run.
@@ -70,5 +72,7 @@ pub fn travel(page: Page, travel: Travel, story: Option<Drawing>) {
     page.change(|playback| undo::travel(playback, travel, story));
 
     page.repaint();
-    page.state::<UndoState>().notice.set((travel == Travel::Undo).then_some(Surprise::Undone(time)));
+    let surprise = if travel == Travel::Undo { Surprise::Undone(time) } else { Surprise::Redone(time) };
+    let can_redo = page.read(|playback| playback.undo.next(Travel::Redo).is_some());
+    page.state::<UndoState>().notice.set(can_redo.then_some(surprise));
 }

@@ -1,8 +1,9 @@
 //! The tree of branches that were started by actions in the past.
 
 use leptos::prelude::*;
+use leptos::web_sys::{Event, HtmlInputElement};
 use raft_core::Time;
-use raft_sim_engine::timeline::{Branch, MOST_BRANCHES};
+use raft_sim_engine::timeline::{Branch, MOST_NAMED_BRANCHES, MOST_UNNAMED_BRANCHES};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
@@ -59,11 +60,17 @@ pub fn BranchesCard() -> impl IntoView {
         }
     };
 
+    let is_full = move || {
+        page.track_branches();
+        let unnamed = page.read(|playback| playback.branches().iter().filter(|branch| branch.name.is_empty()).count());
+        unnamed >= MOST_UNNAMED_BRANCHES
+    };
+
     view! {
         <PopoverCard popover=Popover::Branches title="Other branches">
             <p>{t("An action in the past starts a new branch. Choose a branch to return to it.")}</p>
             <Anew view=list />
-            <When holds=move || page.branches.get() == MOST_BRANCHES>
+            <When holds=is_full>
                 <p>
                     {t(
                         "The page cannot keep more branches. The next new branch replaces the oldest branch without a name.",
@@ -72,7 +79,9 @@ pub fn BranchesCard() -> impl IntoView {
             </When>
             <DeletionNotice deleted />
             <When holds=move || !page.is_embed>
-                <p>{t("A reload or a link keeps only the open branch. To keep the others, save the run.")}</p>
+                <p>
+                    {t("A link has only the open branch. To keep the others after you close this tab, save the run.")}
+                </p>
                 <DialogButton dialog=Dialog::SavedWork words="Save the run …" />
             </When>
         </PopoverCard>
@@ -158,6 +167,14 @@ fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDel
         Some(_) => text!("Name of the branch “{name}”", name = Text::verbatim(&shown_name)),
         None => "Name of this branch".into(),
     };
+    let rename = move |event: Event| {
+        let field: HtmlInputElement = event_target(&event);
+        if !page.rename(index, &field.value()) {
+            field.set_value("");
+            let advice = text!("At most {n} branches can have a name. Delete one first.", n = MOST_NAMED_BRANCHES);
+            page.inform(text!("This branch has no name."), advice);
+        }
+    };
     let open_button = |index: usize| {
         let open = move |_| {
             page.popover.set(None);
@@ -183,7 +200,7 @@ fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDel
                     aria-label=t(label)
                     placeholder=t(if index.is_some() { "rename" } else { "rename this branch" })
                     prop:value=name
-                    on:change=move |event| page.rename(index, &event_target_value(&event))
+                    on:input=rename
                 />
                 {index.map(|index| view! { <BranchButtons index shown_name deleted /> })}
             </div>

@@ -51,6 +51,9 @@ pub fn UndoNotice() -> impl IntoView {
             Surprise::Undone(at) => {
                 (text!("Paused at {time}, before your last change.", time = moment(at)), Travel::Redo)
             }
+            Surprise::Redone(at) => {
+                (text!("Paused at {time}. You can redo another change.", time = moment(at)), Travel::Redo)
+            }
         };
         let (label, command) = match travel {
             Travel::Undo => (t(common::UNDO), Command::Undo),

@@ -2,14 +2,18 @@
 
 use alloc::string::String;
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_scenario::Scenario;
 
 use super::Timeline;
 
-/// The maximum number of stored branches.
-pub const MOST_BRANCHES: usize = 16;
+/// The number of stored branches without a name from which a new branch replaces the oldest of them.
+pub const MOST_UNNAMED_BRANCHES: usize = 16;
+
+/// The number of branches that can get a name. Only the user deletes these.
+pub const MOST_NAMED_BRANCHES: usize = 16;
 
 /// A stored branch: a run that continued differently.
 #[derive(Clone, Debug)]
@@ -30,15 +34,26 @@ impl Timeline {
         &self.branches
     }
 
-    /// Names a stored branch, or the current one for `None`.
-    pub fn rename(&mut self, index: Option<usize>, name: &str) {
-        let named = match index {
+    /// Names a stored branch, or the current one for `None`. Returns false if there is no room for another name.
+    pub fn rename(&mut self, index: Option<usize>, name: &str) -> bool {
+        let names = self.branches.iter().map(|branch| &branch.name).chain([&self.name]);
+        let has_room = names.filter(|name| !name.is_empty()).count() < MOST_NAMED_BRANCHES;
+
+        let old_name = match index {
             Some(index) => self.branches.get_mut(index).map(|branch| &mut branch.name),
             None => Some(&mut self.name),
         };
-        if let Some(named) = named {
-            *named = name.into();
+        match old_name {
+            Some(old_name) if has_room || name.is_empty() || !old_name.is_empty() => *old_name = name.into(),
+            _ => return false,
         }
+        true
+    }
+
+    /// Replaces the name of the current branch, and all stored branches.
+    pub fn set_branches(&mut self, name: String, branches: Vec<Branch>) {
+        self.name = name;
+        self.branches = branches;
     }
 
     /// Returns the name of the current branch.
@@ -79,11 +94,9 @@ impl Timeline {
         (index < self.branches.len()).then(|| self.branches.remove(index))
     }
 
-    /// Adds a removed branch again if there is room.
+    /// Adds a removed branch again.
     pub fn put_branch(&mut self, index: usize, branch: Branch) {
-        if self.branches.len() < MOST_BRANCHES {
-            self.branches.insert(index.min(self.branches.len()), branch);
-        }
+        self.branches.insert(index.min(self.branches.len()), branch);
     }
 
     /// Stores the present run as a branch before it continues as `next`, if that takes away a step or a time that was
@@ -95,12 +108,14 @@ impl Timeline {
             return;
         }
 
-        if self.branches.len() == MOST_BRANCHES {
-            // A branch with a name is removed last: the user named it on purpose.
-            let oldest = self.branches.iter().position(|branch| branch.name.is_empty()).unwrap_or_default();
-            self.branches.remove(oldest);
-        }
         let name = core::mem::take(&mut self.name);
         self.branches.push(Branch { scenario: self.scenario().clone(), from: now, end: self.end, name });
+
+        let is_unnamed = |branch: &Branch| branch.name.is_empty();
+        if self.branches.iter().filter(|branch| is_unnamed(branch)).count() > MOST_UNNAMED_BRANCHES
+            && let Some(oldest) = self.branches.iter().position(is_unnamed)
+        {
+            self.branches.remove(oldest);
+        }
     }
 }

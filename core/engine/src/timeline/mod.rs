@@ -30,7 +30,7 @@ use raft_core::Time;
 use raft_sim_scenario::Scenario;
 
 pub use acting::Refused;
-pub use branches::{Branch, MOST_BRANCHES};
+pub use branches::{Branch, MOST_NAMED_BRANCHES, MOST_UNNAMED_BRANCHES};
 use keyframes::{Keyframe, Keyframes};
 use open_step::OpenStep;
 use recent::Recent;

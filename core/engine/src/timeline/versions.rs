@@ -35,11 +35,12 @@ impl Timeline {
         end
     }
 
-    /// Replaces the scenario and starts at its beginning. The branches are kept.
+    /// Replaces the scenario and starts at its beginning. The branches and their names are kept.
     pub fn begin_anew(&mut self, scenario: Scenario) {
         let branches = core::mem::take(&mut self.branches);
+        let name = core::mem::take(&mut self.name);
         *self = Timeline::new(scenario);
-        self.branches = branches;
+        self.set_branches(name, branches);
     }
 
     /// Replaces the scenario, without a new branch. If both have the same events, the moment and the end stay.
@@ -49,10 +50,7 @@ impl Timeline {
         let old = self.scenario().without_labels();
         let new = scenario.without_labels();
         if !has_same_start(&old, &new) {
-            let name = core::mem::take(&mut self.name);
-            self.begin_anew(scenario);
-            self.name = name;
-            return;
+            return self.begin_anew(scenario);
         }
 
         if old.steps == new.steps {

@@ -13,6 +13,7 @@ use crate::program::script as editor;
 use crate::program::text as texts;
 use crate::program::{Servers, Setting, for_program};
 use crate::state::app_state::Page;
+use crate::state::undo;
 
 /// The inputs from which the servers of a run were chosen.
 pub(super) struct ServerChoice {
@@ -49,7 +50,11 @@ pub(super) fn choose_servers(page: Page) {
     let is_live = has_live_program(page);
     match servers {
         Servers::Program if !has_programs || !is_live => switch_to_program(page),
-        Servers::BuiltIn(_) if has_programs => switch_to_built_in(page, Scenario::clone(&scenario)),
+        Servers::BuiltIn(_) if has_programs => {
+            // The switch only follows a change of the user. As a step of its own, it would follow each Undo again.
+            undo::skip(page);
+            switch_to_built_in(page, Scenario::clone(&scenario));
+        }
         Servers::BuiltIn(_) => page.update(|model| model.playback.has_live_program = false),
         Servers::Program | Servers::Recording => {}
     }

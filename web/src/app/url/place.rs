@@ -16,7 +16,8 @@ use super::refusal::Refusal;
 use super::request::{Download, Obstacle, Request, require_chunk, require_scenario, require_trial};
 use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
-use crate::app::history::{self, Arrival};
+use crate::app::entry_state;
+use crate::app::history::Arrival;
 use crate::library::Section;
 use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::Page;
@@ -127,7 +128,7 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Arc<S
     }
 
     // A tab that wrote this URL has the program in its editor. A share link falls back on the built-in Raft.
-    let is_own_url = request.arrival == Arrival::Url && history::is_own_entry();
+    let is_own_url = request.arrival == Arrival::Url && entry_state::is_own_entry();
     // The key authorizes requests to `raftlab play`, and exists only if that command serves the page.
     let has_program = program::script::key().is_some() || is_own_url;
     // The page's own URL for the run of a program always names its layout, the `frame`.

@@ -41,14 +41,25 @@ impl Playback {
         self.timeline.name()
     }
 
-    /// Names another branch, or the current one for `None`.
-    pub fn rename(&mut self, index: Option<usize>, name: &str) {
-        self.timeline.rename(index, name);
+    /// Names another branch, or the current one for `None`. Returns false if there is no room for another name.
+    pub fn rename(&mut self, index: Option<usize>, name: &str) -> bool {
+        self.timeline.rename(index, name)
+    }
+
+    /// Replaces the name of this branch, and all other branches.
+    pub fn set_branches(&mut self, name: String, branches: Vec<Branch>) {
+        self.timeline.set_branches(name, branches);
     }
 
     /// Removes another branch and returns it, so that the user can undo this.
     pub fn drop_branch(&mut self, index: usize) -> Option<Branch> {
         self.timeline.drop_branch(index)
+    }
+
+    /// Keeps the run as another branch, because it is about to be replaced.
+    pub fn copy_to_branch(&mut self) {
+        let copy = Branch { scenario: self.scenario().clone(), from: Time::ZERO, end: self.end(), name: String::new() };
+        self.put_branch(self.branches().len(), copy);
     }
 
     /// Restores a deleted branch.

@@ -109,14 +109,44 @@ impl Checkpoint {
         playback.return_to(Scenario::clone(&self.run), seek, self.end);
     }
 
+    /// Returns to the branches of the checkpoint. Naming is no step of the history, so each branch that still exists
+    /// keeps its present name, and one with a name stays even if it began after the checkpoint.
     fn restore_branches(&self, playback: &mut Playback) {
-        playback.rename(None, &self.branch_name);
-        while !playback.branches().is_empty() {
-            playback.drop_branch(0);
+        let is_run = |branch: &Branch, run: &Scenario| branch.scenario.eq_without_labels(run);
+        let mut unmatched = playback.branches().to_vec();
+        let mut take_name = |run: &Scenario| {
+            let index = unmatched.iter().position(|branch| is_run(branch, run))?;
+            Some(unmatched.remove(index).name)
+        };
+
+        let mut branches = self.branches.clone();
+        let mut place_of_open = None;
+        for (index, branch) in branches.iter_mut().enumerate() {
+            match take_name(&branch.scenario) {
+                Some(name) => branch.name = name,
+                None if is_run(branch, playback.scenario()) => place_of_open = Some(index),
+                None => {}
+            }
         }
-        for (index, branch) in self.branches.iter().enumerate() {
-            playback.put_branch(index, branch.clone());
-        }
+
+        let open_name = playback.name().to_owned();
+        let name = match (take_name(&self.run), place_of_open) {
+            // The change has only edited the open branch.
+            (None, None) => open_name,
+            (name, Some(index)) => {
+                branches[index].name = open_name;
+                name.unwrap_or_else(|| self.branch_name.clone())
+            }
+            // The change has begun the open branch.
+            (Some(name), None) => {
+                let scenario = playback.scenario().clone();
+                unmatched.push(Branch { scenario, from: self.time(), end: playback.end(), name: open_name });
+                name
+            }
+        };
+
+        branches.extend(unmatched.into_iter().filter(|branch| !branch.name.is_empty()));
+        playback.set_branches(name, branches);
     }
 }
 
@@ -179,6 +209,41 @@ mod tests {
             travel(&mut playback, way, None);
             assert_eq!(seen(&playback), *version, "{way:?}");
             assert!(!playback.is_playing());
+        }
+    }
+
+    #[test]
+    fn named_branches_survive_edits_undo_and_redo() {
+        let mut playback = playback("at 0ms timeout S1");
+        for (millis, words) in [(500, "write x=1"), (200, "crash S2")] {
+            seek(&mut playback, Time::millis(millis));
+            let before = Checkpoint::of(&playback);
+            act(&mut playback, words);
+            playback.undo.remember(before);
+        }
+        playback.rename(None, "crash");
+        playback.rename(Some(0), "write");
+
+        let before = Checkpoint::of(&playback);
+        playback.replace(Scenario { seed: 7, ..Scenario::clone(playback.scenario()) });
+        playback.undo.remember(before);
+        assert_eq!(playback.name(), "crash");
+
+        let names_after = [
+            (Travel::Undo, ["crash", "write"]),
+            (Travel::Undo, ["write", "crash"]),
+            (Travel::Undo, ["write", "crash"]),
+            (Travel::Redo, ["write", "crash"]),
+            (Travel::Redo, ["crash", "write"]),
+        ];
+        for (way, expected) in names_after {
+            travel(&mut playback, way, None);
+            let others = playback.branches().iter().map(|branch| branch.name.as_str());
+            assert_eq!(Vec::from_iter([playback.name()].into_iter().chain(others)), expected);
+
+            let crash = playback.branches().iter().find(|branch| branch.name == "crash");
+            let crash = crash.map_or(playback.scenario(), |branch| &branch.scenario);
+            assert!(raft_sim_scenario::format(crash).contains("crash S2"));
         }
     }
 

@@ -1,0 +1,129 @@
+// "Export all to a file" has all work, and no preference.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+
+import { pages } from "./lib/browser.mjs";
+import { makeMoves } from "./lib/game.mjs";
+import { drop } from "./lib/logs.mjs";
+import { settled } from "./lib/place.mjs";
+import { button, openLink } from "./lib/play.mjs";
+import { write } from "./lib/program.mjs";
+import { names, openSaved, save } from "./lib/saved.mjs";
+import { chooseForm } from "./lib/share.mjs";
+import { bestMoves } from "./lib/shipped.mjs";
+import { keepStop } from "./lib/whiteboard.mjs";
+
+const openPage = pages({ before, after }, { fresh: true });
+
+const SANDBOX = { hash: "#tools&at=1s", stored: ["panel"], reducedMotion: "reduce" };
+const NO_WORK = ["panel", "layout", "last.watched", "exam.draft"];
+const PROGRAM = '// Mine: "二"\n\tlet x;\n';
+
+/** Returns all stored values but those that are known to be no work, so a value that the backup forgets is among them. */
+async function work(page) {
+  const all = await page.evaluate(() => Object.entries(localStorage));
+  const named = all.map(([key, text]) => [key.replace("raft-playground.", ""), text]);
+  return Object.fromEntries(named.filter(([name]) => !NO_WORK.includes(name)));
+}
+
+const stores = (page, start) =>
+  page.waitForFunction((start) => Object.keys(localStorage).some((key) => key.startsWith(`raft-playground.${start}`)), start);
+
+async function visit(page, hash) {
+  await openLink(page, hash);
+  await settled(page);
+}
+
+async function exported(page) {
+  const link = page.getByRole("link", { name: "Export all to a file" });
+  const [file] = await Promise.all([page.waitForEvent("download"), link.click()]);
+  return readFileSync(await file.path(), "utf8");
+}
+
+/** Each part of the page that stores work, by the start of the name under which it does. */
+const PARTS = {
+  async "program.others"(page) {
+    await write(page, "// An older one.\n");
+    await write(page, PROGRAM);
+  },
+  async draft(page) {
+    await page.getByRole("tab", { name: "Text" }).click();
+    await page.getByRole("textbox", { name: "Text of this run" }).fill("raft 1\n# Unfinished.\nat 1s cra");
+  },
+  async embeds(page) {
+    await visit(page, "#demo=leader-crash");
+    await chooseForm(page, "Component");
+    await page.getByRole("checkbox", { name: /inline/i }).check();
+  },
+  async done(page) {
+    await visit(page, "#lesson=still-lost&stop=14");
+  },
+  async chapter(page) {
+    await visit(page, "#lesson=one-vote&stop=3");
+  },
+  async levels(page) {
+    await visit(page, "#level=anyone");
+    await makeMoves(page, bestMoves().get("anyone"));
+  },
+  async practice(page) {
+    await visit(page, "#practice");
+    await page.getByRole("radio").first().check();
+    await button(page, "Check answer").click();
+  },
+  async "sheet."(page) {
+    await visit(page, "#exam=2.mixed.easy.3.7");
+    await page.getByText("Assign as homework").click();
+    const download = page.waitForEvent("download");
+    await button(page, "Save a link for each student (CSV)").click();
+    await visit(page, readFileSync(await (await download).path(), "utf8").match(/#[^\s",]+/)[0]);
+    await page.getByRole("radio").first().check();
+  },
+  async saved(page) {
+    await visit(page, "#tools&at=2s");
+    await keepStop(page, "A story.");
+    await visit(page, "#tools&at=3s");
+    await button(page, "Crash leader").click();
+    await openSaved(page);
+    await save(page, "A run");
+  },
+};
+
+test("the work of every part of the page is in a fresh browser after an export and a drop", { timeout: 180_000 }, async (t) => {
+  const page = await openPage(t, SANDBOX);
+  for (const [name, use] of Object.entries(PARTS)) {
+    await use(page);
+    await stores(page, name);
+  }
+  await settled(page);
+  await page.reload();
+  await settled(page);
+  await openSaved(page);
+  const file = await exported(page);
+  const before = await work(page);
+  assert.ok(before.exam && before.last, Object.keys(before).join());
+
+  const other = await openPage(t, SANDBOX);
+  await drop(other, "raft-playground-runs.json", file);
+  await other.getByText(/^New runs: 2\..*was added to yours\.$/).waitFor();
+  assert.deepEqual(await work(other), before);
+  assert.deepEqual(await names(other), ["A run", "A story."]);
+
+  await drop(other, "raft-playground-runs.json", file);
+  await other.getByText("New runs: 0. Runs saved before: 2.", { exact: true }).waitFor();
+  assert.deepEqual(await work(other), before);
+  await other.keyboard.press("Escape");
+  assert.match(await (await write(other)).innerText(), /Mine: "二"/);
+});
+
+test("an import replaces no work of this browser, and changes no preference", async (t) => {
+  const page = await openPage(t, SANDBOX);
+  await write(page, PROGRAM);
+  const values = { program: ["// Theirs.\n"], "public-url": ["https://example.org/"], theme: ["dark"], later: ["x"] };
+  await drop(page, "backup.json", JSON.stringify({ raftPlayground: 1, runs: [], values }));
+  await page.getByText(/was added to yours\. Some work in the file is damaged, or needs a newer version/).waitFor();
+  assert.deepEqual(await work(page), { program: PROGRAM, "program.others": JSON.stringify(values.program) });
+  await page.keyboard.press("Escape");
+  await page.locator(".versions .with", { hasText: "// Theirs." }).waitFor();
+});

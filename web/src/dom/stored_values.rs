@@ -1,0 +1,76 @@
+//! The list of all values in the storage of the browser. The export and the import of `saved/backup.rs` follow it.
+//!
+//! Using a value that is not listed here writes an error to the console, which fails the browser test that does it.
+
+use self::Kind::{Local, Preference, Work};
+
+/// The meaning of a stored value for a backup.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    /// Something that the user has made or reached. A backup has it.
+    Work(Merge),
+    /// A choice about this browser. A file can come from anyone, so an import never changes it.
+    Preference,
+    /// A note about another value, which means nothing in another browser.
+    Local,
+}
+
+/// The way in which the copy of a file joins that of the browser.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Merge {
+    /// Each saved run is kept once.
+    Runs,
+    /// Whatever is completed in either copy is completed.
+    Progress,
+    /// The versions of the file follow those of the browser. They include the value `NAME.others`.
+    Versions,
+    /// Each level keeps its shorter win.
+    Wins,
+    /// The answers of the file fill the gaps.
+    Answers,
+    /// The lines of the file are added, unless the browser has one with the same first word.
+    Lines,
+    /// The run of the file counts unless the browser has an edited one.
+    Autosave,
+    /// The copy of the file counts only if the browser has none.
+    FillIn,
+}
+
+/// The names of the values. One that ends with a dot stands for all names that begin with it.
+const VALUES: &[(&str, Kind)] = &[
+    ("saved", Work(Merge::Runs)),
+    ("saved.unread", Work(Merge::Runs)),
+    ("done", Work(Merge::Progress)),
+    ("program", Work(Merge::Versions)),
+    ("draft", Work(Merge::Versions)),
+    ("exam", Work(Merge::Versions)),
+    ("levels", Work(Merge::Wins)),
+    ("sheet.", Work(Merge::Answers)),
+    ("embeds", Work(Merge::Lines)),
+    ("last", Work(Merge::Autosave)),
+    ("chapter", Work(Merge::FillIn)),
+    ("chapter.", Work(Merge::FillIn)),
+    ("practice", Work(Merge::FillIn)),
+    ("homework", Work(Merge::FillIn)),
+    ("last.watched", Local),
+    ("exam.draft", Local),
+    ("public-url", Preference),
+    ("theme", Preference),
+    ("language", Preference),
+    ("shortcuts", Preference),
+    ("layout", Preference),
+    ("panel", Preference),
+    ("diagram", Preference),
+];
+
+/// Returns the name and the kind of the value to which a stored name belongs: `spare1.draft.others` to `draft`.
+pub fn find(stored_name: &str) -> Option<(&str, Kind)> {
+    let name = match stored_name.split_once('.') {
+        Some((first, rest)) if first.starts_with("spare") => rest,
+        _ => stored_name,
+    };
+    let name = name.strip_suffix(".others").unwrap_or(name);
+
+    let is_named = |listed: &str| if listed.ends_with('.') { name.starts_with(listed) } else { name == listed };
+    VALUES.iter().find(|(listed, _)| is_named(listed)).map(|(_, kind)| (name, *kind))
+}

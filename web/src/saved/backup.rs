@@ -1,0 +1,189 @@
+//! The work in a backup beside the saved runs and the progress, which `json.rs` writes. `dom/stored_values.rs` says
+//! which values are work, and how two copies merge.
+//!
+//! The file has them in one field, which earlier releases ignore. A value has several copies if it has versions, or if
+//! releases store it in different forms.
+//!
+//! ```text
+//! "values": {"levels": ["#solved=…"], "program": ["the latest version", "an older one"]}
+//! ```
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use js_sys::{Array, JSON, Object};
+use leptos::wasm_bindgen::{JsCast, JsValue};
+use raft_sim_classroom::game::Solutions;
+use raft_sim_classroom::possible_logs::exam::Sheet;
+
+use super::{ReadError, autosave, merge, raw_json};
+use crate::dom::storage::{self, Refusal};
+use crate::dom::stored_values::{self, Kind, Merge};
+use crate::dom::{js, versions};
+
+const FIELD: &str = "values";
+
+/// The most copies of all values in a file. An import takes time for each one.
+const MAX_COPIES: usize = 5_000;
+
+/// The copies of each value, by its name.
+#[derive(Clone, PartialEq, Default)]
+pub(super) struct Values(BTreeMap<String, Vec<String>>);
+
+/// The result of an import.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Imported {
+    /// True if any value has changed.
+    pub has_news: bool,
+    /// True if the file has a value that this version does not know, or cannot read.
+    pub has_unknown: bool,
+    /// The reason why the browser has not stored some value.
+    pub refusal: Option<Refusal>,
+}
+
+/// Returns the way in which a value merges, if it is work.
+fn merge_of(name: &str) -> Option<Merge> {
+    match stored_values::find(name)? {
+        (found, Kind::Work(merge)) if found == name => Some(merge),
+        _ => None,
+    }
+}
+
+impl Values {
+    /// Returns the work in this browser.
+    pub fn of_browser() -> Values {
+        let stored_names = storage::names();
+        let names: BTreeSet<&str> = stored_names.iter().filter_map(|name| Some(stored_values::find(name)?.0)).collect();
+
+        let mut values = BTreeMap::new();
+        for name in names {
+            let copies = merge_of(name).map(|merge| copies_of(name, merge)).unwrap_or_default();
+            if !copies.is_empty() {
+                values.insert(name.to_owned(), copies);
+            }
+        }
+        Values(values)
+    }
+
+    /// Reads the values in the text of a file. That of an earlier release has none.
+    pub fn read(file: &str) -> Result<Values, ReadError> {
+        let field = raw_json::field(file, FIELD);
+        if field.is_empty() {
+            return Ok(Values::default());
+        }
+
+        if !field.starts_with('{') {
+            return Err(ReadError::Values);
+        }
+
+        let object = JSON::parse(field).map_err(|_| ReadError::Values)?;
+        let mut values = BTreeMap::new();
+        for name in Object::keys(object.unchecked_ref::<Object>()).iter().filter_map(|name| name.as_string()) {
+            let copies = versions::texts_in(js::get(&object, &name)).ok_or(ReadError::Values)?;
+            values.insert(name, copies);
+        }
+
+        let count: usize = values.values().map(Vec::len).sum();
+        if count > MAX_COPIES { Err(ReadError::Values) } else { Ok(Values(values)) }
+    }
+
+    /// Returns the field of a file, after a comma; an empty text if there are no values.
+    pub fn field(&self) -> String {
+        if self.0.is_empty() {
+            return String::new();
+        }
+
+        let list = |copies: &[String]| JsValue::from(copies.iter().map(JsValue::from).collect::<Array>());
+        let fields: Vec<(&str, JsValue)> = self.0.iter().map(|(name, copies)| (name.as_str(), list(copies))).collect();
+        let json = JSON::stringify(&js::object(&fields)).map(String::from).unwrap_or_default();
+        format!(",\n\"{FIELD}\": {json}")
+    }
+
+    /// Joins the values with those of this browser.
+    pub fn import(&self) -> Imported {
+        let before = Values::of_browser();
+        let mut imported = Imported::default();
+        for (name, copies) in &self.0 {
+            match merge_of(name).map_or(Err(Failure::Unknown), |merge| join(name, merge, copies)) {
+                Ok(()) => {}
+                Err(Failure::Unknown) => imported.has_unknown = true,
+                Err(Failure::Refused(why)) => imported.refusal = Some(why),
+            }
+        }
+        Imported { has_news: Values::of_browser() != before, ..imported }
+    }
+}
+
+fn copies_of(name: &str, merge: Merge) -> Vec<String> {
+    let mut copies = match merge {
+        // The file has fields of their own for these.
+        Merge::Runs | Merge::Progress => Vec::new(),
+        Merge::Versions => versions::all_of(name),
+        Merge::Autosave => Vec::from_iter(autosave::edited_link()),
+        Merge::Wins | Merge::Answers | Merge::Lines | Merge::FillIn => {
+            storage::names_of(name).iter().map(|name| storage::read(name).text).collect()
+        }
+    };
+    copies.retain(|copy| !copy.trim().is_empty());
+    copies
+}
+
+/// The reason why a value of a file is not in the storage.
+enum Failure {
+    Unknown,
+    Refused(Refusal),
+}
+
+impl From<Refusal> for Failure {
+    fn from(why: Refusal) -> Failure {
+        Failure::Refused(why)
+    }
+}
+
+fn join(name: &str, merge: Merge, copies: &[String]) -> Result<(), Failure> {
+    match merge {
+        Merge::Runs | Merge::Progress => Err(Failure::Unknown),
+        Merge::Versions => Ok(versions::join(name, copies)?),
+        Merge::Wins => {
+            join_each(&storage::usable_name(name, |link| Solutions::read(link).is_ok()), copies, merge::wins)
+        }
+        Merge::Answers => {
+            join_each(&storage::usable_name(name, |link| Sheet::read(link).is_ok()), copies, merge::answers)
+        }
+        Merge::Lines => join_each(name, copies, merge::lines),
+        Merge::Autosave => match copies.iter().find(|link| autosave::can_open(link)) {
+            Some(link) => Ok(autosave::fill_in(link)?),
+            None => Err(Failure::Unknown),
+        },
+        Merge::FillIn => fill_in(name, copies),
+    }
+}
+
+/// Merges each readable copy into a stored value.
+fn join_each(name: &str, copies: &[String], merge: fn(&str, &str) -> Option<String>) -> Result<(), Failure> {
+    let own = storage::read(name).text;
+    let mut text = own.clone();
+    let mut result = Ok(());
+    for copy in copies {
+        match merge(&text, copy) {
+            Some(merged) => text = merged,
+            None => result = Err(Failure::Unknown),
+        }
+    }
+
+    if text != own {
+        storage::set(name, Some(&text))?;
+    }
+    result
+}
+
+/// Stores the copies under a name and its spare names, unless the browser has that value.
+fn fill_in(name: &str, copies: &[String]) -> Result<(), Failure> {
+    if !copies_of(name, Merge::FillIn).is_empty() {
+        return Ok(());
+    }
+
+    for copy in copies {
+        storage::set(&storage::usable_name(name, str::is_empty), Some(copy))?;
+    }
+    Ok(())
+}
