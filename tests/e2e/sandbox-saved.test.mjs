@@ -77,7 +77,7 @@ test("captions that are all reworded in the Text tab are saved beside the old on
   await page.locator("#story-says", { hasText: "New" }).waitFor();
 });
 
-test("drafts survive a closed editor, Share and a reload, and Undo brings a removed caption back", async (t) => {
+test("drafts survive a closed editor and a reload, Share keeps them, and Undo brings a removed caption back", async (t) => {
   const run = "raft 1\nservers 3\nat 100ms note A note.\nat 200ms stop A stop.\npoint S1\n";
   const page = await openPage(t, { ...SANDBOX, hash: `#text=${encodeURIComponent(run)}&at=1s` });
   const author = new Author(page);
@@ -104,6 +104,8 @@ test("drafts survive a closed editor, Share and a reload, and Undo brings a remo
   assert.deepEqual(await drafts(), typed);
   await author.press("Link");
   await page.locator("#share-link").waitFor();
+  assert.match(await page.locator("#share-text").inputValue(), /note A note\. And\n[^]*stop A stop\. And\n[^]*at 1s\n {2}stop Half a\n/);
+  await author.press("Close", "Undo");
   await reload(page);
   await page.getByText("Saved", { exact: true }).waitFor();
   assert.deepEqual(await drafts(), typed);
@@ -116,7 +118,7 @@ test("drafts survive a closed editor, Share and a reload, and Undo brings a remo
   await author.press("Undo", "Undo", "Redo", "Undo", "Stop 2: A stop.");
   assert.equal(await captionField(page).inputValue(), "A stop. And");
   await author.press("Make a story");
-  assert.equal(await scenario(page), written);
+  assert.ok((await scenario(page)).startsWith(written.replace("A stop.", "A stop. And")), "a closed editor hides no draft");
   await command(page, "seek", { t: 1_000_000 });
 
   await page.evaluate(() => void Object.defineProperty(window, "localStorage", { value: null }));

@@ -55,6 +55,13 @@ test("a picture that ends with a question links nowhere", async (t) => {
   assert.match(await markdown.inputValue(), /#s\d/);
 });
 
+test("an embed of this moment at a stop opens at that stop, with its caption", async (t) => {
+  const page = await openPage(t, { hash: "#demo=leader-crash&stop=2", reducedMotion: "reduce" });
+  await button(page, "Share").click();
+  await button(page, /^This moment/).click();
+  assert.match(await embedCode(page, "Iframe"), /&stop=2"/);
+});
+
 test("the picture shows the chosen stops, or the chosen moment", async (t) => {
   const page = await openStory(t, DRAWN);
   // Only the whiteboard has moments between the stops.

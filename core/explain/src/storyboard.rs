@@ -16,10 +16,10 @@
 //! - A [`Walk`] is a position in the story, and advances move by move or within a budget.
 //! - A [`Storyboard`] is the result of a whole walk.
 //!
-//! Consecutive texts share a stop until an action, a delay or a question ends it. A move is a queue event, an action or
-//! one delivery, so a walk can pause inside a step, while event numbers and digests stay the same. A timeline can
-//! show such a position ([`Walk::show_in`]). Chapters and the whiteboard address a stop by its event instead, so they
-//! show the end of its step.
+//! Consecutive texts share a stop until an action, a delay, a question or `new-stop` ends it. A move is a queue event,
+//! an action or one delivery, so a walk can pause inside a step, while event numbers and digests stay the same. A
+//! timeline can show such a position ([`Walk::show_in`]). Chapters and the whiteboard address a stop by its event
+//! instead, so they show the end of its step.
 //!
 //! A story begins after the whiteboard's set-up, and ends after its last step. An automatic network first finishes its
 //! pending work, for at most 3 s, unless the story says `ends-at-stop`. At a stop, the walk chooses the `Cause`: the
@@ -40,7 +40,7 @@ pub use raft_sim_engine::world::run::by_move::Line;
 pub use aftermath::has_aftermath;
 pub use cause::{point_at_flights, unmet_choices, without_stale_choices};
 pub use raft_sim_picture::setup::prelude_of;
-pub use script::{StopText, followed_in, hidden_steps, stops_in};
+pub use script::{StopText, followed_in, hidden_steps, keep_stops_apart, stops_in};
 pub use walk::{Ending, MAX_STORY_EVENTS, Move, Reached, Walk};
 
 /// Returns the first stop of a story that no reader reaches, because the viewer ends after [`MAX_STORY_EVENTS`].

@@ -238,6 +238,8 @@ pub enum Action {
         /// The time limit; `None` if the condition must hold now.
         within: Option<Time>,
     },
+    /// `new-stop`: the texts after it are a stop of their own, even at the moment of the previous one.
+    NewStop,
 }
 
 /// A change of the configuration.

@@ -8,7 +8,14 @@ impl Action {
     /// Returns true if it changes nothing in the world.
     pub fn is_remark(&self) -> bool {
         self.makes_stop()
-            || matches!(self, Action::Because(_) | Action::Mark(_) | Action::PointMessages(_) | Action::Expect { .. })
+            || matches!(
+                self,
+                Action::Because(_)
+                    | Action::Mark(_)
+                    | Action::PointMessages(_)
+                    | Action::Expect { .. }
+                    | Action::NewStop
+            )
     }
 
     /// Returns the text of a `note` or a `stop`.
@@ -34,7 +41,7 @@ impl Action {
 
 impl Scenario {
     /// Returns the scenario in which the caption at an action of a step has another text. `None` removes the caption,
-    /// the choice of messages that only it had, and the step if nothing is left of it.
+    /// the remarks that only it had, and the step if nothing is left of it.
     #[must_use]
     pub fn with_caption(&self, step: usize, action: usize, text: Option<String>) -> Scenario {
         let mut edited = self.clone();
@@ -54,6 +61,9 @@ impl Scenario {
             }
         }
 
+        if !actions.iter().any(Action::makes_stop) {
+            actions.retain(|action| *action != Action::NewStop);
+        }
         if actions.is_empty() && !self.can_delay_next(step) {
             edited.steps.remove(step);
         }
@@ -72,5 +82,5 @@ impl Scenario {
 
 /// Returns true if these actions of a step end in a stop, so that a choice of messages can follow them.
 pub(crate) fn ends_in_stop(actions: &[Action]) -> bool {
-    actions.iter().rev().take_while(|action| action.is_remark()).any(Action::makes_stop)
+    actions.iter().rev().take_while(|action| action.is_remark() && **action != Action::NewStop).any(Action::makes_stop)
 }

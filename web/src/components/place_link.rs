@@ -92,9 +92,15 @@ fn offers_story(page: Page) -> bool {
 #[component]
 pub fn ReadButton() -> impl IntoView {
     let page = use_page();
+    let read = move |_| {
+        if page.keep_typed_captions() {
+            page.open_in_viewer(0);
+        }
+    };
+
     view! {
         <When holds=move || offers_story(page)>
-            <button class="quiet read-story" title=t("Read from the start") on:click=move |_| page.open_in_viewer(0)>
+            <button class="quiet read-story" title=t("Read from the start") on:click=read>
                 <span>{t("Read from the start")}</span>
             </button>
         </When>

@@ -11,7 +11,7 @@ use super::text as texts;
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::state::app_state::Page;
-use crate::state::playback::Playback;
+use crate::state::playback::{Playback, Reader};
 use crate::text::language::t;
 
 /// The maximum number of a run's `mark` actions that become moments.
@@ -28,14 +28,17 @@ pub struct Moment {
     pub until: Until,
     /// Its place in a link.
     pub view: View,
-    /// The number of its stop, if only that addresses it.
+    /// The number of its stop, if a reader is at it, or if only that addresses it.
     pub stop: Option<usize>,
 }
 
 impl Moment {
     fn present(playback: &Playback) -> Moment {
         let at = playback.goal_or_now();
-        let stop = playback.stop_inside_step().map(|(number, _)| number);
+        // Only a link to a stop shows its caption.
+        let bookmark = playback.reader().map(Reader::bookmark);
+        let read_stop = bookmark.filter(|mark| mark.stop > 0 && mark.position == mark.stop).map(|mark| mark.stop);
+        let stop = read_stop.or_else(|| playback.stop_inside_step().map(|(number, _)| number));
         Moment { name: texts::present(at), at, until: playback.until_present(), view: playback.link_view(), stop }
     }
 

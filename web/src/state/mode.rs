@@ -59,6 +59,8 @@ pub type Move<'m> = &'m dyn Fn(&mut Playback) -> Result<(), Text>;
 
 type Warning = fn(Page) -> Option<Text>;
 
+type KeepDrafts = fn(Page) -> Result<(), Text>;
+
 /// A function that makes a move in a story.
 type MakeMove = fn(Page, Move<'_>) -> Result<(), Text>;
 
@@ -70,6 +72,8 @@ pub struct ByHand {
     pub reached: RwSignal<Option<ReachedMoment>>,
     /// The whiteboard's warning about captions that may be outdated.
     pub caption_warning: Cell<Option<Warning>>,
+    /// The story editor's way to keep its half-typed captions.
+    pub keep_drafts: Cell<Option<KeepDrafts>>,
     /// Set by [`Page::go_by_hand`], and taken by [`Page::go_auto`].
     suspended_auto: RefCell<Option<SuspendedAuto>>,
     /// Set when Auto opens a copy, and taken by [`Page::go_by_hand`].
@@ -83,6 +87,13 @@ impl Page {
             Some(make_move) if self.layout.get_untracked() == Layout::Whiteboard => make_move(*self, change),
             _ => self.change(change),
         }
+    }
+
+    /// Makes the captions that the author has only typed a part of the run. Returns false, with a notice, if one of
+    /// them is refused.
+    pub fn keep_typed_captions(&self) -> bool {
+        let Some(keep_drafts) = self.state::<ByHand>().keep_drafts.get() else { return true };
+        untrack(|| keep_drafts(*self).map_err(|why| self.refuse(why)).is_ok())
     }
 
     /// Stops the clock, and puts the run on the whiteboard.

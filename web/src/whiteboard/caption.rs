@@ -1,7 +1,7 @@
 //! One caption of the story, and its edits.
 //!
 //! While the author types, the text is a *draft*, which only the session's editor has. To *keep* it writes it into the
-//! run.
+//! run. Sharing or presenting the story keeps all drafts.
 //!
 //! The run of the page (the playback) and the editor each have a copy of the story. `editor.drawing()` is the editor's
 //! copy together with its drafts. *By hand* means that the whiteboard is open, and not the sandbox.
@@ -12,6 +12,7 @@ use raft_sim_explain::storyboard::{Line, MAX_STORY_EVENTS};
 use raft_sim_scenario::Action;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::pointer::Pointer;
+use raft_sim_scenario::text::Text;
 
 use super::{sandbox, session};
 use crate::state::app_state::Page;
@@ -142,6 +143,28 @@ impl Caption {
             session::edit(page, |editor| editor.remove_stop(step));
         }
     }
+}
+
+/// Keeps all drafts as one edit, because readers are about to get the story.
+pub(super) fn keep_drafts(page: Page) -> Result<(), Text> {
+    let has_drafts = untrack(|| session::ask(page, |editor| editor.drawing().has_typed_captions()));
+    let is_refused = untrack(|| session::ask(page, |editor| editor.drawing().refusal.is_some()));
+    if !session::is_current(page) || !has_drafts || is_refused {
+        return Ok(());
+    }
+
+    let mut result = Ok(());
+    session::edit_caption(page, |editor| {
+        let mut checkpoint = page.read(Checkpoint::of);
+        checkpoint.story = Some(editor.drawing().clone());
+
+        result = page.change(|playback| playback.keep_typed_captions(editor));
+        if result.is_ok() {
+            undo::remember(page, checkpoint);
+            editor.keep_typed_captions(&page.scenario(), session::cursor(page));
+        }
+    });
+    result
 }
 
 fn edit(page: Page, change: impl FnMut(&mut Editor)) {

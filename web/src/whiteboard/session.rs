@@ -22,7 +22,7 @@ use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, Scenario, clean_text, text};
 
-use super::{sandbox, text as texts};
+use super::{caption, sandbox, text as texts};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage;
 use crate::state::activity::{Layout, Sandbox};
@@ -449,6 +449,7 @@ fn branch_off(page: Page, old: &Session) -> Session {
 /// Keeps the session in step with the run and with the store, while the current owner exists.
 pub(super) fn follow(page: Page) {
     page.state::<ByHand>().caption_warning.set(Some(|page| read(page, |session| session.editor.share_warning())));
+    page.state::<ByHand>().keep_drafts.set(Some(caption::keep_drafts));
 
     react(move || {
         page.version.track();

@@ -2,7 +2,9 @@
 
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{Thumbnail, ThumbnailRow};
+use raft_sim_explain::storyboard::{StopText, stops_in};
 use raft_sim_picture::marks::hue;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Trigger};
 
 use super::caption::Caption;
@@ -124,22 +126,45 @@ fn TurnButton(is_forward: bool) -> impl IntoView {
 /// An item of the strip.
 #[derive(Clone, PartialEq)]
 enum Tile {
-    /// A stop with its number.
-    Stop(usize, ListedStop),
+    /// A caption with the number of its stop. The reader gets a continued one together with the one before.
+    Stop { number: usize, is_continued: bool, stop: ListedStop },
+    /// A stop with its number and its words, which only the scenario's text can change, such as a question.
+    Written(usize, Text),
     /// The present moment, which has no caption.
     Now(Thumbnail),
     /// The moves after the last stop.
     End,
 }
 
+/// Returns the stops as a link, an embed and slides have them, and subscribes to them.
+fn readers_stops(page: Page) -> Vec<StopText> {
+    page.version.track();
+    stops_in(&page.scenario())
+}
+
 fn tiles(page: Page) -> Vec<Tile> {
     let done = steps_done(page);
     let is_at_stop = stops::current(page) != Caption::New;
-    let stops = stops::listed(page);
-    let now_index = stops.partition_point(|stop| stop.line.step < done);
-    let after_last_stop = stops.last().map_or(0, |stop| stop.line.step + 1);
+    let listed = stops::listed(page);
+    let after_last_stop = listed.last().map_or(0, |stop| stop.line.step + 1);
 
-    let mut tiles: Vec<Tile> = (1..).zip(stops).map(|(number, stop)| Tile::Stop(number, stop)).collect();
+    let mut tiles = Vec::new();
+    let mut now_index = 0;
+    for (number, text) in (1..).zip(readers_stops(page)) {
+        let captions = listed.iter().filter(|stop| (text.first_line..=text.line).contains(&stop.line));
+        let first_tile = tiles.len();
+        for (index, stop) in captions.cloned().enumerate() {
+            tiles.push(Tile::Stop { number, is_continued: index > 0, stop });
+        }
+        if tiles.len() == first_tile {
+            let question = text.question.iter().map(|quiz| Text::from(quiz.question.clone()));
+            tiles.push(Tile::Written(number, Text::sentences([text.caption()].into_iter().chain(question))));
+        }
+        if text.first_line.step < done {
+            now_index = tiles.len();
+        }
+    }
+
     page.read(|playback| {
         if !is_at_stop {
             tiles.insert(now_index, Tile::Now(Thumbnail::of(playback.world(), playback.labels().first_index())));
@@ -165,27 +190,37 @@ fn Stops(is_sandbox: bool) -> impl IntoView {
     centre_current(page, ".stops");
 
     let tile = move |tile: Tile| match tile {
-        Tile::Stop(number, stop) => {
+        Tile::Stop { number, is_continued, stop } => {
             let line = stop.line;
             let caption = stop.caption.text().to_owned();
             let thumbnail = stop.thumbnail.clone();
+            let name = if is_continued { texts::rest_of_stop(number, &caption) } else { texts::stop(number, &caption) };
+            let shown_number = if is_continued { t(texts::continued(number)) } else { number.to_string() };
             let flag = move || is_flagged(page, line.step).then(|| t("Check the caption"));
             view! {
                 <button
                     aria-description=flag
-                    aria-label=t(texts::stop(number, &caption))
+                    aria-label=t(name)
                     aria-current=move || (current_line.get() == Some(line)).then_some("step")
                     aria-disabled=(stop.event.is_none() && !is_sandbox).to_string()
                     on:click=move |_| stops::show(page, &stop)
                 >
                     <ThumbnailPicture thumbnail />
-                    <b data-flag=move || flag().map(|_| t("Changed"))>{number}</b>
+                    <b data-flag=move || flag().map(|_| t("Changed"))>{shown_number}</b>
                     " "
                     <span>{authored(caption.clone())}</span>
                 </button>
             }
             .into_any()
         }
+        Tile::Written(number, words) => view! {
+            <div class="written">
+                <b>{number}</b>
+                " "
+                <span>{t(words)}</span>
+            </div>
+        }
+        .into_any(),
         Tile::Now(thumbnail) => view! {
             <div class="now">
                 <ThumbnailPicture thumbnail />
@@ -233,7 +268,7 @@ fn ThumbnailPicture(thumbnail: Thumbnail) -> impl IntoView {
 #[component]
 fn UsesOfStops(present: fn(Page)) -> impl IntoView {
     let page = use_page();
-    let count = Memo::new(move |_| stops::listed(page).len());
+    let count = Memo::new(move |_| readers_stops(page).len());
 
     let button = move |words: &'static str, form: Option<Form>| {
         let open = move |_| match form {

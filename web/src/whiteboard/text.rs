@@ -40,6 +40,16 @@ pub fn stop(number: usize, caption: &str) -> Text {
     text!("Stop {number}: {caption}", number, caption = caption.to_owned())
 }
 
+/// Returns the name of a further caption in a stop.
+pub fn rest_of_stop(number: usize, caption: &str) -> Text {
+    text!("Stop {number}, continued: {caption}", number, caption = caption.to_owned())
+}
+
+/// Returns the number that such a caption shows.
+pub fn continued(number: usize) -> Text {
+    text!("{number}, continued", number)
+}
+
 /// Returns the label of the buttons that share the story.
 pub fn use_stops(count: usize) -> Text {
     if count == 1 { text!("Use this stop as") } else { text!("Use these {count} stops as", count) }

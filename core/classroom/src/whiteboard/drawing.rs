@@ -102,6 +102,37 @@ impl Drawing {
         self.typed_notes.iter().find(|(of, _)| *of == digest).map(|(_, typed)| typed.as_str())
     }
 
+    /// Returns the half-typed replacement of each of [`Drawing::captions`]. A blank text replaces nothing.
+    pub fn replacements(&self) -> Vec<Option<&str>> {
+        let mut replacements = Vec::new();
+        for (step, Step { actions, .. }) in self.story.steps.iter().enumerate() {
+            let first_stop = actions.iter().position(|action| matches!(action, Action::Stop { .. }));
+            for (index, action) in actions.iter().enumerate() {
+                let Some(caption) = action.caption() else { continue };
+                let typed = if first_stop == Some(index) { self.typed(Some(step)) } else { self.typed_note(caption) };
+                replacements.push(typed.filter(|typed| has_words(typed)));
+            }
+        }
+        replacements
+    }
+
+    /// Returns the half-typed caption of a new stop, unless it is blank.
+    pub fn new_caption(&self) -> Option<&str> {
+        self.typed.as_deref().filter(|typed| has_words(typed))
+    }
+
+    /// Returns true if the author has typed words that the story lacks.
+    pub fn has_typed_captions(&self) -> bool {
+        self.new_caption().is_some() || self.replacements().iter().any(Option::is_some)
+    }
+
+    /// Discards the half-typed captions. The next replay accepts their stops as fitting.
+    pub(super) fn forget_typed_captions(&mut self) {
+        self.typed = None;
+        self.typed_notes.clear();
+        self.stops.retain(|state| state.typed.is_none());
+    }
+
     /// Returns the text of each `note` and `stop`.
     pub fn captions(&self) -> impl Iterator<Item = &str> {
         self.story.actions().filter_map(Action::caption)
@@ -203,6 +234,10 @@ impl Drawing {
     }
 }
 
+fn has_words(typed: &str) -> bool {
+    !typed.trim().is_empty()
+}
+
 /// The difference between two lists of steps: both have the same prefix and suffix, and the steps between are edited.
 struct StepDiff {
     prefix_len: usize,
@@ -215,7 +250,9 @@ impl StepDiff {
     fn of(old: &Scenario, new: &Scenario, first_edited: Option<usize>) -> StepDiff {
         // A stop with another pointer is still the same stop.
         let [old, new] = [old, new].map(|story| story.without_labels().steps);
-        let is_same = |(a, b): &(&Step, &Step)| a.actions == b.actions;
+        // So is a stop that was separated from its neighbour.
+        let counts = |action: &&Action| **action != Action::NewStop;
+        let is_same = |(a, b): &(&Step, &Step)| a.actions.iter().filter(counts).eq(b.actions.iter().filter(counts));
         let prefix_len = old.iter().zip(&new).take(first_edited.unwrap_or(old.len())).take_while(is_same).count();
         let suffix_len = old[prefix_len..].iter().rev().zip(new[prefix_len..].iter().rev()).take_while(is_same).count();
         StepDiff { prefix_len, suffix_len, old_len: old.len(), new_len: new.len() }

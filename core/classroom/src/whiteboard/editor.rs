@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::share_link::route::Frame;
-use raft_sim_explain::storyboard::without_stale_choices;
+use raft_sim_explain::storyboard::{keep_stops_apart, without_stale_choices};
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
@@ -33,6 +33,8 @@ pub struct Editor {
     drawing: Drawing,
     strip: Strip,
     cursor: Cursor,
+    /// The moment at which the author has last typed the caption of a new stop, or added or removed a step.
+    typed_at: Cursor,
     undo_stack: Vec<(Drawing, Cursor)>,
     redo_stack: Vec<(Drawing, Cursor)>,
     /// True if the last edit was a keystroke in a caption, so that the next keystroke can share its undo step. Any
@@ -64,7 +66,16 @@ impl Editor {
 
     fn of(mut drawing: Drawing, cursor: Cursor, translate: fn(Text) -> String) -> Editor {
         let strip = drawing.first_replay(translate);
-        Editor { drawing, strip, cursor, undo_stack: Vec::new(), redo_stack: Vec::new(), is_typing: false, translate }
+        Editor {
+            drawing,
+            strip,
+            cursor,
+            typed_at: cursor,
+            undo_stack: Vec::new(),
+            redo_stack: Vec::new(),
+            is_typing: false,
+            translate,
+        }
     }
 
     /// Notes the start from which the story was made, or could not be made. That is no edit.
@@ -218,7 +229,9 @@ impl Editor {
     }
 
     /// Takes a scenario that lacks a step or a part of it. The cursor moves back if a whole step before it is gone.
-    fn apply_removal(&mut self, scenario: Scenario, step: usize) {
+    fn apply_removal(&mut self, mut scenario: Scenario, step: usize) {
+        keep_stops_apart(self.story(), &mut scenario, step);
+
         let before = &self.story().steps;
         let mut cursor = self.cursor;
         if step < cursor.steps && scenario.steps.len() < before.len() {
@@ -244,8 +257,24 @@ impl Editor {
         self.remember_typing(length(self.drawing.typed(stop)), typed.as_deref());
         match stop.and_then(|step| self.drawing.state_mut(step)) {
             Some(state) => state.typed = typed,
-            None => self.drawing.typed = typed,
+            None => {
+                self.drawing.typed = typed;
+                self.typed_at = self.cursor;
+            }
         }
+    }
+
+    /// Returns the moment to which the half-typed caption of a new stop belongs while the author looks at another stop.
+    pub fn typed_at(&self) -> Cursor {
+        self.typed_at
+    }
+
+    /// Takes the story with all half-typed captions, as one edit.
+    pub fn keep_typed_captions(&mut self, story: &Scenario, cursor: Cursor) {
+        self.edit(cursor, |drawing| {
+            drawing.forget_typed_captions();
+            drawing.set_story(story.clone(), None);
+        });
     }
 
     /// Does the same for the field of a note.
@@ -389,6 +418,7 @@ impl Editor {
     fn swap(&mut self, (drawing, cursor): (Drawing, Cursor)) -> (Drawing, Cursor) {
         self.strip = Strip::of(&drawing.story);
         self.is_typing = false;
+        self.typed_at = cursor;
         (core::mem::replace(&mut self.drawing, drawing), core::mem::replace(&mut self.cursor, cursor))
     }
 
@@ -419,6 +449,9 @@ impl Editor {
             self.strip = self.drawing.replay(self.translate);
         }
 
+        if self.story().steps.len() != before.story.steps.len() {
+            self.typed_at = cursor;
+        }
         if self.drawing != before {
             self.push_undo(before);
         }

@@ -107,8 +107,8 @@ impl World {
             Action::Stop { caption, .. } => self.record(&mut trace.recorder, || What::Stops(caption.as_str().into())),
             Action::Ask(quiz) => self.record(&mut trace.recorder, || What::Poses(quiz.clone())),
             Action::Mark(name) => self.record(&mut trace.recorder, || What::Marks(name.as_str().into())),
-            // A reason or a choice of messages appears only as a part of its stop.
-            Action::Because(_) | Action::PointMessages(_) => {}
+            // These only shape the stops of a story.
+            Action::Because(_) | Action::PointMessages(_) | Action::NewStop => {}
             // The run checks it, because the run knows the scenario's expectations.
             Action::Expect { .. } => {}
         }

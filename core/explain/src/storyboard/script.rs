@@ -5,6 +5,7 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::cmp::Ordering;
 use raft_sim_scenario::Scenario;
 
 use raft_core::Time;
@@ -18,6 +19,8 @@ use raft_sim_scenario::{Action, Answers, MessageChoice, Predicate, Quiz, Step, T
 /// The words of a stop.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StopText {
+    /// The line of its first text.
+    pub first_line: Line,
     /// Its last line. The marks and expectations that directly follow its texts in their step belong to it.
     pub line: Line,
     /// The texts of its lines `note` and `stop`.
@@ -35,6 +38,7 @@ pub struct StopText {
 impl StopText {
     fn empty(line: Line) -> StopText {
         StopText {
+            first_line: line,
             line,
             texts: Vec::new(),
             question: None,
@@ -77,7 +81,7 @@ impl StopText {
 
 /// Returns the stops of a story, including those that its run never reaches.
 ///
-/// Texts with no action and no time between them form one stop.
+/// Texts with no action and no time between them form one stop, unless a line `new-stop` separates them.
 pub fn stops_in(story: &Scenario) -> Vec<StopText> {
     let mut reader =
         StopReader { story, is_drawn: story.is_drawn(), closed: Vec::new(), open: None, latest_time: Time::ZERO };
@@ -90,6 +94,32 @@ pub fn stops_in(story: &Scenario) -> Vec<StopText> {
 
     reader.close_stop();
     reader.closed
+}
+
+/// Adds lines `new-stop` to a story in which `step` was inserted, edited or removed, so that no two stops have become
+/// one. An inserted step is a stop of its own. Texts that formed one stop `before` still do.
+pub fn keep_stops_apart(before: &Scenario, edited: &mut Scenario, step: usize) {
+    let was_apart = |step| !continues_stop(before, step);
+    let [separates_this, separates_next] = match edited.steps.len().cmp(&before.steps.len()) {
+        Ordering::Greater => [true, true],
+        Ordering::Equal => [was_apart(step), was_apart(step + 1)],
+        Ordering::Less => [was_apart(step) || was_apart(step + 1), false],
+    };
+
+    for (step, separates) in [(step, separates_this), (step + 1, separates_next)] {
+        if !separates || !continues_stop(edited, step) {
+            continue;
+        }
+        let mut later_steps = edited.steps[step..].iter_mut();
+        if let Some(Step { actions, .. }) = later_steps.find(|step| step.actions.iter().any(Action::makes_stop)) {
+            actions.insert(0, Action::NewStop);
+        }
+    }
+}
+
+/// Returns true if a stop that begins before a step has a text in this step or a later one.
+fn continues_stop(story: &Scenario, step: usize) -> bool {
+    stops_in(story).iter().any(|stop| stop.first_line.step < step && step <= stop.line.step)
 }
 
 struct StopReader<'a> {
@@ -128,7 +158,7 @@ impl StopReader<'_> {
     }
 
     fn read_action(&mut self, line: Line, action: &Action) {
-        if !action.is_remark() {
+        if !action.is_remark() || *action == Action::NewStop {
             self.close_stop();
         } else if action.makes_stop() {
             // A text after a question can give its answer away.

@@ -389,6 +389,13 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         parse: Parse::Text(MAX_TEXT, Action::Because),
     },
     Statement {
+        word: "new-stop",
+        takes: "",
+        does: "Begins another stop of the story. Without it, texts with no action and no time between them form one stop.",
+        example: "new-stop",
+        parse: Parse::Other(|_| Ok(Action::NewStop)),
+    },
+    Statement {
         word: "mark",
         takes: "NAME",
         does: "Marks a place on the timeline.",

@@ -4,10 +4,10 @@
 //! run before the first stop and after the last.
 
 use raft_core::Time;
-use raft_sim_classroom::whiteboard::Cursor;
-use raft_sim_explain::storyboard::{Line, stops_in};
+use raft_sim_classroom::whiteboard::{Cursor, Editor};
+use raft_sim_explain::storyboard::{Line, keep_stops_apart, stops_in};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{MAX_TEXT, Scenario, Step, whole_clean_text};
+use raft_sim_scenario::{Action, MAX_TEXT, Scenario, Step, whole_clean_text};
 
 use super::long_seek::OnReturn;
 use super::{Playback, Seek};
@@ -31,6 +31,8 @@ impl Playback {
         let text = Some(whole_clean_text(typed, MAX_TEXT)?).filter(|text| !text.is_empty());
         let mut edited = self.scenario().with_caption(line.step, line.action, text).with_look_of(self.scenario());
 
+        keep_stops_apart(self.scenario(), &mut edited, line.step);
+
         let loses_last_step = line.step == edited.steps.len();
         if stops_in(&edited).is_empty() {
             edited.labels.starts_at_stop = false;
@@ -42,6 +44,56 @@ impl Playback {
 
         self.show_edit_of_step(edited, line.step);
         Ok(())
+    }
+
+    /// Writes the half-typed captions of an editor of this run into the run, which stays at its moment. A caption that
+    /// is too long changes nothing.
+    pub fn keep_typed_captions(&mut self, editor: &Editor) -> Result<(), Text> {
+        let clean = |typed: Option<&str>| typed.map(|typed| whole_clean_text(typed, MAX_TEXT)).transpose();
+        let mut replacements = editor.drawing().replacements().into_iter().map(clean).collect::<Result<Vec<_>, _>>()?;
+        let new_caption = clean(editor.drawing().new_caption())?;
+
+        let mut present = self.cursor();
+        if let Some(caption) = new_caption {
+            // The field with the new caption is at every moment that has no caption yet.
+            let place = if self.step_with_text_here().is_some() { editor.typed_at() } else { present };
+            self.add_stop_at(place, &caption)?;
+
+            let new_step = self.run().steps_done().saturating_sub(1);
+            let earlier_captions = self.captions().iter().filter(|(line, _)| line.step < new_step).count();
+            replacements.insert(earlier_captions.min(replacements.len()), None);
+
+            // The new step is an event.
+            if place == present {
+                present = self.cursor();
+            } else if (place.now, place.event) < (present.now, present.event) {
+                present = Cursor { steps: present.steps + 1, event: present.event + 1, ..present };
+            }
+        }
+
+        let mut story = Scenario::clone(self.scenario());
+        let captions = story.steps.iter_mut().flat_map(|step| &mut step.actions).filter_map(|action| match action {
+            Action::Note(caption) | Action::Stop { caption, .. } => Some(caption),
+            _ => None,
+        });
+        for (caption, replacement) in captions.zip(replacements) {
+            if let Some(replacement) = replacement {
+                *caption = replacement;
+            }
+        }
+
+        if story != **self.scenario() || present != self.cursor() {
+            self.show_version(story, present);
+        }
+        Ok(())
+    }
+
+    fn add_stop_at(&mut self, place: Cursor, caption: &str) -> Result<(), Text> {
+        if place != self.cursor() {
+            self.show_version(Scenario::clone(self.scenario()), place);
+            self.hurry_seek(place.event);
+        }
+        self.add_stop(caption)
     }
 
     /// Gives the run the labels and the pointers of another version of it. Nothing else changes.
@@ -85,7 +137,6 @@ impl Playback {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim_classroom::whiteboard::Editor;
     use raft_sim_explain::storyboard::Storyboard;
     use raft_sim_scenario::{format, parse};
 

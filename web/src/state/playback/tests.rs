@@ -3,6 +3,7 @@
 mod calm;
 mod sandbox;
 mod sharing;
+mod stops;
 mod surfaces;
 mod user;
 

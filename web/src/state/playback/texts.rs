@@ -10,7 +10,7 @@ use raft_sim_classroom::whiteboard::with_caption;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::exchange::PresentMessages;
-use raft_sim_explain::storyboard::{has_aftermath, late_stop, point_at_flights, stops_in};
+use raft_sim_explain::storyboard::{has_aftermath, keep_stops_apart, late_stop, point_at_flights, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Quiz, Scenario, Step, clean_text, whole_clean_text};
 
@@ -63,11 +63,13 @@ impl Playback {
         if is_exercise {
             self.timeline.finish_given(self.given_steps.get());
         }
+        let before = self.scenario().clone();
         let end = self.timeline.annotate_here(Action::stop(caption)).map_err(|error| error.text())?;
 
         // Nobody reads a solution as a story.
         if !is_exercise {
             self.keep_shown_messages(followed.as_ref());
+            self.separate_new_stop(&before);
             self.keep_shown_limits(is_new_story);
         }
 
@@ -97,6 +99,16 @@ impl Playback {
             actions.extend(point_at_flights(self.world()));
         }
         self.timeline.revise(scenario, self.timeline.events());
+    }
+
+    /// Keeps the new stop from joining the texts of the same moment, which the reader would get as one stop.
+    fn separate_new_stop(&mut self, before: &Scenario) {
+        let Some((step, _)) = self.caption_here() else { return };
+        let mut scenario = Scenario::clone(self.scenario());
+        keep_stops_apart(before, &mut scenario, step);
+        if scenario != **self.scenario() {
+            self.timeline.revise(scenario, self.timeline.events());
+        }
     }
 
     /// Lets the story begin and end where its author has seen it, after a stop was added.
