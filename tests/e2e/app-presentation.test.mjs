@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { button, play, state, until } from "./lib/play.mjs";
+import { button, leader, play, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -27,16 +27,69 @@ test("a clicker's keys go from section to section, and hold there", async (t) =>
     await page.keyboard.press("PageDown");
     await at(page, `section ${n + 1}`, t);
   }
-  await page.keyboard.press("PageDown");
-  await page.getByText("There is no section after this time.").waitFor();
-  assert.equal((await state(page)).t, 1_500_000);
-  await button(page, "Dismiss").click();
   for (const t of [900_000, 200_000, 0]) {
     await page.keyboard.press("PageUp");
     await at(page, "the section before", t);
   }
   await frames(page, 10);
   assert.equal((await state(page)).t, 0, "time stands still");
+});
+
+test("in a presentation, a clicker moves a live run and a story, whichever control has the focus", async (t) => {
+  const controls = ":is(button, select, input, a[href], [tabindex='0']):visible:not(:disabled)";
+  const time = async (page) => (await state(page)).t;
+  const fromEachControl = async (page, checkKeys) => {
+    const count = await page.locator(controls).count();
+    assert.ok(count > 3);
+    // Most controls are parts of the picture, so every list and slider is tried, and some of the rest.
+    for (const control of await page.locator(`${controls}:is(select, input, [role=slider])`).all()) await checkKeys(control);
+    for (const control of [page.locator(controls).first(), page.locator(controls).last()]) await checkKeys(control);
+  };
+
+  const live = await openPage(t, { hash: "#tools&at=1s", reducedMotion: "reduce" });
+  await button(live, "Crash leader").click();
+  await button(live, "Present").click();
+  await live.locator("[data-layout=present]").waitFor();
+  await fromEachControl(live, async (control) => {
+    await control.press("PageDown");
+    await until(live, "the next leader", (now) => now.t > 1_000_000 && leader(now) && !now.playing);
+    await control.press("PageUp");
+    await at(live, "the crash", 1_000_000);
+  });
+  await live.keyboard.press("PageDown");
+  await live.keyboard.press("PageDown");
+  await until(live, "the run plays on", (now) => now.playing);
+
+  const story = await openPage(t, { hash: "#demo=leader-crash&stop=1", reducedMotion: "reduce" });
+  const first = await time(story);
+  const view = story.getByRole("combobox", { name: "View of the story" });
+  await view.selectOption({ label: "Roles" });
+  const checkKeys = async (control) => {
+    await control.press("PageDown");
+    await story.locator("#story-count", { hasText: /^2 of/ }).waitFor({ state: "attached" });
+    await story.keyboard.press("PageUp");
+    await at(story, "the first stop", first);
+  };
+  await checkKeys(view);
+  assert.equal(await view.inputValue(), "1");
+  await button(story, "Present").click();
+  await story.locator("[data-layout=present]").waitFor();
+  await checkKeys(story.locator(controls).last());
+});
+
+test("a clicker's keys for a blank screen blank a presentation, and any key brings it back", async (t) => {
+  const page = await openPage(t, { hash: "#tools&at=1s" });
+  await page.keyboard.press(";");
+  await rootIs(page, ["projector", "", true]);
+  const cover = () => page.evaluate(() => getComputedStyle(document.body, "::after").backgroundColor);
+  for (const [blanks, returns] of [["b", "b"], [".", "PageDown"]]) {
+    await page.keyboard.press(blanks);
+    assert.equal(await cover(), "rgb(0, 0, 0)");
+    await page.keyboard.press(returns);
+    assert.equal(await cover(), "rgba(0, 0, 0, 0)");
+    await rootIs(page, ["projector", "", true]);
+    await at(page, "the same moment", 1_000_000);
+  }
 });
 
 test("sections are among what one can go to", async (t) => {

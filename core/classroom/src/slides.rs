@@ -30,7 +30,7 @@ use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
 use crate::lesson::heading_and_rest;
-pub use of_run::MOST_SLIDES;
+pub use of_run::{MOST_SLIDES, is_turning_point};
 pub use raft_sim_picture::slide::{HEIGHT, Paragraph, Slide, SlideText, TextRole, WIDTH};
 
 /// The most lines of the event list in the notes of a slide.

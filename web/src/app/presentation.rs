@@ -1,6 +1,7 @@
 //! Presentation mode: full screen, the theme for projectors, and few controls.
 //!
-//! A presenter's clicker moves between sections. A section starts at each `mark` of the scenario.
+//! A presenter's clicker moves between sections. A section starts at each `mark` of the scenario. Where there are none,
+//! it moves between the run's turning points.
 
 use std::cell::RefCell;
 
@@ -11,6 +12,7 @@ use raft_core::Time;
 use raft_sim_engine::share_link::route::{Frame, Route};
 use raft_sim_engine::timeline::go_to::{Goal, Stop};
 use raft_sim_engine::world::World;
+use raft_sim_scenario::Action;
 use wasm_bindgen_futures::JsFuture;
 
 use super::text as texts;
@@ -19,6 +21,7 @@ use crate::dom::{browser, js, scheduler};
 use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::{Page, use_page};
 use crate::state::fixed_times::sections_ahead;
+use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
 use crate::text::language::t;
 use crate::timeline::go_to::{Find, start_search};
@@ -51,19 +54,21 @@ pub enum Direction {
 }
 
 /// Goes to the next or previous section and pauses there. Before the first section is the start. Returns false if
-/// there is no such section.
+/// an embed has no such section.
 pub fn go_to_section(page: Page, direction: Direction) -> bool {
     let forward = direction == Direction::Forward;
+    let has_sections = page.read(|playback| sections_ahead(playback.run()));
+    let has_marks = page.scenario().actions().any(|action| matches!(action, Action::Mark(_)));
+    if !page.is_embed && !(if forward { has_sections } else { has_marks }) {
+        go_to_turning_point(page, direction);
+        return true;
+    }
     page.pause();
 
-    let is_last = forward && !page.read(|playback| sections_ahead(playback.run()));
+    let is_last = forward && !has_sections;
     let is_first = !forward && page.now() == Time::ZERO;
     if page.is_embed && (is_last || is_first) {
         // The slide deck around the embed takes over.
-        return false;
-    }
-    if is_last {
-        page.inform(texts::NO_SECTION, texts::SECTIONS_ARE);
         return false;
     }
 
@@ -76,10 +81,28 @@ pub fn go_to_section(page: Page, direction: Direction) -> bool {
     true
 }
 
+/// Goes to the next or previous turning point. After the last one the run plays on, and before the first is the start.
+fn go_to_turning_point(page: Page, direction: Direction) {
+    let find =
+        if direction == Direction::Forward { Playback::next_turning_point } else { Playback::previous_turning_point };
+    match (page.read(find), direction) {
+        (Some(event), _) => page.seek_event(event),
+        (None, Direction::Forward) => page.play(),
+        (None, Direction::Back) => {
+            page.pause();
+            page.seek(Time::ZERO);
+        }
+    }
+}
+
 /// Starts or ends presentation mode. A run with stops is presented in the viewer, unless it is an experiment.
 pub fn toggle(page: Page) {
     let starts = page.layout.get_untracked() != Layout::Present;
     let afterwards = &page.state::<SandboxAfterwards>().0;
+
+    if starts && !page.keep_typed_captions() {
+        return;
+    }
 
     if starts && presents_as_story(page) {
         open_viewer(page, page.read(|playback| playback.stops_passed()));
@@ -107,6 +130,9 @@ fn presents_as_story(page: Page) -> bool {
 
 /// Presents the story of the editor from its beginning.
 pub fn present_story(page: Page) {
+    if !page.keep_typed_captions() {
+        return;
+    }
     open_viewer(page, 0);
     page.present(true);
 }

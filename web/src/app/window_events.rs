@@ -1,4 +1,5 @@
 //! The listeners on the window: keyboard shortcuts, and the click outside a popover that closes it.
+//! `clicker.rs` takes its keys first.
 
 use leptos::web_sys::{Element, KeyboardEvent};
 
@@ -9,7 +10,9 @@ use crate::saved::offer_view;
 use crate::state::app_state::Page;
 use crate::state::keymap::{self, Command};
 
-const TEXT_FIELDS: &str = "textarea, [contenteditable], input:not([type=range], [type=checkbox], [type=radio])";
+/// The selector of the fields in which a user types.
+pub(super) const TEXT_FIELDS: &str =
+    "textarea, [contenteditable], input:not([type=range], [type=checkbox], [type=radio])";
 
 /// Handles a key that is pressed anywhere.
 pub fn handle_key(page: Page, event: &KeyboardEvent) {
@@ -30,17 +33,13 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     page.dialog.set_if_new(None);
     let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
 
-    // A presenter's clicker must go on to the next slide, whichever control of an embed has the focus.
-    let is_clicker = page.is_embed && matches!(command, Command::NextSection | Command::PreviousSection);
-    let works_in_fields = is_clicker || pressed == "Escape";
-    let is_typing = !works_in_fields && target.as_ref().is_some_and(|target| is_for_field(target, command));
+    let is_typing = pressed != "Escape" && target.as_ref().is_some_and(|target| is_for_field(target, command));
     let activates_control = pressed == " " && target.as_ref().is_some_and(is_activated_by_space);
     if is_typing || key_settings::is_off(page, &pressed) || activates_control {
         return;
     }
 
-    let has_effect = page.command(command);
-    if has_effect || is_clicker {
+    if page.command(command) {
         event.prevent_default();
     }
 }

@@ -289,9 +289,11 @@ fn ContinueButton() -> impl IntoView {
         _ => t(page.lesson.with_some(|lesson| continue_label(lesson, page.is_embed))),
     };
     let is_primary = move || !page.is_between_stops.get() && !offers_control_run(page);
+    // Skipping the motion and continuing both only move on.
+    let command = move || (page.is_between_stops.get() || words() == t(common::CONTINUE)).then_some("next");
 
     view! {
-        <button id=CONTINUE class:primary=is_primary on:click=move |_| advance(page, None)>
+        <button id=CONTINUE data-command=command class:primary=is_primary on:click=move |_| advance(page, None)>
             <When holds=adds_rule>
                 <small>{t(texts::NEW_RULE)}</small>
                 " "

@@ -32,6 +32,19 @@ pub fn on_window(event: &'static str, handler: impl FnMut(Event) + 'static) {
     listen(&browser::window(), event, Box::new(handler));
 }
 
+/// Calls a function for each event of the page before its target gets it, for as long as the page exists.
+pub fn intercept(event: &'static str, handler: Box<dyn Fn(Event)>) {
+    let handler: Closure<dyn FnMut(Event)> = Closure::new(move |event| untrack(|| handler(event)));
+    let _ = browser::window().add_event_listener_with_callback_and_bool(event, handler.as_ref().unchecked_ref(), true);
+    handler.forget();
+}
+
+/// Keeps an intercepted event from its target, and from the browser.
+pub fn swallow(event: &Event) {
+    event.prevent_default();
+    event.stop_propagation();
+}
+
 /// Calls a function for each event of a target while the current owner exists.
 pub fn listen(target: &EventTarget, event: &'static str, mut handler: Box<dyn FnMut(Event)>) {
     // The function does not subscribe to the signals that it reads.

@@ -9,6 +9,7 @@ pub(crate) mod events;
 pub(crate) mod scheduler;
 pub(crate) mod focus;
 pub(crate) mod press;
+pub(crate) mod double_click;
 pub(crate) mod signal;
 mod rows;
 pub(crate) mod flow;

@@ -9,6 +9,7 @@
 
 // Moving through time.
 mod transport;
+mod turning_points;
 mod drive;
 mod frame;
 mod pace;

@@ -99,14 +99,14 @@ fn is_at_end(page: Page) -> bool {
 fn NextButton() -> impl IntoView {
     let page = use_page();
 
-    let press = move |event: leptos::web_sys::MouseEvent| {
+    let press = move |_| {
         let has_moved = page.turn(StoryCommand::Next);
-        // A double click that skips the last motion must not leave the story.
-        let is_double_click = event.detail() >= 2;
-        if !has_moved && !page.embed_options.readonly && !is_double_click {
+        if !has_moved && !page.embed_options.readonly {
             experiment(page);
         }
     };
+    // All other labels only move on.
+    let command = move || (!is_at_end(page) && !shows_answer(page)).then_some("next");
 
     // Answering a question removes the focused button, so this one takes the focus.
     react(move || {
@@ -117,6 +117,7 @@ fn NextButton() -> impl IntoView {
     view! {
         <button
             id=NEXT
+            data-command=command
             class:primary=move || !is_moving(page) && !is_asking(page)
             aria-disabled=move || (is_at_end(page) && page.embed_options.readonly).to_string()
             on:click=press
@@ -133,7 +134,7 @@ fn next_label(page: Page) -> String {
         t("Skip the motion")
     } else if page.is_covered() {
         t("Start →")
-    } else if is_asking(page) && page.read(Playback::reveals_answer) {
+    } else if shows_answer(page) {
         t("Show the answer")
     } else if is_at_last_stop(page) {
         // The progress bar is full here, so the label must say that the run continues.
@@ -141,6 +142,11 @@ fn next_label(page: Page) -> String {
     } else {
         t("Next →")
     }
+}
+
+/// Returns true if the main button gives the answer to a question away.
+fn shows_answer(page: Page) -> bool {
+    !is_moving(page) && !page.is_covered() && is_asking(page) && page.read(Playback::reveals_answer)
 }
 
 /// Returns true while the run plays between two stops.

@@ -284,7 +284,7 @@ impl RunSlides<'_> {
 }
 
 /// Returns true for an event after which the cluster is in another situation.
-fn is_turning_point(what: &What) -> bool {
+pub fn is_turning_point(what: &What) -> bool {
     matches!(
         what,
         What::Decided(_, Note::Leads { .. } | Note::Truncates { .. })

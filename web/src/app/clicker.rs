@@ -1,0 +1,83 @@
+//! The keys of a presenter's clicker. Wherever the page is shown to an audience or moves by stops, they come before
+//! those of the control that has the focus, because a presenter cannot see which one that is.
+//!
+//! A clicker sends Page Down and Page Up, and B or "." for a blank screen.
+
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
+use leptos::web_sys::KeyboardEvent;
+
+use super::key_settings;
+use super::window_events::TEXT_FIELDS;
+use crate::dom::browser;
+use crate::dom::events::{intercept, swallow};
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::saved::offer_view;
+use crate::state::activity::Layout;
+use crate::state::app_state::Page;
+use crate::state::keymap::{self, Command};
+
+/// The attribute of the element `html` while the screen is blank.
+const BLANK: &str = "data-blank";
+
+/// Starts to handle the keys.
+pub fn listen(page: Page) {
+    intercept("keydown", Box::new(move |event| handle_key(page, event.unchecked_ref())));
+    intercept(
+        "click",
+        Box::new(|event| {
+            if end_blank_screen() {
+                swallow(&event);
+            }
+        }),
+    );
+
+    react(move || {
+        page.layout.track();
+        end_blank_screen();
+    });
+}
+
+fn handle_key(page: Page, event: &KeyboardEvent) {
+    let has_modifier = event.alt_key() || event.ctrl_key() || event.meta_key();
+    // An open dialog handles its own keys.
+    if has_modifier || event.key() == "Shift" || browser::find("dialog[open]").is_some() {
+        return;
+    }
+
+    // As in a slide show, the key that ends a blank screen does nothing else.
+    if end_blank_screen() {
+        return swallow(event);
+    }
+    if asks_for_blank_screen(page, event) {
+        browser::set(&browser::root(), BLANK, "");
+        return swallow(event);
+    }
+
+    let layout = page.layout.get_untracked();
+    let has_clicker =
+        page.is_embed || matches!(layout, Layout::Present | Layout::Viewer | Layout::Lesson | Layout::Answer);
+    if has_clicker
+        && let Some(command @ (Command::NextSection | Command::PreviousSection)) = keymap::command(&event.key(), false)
+    {
+        swallow(event);
+        offer_view::follow(page);
+        // The browser reports a closed dialog only with the next frame.
+        page.dialog.set_if_new(None);
+        page.command(command);
+    }
+}
+
+fn asks_for_blank_screen(page: Page, event: &KeyboardEvent) -> bool {
+    let pressed = event.key();
+    let is_presenting = page.layout.get_untracked() == Layout::Present && !page.is_embed;
+    let is_typing = browser::target(event).is_some_and(|target| browser::closest(&target, TEXT_FIELDS).is_some());
+    is_presenting && ["b", "B", "."].contains(&pressed.as_str()) && !is_typing && !key_settings::is_off(page, &pressed)
+}
+
+/// Shows the page again. Returns false if the screen was not blank.
+fn end_blank_screen() -> bool {
+    let was_blank = browser::root().has_attribute(BLANK);
+    browser::set_or_remove(&browser::root(), BLANK, None);
+    was_blank
+}
