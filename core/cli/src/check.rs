@@ -27,7 +27,9 @@ use raft_sim_explain::storyboard;
 use raft_sim_explain::verdict::Unexpected;
 use raft_sim_explain::warnings::{self as line_warnings, LineWarning};
 use raft_sim_scenario::document::DocumentKind;
-use raft_sim_scenario::{Action, Lines, Parsed};
+use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Lines, Parsed, text};
 use serde::Serialize;
 
 use crate::document::OpenDocument;
@@ -65,6 +67,9 @@ struct CheckedFile {
     verdict: FileVerdict,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<Warning>,
+    /// The names for its printed sentences. JSON keeps `S1`.
+    #[serde(skip)]
+    labels: Labels,
 }
 
 #[derive(Serialize)]
@@ -102,7 +107,7 @@ impl FileVerdict {
 struct CheckFailure {
     /// The line in the file; `None` if the whole run fails.
     line: Option<u32>,
-    text: String,
+    text: Text,
     at_us: u64,
 }
 
@@ -112,12 +117,12 @@ pub struct Warning {
     /// The line in the file; `None` if the whole run causes the warning.
     pub line: Option<u32>,
     /// The warning.
-    pub text: String,
+    pub text: Text,
 }
 
 impl From<LineWarning> for Warning {
     fn from(warning: LineWarning) -> Warning {
-        Warning { line: Some(warning.line), text: warning.text.into() }
+        Warning { line: Some(warning.line), text: warning.text }
     }
 }
 
@@ -126,11 +131,14 @@ impl Check {
     pub fn run(self, out: &mut Output) -> Outcome {
         let mut files = Vec::new();
         for file in self.files {
-            let (verdict, warnings) = match check(&file) {
+            let open = OpenDocument::read(&file);
+            let labels =
+                open.as_ref().map(|open| open.document.first_run().scenario.labels.clone()).unwrap_or_default();
+            let (verdict, warnings) = match open.and_then(|open| check(&open)) {
                 Ok(result) => result,
                 Err(errors) => (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new()),
             };
-            let checked = CheckedFile { file, verdict, warnings };
+            let checked = CheckedFile { file, verdict, warnings, labels };
             if !self.json {
                 checked.print(out)?;
             }
@@ -162,6 +170,7 @@ impl CheckedFile {
             }
             FileVerdict::Failed { failures } => {
                 for CheckFailure { line, text, at_us } in failures {
+                    let text = self.labels.named(text.clone());
                     writeln!(out, "FAILED  {file}{}: {text} (at {})", line_suffix(line), Time(*at_us))?;
                 }
             }
@@ -173,14 +182,14 @@ impl CheckedFile {
         }
 
         for Warning { line, text } in &self.warnings {
+            let text = self.labels.named(text.clone());
             writeln!(out, "warning {file}{}: {text}", line_suffix(line))?;
         }
         Ok(())
     }
 }
 
-fn check(file: &str) -> Result<(FileVerdict, Vec<Warning>), String> {
-    let open = OpenDocument::read(file)?;
+fn check(open: &OpenDocument) -> Result<(FileVerdict, Vec<Warning>), String> {
     let (verdict, mut warnings) = match open.document.kind() {
         DocumentKind::Level => (check_level(&open.game()?), Vec::new()),
         DocumentKind::Lesson => {
@@ -192,7 +201,7 @@ fn check(file: &str) -> Result<(FileVerdict, Vec<Warning>), String> {
             (check_lesson(&script), warnings)
         }
         _ if let Some(variant) = &open.variant => check_variant(variant),
-        _ => check_scenario(&open, &Loaded::of_scenario(&open)?),
+        _ => check_scenario(open, &Loaded::of_scenario(open)?),
     };
 
     let failing = line_warnings::failing(&open.document).into_iter().map(Warning::from).collect::<Vec<_>>();
@@ -227,7 +236,7 @@ fn check_scenario(open: &OpenDocument, loaded: &Loaded) -> (FileVerdict, Vec<War
     }
     if !is_over {
         let text = format!("not at its last step after {MAX_EVENTS} events");
-        failures.push(CheckFailure { line: None, text, at_us: run.world().now().0 });
+        failures.push(CheckFailure { line: None, text: text.into(), at_us: run.world().now().0 });
     }
     (FileVerdict::of(&run, failures), warnings)
 }
@@ -237,15 +246,20 @@ fn check_variant(variant: &Variant) -> (FileVerdict, Vec<Warning>) {
     let (run, _) = Run::played(variant.scenario.clone(), MAX_EVENTS);
     let text =
         format!("only safety is checked: the expectations of '#demo={}' need its own seed and size", variant.name);
-    let mut warnings = vec![Warning { line: None, text }];
+    let mut warnings = vec![Warning { line: None, text: text.into() }];
 
     let mut failures = Vec::new();
     for Unexpected { property, at, facts } in unexpected_violations(&run, &mut warnings) {
         let title = title(property);
         if variant.original.expects_violation(property) {
-            warnings.push(Warning { line: None, text: format!("{title} is violated, as in the original story") });
+            warnings
+                .push(Warning { line: None, text: format!("{title} is violated, as in the original story").into() });
         } else {
-            failures.push(CheckFailure { line: None, text: format!("{title} is violated: {facts}"), at_us: at.0 });
+            failures.push(CheckFailure {
+                line: None,
+                text: text!("{title} is violated: {facts}", title, facts),
+                at_us: at.0,
+            });
         }
     }
     (FileVerdict::of(&run, failures), warnings)
@@ -266,7 +280,7 @@ fn check_level(game: &Game) -> FileVerdict {
 fn check_lesson(script: &LessonScript) -> FileVerdict {
     let failure = |(at, claim): &(Time, LineMistake)| CheckFailure {
         line: Some(claim.line),
-        text: claim.text.to_string(),
+        text: claim.text.clone(),
         at_us: at.0,
     };
     let failures: Vec<_> = script.false_claims().iter().map(failure).collect();
@@ -300,7 +314,7 @@ fn texts_that_name_servers(parsed: &Parsed) -> Vec<Warning> {
                 let text = format!(
                     "\"stop {text}\" only shows the text \"{text}\": write \"crash {text}\" to stop the server"
                 );
-                warnings.push(Warning { line: Some(parsed.lines.action(step_index, action_index)), text });
+                warnings.push(Warning { line: Some(parsed.lines.action(step_index, action_index)), text: text.into() });
             }
         }
     }
@@ -316,7 +330,7 @@ fn names_server(word: &str) -> bool {
 fn unexpected_violations(run: &Run, warnings: &mut Vec<Warning>) -> Vec<Unexpected> {
     let order = run.world().linearize();
     if order == linearizability::Verdict::GaveUp {
-        warnings.push(Warning { line: None, text: order.to_string() });
+        warnings.push(Warning { line: None, text: order.text() });
     }
     run.unexpected_violations_given(&order)
 }
@@ -326,7 +340,12 @@ fn failures_of_run(run: &Run, violations: Vec<Unexpected>, lines: &Lines) -> Vec
     let violations = violations.into_iter().map(|Unexpected { property, at, facts }| {
         let title = title(property);
         let name = property.name();
-        let text = format!("{title} is violated: {facts} If the scenario is about this, add: expect violated {name}");
+        let text = text!(
+            "{title} is violated: {facts} If the scenario is about this, add: expect violated {name}",
+            title,
+            facts,
+            name
+        );
         CheckFailure { line: None, text, at_us: at.0 }
     });
     failed_steps.chain(violations).collect()
@@ -334,30 +353,30 @@ fn failures_of_run(run: &Run, violations: Vec<Unexpected>, lines: &Lines) -> Vec
 
 fn on_its_line(failure: &Failure, lines: &Lines) -> CheckFailure {
     let line = failure.line(lines);
-    CheckFailure { line: Some(line), text: failure.what.clone(), at_us: failure.at.0 }
+    CheckFailure { line: Some(line), text: failure.text.clone(), at_us: failure.at.0 }
 }
 
 fn warnings_of_run(run: &Run, lines: &Lines) -> Vec<Warning> {
     let mut warnings = Vec::new();
     for Late { step, due, at } in run.late() {
         let text = format!("the step at {due} happens at {at}: the step before it took longer");
-        warnings.push(Warning { line: Some(lines.trigger(*step)), text });
+        warnings.push(Warning { line: Some(lines.trigger(*step)), text: text.into() });
     }
 
     let world = run.world();
     if !world.checker().violations().is_empty()
         && let Some(cause) = start_lines::missing_votes(run.scenario())
     {
-        warnings.push(Warning { line: None, text: cause.into() });
+        warnings.push(Warning { line: None, text: cause });
     }
     if let Some(cause) = world.unstable() {
-        warnings.push(Warning { line: None, text: stalls::unstable(&cause).into() });
+        warnings.push(Warning { line: None, text: stalls::unstable(&cause) });
     }
     if let Some((server, entries)) = world.refused_load() {
-        warnings.push(Warning { line: None, text: stalls::refuses_load(server, entries).into() });
+        warnings.push(Warning { line: None, text: stalls::refuses_load(server, entries) });
     }
     if world.full_since().is_some() {
-        warnings.push(Warning { line: None, text: stalls::drops_surplus().into() });
+        warnings.push(Warning { line: None, text: stalls::drops_surplus() });
     }
     warnings
 }

@@ -94,6 +94,7 @@ impl Run {
         let open = self.input.open()?;
         let loaded = self.of_lesson.load(&open)?;
         for Warning { line, text } in warnings_of_text(&open, &loaded) {
+            let text = loaded.story.labels.named(text);
             match line {
                 Some(line) => note(format!("line {line}: {text}")),
                 None => note(text),

@@ -142,7 +142,8 @@ pub fn stalled_run(rules: &[EditedRule]) -> Option<Scenario> {
 fn violation(run: &Run) -> Option<Step> {
     let first = first_violation(run.world())?;
     let all = run.unexpected_violations();
-    let facts = all.iter().find(|unexpected| unexpected.property == first).map(|unexpected| unexpected.facts.clone());
+    let facts =
+        all.iter().find(|unexpected| unexpected.property == first).map(|unexpected| unexpected.facts.as_str().into());
     let actions = facts.map(Action::Note).into_iter().chain(expected(&all)).collect();
     Some(Step { trigger: Trigger::At(run.world().now()), actions })
 }

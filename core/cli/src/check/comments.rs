@@ -5,7 +5,7 @@ use super::Warning;
 
 /// Returns the warnings about all lines of a text.
 pub fn warnings(source: &str) -> Vec<Warning> {
-    let warning = |(number, line)| Some(Warning { line: Some(number), text: misplaced_number(line)? });
+    let warning = |(number, line)| Some(Warning { line: Some(number), text: misplaced_number(line)?.into() });
     (1..).zip(source.lines()).filter_map(warning).collect()
 }
 

@@ -13,19 +13,19 @@ pub fn warnings(document: &Document, run: &Scenario) -> Vec<Warning> {
     let mut warnings = Vec::new();
     for server in (1..=MAX_SERVER_NUMBER).map(ServerId) {
         if let Some(text) = name_warning(run, server) {
-            warnings.push(Warning { line: line_of(document, "name", &server.to_string()), text });
+            warnings.push(Warning { line: line_of(document, "name", &server.to_string()), text: text.into() });
         }
     }
 
     for rule in run.rules.iter().map(|edited| edited.rule) {
         if let Some(advice) = rule.missing_setting(&run) {
             let text = format!("rule {}: {advice}", rule.name());
-            warnings.push(Warning { line: line_of(document, "rule", rule.name()), text });
+            warnings.push(Warning { line: line_of(document, "rule", rule.name()), text: text.into() });
         }
     }
 
     if let Some(reason) = start_lines::objection(&run) {
-        warnings.push(Warning { line: None, text: reason.at_start().into() });
+        warnings.push(Warning { line: None, text: reason.at_start() });
     }
     warnings
 }

@@ -14,5 +14,5 @@ pub fn warning(loaded: &Loaded, run: &Run) -> Option<Warning> {
 
     let line = late_stop(&loaded.story)?;
     let text = format!("no reader reaches this stop: the viewer ends a story after {MAX_STORY_EVENTS} events");
-    Some(Warning { line: Some(loaded.lines.action(line.step, line.action)), text })
+    Some(Warning { line: Some(loaded.lines.action(line.step, line.action)), text: text.into() })
 }

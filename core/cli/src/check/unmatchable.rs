@@ -13,7 +13,7 @@ pub fn warnings(Parsed { scenario, lines }: &Parsed) -> Vec<Warning> {
                 action
                 && let Some(text) = unsent_kind(scenario, select)
             {
-                warnings.push(Warning { line: Some(lines.action(step_index, action_index)), text });
+                warnings.push(Warning { line: Some(lines.action(step_index, action_index)), text: text.into() });
             }
         }
     }

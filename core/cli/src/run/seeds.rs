@@ -19,6 +19,7 @@ use raft_library::variant::ignore_story_expectations;
 use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Sample, Spread, Summary, WRITE_LATENCIES, csv};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, decode};
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::units::length;
 use serde::Serialize;
 
@@ -72,7 +73,7 @@ impl Run {
         } else if self.json {
             writeln!(out, "{}", serde_json::to_string(&SeedResults::new(&samples, &summary, &links))?)?;
         } else {
-            out.write_all(as_text(&samples, &summary, &links).as_bytes())?;
+            out.write_all(as_text(&samples, &summary, &links, &loaded.story.labels).as_bytes())?;
         }
         Ok(verdict(summary.is_well()))
     }
@@ -199,7 +200,7 @@ impl<'a> SeedResults<'a> {
     }
 }
 
-fn as_text(samples: &[Sample], summary: &Summary, links: &Links) -> String {
+fn as_text(samples: &[Sample], summary: &Summary, links: &Links, labels: &Labels) -> String {
     let total = summary.runs;
     let mut lines = vec![heading(samples), String::new()];
     lines.extend(table(summary));
@@ -211,8 +212,8 @@ fn as_text(samples: &[Sample], summary: &Summary, links: &Links) -> String {
     if summary.violations.is_empty() {
         lines.push("No safety property is violated.".to_owned());
     }
-    lines.extend(summary.violations.iter().map(|violation| violation.sentence(total).into()));
-    lines.extend(summary.problems.iter().map(|problem| problem.sentence(total).into()));
+    lines.extend(summary.violations.iter().map(|violation| labels.named(violation.sentence(total)).into()));
+    lines.extend(summary.problems.iter().map(|problem| labels.named(problem.sentence(total)).into()));
 
     lines.push(String::new());
     for seed in notable_seeds(summary) {

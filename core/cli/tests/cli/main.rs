@@ -14,6 +14,7 @@ mod lab;
 mod load;
 mod logs;
 mod manual;
+mod names;
 mod random_classes;
 mod seeds;
 mod sizes;

@@ -1,7 +1,5 @@
 //! The verdict on a finished run, in addition to the expectations of its scenario.
 
-use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::Time;
@@ -19,7 +17,7 @@ pub struct Unexpected {
     /// The time at which the violation was found.
     pub at: Time,
     /// The conflicting facts as a sentence.
-    pub facts: String,
+    pub facts: Text,
 }
 
 impl Run {
@@ -37,14 +35,18 @@ impl Run {
         for violation in world.checker().violations() {
             let property = violation.property();
             if !scenario.expects_violation(property) && !unexpected.iter().any(|known| known.property == property) {
-                unexpected.push(Unexpected { property, at: violation.at, facts: conflict(&violation.clash).into() });
+                unexpected.push(Unexpected { property, at: violation.at, facts: conflict(&violation.clash) });
             }
         }
 
         // The checker does not watch linearizability, which needs a search through the whole history.
         let property = SafetyProperty::Linearizability;
         if !scenario.expects_violation(property) && matches!(order, linearizability::Verdict::Broken(_)) {
-            unexpected.push(Unexpected { property, at: world.now(), facts: format!("{order}.") });
+            unexpected.push(Unexpected {
+                property,
+                at: world.now(),
+                facts: text!("{verdict}.", verdict = order.text()),
+            });
         }
         unexpected
     }

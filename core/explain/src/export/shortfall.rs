@@ -13,7 +13,7 @@ use super::Until;
 /// Returns a warning if a scenario fails before the end of its export, or exceeds the budget of events.
 pub fn shortfall(scenario: Arc<Scenario>, until: Until, budget: usize) -> Option<Text> {
     let mut trace = Trace::silent();
-    let mut position = RunByMove::new(Run::new(scenario, &mut trace));
+    let mut position = RunByMove::new(Run::new(scenario.clone(), &mut trace));
 
     loop {
         let run = position.run();
@@ -26,7 +26,7 @@ pub fn shortfall(scenario: Arc<Scenario>, until: Until, budget: usize) -> Option
         };
 
         if is_reached || position.next_due().is_none() || !run.failures().is_empty() {
-            return failure_warning(run.failures());
+            return failure_warning(run.failures()).map(|warning| scenario.labels.named(warning));
         }
         if events >= budget as u64 {
             return Some(text!("The run is too long, so the export ends before it does."));
