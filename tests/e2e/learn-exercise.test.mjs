@@ -1,10 +1,15 @@
 // Exercises: the task stays in view, and the page says when its goal is reached or a limit is exceeded.
 
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, goTo, openAction, pause, scenario, state, until } from "./lib/play.mjs";
+import { examples, manual } from "./lib/manual.mjs";
+import { settled } from "./lib/place.mjs";
+import { button, command, goTo, pause, raftlab, scenario, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -63,7 +68,9 @@ test("the link for students starts the exercise anew, and the whole task is in v
 test("an observation: a moment gets a caption, also in the past", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"], hash: "#demo=observed-crash&in=tools" });
   const caption = page.getByRole("main").getByRole("textbox", { name: "Caption" });
-  assert.equal(await caption.count(), 0, "the exercise's own steps come first");
+  await caption.waitFor();
+  await at(page, 0);
+  await caption.waitFor({ state: "detached" });
   await at(page, 1_000_000);
   await page.keyboard.press("w");
   await at(page, 2_000_000);
@@ -105,9 +112,9 @@ test("more than an exercise allows is said at once", async (t) => {
   await button(page, "Crash leader").click();
   await page.getByRole("main").getByText(/is not allowed\. This exercise allows only: 0 crashes/).waitFor();
   await page.keyboard.press("Home");
-  await openAction(page, "Write or read …");
-  await button(page.getByRole("dialog", { name: "Write" }), "Write").click();
-  await page.getByRole("main").getByText(/^This run does not count/).waitFor();
+  await page.keyboard.press("w");
+  await page.getByText(/^The steps of the exercise come first/).first().waitFor();
+  assert.match(await scenario(page), /\nat 1s crash leader\n$/);
 });
 
 test("what a scenario says before anything happens waits for the reader", async (t) => {
@@ -118,4 +125,106 @@ test("what a scenario says before anything happens waits for the reader", async 
   assert.deepEqual([there.playing, there.t], [false, 0]);
   await button(page, "Continue").click();
   await until(page, "it goes on", (now) => now.playing && now.t > 0);
+});
+
+const hashOf = (link) => link.slice(link.indexOf("#"));
+const result = (page, words) => page.getByRole("main").getByText(words).first().waitFor({ timeout: 60_000 });
+
+/** Reloads the page once its URL has the present run. */
+async function reload(page) {
+  await settled(page);
+  await page.reload();
+}
+
+/** Returns the link in a field of the open share dialog, and closes it. */
+async function takeLink(page, name) {
+  const link = await page.getByRole("textbox", { name }).inputValue();
+  await page.keyboard.press("Escape");
+  return link;
+}
+
+/** Returns the table of `raftlab grade`, whose exit code is 1 if a solution is wrong. */
+function grade(t, exercise, list) {
+  const folder = mkdtempSync(join(tmpdir(), "exercise-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "exercise.raft"), exercise);
+  writeFileSync(join(folder, "class.csv"), list);
+  try {
+    return raftlab("grade", "--csv", join(folder, "exercise.raft"), join(folder, "class.csv"));
+  } catch (error) {
+    return error.stdout;
+  }
+}
+
+test("a teacher's own exercise is handed out, solved rightly and wrongly, reloaded, handed in and graded", async (t) => {
+  const [exercise] = examples("docs/authoring.md");
+  const teacher = await openPage(t, { hash: `#text=${encodeURIComponent(exercise)}` });
+  await button(teacher, /^Share$/).click();
+  const hash = hashOf(await takeLink(teacher, "The exercise for your students"));
+  const cutOff = async (page, role) => {
+    await page.getByRole("button", { name: new RegExp(`^S\\d .*${role}`) }).first().click();
+    await button(page, "Cut its links").click();
+  };
+
+  const ada = await openPage(t, { hash, reducedMotion: "reduce" });
+  await ada.getByText("Explain this moment in your solution").click();
+  await ada.getByRole("textbox", { name: "Caption" }).pressSequentially("The leader will not notice.");
+  await cutOff(ada, "leader");
+  await button(ada, "Let time run").click();
+  await result(ada, /^You reached the goal/);
+  await pause(ada);
+  await reload(ada);
+  await button(ada, "Share as your solution").click();
+  const right = await takeLink(ada, /^Your solution/);
+
+  const ben = await openPage(t, { hash });
+  await cutOff(ben, "leader");
+  await cutOff(ben, "follower");
+  await result(ben, /is not allowed/);
+  await command(ben, "seek", { t: 3_000_000 });
+  await reload(ben);
+  await result(ben, /is not allowed/);
+  await ben.keyboard.press("s");
+  assert.match(await ben.locator("#share-verdict").innerText(), /allows only: 1 partition/);
+  await axe(ben);
+  const wrong = await takeLink(ben, /^Your attempt/);
+  await button(ben, "Start over").click();
+  await button(ben, "Let time run").waitFor();
+  assert.match(await scenario(ben), /Make a second server the leader\.\n$/);
+
+  await result(await openPage(t, { hash: hashOf(wrong) }), /is not allowed/);
+  const table = grade(t, exercise, `name,link\nAda,${right}\nBen,${wrong}\n`);
+  assert.match(table, /Ada,.*\bsolved,.*The leader will not notice\./);
+  assert.match(table, /Ben,.*over-budget/);
+});
+
+test("a solution without a given line continues the built-in exercise, and is stored as done", async (t) => {
+  const [solution] = manual("tests/exercises/observed-crash.txt").split("\n");
+  const page = await openPage(t, { hash: `${solution}&at=2s&of=observed-crash&in=tools` });
+  await result(page, /^You reached the goal/);
+  await page.waitForFunction(() => localStorage["raft-playground.done"]?.includes("observed-crash"));
+  await button(page, "Start over").click();
+  await button(page, "Let time run").waitFor();
+  assert.match(await scenario(page), /\ngiven 1 \d+\nwhen commit = 1 on all stop [^\n]+\n$/);
+});
+
+test("the link to a right rule shows that rule and its verdict", async (t) => {
+  const page = await openPage(t, { hash: "#demo=majority", reducedMotion: "reduce" });
+  await page.locator("#rule-answer").fill("voters/2+1");
+  await page.locator("#rule-answer").press("Enter");
+  await page.locator("#rule-step").getByRole("button", { name: /^Share/ }).click();
+  const recipient = await openPage(t, { hash: hashOf(await takeLink(page, /^Your solution/)) });
+  await result(recipient, /majority = voters ?\/ ?2 ?\+ ?1” gives the paper's answers/);
+  assert.equal(await recipient.getByText(/guarantees may not hold/).count(), 0);
+});
+
+test("on a phone, the whole task and its field are in view", async (t) => {
+  const page = await openPage(t, { hash: "#demo=observed-crash", viewport: { width: 390, height: 844 } });
+  const field = page.getByRole("textbox", { name: "Caption" });
+  await field.waitFor();
+  const [inner, outer] = [await field.boundingBox(), await page.locator(".exercise-task").boundingBox()];
+  assert.ok(inner.y + inner.height <= outer.y + outer.height, "the field is not cut off");
+  assert.equal(await page.locator(".exercise-task").evaluate((task) => task.scrollHeight - task.clientHeight), 0);
+  const [tools, stage] = [await button(page, "All tools").boundingBox(), await page.getByRole("main").boundingBox()];
+  assert.ok(tools.y + tools.height <= stage.y + stage.height + 1, "the buttons under the picture are in view too");
 });

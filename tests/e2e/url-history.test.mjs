@@ -78,7 +78,6 @@ test("the home page has real links, Back and the logo return to it, and the titl
 test("the text of a stop survives a reload after an action at this stop", async (t) => {
   const page = await visit(t, "#demo=even-votes&in=tools");
   const text = page.locator("#stop-says", { hasText: "Cause a split vote" });
-  await command(page, "play");
   await text.waitFor();
   await page.keyboard.press("w");
   await page.waitForURL(/#s2\./);

@@ -2,6 +2,7 @@
 // The run of the home page is no promise: the rows that show it have the present one.
 // `#logs=` has the same answers on the whiteboard, and a rule to write has the frame of an exercise.
 // The bare link to a run with stops opens the viewer. The sandbox had the title "Free play".
+// Outside an embed, an exercise opens at its first stop, and its row has the start of that run.
 // The heading of a chapter counted only the chapters of part one.
 
 import assert from "node:assert/strict";
@@ -10,7 +11,7 @@ import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { eventually, place } from "./lib/place.mjs";
-import { button } from "./lib/play.mjs";
+import { button, command } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
 import { loadAnew, typeOver } from "./lib/reuse.mjs";
 import { serveSite } from "./lib/server.mjs";
@@ -39,6 +40,11 @@ test("each released form of URL opens the same place at the same moment", { time
       if (isEmbed || needsStart || !loadedForms.has(formOf(url))) await loadAnew(page, openPage.server.url(url));
       else await typeOver(page, url);
       loadedForms.add(formOf(url));
+      if (expected.name.startsWith("Exercise:") && expected.t === 0 && !url.startsWith("?")) {
+        await page.getByText(expected.name).first().waitFor();
+        await button(page, "Let time run").waitFor();
+        await command(page, "seek", { t: 0 });
+      }
       assert.deepEqual(await eventually(() => place(page), expected), expected);
     });
   }

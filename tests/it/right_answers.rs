@@ -246,6 +246,36 @@ fn a_run_that_skips_a_part_of_its_task_is_no_solution() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
+#[test]
+fn a_copy_keeps_the_demands_of_its_exercise() {
+    for (name, steps, words) in SHORTCUTS {
+        let text = crate::tidy::text(&format!("core/library/scenarios/exercises/{name}.raft"));
+        let renamed = text.replace("title Exercise", "title Homework");
+        // Copies of 0.1.13 have no `with`, and keep either the title, or the seed and the steps.
+        let without_demands = |text: &str| {
+            let mut copy = parse(text).expect("a scenario").scenario;
+            copy.goals.iter_mut().for_each(|goal| goal.demand = None);
+            raft_sim::scenario::format(&copy)
+        };
+
+        for copy in [without_demands(&text), without_demands(&renamed), renamed] {
+            let exercise = Exercise::new(parse(&copy).expect("a scenario").scenario).expect("a goal");
+            let verdict = exercise.grade_text(&format!("{copy}{steps}\n")).verdict;
+            assert!(verdict.to_string().contains(words), "{copy}{steps}\n{verdict}");
+        }
+    }
+}
+
+#[test]
+fn a_copy_with_another_title_and_seed_still_needs_the_crash() {
+    let text = crate::tidy::text("core/library/scenarios/exercises/observed-crash.raft");
+    let copy = text.replace("title Exercise", "title Homework").replace("seed 8", "seed 21");
+    let exercise = Exercise::new(parse(&copy).expect("a scenario").scenario).expect("a goal");
+    let word =
+        |action| exercise.grade_text(&format!("{copy}after 1ms write x=1\nwhen C1 got ok {action}")).verdict.word();
+    assert_eq!([word("crash leader"), word("timeout follower")], ["solved", "not-reached"]);
+}
+
 /// A rule can be written in many ways.
 #[test]
 fn each_rule_to_write_is_accepted_in_ten_forms() {

@@ -3,7 +3,8 @@
 //! The goal is a condition that the run reaches, or a rule of Raft that the reader writes.
 //!
 //! A solution is the unchanged scenario of the exercise with further steps. [`Exercise::grade`] needs only the exercise
-//! and the solution, so everyone gets the same verdict. Solutions are untrusted: each is read completely or refused,
+//! and the solution, so everyone gets the same verdict. It never trusts what a solution says about its exercise, whereas
+//! the page has only that: see [`Verdict::of_attempt`]. Solutions are untrusted: each is read completely or refused,
 //! compared with the exercise before it runs, and limited to [`MOST_EVENTS`].
 
 mod demands;
@@ -24,8 +25,7 @@ use raft_sim_engine::world::run::{PATIENCE, Run};
 use raft_sim_scenario::budget::{Budget, Fault};
 use raft_sim_scenario::rule::{Comparison, Rule};
 use raft_sim_scenario::{
-    Action, Answers, Change, Lines, Predicate, Scenario, Set, Step, Trigger, format_action, format_predicate,
-    format_step,
+    Action, Change, Lines, Predicate, Scenario, Set, format_action, format_predicate, format_step,
 };
 
 use demands::Demands;
@@ -106,6 +106,8 @@ pub enum Difference {
     Added(String),
     /// This step of the exercise is missing or changed.
     Step(String),
+    /// The run does not fit its own `given` line.
+    Given,
 }
 
 /// A graded solution.
@@ -130,11 +132,16 @@ impl Graded {
 }
 
 impl Exercise {
-    /// Returns the exercise of a scenario, or `None` if it has no goal.
+    /// Returns the exercise of a scenario, or `None` if it has no goal. Steps after the given ones are left out.
     pub fn new(scenario: Scenario) -> Option<Exercise> {
+        if !scenario.is_exercise() {
+            return None;
+        }
+
+        let mut scenario = scenario.with_implied_demands();
+        scenario.steps.truncate(scenario.given_steps());
         let setup = required_header(&scenario, &scenario.rules_to_write);
-        let has_goal = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
-        has_goal.then_some(Exercise { scenario, setup })
+        Some(Exercise { scenario, setup })
     }
 
     /// The scenario.
@@ -167,7 +174,7 @@ impl Exercise {
             Some(part) => Verdict::Other(Difference::Added(part)),
             None => self.judge(&solution, lines),
         };
-        let run = (solution.steps.len() > self.scenario.steps.len()).then(|| normalised_text(&solution));
+        let run = (solution.steps.len() > self.scenario.steps.len()).then(|| solution.normalised_text());
         let written = Written::of(&self.scenario, &solution);
         Graded { author: solution.author, verdict, run, written }
     }
@@ -177,7 +184,15 @@ impl Exercise {
         written::questions(&self.scenario).map(|(question, _)| question.to_string()).collect()
     }
 
-    /// Judges a run.
+    /// Judges a run by its text, which its link contains.
+    pub fn judge_run(&self, run: &Scenario) -> Verdict {
+        match raft_sim_scenario::parse(&raft_sim_scenario::format(run)) {
+            Ok(parsed) => self.judge(&parsed.scenario, &parsed.lines),
+            Err(mistake) => Verdict::Unreadable(LinkError::Scenario(mistake)),
+        }
+    }
+
+    /// Judges a run. `lines` are its line numbers, for the verdict.
     pub fn judge(&self, solution: &Scenario, lines: &Lines) -> Verdict {
         if let Some(difference) = self.header_difference(solution).or_else(|| self.step_difference(solution)) {
             return Verdict::Other(difference);
@@ -221,7 +236,8 @@ impl Exercise {
 
     fn step_difference(&self, solution: &Scenario) -> Option<Difference> {
         for (index, step) in self.scenario.steps.iter().enumerate() {
-            let is_kept = solution.steps.get(index).is_some_and(|theirs| without_texts(theirs) == without_texts(step));
+            let is_kept =
+                solution.steps.get(index).is_some_and(|theirs| theirs.without_texts() == step.without_texts());
             if !is_kept {
                 return Some(Difference::Step(format_step(step).trim_end().replace("\n ", " /")));
             }
@@ -305,7 +321,7 @@ impl Exercise {
         let predicate: &Predicate = &self.scenario.goals[goal].predicate;
         let condition = format_predicate(predicate);
         let (wanted, found) = match progress.demands.unmet(goal, run.world()) {
-            Some(demand) => (format!("{condition}, {}", demand.wanted()), demand.found().into()),
+            Some(demand) => (format!("{condition}, {}", demands::wanted(demand)), demands::found(demand)),
             None => (condition, run.world().finding(predicate).into()),
         };
 
@@ -329,61 +345,9 @@ struct GoalProgress {
     demands: Demands,
 }
 
-/// Returns a step with empty texts. Solutions of an exercise stay valid when its texts change.
-fn without_texts(step: &Step) -> Step {
-    let mut step = step.clone();
-    step.set_pointer(None);
-    step.actions.retain(|action| !matches!(action, Action::Because(_) | Action::PointMessages(_)));
-    for action in &mut step.actions {
-        if let Action::Note(text) | Action::Stop { caption: text, .. } | Action::Mark(text) = action {
-            text.clear();
-        }
-        remove_answer(action);
-    }
-    step
-}
-
-/// Removes the reader's answer from a question.
-fn remove_answer(action: &mut Action) {
-    if let Action::Ask(quiz) = action
-        && let Answers::Text(answer) = &mut quiz.answers
-    {
-        answer.clear();
-    }
-}
-
-/// Returns the lines of a header that a solution must keep. It may change its title, author, text and the rules in
-/// `free`. Its goals and limits are ignored, so a solution stays valid when those of the exercise change.
+/// Returns the lines of a header that a solution must keep. The rules in `free` are the reader's.
 fn required_header(scenario: &Scenario, free: &[Rule]) -> Vec<String> {
-    let mut header = Scenario { steps: Vec::new(), ..scenario.clone() };
-    header.rules.retain(|edited| !free.contains(&edited.rule));
-    normalised_text(&header).lines().map(ToString::to_string).collect()
-}
-
-/// Returns the text of a scenario without title, author, labels, texts, goals, limits, notes and answers.
-fn normalised_text(scenario: &Scenario) -> String {
-    let mut bare = Scenario { title: String::new(), author: None, lang: None, ..scenario.without_labels() };
-    bare.about.clear();
-    bare.goals.clear();
-    bare.allow = None;
-
-    for step in &mut bare.steps {
-        step.actions.retain(|action| !action.is_remark() || matches!(action, Action::Ask(_) | Action::Expect { .. }));
-        for action in &mut step.actions {
-            remove_answer(action);
-        }
-    }
-
-    // A time without actions matters only if the next step counts from it.
-    let mut steps = core::mem::take(&mut bare.steps).into_iter().peekable();
-    while let Some(step) = steps.next() {
-        let is_only_time = step.actions.is_empty() && matches!(step.trigger, Trigger::At(_));
-        let next_is_relative = steps.peek().is_some_and(|next| matches!(next.trigger, Trigger::After(_)));
-        if !is_only_time || next_is_relative {
-            bare.steps.push(step);
-        }
-    }
-    raft_sim_scenario::format(&bare)
+    scenario.required_header(free).lines().map(ToString::to_string).collect()
 }
 
 /// Returns the option of a link that overrides the seed or the number of servers of its scenario.
@@ -406,6 +370,18 @@ fn spend(left: &mut Budget, allowed: Option<Budget>, action: &Action) -> Result<
 }
 
 impl Verdict {
+    /// Judges a run by the exercise that it describes itself. Returns `None` if it has no goal.
+    pub fn of_attempt(run: &Scenario) -> Option<Verdict> {
+        let exercise = Exercise::new(run.clone())?;
+        let is_intact = run.given.is_none_or(|given| run.fits(given));
+        Some(if is_intact { exercise.judge_run(run) } else { Verdict::Other(Difference::Given) })
+    }
+
+    /// Returns true if the goal is reached at this time or earlier.
+    pub fn is_solved_by(&self, now: Time) -> bool {
+        if let Verdict::Solved(at) = self { *at <= now } else { self.is_solved() }
+    }
+
     /// Returns true if the goal is reached.
     pub fn is_solved(&self) -> bool {
         matches!(self, Verdict::Solved(_) | Verdict::RulesRight)
@@ -439,6 +415,7 @@ impl fmt::Display for Verdict {
             Verdict::Other(Difference::Step(step)) => {
                 write!(f, "the step `{step}` of the exercise is missing or changed: add your steps after it")
             }
+            Verdict::Other(Difference::Given) => f.write_str("the header or a given step of the exercise is changed"),
             Verdict::Forbidden { line, action } => {
                 write!(f, "line {line}: `{action}`: settings must stay as in the exercise")
             }

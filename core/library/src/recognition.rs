@@ -6,11 +6,12 @@
 mod captions;
 mod titles;
 
+use raft_sim_scenario::hasher::stable_hash as hash;
 use raft_sim_scenario::{Scenario, format, format_action, parse};
 
 use crate::scenarios::{self, Shipped};
 pub use captions::has_library_captions;
-pub use titles::{name_by_title, name_by_title_hash};
+pub use titles::{exercise_by_title, name_by_title, name_by_title_hash};
 
 const WORDINGS: &str = include_str!("../wordings.txt");
 
@@ -82,14 +83,4 @@ pub fn wording(scenario: &Scenario) -> Vec<u32> {
     let actions = scenario.actions();
     let remarks = actions.filter(|action| action.is_remark() && !action.chooses_messages()).map(format_action);
     [scenario.title.clone(), header].into_iter().chain(remarks).map(|text| hash(text.as_bytes())).collect()
-}
-
-/// FNV-1a. Unlike the digests of runs it is stored, so it must never change.
-const fn hash(mut text: &[u8]) -> u32 {
-    let mut hash: u32 = 0x811c_9dc5;
-    while let [byte, rest @ ..] = text {
-        hash = (hash ^ *byte as u32).wrapping_mul(0x0100_0193);
-        text = rest;
-    }
-    hash
 }

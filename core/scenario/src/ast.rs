@@ -17,6 +17,7 @@ use super::rule::{EditedRule, Rule};
 pub use super::settings::{Change, Network, Reads, Replication, Scope, Set};
 use crate::bugs::Bug;
 use crate::clock::Pace;
+use crate::exercise::{Demand, Given};
 use crate::labels::Labels;
 use crate::operation::{ClientId, Operation};
 use crate::pointer::Pointer;
@@ -63,6 +64,8 @@ pub struct Scenario {
     pub rules_to_write: Vec<Rule>,
     /// The allowed actions; everything if there is no limit.
     pub allow: Option<Budget>,
+    /// The steps that the exercise gives; all steps if there is no such line.
+    pub given: Option<Given>,
     /// The names of its servers, and its look.
     pub labels: Labels,
     /// The steps.
@@ -76,6 +79,8 @@ pub struct Scenario {
 pub struct Goal {
     /// The condition.
     pub predicate: Predicate,
+    /// The demand that must be met too.
+    pub demand: Option<Demand>,
     /// The time limit after the previous goal or after the given steps; 60 simulated seconds by default.
     pub within: Option<Time>,
 }

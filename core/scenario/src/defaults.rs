@@ -32,6 +32,7 @@ impl Default for Scenario {
             goals: Vec::new(),
             rules_to_write: Vec::new(),
             allow: None,
+            given: None,
             labels: Labels::default(),
             steps: Vec::new(),
             programs: Answers::default(),

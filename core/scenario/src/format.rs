@@ -108,14 +108,18 @@ fn setup_lines(scenario: &Scenario, default: &Scenario, out: &mut String) {
 }
 
 fn exercise_lines(scenario: &Scenario, out: &mut String) {
-    for Goal { predicate, within } in &scenario.goals {
-        push_line(out, format_args!("goal {}", awaited(predicate, within)));
+    for Goal { predicate, demand, within } in &scenario.goals {
+        let condition = format_predicate(predicate);
+        push_line(out, format_args!("goal {condition}{}{}", clause("with", demand), clause("within", within)));
     }
     for rule in &scenario.rules_to_write {
         push_line(out, format_args!("goal rule {}", rule.name()));
     }
     if let Some(budget) = &scenario.allow {
         push_line(out, format_args!("allow {}", budget.brief()));
+    }
+    if let Some(given) = &scenario.given {
+        push_line(out, format_args!("given {}{}", given.steps, Spaced(given.digest.as_slice())));
     }
 }
 

@@ -80,3 +80,13 @@ impl Hasher for Digest {
         self.word(n as i64 as u64);
     }
 }
+
+/// FNV-1a. Unlike a [`Digest`] it is stored, so it must never change.
+pub const fn stable_hash(mut text: &[u8]) -> u32 {
+    let mut hash: u32 = 0x811c_9dc5;
+    while let [byte, rest @ ..] = text {
+        hash = (hash ^ *byte as u32).wrapping_mul(0x0100_0193);
+        text = rest;
+    }
+    hash
+}

@@ -192,7 +192,7 @@ impl<'a> Highlighter<'a> {
             _ if is_first => Class::Value,
             "show" if PICTURE_PARTS.contains(&text) => Class::Name,
             "show" if PICTURE_MECHANISMS.iter().any(|(word, _)| *word == text) => Class::Name,
-            "goal" if self.is_lost_write_goal() => Class::Word,
+            "goal" if text == "with" || self.is_lost_write_goal() => Class::Word,
 
             _ if matches!(text, "|" | "+") || is_comparison(text) => Class::Sign,
             _ if self.is_action(word) => Class::Statement,
@@ -237,6 +237,7 @@ impl<'a> Highlighter<'a> {
             "preset" => Preset::find(text).is_some(),
             // Any word can be the name of a site or a level.
             "site" | "level" => self.statement == self.previous,
+            "with" => self.statement == "goal" && crate::exercise::Demand::NAMES.contains(&text),
             "bug" => crate::bugs::Bug::find(text).is_some(),
             "violated" | "violation" => SafetyProperty::find(text).is_some(),
             _ => false,

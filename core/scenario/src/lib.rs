@@ -7,6 +7,7 @@
 //! - [`error`]: errors with their place and a correction.
 //! - [`parse`](mod@parse): from text to scenario, in linear time. A text with an error is refused completely.
 //! - [`labels`] and [`pointer`](mod@pointer): the names and the look, which change no event.
+//! - [`exercise`]: the given steps of an exercise, and the demands of its goals.
 //! - [`document`]: a scenario, a lesson or a level.
 //! - [`repair`]: text as people save, type and paste it.
 //! - [`format`](mod@format): from scenario to its canonical text.
@@ -64,6 +65,7 @@ pub(crate) mod sites;
 pub mod parse;
 pub mod document;
 pub mod labels;
+pub mod exercise;
 pub mod pointer;
 pub mod message_choice;
 mod remark;

@@ -76,6 +76,7 @@ impl Scenario {
         self.title.clear();
         self.about.clear();
         self.goals.clear();
+        self.given = None;
         for step in &mut self.steps {
             step.actions.retain(|action| !action.is_remark());
         }

@@ -430,6 +430,7 @@ fn add_missed_actions(page: Page) -> Option<String> {
 /// Gives the run the scenario and the labels of the draft.
 fn run_draft(page: Page) {
     if let Some(scenario) = editor_texts(page).with_draft(|draft| draft.pending_scenario().cloned()).flatten() {
+        page.update(|model| model.playback.note_typed(&scenario));
         page.dispatch(Task::Rewrite(Box::new(scenario)));
     }
     if let Some(parsed) = editor_texts(page).with_draft(|draft| draft.parsed().cloned()).flatten() {

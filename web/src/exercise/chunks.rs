@@ -5,16 +5,18 @@ use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::text::Text;
 
 use super::counterfactual::{self, SearchStage};
-use super::view::AttemptCard;
+use super::view::{self, AttemptCard};
 use crate::dom::loading::split_points;
 use crate::state::app_state::Page;
 use crate::state::quiz::{Counterfactual, ProgramHalt};
 use crate::state::quiz_text;
+use crate::state::shared_run::Shared;
 
 split_points! {
-    /// The card of an exercise.
+    /// The card of an exercise, and the verdict for the share dialog.
     pub(super) static COURSE: ExerciseCards in Course {
         attempt: fn() -> AnyView = || AttemptCard().into_any();
+        shared: fn(Page) -> Option<Shared> = view::judge_link;
     }
 }
 

@@ -24,9 +24,16 @@ pub const START_OVER: &str = "Start over";
 /// The button that ends the pause in which the reader takes over.
 pub const LET_RUN: &str = "Let time run";
 
-/// Returns the answer to the question in the task of a built-in exercise.
-pub fn answer(exercise: &str) -> Option<Text> {
-    (exercise == "two-leaders").then(|| {
+/// The button that opens the rules, in a task that asks for one.
+pub const EDIT_RULE: &str = "Edit the rule …";
+/// The verdict on a run that is allowed, and does not solve the exercise.
+pub const NOT_REACHED: &str = "This run does not reach the goal.";
+/// The way to begin again if the page no longer knows the exercise.
+pub const OPEN_AGAIN: &str = "To start over, open the link of the exercise again.";
+
+/// Returns the answer to the question in a task, if the page knows it.
+pub fn answer(task: &str) -> Option<Text> {
+    task.contains("Why does this not break Election Safety?").then(|| {
         text!("Election Safety allows this: it forbids only two leaders of the same term. These two lead different terms, and the older one cannot commit a new entry.")
     })
 }
@@ -34,6 +41,16 @@ pub fn answer(exercise: &str) -> Option<Text> {
 /// The exercise is solved.
 pub fn reached(at: Time) -> Text {
     text!("You reached the goal at {moment}.", moment = moment(at))
+}
+
+/// The rules that the reader has written solve the exercise.
+pub fn rules_right(rules: &str) -> Text {
+    text!("“{rule}” gives the paper's answers.", rule = Text::verbatim(rules))
+}
+
+/// A rule that the reader must write is still wrong.
+pub fn rule_wrong(rule: &str) -> Text {
+    text!("“{rule}” does not give the paper's answers.", rule = Text::verbatim(rule))
 }
 
 /// The goal is missed, because its term has a leader.

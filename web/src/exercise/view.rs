@@ -5,10 +5,11 @@ use std::cell::RefCell;
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_scenario::Scenario;
+use raft_sim_scenario::parse;
 use raft_sim_scenario::text::Text;
 
 use super::chunks::COURSE;
+use super::hand_in::BuiltIn;
 use super::text as texts;
 use super::writing_view::MomentCaption;
 use super::{Attempt, Standing};
@@ -22,7 +23,10 @@ use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::keymap::Command;
+use crate::state::link_base;
 use crate::state::playback::Playback;
+use crate::state::shared_run::Shared;
+use crate::state::side_panel;
 use crate::text::language::t;
 
 /// The current exercise. Only [`update_attempt`] writes it. It is no signal, so reading it subscribes to nothing.
@@ -34,15 +38,44 @@ struct CurrentAttempt(RefCell<Option<Attempt>>);
 struct Status {
     /// `None` while the task is open.
     standing: Option<Standing>,
+    /// The sentence about a rule that the reader has yet to correct.
+    wrong_rule: Option<Text>,
     takes_caption: bool,
+    can_start_over: bool,
+}
+
+/// Returns true if the open run has the card of an exercise, and subscribes to that. A rule task of the library is a
+/// step of "Write Raft", which has a card of its own.
+pub fn has_card(page: Page) -> bool {
+    let has_rule_task = || {
+        page.read(|playback| !playback.scenario().rules_to_write.is_empty())
+            && !page.is_embed
+            && page.library_scenario.get().is_none()
+    };
+    page.watch(|playback| !playback.scenario().goals.is_empty()) || has_rule_task()
 }
 
 /// The card of the open scenario, if it is an exercise.
 #[component]
 pub fn ExerciseCard() -> impl IntoView {
     let page = use_page();
-    let is_exercise = move || page.watch(|playback| !playback.scenario().goals.is_empty());
-    view! { <When holds=is_exercise>{COURSE.view(|course| (course.attempt)())}</When> }
+    view! { <When holds=move || has_card(page)>{COURSE.view(|course| (course.attempt)())}</When> }
+}
+
+/// Returns the meaning of the link to the open run, if that is an exercise. The tools come after the judge's chunk, so
+/// their dialogs always get an answer.
+pub fn shared(page: Page) -> Option<Shared> {
+    (COURSE.get()?.shared)(page)
+}
+
+pub(super) fn judge_link(page: Page) -> Option<Shared> {
+    Some(Attempt::of(&page.scenario())?.shared(built_in(page).as_ref()))
+}
+
+/// Returns the scenario of the library from which the open run comes.
+fn built_in(page: Page) -> Option<BuiltIn> {
+    let name = page.library_scenario.get_untracked()?;
+    Some(BuiltIn { name, scenario: parse(page.shipped(name)?.text).ok()?.scenario })
 }
 
 /// The card with the task of an exercise, or with its result.
@@ -52,7 +85,7 @@ pub(super) fn AttemptCard() -> impl IntoView {
     let status = Memo::new(move |_| update_attempt(page));
 
     let card = move || {
-        let Status { standing, takes_caption } = status.get()?;
+        let Status { standing, wrong_rule, takes_caption, can_start_over } = status.get()?;
         if page.embed_options.exam {
             return None;
         }
@@ -64,11 +97,21 @@ pub(super) fn AttemptCard() -> impl IntoView {
         let can_caption = takes_caption && !page.embed_options.readonly && page.layout.get() != Layout::Whiteboard;
         let caption = can_caption.then(|| view! { <MomentCaption /> });
         Some(match standing {
-            Some(standing) => view! { <ResultCard standing>{caption}</ResultCard> }.into_any(),
+            Some(standing) => view! {
+                <ResultCard standing can_start_over>
+                    {caption}
+                </ResultCard>
+            }
+            .into_any(),
             None => {
                 page.library_scenario.track();
                 let about = page.about.get();
-                view! { <TaskCard about>{caption}</TaskCard> }.into_any()
+                view! {
+                    <TaskCard about wrong_rule>
+                        {caption}
+                    </TaskCard>
+                }
+                .into_any()
             }
         })
     };
@@ -81,25 +124,19 @@ fn update_attempt(page: Page) -> Option<Status> {
     let CurrentAttempt(attempt) = page.state();
     page.watch(|playback| {
         let run = playback.scenario();
-        if run.goals.is_empty() {
-            return None;
-        }
-
         let mut attempt = attempt.borrow_mut();
-        let is_same_exercise = match attempt.as_mut() {
-            Some(attempt) if attempt.is_of(run) => true,
-            Some(attempt) => attempt.regrade(run),
-            None => false,
+        *attempt = match attempt.take() {
+            Some(previous) => previous.follow(run),
+            None => Attempt::of(run),
         };
-        if !is_same_exercise {
-            *attempt = Attempt::of(run);
-        }
 
-        let Some(attempt) = &*attempt else { return Some(Status { standing: None, takes_caption: false }) };
-        playback.given_steps.set(attempt.given_steps());
+        let attempt = attempt.as_mut()?;
+        attempt.recall(|| Some(built_in(page)?.scenario));
         Some(Status {
             standing: attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
+            wrong_rule: attempt.wrong_rule(),
             takes_caption: attempt.takes_caption(playback.run()),
+            can_start_over: attempt.start().is_some(),
         })
     })
 }
@@ -118,14 +155,13 @@ fn result_text(page: Page, standing: &Standing) -> Text {
 fn StartOverButton(class: &'static str) -> impl IntoView {
     let page = use_page();
     let start_over = move || {
-        let start = page.state::<CurrentAttempt>().0.borrow().as_ref().map(Attempt::start);
-        let Some((scenario, event)) = start else { return };
+        let start = page.state::<CurrentAttempt>().0.borrow().as_ref().and_then(Attempt::start).cloned();
+        let Some(scenario) = start else { return };
 
         // A new history entry lets the browser's Back button return to the attempt.
         page.enter(untrack(|| page.activity()));
-        page.replace_run(Scenario::clone(&scenario).with_labels_of(&page.scenario()).into(), Time::ZERO, false);
-        page.seek_event(event);
-        page.change(Playback::halt_at_event);
+        page.replace_run(scenario.with_labels_of(&page.scenario()).into(), Time::ZERO, false);
+        page.change(Playback::show_readers_turn);
         browser::focus_soon("play");
     };
 
@@ -141,14 +177,23 @@ fn StartOverButton(class: &'static str) -> impl IntoView {
 
 /// The task. It stays visible during the whole exercise.
 #[component]
-fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
+fn TaskCard(about: Vec<String>, wrong_rule: Option<Text>, children: Children) -> impl IntoView {
     let page = use_page();
-    let has_link = !page.is_embed && page.exercise_link().is_some();
+    // The run of a rule task has the reader's rule in place of the given one.
+    let has_link = !page.is_embed && wrong_rule.is_none();
     let is_at_start = move |playback: &Playback| {
-        let CurrentAttempt(attempt) = page.state();
-        playback.halt().is_some()
-            && attempt.borrow().as_ref().is_none_or(|attempt| attempt.is_untouched(playback.scenario()))
+        let run = playback.scenario();
+        run.steps.len() == run.given_steps() && (playback.halt().is_some() || run.goals.is_empty())
     };
+    let rule_line = wrong_rule.map(|sentence| {
+        view! {
+            <span>{t(sentence)}</span>
+            " "
+            <button class="small" hidden=page.is_embed on:click=move |_| page.show_panel(side_panel::RULES)>
+                {t(texts::EDIT_RULE)}
+            </button>
+        }
+    });
 
     view! {
         <div class="goal task">
@@ -156,6 +201,7 @@ fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
             " "
             <span>{with_references(t(Text::sentences(about.into_iter().map(Text::from))))}</span>
             " "
+            {rule_line}
             {has_link.then(|| view! { <StudentsLinkButton /> })}
             " "
             <When holds=move || !page.watch(is_at_start)>
@@ -179,7 +225,11 @@ fn StudentsLinkButton() -> impl IntoView {
         }
     });
 
-    let link = move || page.exercise_link().unwrap_or_default();
+    let link = move || {
+        let attempt = page.state::<CurrentAttempt>().0.borrow();
+        let route = attempt.as_ref().and_then(|attempt| attempt.students_route(built_in(page).as_ref()));
+        route.map(|route| link_base::get() + &route.to_string()).unwrap_or_default()
+    };
     // Students see this card too, so the `LinkNotice` appears only after a click on the button.
     let was_clicked = RwSignal::new(false);
     let copy_link = move |_| {
@@ -202,7 +252,7 @@ fn StudentsLinkButton() -> impl IntoView {
 
 /// The result: the goal is reached, or an action is not allowed.
 #[component]
-fn ResultCard(standing: Standing, children: Children) -> impl IntoView {
+fn ResultCard(standing: Standing, can_start_over: bool, children: Children) -> impl IntoView {
     let page = use_page();
     let is_reached = matches!(standing, Standing::Reached(_));
     let can_share = is_reached && page.embed_options.allows(Command::Share);
@@ -215,12 +265,20 @@ fn ResultCard(standing: Standing, children: Children) -> impl IntoView {
         }
     });
 
+    let start_over = if can_start_over {
+        view! { <StartOverButton class=if is_reached { "" } else { "primary" } /> }.into_any()
+    } else {
+        view! { <span>{t(texts::OPEN_AGAIN)}</span> }.into_any()
+    };
+    // A right rule has no steps to remove.
+    let is_right_rule = is_reached && page.scenario().goals.is_empty();
+
     view! {
         <div class="goal" data-reached=is_reached.to_string()>
             <b aria-hidden="true">{if is_reached { "✓" } else { "✕" }}</b>
             <span>{t(result_text(page, &standing))}</span>
             {share_button}
-            <StartOverButton class=if is_reached { "" } else { "primary" } />
+            {(!is_right_rule).then_some(start_over)}
             {children()}
         </div>
     }

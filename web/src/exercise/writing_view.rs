@@ -1,5 +1,5 @@
 //! The fields in which the reader writes texts for the teacher: the answer to a question, and the caption of a
-//! moment. The texts become part of the run, and its link contains them.
+//! moment. In an exercise, each keystroke becomes part of the run, so its URL and its link always contain the text.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
@@ -13,7 +13,7 @@ use crate::state::playback::Playback;
 use crate::state::quiz::Asked;
 use crate::text::language::t;
 
-/// A text field with its button, which is active while the text differs from the saved one.
+/// A text field with its button, which is active while the text differs from the submitted one.
 #[component]
 fn WritingField(
     /// Its name for screen readers.
@@ -23,16 +23,18 @@ fn WritingField(
     /// The text of its button.
     words: &'static str,
     saved: Memo<String>,
+    /// Takes the text after each keystroke.
+    save_typed: impl Fn(&str) + 'static,
     save: impl Fn(&str) + 'static,
 ) -> impl IntoView {
     let typed = RwSignal::new(String::new());
-    // The last saved text as the reader typed it. `saved` is its cleaned form.
+    // The text at the last click on the button, as the reader typed it.
     let submitted = RwSignal::new(String::new());
 
     // A saved text that did not come from this field, such as that of another branch, replaces the typed one.
     react(move || {
         let saved = saved.get();
-        if submitted.with_untracked(|submitted| clean_text(submitted, MAX_TEXT) != saved) {
+        if typed.with_untracked(|typed| clean_text(typed, MAX_TEXT) != saved) {
             typed.set(saved.clone());
             submitted.set(saved);
         }
@@ -41,6 +43,12 @@ fn WritingField(
     let too_long = Memo::new(move |_| typed.with(|typed| texts::too_long(typed)));
     let is_disabled = move || typed.get().trim() == submitted.get().trim() || too_long.with(Option::is_some);
 
+    let input = move |event| {
+        let text = event_target_value(&event);
+        let cleaned = clean_text(&text, MAX_TEXT);
+        typed.set(text);
+        save_typed(&cleaned);
+    };
     let press = move |_| {
         let text = typed.get_untracked();
         save(&text);
@@ -54,7 +62,7 @@ fn WritingField(
                 placeholder=placeholder.map(t)
                 rows="2"
                 prop:value=move || typed.get()
-                on:input=move |event| typed.set(event_target_value(&event))
+                on:input=input
             />
             <button
                 class=move || if is_disabled() { "primary spent" } else { "primary" }
@@ -82,7 +90,12 @@ pub fn WrittenAnswer(asked: Memo<Option<Asked>>) -> impl IntoView {
         question.get()?;
         let saved = Memo::new(move |_| asked.with_some(|asked| asked.written().unwrap_or_default().to_owned()));
         let save = move |text: &str| page.change(|playback| playback.write_answer(text));
-        Some(view! { <WritingField name=texts::YOUR_ANSWER words=texts::ANSWER saved save /> })
+        let save_typed = move |text: &str| {
+            if page.scenario().is_exercise() {
+                page.change(|playback| playback.type_answer(text));
+            }
+        };
+        Some(view! { <WritingField name=texts::YOUR_ANSWER words=texts::ANSWER saved save_typed save /> })
     };
 
     view! { <Anew view=field /> }
@@ -93,7 +106,7 @@ pub fn WrittenAnswer(asked: Memo<Option<Asked>>) -> impl IntoView {
 pub fn MomentCaption() -> impl IntoView {
     let page = use_page();
     let saved =
-        Memo::new(move |_| page.watch(|playback| Some(playback.caption_here()?.1.to_owned())).unwrap_or_default());
+        Memo::new(move |_| page.watch(|playback| Some(playback.own_caption_here()?.1.to_owned())).unwrap_or_default());
 
     let save = move |text: &str| match text.trim() {
         "" => page.change(Playback::remove_stop),
@@ -110,7 +123,7 @@ pub fn MomentCaption() -> impl IntoView {
     view! {
         <details class="moment" open=is_asked on:focusin=move |_| page.pause()>
             <summary>{t(texts::EXPLAIN)}</summary>
-            <WritingField name="Caption" placeholder=texts::ASKS words=texts::KEEP saved save />
+            <WritingField name="Caption" placeholder=texts::ASKS words=texts::KEEP saved save_typed=save save />
         </details>
     }
 }

@@ -24,10 +24,8 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::rule_topics::TOPICS;
 use crate::state::scenarios;
-use crate::state::side_panel::{Panel, PanelId, scroll_to_top};
+use crate::state::side_panel::{Panel, RULES as ID, scroll_to_top};
 use crate::text::language::{t, verbatim};
-
-const ID: PanelId = PanelId("rules");
 
 /// Opens the list. The same key closes it.
 pub fn toggle(page: Page) {

@@ -12,6 +12,8 @@ pub const KEEP: &str = "Save in this browser";
 pub const STUDENTS: &str = "The exercise for your students";
 /// The link of a solved exercise.
 pub const SOLUTION: &str = "Your solution: send this link to your teacher";
+/// The link of a run that does not solve its exercise.
+pub const ATTEMPT: &str = "Your attempt: this link does not solve the exercise";
 /// The label of the moment at which a figure starts.
 pub const STARTS: &str = "Starts at";
 /// The first moment of the run.

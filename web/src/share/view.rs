@@ -1,8 +1,8 @@
 //! The share dialog: the run as a link, a QR code, course material, one file, and an export.
 
 use leptos::prelude::*;
-use raft_library::recognition::{Likeness, recognise_as};
 use raft_sim_engine::share_link::MAX_LINK;
+use raft_sim_scenario::text::Text;
 
 use super::export::ExportForm;
 use super::forms_view::Forms;
@@ -18,12 +18,13 @@ use crate::dom::widgets::Expander;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::link_base;
 use crate::state::playback::Playback;
+use crate::state::shared_run::Shared;
 use crate::text::language::t;
 
-/// The dialog that shares the run. `lacks` describes the parts that the link leaves out, and `slides` creates the form
-/// with the slides.
+/// The dialog that shares the run. `lacks` describes the parts that the link leaves out, `shared` is the meaning of
+/// the link in an exercise, and `slides` creates the form with the slides.
 #[component]
-pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) -> impl IntoView {
+pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(into)] slides: ViewFn) -> impl IntoView {
     let page = use_page();
     page.pause_behind_dialog();
 
@@ -43,10 +44,15 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
         subject_view::description(page, is_story.get())
     };
 
-    // With steps of the reader, the link to an exercise is a solution.
-    let is_solution = page.exercise_link().is_some() && !is_as_in_library(page);
-    let link_label = if is_solution { texts::SOLUTION } else { "Link" };
-    let students_link = move || if is_solution { None } else { page.exercise_link() };
+    let (link_label, verdict) = match &shared {
+        Some(Shared::Solution(verdict)) => (texts::SOLUTION, Some(verdict_line(true, verdict.clone()))),
+        Some(Shared::Unsolved(reason)) => (texts::ATTEMPT, Some(verdict_line(false, reason.clone()))),
+        Some(Shared::Exercise(_)) | None => ("Link", None),
+    };
+    let is_solution = verdict.is_some();
+    let students_route =
+        StoredValue::new_local(if let Some(Shared::Exercise(route)) = shared { Some(route) } else { None });
+    let students_link = move || students_route.get_value().map(|route| link_base::get() + &route.to_string());
     let students_field = students_link().is_some().then(|| {
         view! { <CopyField id="students-link" name=texts::STUDENTS text=move || students_link().unwrap_or_default() /> }
     });
@@ -70,6 +76,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
             <SubjectChoice is_story />
             <p>{move || t(description())}</p>
             {students_field}
+            {verdict}
             {link_with_preview(page, link_label, link, is_story, lacks)}
             <QrCodeField link>
                 <DialogButton dialog=Dialog::SavedWork words=texts::KEEP />
@@ -136,11 +143,14 @@ fn one_file_field(page: Page, link: Memo<String>, file: Callback<(), OneFile>) -
     }
 }
 
-/// Returns true if the open run comes from the library, and the user has not changed it.
-fn is_as_in_library(page: Page) -> bool {
-    let original = page.library_scenario.get_untracked().and_then(|name| page.shipped(name));
-    let recognised = original.and_then(|original| recognise_as(&page.scenario(), original));
-    recognised.is_some_and(|recognised| recognised.likeness == Likeness::Identical)
+/// Returns the verdict that the link to a run of an exercise gets.
+fn verdict_line(is_solved: bool, verdict: Text) -> impl IntoView {
+    view! {
+        <p id="share-verdict" class:warm=!is_solved>
+            <b aria-hidden="true">{if is_solved { "✓ " } else { "✕ " }}</b>
+            {t(verdict)}
+        </p>
+    }
 }
 
 /// The button that shows the link as a QR code, with its children beside it.

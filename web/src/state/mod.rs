@@ -74,6 +74,7 @@ pub(crate) mod selection;
 pub(crate) mod settings;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod share_form;
+pub mod shared_run;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod story_editor;
 #[cfg(target_arch = "wasm32")]

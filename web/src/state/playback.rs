@@ -34,6 +34,7 @@ mod script_end;
 
 // Changing the run.
 mod editing;
+mod exercise;
 mod branches;
 mod version;
 mod texts;
@@ -50,7 +51,6 @@ mod outline;
 mod schedule;
 mod printout;
 
-use std::cell::Cell;
 use std::sync::Arc;
 
 use raft_core::Time;
@@ -100,8 +100,8 @@ pub struct Playback {
     pub history: History,
     /// The versions before and after the present one.
     pub undo: UndoHistory,
-    /// The number of steps that an exercise gives. Its grader corrects this for a run that was opened with a solution.
-    pub given_steps: Cell<usize>,
+    /// True while the user writes the exercise, and does not solve it.
+    is_writing_exercise: bool,
 
     drive: Drive,
     transport: Transport,
@@ -146,7 +146,7 @@ impl Playback {
         let timeline = Timeline::new(Arc::unwrap_or_clone(scenario));
         let mut playback = Playback {
             version: Version::new(timeline.scenario()),
-            given_steps: Cell::new(timeline.scenario().steps.len()),
+            is_writing_exercise: false,
             timeline,
             history: History::default(),
             undo: UndoHistory::default(),
@@ -246,6 +246,7 @@ impl Playback {
     /// Updates the history and the version. Call it after each move of the timeline and each change of its scenario.
     fn sync_history(&mut self) {
         if let Some(previous) = self.version.update(self.timeline.scenario()) {
+            self.begin_attempt(&previous);
             if self.is_by_hand() {
                 // No move on the whiteboard may change the look of a story.
                 if previous.is_drawn() && !self.scenario().is_drawn() {

@@ -8,7 +8,7 @@ use super::workspace::{Card, FIRST_TAB, Workspace};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
 
-pub use super::workspace::{EVENT_LIST, INSPECT, PROGRAM, PanelId, SETTINGS};
+pub use super::workspace::{EVENT_LIST, INSPECT, PROGRAM, PanelId, RULES, SETTINGS};
 
 /// A panel of the side panel. The table in `app/side_panel.rs` lists all panels.
 ///

@@ -34,6 +34,8 @@ pub struct PanelId(pub &'static str);
 
 /// The panel with the settings.
 pub const SETTINGS: PanelId = PanelId("settings");
+/// The panel with the rules of Raft.
+pub const RULES: PanelId = PanelId("rules");
 /// The panel with the event list.
 pub const EVENT_LIST: PanelId = PanelId("story");
 /// The panel that explains the cluster, or the selected object.

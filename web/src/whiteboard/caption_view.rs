@@ -133,16 +133,16 @@ fn StopButtons(state: CaptionState) -> impl IntoView {
         browser::focus_soon("story-strip");
     };
 
-    // A solution has all steps of its exercise, so the stop in the first step cannot change.
+    // A solution has all steps of its exercise, so a given stop cannot change.
     let is_locked =
-        move || page.watch(|playback| !playback.scenario().goals.is_empty() && playback.run().steps_done() == 1);
+        move || page.watch(|playback| !playback.scenario().goals.is_empty() && playback.own_caption_here().is_none());
 
     view! {
         <PointerButton caption selected />
         <button class="quiet" hidden=is_locked on:click=move |_| open_field(Mode::Reword)>
             {t("Edit caption")}
         </button>
-        <button class="quiet" hidden=is_locked on:click=move |_| open_field(Mode::Add)>
+        <button class="quiet" on:click=move |_| open_field(Mode::Add)>
             {t("Add a stop")}
         </button>
         <button class="quiet" hidden=is_locked on:click=remove>

@@ -1,92 +1,37 @@
-//! The parts of the built-in tasks that no condition of the language can state, such as "crash the leader".
-//!
-//! A *demand* belongs to one goal, which counts only once the demand is met too. It also applies to an instructor's copy
-//! that keeps this goal, and either the seed and the steps or the title. The texts of the steps can change.
+//! Checks the demands of goals, such as `with crash-after-write`. A goal counts only once its demand is met too.
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Note, Position, ServerId, Term};
+use raft_core::{Entry, Note, Position, ServerId};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::kv_store::Request;
 use raft_sim_engine::world::node_host::Server;
-use raft_sim_scenario::{Goal, Scenario, format_predicate, format_step};
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::exercise::Demand;
 
 use crate::saved_write::SavedWrite;
 
-/// An addition to a goal.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Demand {
-    /// The leader has crashed after a client's value was committed.
-    CrashAfterWrite,
-    /// The leader has committed an entry of its own term.
-    OwnCommit,
-    /// A leader has lacked a saved write of an earlier term.
-    LostWrite,
-    /// Entry 2 of term 1 is the request of a client.
-    ClientEntry,
-}
-
-/// A built-in exercise with demands.
-struct Original {
-    title: &'static str,
-    seed: u64,
-    /// Its steps, as [`outline`] writes them.
-    steps: &'static str,
-    /// Each demand, after its goal.
-    demands: &'static [(&'static str, Demand)],
-}
-
-const ORIGINALS: [Original; 3] = [
-    Original {
-        title: "Exercise: observe the crash of a leader",
-        seed: 8,
-        steps: "when commit = 1 on all",
-        demands: &[("no leader", Demand::CrashAfterWrite), ("leader and commit >= 3 on majority", Demand::OwnCommit)],
-    },
-    Original {
-        title: "Exercise: a write is acknowledged and then lost",
-        seed: 4,
-        steps: "at 1ms",
-        demands: &[("violated leader-completeness", Demand::LostWrite)],
-    },
-    Original {
-        title: "Exercise: an uncommitted entry is overwritten",
-        seed: 5,
-        steps: "at 0ms timeout S1 when commit = 1 on all within 2s",
-        demands: &[("S1 log >= 1 1 and S1 log < 1 2", Demand::ClientEntry)],
-    },
-];
-
-/// Returns the steps of an exercise on one line, without their captions and questions.
-fn outline(exercise: &Scenario) -> String {
-    let mut text = String::new();
-    for mut step in exercise.steps.iter().cloned() {
-        step.actions.retain(|action| !action.is_remark());
-        text.extend([&*format_step(&step), "\n"]);
+/// Returns the words that follow the goal of a demand in a verdict.
+pub(super) fn wanted(demand: Demand) -> &'static str {
+    match demand {
+        Demand::CrashAfterWrite => "after a crash of the leader",
+        Demand::OwnCommit => "with an entry of the leader's term",
+        Demand::LostWrite => "for a confirmed write",
+        Demand::ClientEntry(_) => "with the entry of a client",
     }
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-impl Demand {
-    /// Returns the words that follow its goal in a verdict.
-    pub fn wanted(self) -> &'static str {
-        match self {
-            Demand::CrashAfterWrite => "after a crash of the leader",
-            Demand::OwnCommit => "with an entry of the leader's term",
-            Demand::LostWrite => "for a confirmed write",
-            Demand::ClientEntry => "with the entry of a client",
-        }
-    }
-
-    /// Returns the state of a run that does not meet it.
-    pub fn found(self) -> &'static str {
-        match self {
-            Demand::CrashAfterWrite => "no leader has crashed after the commit of a written value",
-            Demand::OwnCommit => "no leader has committed an entry of its own term since then",
-            Demand::LostWrite => "no later leader lacks a write that was confirmed to a client",
-            Demand::ClientEntry => "no client's request has become entry 2 of term 1",
+/// Returns the state of a run that does not meet a demand.
+pub(super) fn found(demand: Demand) -> String {
+    match demand {
+        Demand::CrashAfterWrite => "no leader has crashed after the commit of a written value".into(),
+        Demand::OwnCommit => "no leader has committed an entry of its own term since then".into(),
+        Demand::LostWrite => "no later leader lacks a write that was confirmed to a client".into(),
+        Demand::ClientEntry(Position { index, term }) => {
+            format!("no client's request has become entry {index} of term {term}")
         }
     }
 }
@@ -102,17 +47,7 @@ pub(super) struct Demands {
 
 impl Demands {
     pub fn of(exercise: &Scenario) -> Demands {
-        let steps = outline(exercise);
-        let is_copied = |original: &&Original| {
-            original.seed == exercise.seed && original.steps == steps || original.title == exercise.title
-        };
-        let demands = ORIGINALS.iter().find(is_copied).map_or(&[][..], |original| original.demands);
-
-        let demand_of = |goal: &Goal| {
-            let condition = format_predicate(&goal.predicate);
-            demands.iter().find(|(goal, _)| *goal == condition).map(|(_, demand)| *demand)
-        };
-        let by_goal = exercise.goals.iter().map(demand_of).collect();
+        let by_goal = exercise.goals.iter().map(|goal| goal.demand).collect();
         Demands { by_goal, leader: None, has_crash_after_write: false, has_lost_write: false }
     }
 
@@ -160,7 +95,7 @@ impl Demands {
             Demand::CrashAfterWrite => self.has_crash_after_write,
             Demand::OwnCommit => world.leading().is_some_and(has_committed_own_entry),
             Demand::LostWrite => self.has_lost_write,
-            Demand::ClientEntry => is_request_of_client(world, Position { term: Term(1), index: Index(2) }),
+            Demand::ClientEntry(position) => is_request_of_client(world, position),
         };
         (!is_met).then_some(demand)
     }

@@ -4,6 +4,7 @@ use alloc::format;
 
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, encode};
+use raft_sim_scenario::exercise::Given;
 use raft_sim_scenario::parse;
 
 use super::*;
@@ -208,4 +209,37 @@ fn a_solution_keeps_the_last_line_of_a_repeated_setting() {
     let with = |lines: &str| EXERCISE.replace("set latency 10ms\n", lines);
     let exercise = with("set pre-vote on\nset pre-vote off\nset pre-vote on\n");
     assert_eq!(word_of(&exercise, &with("set pre-vote on\nset pre-vote off\n")), "other-run");
+}
+
+#[test]
+fn a_solution_that_edits_its_given_line_or_its_demands_gains_nothing() {
+    let exercise = "raft 1\nservers 3\ngoal no leader with crash-after-write within 1s\nallow 1 crash\n\
+        at 0ms timeout S1\nwhen leader write x=1\nwhen C1 got ok\n";
+    for (from, to, steps, expected) in [
+        ("", "", "after 1ms crash S1", "solved"),
+        (" with crash-after-write", "", "after 1ms timeout S2", "not-reached"),
+        ("crash-after-write", "own-commit", "after 1ms timeout S2", "not-reached"),
+        ("", "", "after 1ms crash S2\nafter 1ms crash S1", "over-budget"),
+        ("", "", "after 1ms set loss 1%\nafter 1ms crash S1", "forbidden"),
+        ("servers 3", "servers 3\nseed 2", "after 1ms crash S1", "other-run"),
+        ("timeout S1", "timeout S2", "after 1ms crash S2", "other-run"),
+    ] {
+        let text = format!("{}{steps}\n", exercise.replacen(from, to, 1));
+        let mut run = parse(&text).expect("a solution").scenario;
+        // Each count, first without a digest, and then with the one that fits the edited run.
+        for steps in 0..=6 {
+            run.given = Some(Given { steps, digest: None });
+            for given in [run.given, Some(run.given_line())] {
+                let solution = raft_sim_scenario::format(&Scenario { given, ..run.clone() });
+                assert_eq!(word_of(exercise, &solution), expected, "{solution}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_steps_after_the_given_ones_are_no_part_of_the_teachers_exercise() {
+    let with_sample = EXERCISE.replace("seed 3", "seed 3\ngiven 2") + "after 0ms isolate S1\n";
+    assert_eq!(word_of(&with_sample, &format!("{EXERCISE}after 5ms isolate S1\n")), "solved");
+    assert_eq!(word_of(&with_sample, EXERCISE), "not-reached");
 }

@@ -139,6 +139,10 @@ impl Reader<'_> {
 
 /// Removes the goal from a scenario, which is then no exercise. The result is `None` for a lost write.
 fn take_goal(scenario: &mut Scenario, is_lost_write: bool) -> Result<Option<Predicate>, Text> {
+    if scenario.given.is_some() || scenario.goals.iter().any(|goal| goal.demand.is_some()) {
+        return Err(text!("\"given\" and \"with\" belong to exercises, and a level cannot have them"));
+    }
+
     match (is_lost_write, &*core::mem::take(&mut scenario.goals)) {
         (true, []) => Ok(None),
         (false, [goal]) if goal.within.is_none() && scenario.rules_to_write.is_empty() => {

@@ -100,6 +100,8 @@ fn has_same_start(old: &Scenario, new: &Scenario) -> bool {
         title: String::new(),
         about: Vec::new(),
         clients: 0,
+        goals: Vec::new(),
+        given: None,
         steps: Vec::new(),
         ..scenario.clone()
     };

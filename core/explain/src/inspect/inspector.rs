@@ -3,6 +3,7 @@
 //! A record is identified by its index in [`Inspector::records`]. Searches take `&dyn Fn`, so that the page downloads
 //! each of them once.
 
+use alloc::string::ToString;
 use alloc::vec::Vec;
 
 use raft_core::{Cause, Index, Membership, Note, Position, ServerId, Tally};
@@ -98,7 +99,9 @@ impl<'a> Inspector<'a> {
 
     /// Returns the way in which this run leaves the assumptions of the paper, as a clause.
     pub fn deviation(&self) -> Option<Text> {
-        if let Some(edited) = self.world.edited_rules().first() {
+        // The solution of an exercise can write out the paper's own rule.
+        let mut edited_rules = self.world.edited_rules().iter();
+        if let Some(edited) = edited_rules.find(|it| it.expression.shown(it.rule).to_string() != it.rule.row().paper) {
             return Some(text!("the rule {rule} is changed", rule = Text::verbatim(edited.rule.name())));
         }
         if let Some(bug) = self.world.bugs().first() {

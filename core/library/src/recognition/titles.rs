@@ -3,7 +3,7 @@
 use raft_sim_scenario::Scenario;
 
 use super::hash;
-use crate::scenarios::{BROKEN, FIXES, SHIPPED, Shipped};
+use crate::scenarios::{BROKEN, EXERCISES, FIXES, SHIPPED, Shipped};
 
 /// Returns the name of the only story that a scenario can be.
 pub fn name_by_title(scenario: &Scenario) -> Option<&'static str> {
@@ -13,6 +13,15 @@ pub fn name_by_title(scenario: &Scenario) -> Option<&'static str> {
 /// Returns the name of the story that has or had a title with this hash.
 pub fn name_by_title_hash(wanted: u32) -> Option<&'static str> {
     TITLES.iter().chain(EARLIER_TITLES).find(|(hash, _)| *hash == wanted).map(|(_, name)| *name)
+}
+
+/// Returns the name of the built-in exercise with the title of a scenario. Only a solution of 0.1.13 or earlier needs
+/// this, because it has no `given` line.
+pub fn exercise_by_title(scenario: &Scenario) -> Option<&'static str> {
+    static EXERCISE_TITLES: [(u32, &str); EXERCISES.len()] = titles(&[EXERCISES]);
+
+    let wanted = hash(scenario.title.as_bytes());
+    EXERCISE_TITLES.iter().find(|(hash, _)| *hash == wanted).map(|(_, name)| *name)
 }
 
 /// The hash of each story's title, with its name.

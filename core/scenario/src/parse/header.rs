@@ -14,6 +14,7 @@ use crate::ast::{Goal, Scenario, Site, Start};
 use crate::budget::Budget;
 use crate::bugs::Bug;
 use crate::error::Problem;
+use crate::exercise::{Demand, Given};
 use crate::lex::{Line, Result, Roster, Word};
 use crate::operation::Operation;
 use crate::presets::{PRESETS, Preset};
@@ -21,7 +22,7 @@ use crate::protocol::Protocol;
 use crate::settings::parse::parse_set;
 use crate::two_protocols::FIXED_MEMBERS;
 use crate::units::named;
-use crate::{MAX_CLIENTS, MAX_GOALS, MAX_LOG, MAX_NUMBER, MAX_SERVERS, MAX_TEXT, MAX_TITLE, MAX_WORD};
+use crate::{MAX_CLIENTS, MAX_GOALS, MAX_LOG, MAX_NUMBER, MAX_SERVERS, MAX_STEPS, MAX_TEXT, MAX_TITLE, MAX_WORD};
 use crate::{budget, rule};
 
 type ParseHeader = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
@@ -30,7 +31,7 @@ type ParseHeader = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
 const MAX_LANG: usize = 35;
 
 /// The statements that may occur only once, beside those that [`names`] reads.
-pub(super) const ONCE: [&str; 8] = ["raft", "title", "author", "lang", "protocol", "seed", "preset", "allow"];
+pub(super) const ONCE: [&str; 9] = ["raft", "title", "author", "lang", "protocol", "seed", "preset", "allow", "given"];
 
 /// All statements of the header in canonical order.
 pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
@@ -152,8 +153,8 @@ pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
     },
     Statement {
         word: "goal",
-        takes: "PREDICATE [within TIME], or rule NAME",
-        does: "Makes the scenario an exercise. The reader must reach its goals in order, each within its time limit (default: 60 simulated seconds after the last action). `goal rule majority` asks for the expression of that rule.",
+        takes: "PREDICATE [with DEMAND] [within TIME], or rule NAME",
+        does: "Makes the scenario an exercise. The reader must reach its goals in order, each within its time limit (default: 60 simulated seconds after the last action) and with its [demand](#demands). `goal rule majority` asks for the expression of that rule.",
         example: "goal leader and not one leader within 5s",
         parse: goal,
     },
@@ -163,6 +164,13 @@ pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
         does: "The only faults that the reader may use (default: all). The words are crashes, pauses, drops, duplicates, partitions, clocks, losses (of data on a disk), changes (of the members or the leader), requests (of clients) and steps (all actions together).",
         example: "allow 1 partition, 2 drops",
         parse: allow,
+    },
+    Statement {
+        word: "given",
+        takes: "N [DIGEST]",
+        does: "The first N steps belong to the exercise, and the others to a solution. By default, all belong to the exercise. The page adds this line at the reader's first change, with a digest of the header and these steps. A run that no longer fits it is no solution.",
+        example: "given 2",
+        parse: given,
     },
 ];
 
@@ -199,8 +207,31 @@ fn goal(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     }
 
     let predicate = predicate::parse_watched(line)?;
+    let demand = if line.take_if("with") { Some(demand(line)?) } else { None };
     let within = within(line)?;
-    scenario.goals.push(Goal { predicate, within });
+    scenario.goals.push(Goal { predicate, demand, within });
+    Ok(())
+}
+
+fn demand(line: &mut Line<'_>) -> Result<Demand> {
+    let word = line.want("a demand such as crash-after-write")?;
+    match word.text {
+        "crash-after-write" => Ok(Demand::CrashAfterWrite),
+        "own-commit" => Ok(Demand::OwnCommit),
+        "lost-write" => Ok(Demand::LostWrite),
+        "client-entry" => predicate::position(line).map(Demand::ClientEntry),
+        _ => Err(line.unknown(word, Problem::Unknown("demand"), Demand::NAMES)),
+    }
+}
+
+/// Parses `2` or `2 3735928559`.
+fn given(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    let steps = line.number("a number of steps", 0, MAX_STEPS as u64)? as usize;
+    let digest = match line.take_number() {
+        Some(word) => Some(line.number_of(word, word.text, "a digest", 0, u32::MAX.into())? as u32),
+        None => None,
+    };
+    scenario.given = Some(Given { steps, digest });
     Ok(())
 }
 

@@ -390,7 +390,7 @@ fn votes(line: &mut Line<'_>) -> Result<Predicate> {
 }
 
 /// Parses `4@2`: index 4, term 2.
-fn position(line: &mut Line<'_>) -> Result<Position> {
+pub(super) fn position(line: &mut Line<'_>) -> Result<Position> {
     const WHAT: &str = "an index and its term such as 4@2";
     let word = line.want(WHAT)?;
     let (index, term) = word.text.split_once('@').ok_or_else(|| line.error(word, Problem::Expected(WHAT)))?;

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_library::recognition::{Recognised, name_by_title, recognise_as};
+use raft_library::recognition::{Recognised, exercise_by_title, name_by_title, recognise_as};
 use raft_library::trials;
 use raft_library::variant::{Variant, shrink};
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
@@ -43,7 +43,7 @@ pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, left: Opti
         route.answer = None;
         route.stop = None;
     }
-    let adapted = Arc::new(scenario.with_look_of(run));
+    let adapted = Arc::new(read_earlier_solution(page, scenario)?.with_look_of(run));
     let linked_end = route.compared_until.take().unwrap_or_default();
 
     if opens_viewer(page, &route, &adapted) {
@@ -55,6 +55,20 @@ pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, left: Opti
     page.update(|model| model.linked_end = linked_end);
     page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(&run) }));
     Ok(())
+}
+
+/// Gives a solution of 0.1.13 or earlier its `given` line, if it continues the built-in exercise with its title.
+fn read_earlier_solution(page: Page, run: Scenario) -> Result<Scenario, Obstacle> {
+    let may_be_earlier = run.given.is_none() && run.goals.iter().all(|goal| goal.demand.is_none());
+    if may_be_earlier
+        && let Some(name) = exercise_by_title(&run)
+        && let Ok(exercise) = scenario::parse(require_scenario(page, name)?.text).map(|parsed| parsed.scenario)
+        && run.steps.len() > exercise.steps.len()
+        && run.fits(exercise.given_line())
+    {
+        return Ok(run.into_attempt_at(&exercise));
+    }
+    Ok(run)
 }
 
 /// A scenario with the seed and the size that a link names.
@@ -226,17 +240,21 @@ enum Opening {
     Trial,
     /// A template of the whiteboard, at its first stop.
     Template,
+    /// An exercise, where it first waits for the reader.
+    Task,
     /// Any other run: at its start, unless [`go_to_moment`] skips to its first stop.
     Start,
 }
 
 impl Opening {
-    fn of(route: &Route) -> Opening {
+    fn of(route: &Route, run: &Scenario, is_embed: bool) -> Opening {
         match route.place {
             _ if has_moment(&route.view) => Opening::Linked,
             Place::Home | Place::FreePlay => Opening::FirstRun,
             Place::Trial(_) => Opening::Trial,
             Place::Board(_) => Opening::Template,
+            // An embed waits under its poster.
+            _ if !run.goals.is_empty() && run.given_steps() > 0 && !is_embed => Opening::Task,
             _ => Opening::Start,
         }
     }
@@ -247,12 +265,12 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Arc<Scenario>, left: O
     let view = route.view;
     let kind = first_run::kind_of(&run);
     let is_drawn = kind == RunKind::DrawnStory && sandbox.library_scenario.is_none();
-    let opening = Opening::of(&route);
+    let opening = Opening::of(&route, &run, page.is_embed);
     let at = match opening {
         Opening::FirstRun => first_run::opening_time(&run),
         _ => view.at.unwrap_or_default(),
     };
-    let starts_playing = opening != Opening::Linked && !page.is_embed;
+    let starts_playing = !matches!(opening, Opening::Linked | Opening::Task) && !page.is_embed;
 
     if kind == RunKind::Home {
         page.tried.update(|tried| tried.recall(&run));
@@ -263,6 +281,9 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Arc<Scenario>, left: O
     page.replace_run(run, at, starts_playing);
 
     go_to_moment(page, &view, is_drawn);
+    if opening == Opening::Task && page.layout.get_untracked() != Layout::Whiteboard {
+        page.change(Playback::show_task);
+    }
     if opening == Opening::Trial {
         // Seek at once. A pause, as by a dialog, would cancel a seek over several frames, and the trial would lack its
         // measurements from before the user's change.
@@ -274,7 +295,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Arc<Scenario>, left: O
         apply_speed_and_selection(page, &view);
     });
     page.update(|model| {
-        model.is_untouched = matches!(opening, Opening::FirstRun | Opening::Trial | Opening::Template);
+        model.is_untouched = !matches!(opening, Opening::Linked | Opening::Start);
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
     });
 }

@@ -8,7 +8,7 @@ use crate::cluster_view::text::DRAW_NOW;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::event_list::caption_view::CaptionLine;
-use crate::exercise::view::ExerciseCard;
+use crate::exercise::view::{ExerciseCard, has_card};
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationLine};
 use crate::state::app_state::{Page, use_page};
 use crate::state::playback::Playback;
@@ -39,7 +39,7 @@ pub fn CaptionPlace(is_violation_new: RwSignal<bool>) -> impl IntoView {
 
     // The style sheet sizes the place by this attribute.
     let content_kind = move || {
-        if has_task(page) {
+        if has_card(page) {
             "task"
         } else if shown.get() == Content::Halt || is_at_script_end(page) {
             "question"

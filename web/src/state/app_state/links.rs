@@ -42,13 +42,6 @@ impl Page {
         let trial = untrack(|| self.trial()).map(|trial| trial.name.into());
         link_base::get() + &Route { trial, ..route }.to_string()
     }
-
-    /// Returns the link to the open exercise of the library, without the steps of the user.
-    pub fn exercise_link(&self) -> Option<String> {
-        let name = self.library_scenario.get_untracked()?;
-        let is_exercise = !self.scenario().goals.is_empty();
-        is_exercise.then(|| link_base::get() + &Route::from(Place::Demo(name.into())).to_string())
-    }
 }
 
 /// Returns the link to a moment of a run for the user themselves. It reads no signal, so it works after a panic.

@@ -399,6 +399,17 @@ fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
 }
 
 #[test]
+fn an_exercise_is_done_in_a_link_that_opens_after_its_goals() {
+    let text = scenarios::find("observed-crash").expect("on the shelf").text;
+    let solution = format!("{text}after 1ms write x=1\nwhen C1 got ok crash leader\n");
+    let mut playback = Playback::new(parse(&solution).expect("a solution").scenario);
+    let mut watch = Watch::of(shipped("observed-crash"));
+    assert!(!watch.is_solved(playback.run()));
+    while !playback.seek(Time::seconds(3)) {}
+    assert!(watch.is_solved(playback.run()));
+}
+
+#[test]
 fn a_question_that_raft_would_answer_differently_names_the_rules_so_far() {
     for name in
         ["the-log", "one-vote", "old-leader", "leftover-entry", "old-answer", "who-may-lead", "longer-and-older"]

@@ -34,7 +34,7 @@ impl Playback {
     pub(super) fn add_step(&mut self, wanted: Vec<Action>) -> Result<(), Refused> {
         // The solution of an exercise must not switch the network.
         if self.is_solution() {
-            return self.timeline.act_after_given(self.given_steps.get(), wanted);
+            return self.timeline.act_after_given(self.scenario().given_steps(), wanted);
         }
 
         let is_manual = self.world().settings().network() == Network::Manual;

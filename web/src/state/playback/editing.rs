@@ -6,6 +6,7 @@ use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::event_log::What;
 use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
@@ -21,7 +22,11 @@ impl Playback {
     /// Adds to the scenario at the present moment. If the run had a future, the timeline appends it to its branches,
     /// and the history forgets it. `add` must change nothing if it refuses.
     pub(super) fn change_run(&mut self, add: impl FnOnce(&mut Playback) -> Result<(), Refused>) -> Result<(), Text> {
+        if self.is_before_readers_turn() {
+            return Err(text!("the steps of the exercise come first, so let time run until they are over"));
+        }
         add(self).map_err(|refused| refused.text())?;
+        self.is_writing_exercise = false;
 
         // The upcoming halts belong to the old run. The shown one stays while the user acts on it.
         self.halts.clear_upcoming();

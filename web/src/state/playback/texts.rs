@@ -39,9 +39,18 @@ impl Playback {
         self.reload_story();
     }
 
+    /// Writes an answer that the user is still typing. The question stays open, so its reason stays hidden.
+    pub fn type_answer(&mut self, answer: &str) {
+        let was_given = matches!(self.halt(), Some(Halt::Asked(asked)) if asked.given);
+        self.write_answer(answer);
+        if let Some(Halt::Asked(asked)) = &mut self.halts.shown {
+            asked.given &= was_given;
+        }
+    }
+
     /// Adds or replaces the caption of the present moment. A caption that is too long changes nothing.
     pub fn keep_stop(&mut self, typed: &str) -> Result<(), Text> {
-        let Some((step, _)) = self.caption_here() else { return self.add_stop(typed) };
+        let Some((step, _)) = self.own_caption_here() else { return self.add_stop(typed) };
         let edited = with_caption(self.scenario(), step, Some(whole_clean_text(typed, MAX_TEXT)?));
 
         self.stand_still();
@@ -61,7 +70,8 @@ impl Playback {
 
         // The steps of an exercise must come before those of its solution.
         if is_exercise {
-            self.timeline.finish_given(self.given_steps.get());
+            self.timeline.finish_given(self.scenario().given_steps());
+            self.is_writing_exercise = false;
         }
         let before = self.scenario().clone();
         let end = self.timeline.annotate_here(Action::stop(caption)).map_err(|error| error.text())?;
@@ -127,7 +137,7 @@ impl Playback {
 
     /// Removes the caption of the present moment.
     pub fn remove_stop(&mut self) {
-        let Some((step, _)) = self.caption_here() else { return };
+        let Some((step, _)) = self.own_caption_here() else { return };
         self.show_edit_of_step(with_caption(self.scenario(), step, None), step);
     }
 

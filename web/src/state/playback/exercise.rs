@@ -1,0 +1,76 @@
+//! The run of an exercise: the moment at which it opens, and the record of where its given steps end.
+
+use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_scenario::{Action, Scenario, Step};
+
+use super::Playback;
+
+impl Playback {
+    /// Goes to the first text or question of the given steps, or else to their end, and waits there.
+    pub fn show_task(&mut self) {
+        let given = &self.scenario().steps[..self.scenario().given_steps()];
+        let waits = |step: &Step| step.actions.iter().any(|it| matches!(it, Action::Stop { .. } | Action::Ask(_)));
+        let steps = given.iter().position(waits).map_or(given.len(), |step| step + 1);
+        self.wait_after_steps(steps);
+    }
+
+    /// Goes to the end of the given steps, where the reader takes over.
+    pub fn show_readers_turn(&mut self) {
+        self.wait_after_steps(self.scenario().given_steps());
+    }
+
+    fn wait_after_steps(&mut self, steps: usize) {
+        self.stand_still();
+        self.halts.clear();
+        self.timeline.approach_steps(steps, MAX_LINKED_EVENT as usize);
+        self.sync_history();
+        self.halt_at_event();
+    }
+
+    /// Returns true if a given step has yet to happen, so that an action would remove it.
+    pub(super) fn is_before_readers_turn(&self) -> bool {
+        let given = self.scenario().given_steps();
+        if self.scenario().goals.is_empty() || self.run().steps_done() >= given {
+            return false;
+        }
+
+        // The given steps that are due now happen before the action.
+        let mut run = self.run().clone();
+        while run.steps_done() < given && !run.has_reached(Some(self.now())) && run.step(&mut Trace::silent()) {}
+        run.steps_done() < given && !run.is_halted()
+    }
+
+    /// Returns the step and the text of the caption at the present moment, unless the exercise gives it.
+    pub fn own_caption_here(&self) -> Option<(usize, &str)> {
+        let (step, caption) = self.caption_here()?;
+        let is_given = !self.scenario().goals.is_empty() && step < self.scenario().given_steps();
+        (!is_given).then_some((step, caption))
+    }
+
+    /// Takes note of a text that the user has typed in place of the run. One that only adds steps to an exercise is an
+    /// attempt at it. After any other, the user is an author, until their next action on the run.
+    pub fn note_typed(&mut self, typed: &Scenario) {
+        let shown = self.scenario();
+        let has_same_task = shown.is_exercise()
+            && (&shown.goals, shown.allow, shown.given) == (&typed.goals, typed.allow, typed.given)
+            && typed.fits(shown.given_line());
+        self.is_writing_exercise |= !has_same_task;
+    }
+
+    /// Records the exercise in the run if the change from `previous` is the reader's first.
+    pub(super) fn begin_attempt(&mut self, previous: &Scenario) {
+        let run = self.scenario();
+        let is_exercise_itself = |run: &Scenario| run.is_exercise() && !run.is_attempt();
+        if self.is_writing_exercise || !is_exercise_itself(previous) || !is_exercise_itself(run) {
+            return;
+        }
+
+        let is_only_reworded =
+            run.steps.len() == previous.steps.len() && run.rules == previous.rules && run.fits(previous.given_line());
+        if !is_only_reworded {
+            self.timeline.adopt(Scenario::clone(run).into_attempt_at(previous));
+            self.version.update(self.timeline.scenario());
+        }
+    }
+}
