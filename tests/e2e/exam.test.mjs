@@ -129,7 +129,7 @@ test("a student's answers survive a reload, and the table of the class names the
   await page.getByText(`6 of 8 right on sheet 1, 1 without an answer: ${name} (1)`).waitFor();
   await page.getByRole("table", { name: "Misconceptions of the class" }).getByRole("row", { name: `${name} 1 1` }).waitFor();
   await axe(page);
-  assert.ok((await saved(page, "Save the table (CSV)")).includes(`points,${name}\n`));
+  assert.ok((await saved(page, "Save the table (CSV)")).includes(`points,${name},link\n`));
   const report = await saved(page, "Save the report of Ada");
   assert.match(report, /<h1>Report for Ada, sheet 1-\w+<\/h1>\n<p><b>6 of 8 right/);
   assert.ok(report.includes(`The student chose ${wrong.answer}.`) && !report.includes("#exam="));

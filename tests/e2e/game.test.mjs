@@ -222,7 +222,7 @@ test("an instructor's level is shared as a link and as a figure, and its win is 
   await win(figure, "You have reached the goal.").waitFor();
   await button(figure, "Share").click();
   const link = await figure.locator("#solutions-link").inputValue();
-  assert.match(graded("own", `Ada ${link}\n`), /\n1,Ada,solved,1 of 1 levels,1,1\n$/);
+  assert.match(graded("own", `Ada ${link}\n`), /\n1,Ada,solved,1 of 1 levels,1,1,Ada \S+\n$/);
 });
 
 test("one link has all solutions: the page and raftlab give a column for each level", async (t) => {
@@ -242,11 +242,11 @@ test("one link has all solutions: the page and raftlab give a column for each le
   await button(page, "Save the table (CSV)").click();
   const table = readFileSync(await (await download).path(), "utf8");
   assert.equal(table, graded("levels=3-4,7", list));
-  assert.deepEqual(table.trim().split("\n"), [
-    "number,name,verdict,reason,levels_won,3 Half is enough,4 Two votes,7 Anyone may lead",
-    "1,Ada,solved,3 of 3 levels,3,4,8,4",
-    '2,Ben,not-reached,"1 of 3 levels; 4 Two votes: the moves do not reach the goal",1,5,,',
-    "3,Eve,unreadable,the link is incomplete: copy the whole link again,0,,,",
+  assert.deepEqual(table.replace(`"Ada ${wrapped.trim()}"`, "…").trim().split("\n"), [
+    "number,name,verdict,reason,levels_won,3 Half is enough,4 Two votes,7 Anyone may lead,text",
+    "1,Ada,solved,3 of 3 levels,3,4,8,4,…",
+    '2,Ben,not-reached,"1 of 3 levels; 4 Two votes: the moves do not reach the goal",1,5,,,Ben #solved=half.t1w11s12t3s34.two-votes.t1.end',
+    "3,Eve,unreadable,the link is incomplete: copy the whole link again,0,,,,Eve #solved=half.w11s",
   ]);
   await page.getByRole("row", { name: /^Ben/ }).getByRole("button").click();
   await page.locator("#level-count", { hasText: "5 moves" }).waitFor();

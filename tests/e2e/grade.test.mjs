@@ -46,9 +46,9 @@ async function withFolder(use) {
 }
 
 /** What `raftlab grade --csv` prints. Its exit code is 1 if a solution is wrong. */
-function graded(folder, solutions) {
+function graded(folder, solutions, ...options) {
   try {
-    return raftlab("grade", "--csv", join(folder, "exercise.raft"), join(folder, solutions));
+    return raftlab("grade", "--csv", join(folder, "exercise.raft"), join(folder, solutions), ...options);
   } catch (error) {
     return error.stdout;
   }
@@ -96,7 +96,9 @@ test("a class list gives the results of the command line, with answers as text, 
 
   await dialog.getByRole("button", { name: "Open the run of Student 1", exact: true }).click();
   await page.getByText("Your task").waitFor();
-  assert.match(await (await openClass(page)).innerText(), /Student 200/, "the results are still there");
+  assert.match(await (await openClass(page)).innerText(), /200 of 201 solved[^]*Student 200/, "the results are still there");
+  const task = dialog.getByRole("combobox", { name: /^Exercise/ }).locator("option:checked");
+  assert.equal(await task.innerText(), "Opened before: Two leaders", "the student's run has not become the exercise");
 });
 
 test("a dropped folder gives the rows of the command line, and a report of an observation", async (t) => {
@@ -109,6 +111,9 @@ test("a dropped folder gives the rows of the command line, and a report of an ob
     write("Zoe.raft", `${solution(4)}at 90ms\n  mark the end\n  note <i>Two</i> lead.\n`);
     write("Ben.txt", "I forgot it.");
     write("Cem.pdf", "%PDF-1.4");
+    write("Dan.eml", `From: Dan <dan@example.org>\n\n> ${link(solution(2))}`);
+    write("Eve.txt", Buffer.from(`From Zo\xeb: ${link(solution(2))}`, "latin1"));
+    write("late.csv", Buffer.from(`\ufeffStudent\tLink\r\n李雷\t${link(solution(6))}\r\nKim\t\r\n`, "utf16le"));
     for (const student of ["s1023456", "s1023457"]) {
       mkdirSync(join(folder, "class", "Group A", student), { recursive: true });
       write(`Group A/${student}/link.txt`, `Result: ${link(solution(1))}`);
@@ -119,58 +124,124 @@ test("a dropped folder gives the rows of the command line, and a report of an ob
     for (const type of ["dragEnter", "dragOver", "drop"]) {
       await session.send("Input.dispatchDragEvent", { type, x: 640, y: 300, data });
     }
-    await dialog.getByText("4 of 6 solved the exercise.").waitFor();
+    await dialog.getByText("6 of 10 solved the exercise.").waitFor();
     assert.equal(await saved(page, dialog), graded(folder, "class"));
   });
   const download = page.waitForEvent("download");
-  await dialog.getByRole("button", { name: "Save the report of Zoe", exact: true }).click();
+  await dialog.getByRole("button", { name: "Save the report of Zoe.raft", exact: true }).click();
   const report = readFileSync(await (await download).path(), "utf8");
   assert.match(report, /the end<\/h2>[^]*<svg[^]*&lt;i&gt;Two&lt;\/i&gt; lead\./);
 });
 
-test("namesakes keep their numbers and addresses, and a note names them", async (t) => {
+const csv = (text, encoding) => ({ name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(text, encoding) });
+const noMarks = (dialog) => dialog.getByRole("button", { name: "Save the table (CSV)" }).waitFor({ state: "detached" });
+
+test("only the instructor joins rows and chooses among columns, as on the command line", async (t) => {
   const page = await openPage(t, { hash: link(EXERCISE) });
   const dialog = await openClass(page);
-  const text = `Name;Kennziffer;Email;Link\nAda;0070011;ada@example.org;${link(solution(1))}\nAda;0070012;;\n`;
-  const file = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(text) };
-  await dialog.getByLabel("Class list, or files").setInputFiles(file);
-  await dialog.getByText("1 of 2 solved the exercise.").waitFor();
-  await dialog.getByRole("note").getByText("graded separately").waitFor();
-  await dialog.getByRole("columnheader", { name: "Student number" }).waitFor();
-  await dialog.getByRole("cell", { name: "0070011", exact: true }).waitFor();
+  const idle = link(`${EXERCISE}\nafter 1ms heal\n`);
+  const text = [
+    "Homework 3;;;",
+    "Name;Email;Answer;Feedback",
+    `Ada;a@example.org;${idle};"Look:\n${link(solution(1))}"`,
+    `Ada;b@example.org;${idle};`,
+    `Ada L.;A@example.org;${link(solution(2))};`,
+  ].join("\r\n");
+  await dialog.getByLabel("Class list, or files").setInputFiles(csv(text));
+  const columns = dialog.getByRole("group", { name: "Links are in" });
+  await columns.waitFor();
+  assert.equal(await columns.getByRole("checkbox", { checked: false }).count(), 2);
+  await noMarks(dialog);
   await axe(page);
+
   await withFolder(async (folder) => {
     writeFileSync(join(folder, "class.csv"), text);
-    assert.equal(await saved(page, dialog), graded(folder, "class.csv"));
+    await columns.getByRole("checkbox", { name: "Answer" }).check();
+    await dialog.getByText("1 of 3 solved the exercise.").waitFor();
+    await dialog.getByRole("cell", { name: "b@example.org" }).waitFor();
+    assert.equal(await saved(page, dialog), graded(folder, "class.csv", "--links", "Answer"));
+
+    await dialog.getByRole("combobox", { name: "One row per" }).selectOption("Email");
+    await dialog.getByText("1 of 2 solved the exercise.").waitFor();
+    assert.equal(await saved(page, dialog), graded(folder, "class.csv", "--links", "Answer", "--by", "Email"));
+    await axe(page);
   });
+  await columns.getByRole("checkbox", { name: "Answer" }).uncheck();
+  await noMarks(dialog);
 });
 
-test("pasted replies belong to their senders, and notes name the doubts", async (t) => {
+test("two full sheets of one student get no points until the instructor says which is the latest", async (t) => {
+  const page = await openPage(t, { hash: "#grade-exam" });
+  const dialog = page.getByRole("dialog", { name: "Grade solutions" });
+  const sheet = (answers) => `#sheet=2.mixed.medium.10.1.${answers}.4aecd8ef`;
+  const text = `id,link\n4711,${sheet("00090202020100000000")}\n4711,${sheet("0009020202010f050700")}\n`;
+  await dialog.getByLabel("Class list, or files").setInputFiles(csv(text));
+  await dialog.getByLabel("Your link to the exam").fill("#exam=2.mixed.medium.10.7");
+  await button(page, "Grade with this exam").click();
+  await dialog.getByText("2 of 2 checked").waitFor();
+
+  await dialog.getByRole("combobox", { name: "One row per" }).selectOption("id");
+  const order = dialog.getByRole("group", { name: "The latest attempt is" });
+  await order.getByText("This affects: 4711.").waitFor();
+  assert.equal(await order.getByRole("radio", { checked: false }).count(), 2);
+  await noMarks(dialog);
+  await axe(page);
+  for (const [place, points] of [["first", 6], ["last", 9]]) {
+    await order.getByRole("radio", { name: `${place} in the input` }).check();
+    await dialog.getByText(`${points} of 10 right`).waitFor();
+  }
+});
+
+test("the results follow the task, and an error leaves none of the class before", async (t) => {
   const page = await openPage(t, { hash: link(EXERCISE) });
   const dialog = await openClass(page);
-  const quotation = `On Monday, Lee wrote:\n> The exercise:\n> ${link(EXERCISE)}\n`;
-  const mail = (name, lines) => `From: ${name} <${name}@example.org>\n\n${lines}\n\n${quotation}\n`;
-  const text =
-    mail("Ada", `First try: ${link(solution(1))}\nCorrected: ${link(solution(2))}`) +
-    mail("Ben", `First try: ${link(`${EXERCISE}\nafter 1ms heal\n`)}`);
-  await dialog.getByText("Or paste the list").click();
-  await dialog.getByRole("textbox", { name: "Or paste the list" }).fill(text);
-  await dialog.getByRole("button", { name: "Grade", exact: true }).click();
-  await dialog.getByText("1 of 2 solved the exercise.").waitFor();
-  await dialog.getByRole("note").getByText("links of their own: Ada; Ben.").waitFor();
-  await dialog.getByRole("note").getByText("the last one in the list counts for: Ada.").waitFor();
-  await withFolder(async (folder) => {
-    writeFileSync(join(folder, "mails.txt"), text);
-    assert.equal(await saved(page, dialog), graded(folder, "mails.txt"));
-  });
+  const files = dialog.getByLabel("Class list, or files");
+  const task = dialog.getByRole("combobox", { name: /^Exercise/ });
+  await files.setInputFiles(csv(list(2)));
+  await dialog.getByText("2 of 3 solved the exercise.").waitFor();
+  await task.selectOption({ label: "Write a rule: the size of a majority" });
+  await dialog.getByText("0 of 3 solved the exercise.").waitFor();
+  await task.selectOption({ label: "Levels of the game" });
+  await dialog.getByText("0 of 3 have won all levels.").waitFor();
+  await dialog.getByRole("textbox", { name: "Level numbers" }).fill("1-99");
+  await dialog.getByRole("alert").getByText("names no levels").waitFor();
+  await noMarks(dialog);
+  await task.selectOption({ label: "The exercise on the page" });
+
+  const workbook = { name: "class.xlsx", mimeType: "application/zip", buffer: Buffer.from("PK\u0003\u0004") };
+  for (const [file, message] of [
+    [workbook, /class.xlsx. cannot be graded: the page reads no workbook/],
+    [csv(list(2).replace("Student 2", "Zo\xeb"), "latin1"), "line 3 is not UTF-8: save the file as UTF-8"],
+  ]) {
+    await files.setInputFiles(csv(list(2)));
+    await dialog.getByText("2 of 3 solved the exercise.").waitFor();
+    await files.setInputFiles(file);
+    await dialog.getByRole("alert").getByText(message).waitFor();
+    await noMarks(dialog);
+  }
+
+  await files.setInputFiles([csv(list(2)), workbook]);
+  await dialog.getByText("2 of 4 solved the exercise.").waitFor();
 });
 
-test("input without a solution says what is expected", async (t) => {
+test("a dropped scenario in another encoding is refused, and one with a byte-order mark opens", async (t) => {
   const page = await openPage(t, { paused: true });
-  const dialog = await openClass(page);
-  const workbook = { name: "class.xlsx", mimeType: "application/zip", buffer: Buffer.from("PK\u0003\u0004") };
-  await dialog.getByLabel("Class list, or files").setInputFiles(workbook);
-  await dialog.getByRole("alert").getByText("cannot read “class.xlsx”. Save the spreadsheet as CSV").waitFor();
+  const session = await page.context().newCDPSession(page);
+  await withFolder(async (folder) => {
+    const drop = async (name, bytes) => {
+      writeFileSync(join(folder, name), bytes);
+      const data = { items: [], files: [join(folder, name)], dragOperationsMask: 1 };
+      for (const type of ["dragEnter", "dragOver", "drop"]) {
+        await session.send("Input.dispatchDragEvent", { type, x: 640, y: 300, data });
+      }
+    };
+    await drop("old.raft", Buffer.from("raft 1\ntitle F\xfchrung\n", "latin1"));
+    await page.getByText("Line 2 is not UTF-8").first().waitFor();
+    await drop("marked.raft", Buffer.from("\ufeffraft 1\ntitle Выборы\n", "utf16le").swap16());
+    await page.getByText("Выборы").first().waitFor({ state: "attached" });
+    await drop("own.raft", "raft 1\ntitle Own \ufffd sign\n");
+    await page.getByText("Own \ufffd sign").first().waitFor({ state: "attached" });
+  });
 });
 
 test("the library's exercises about rules can be graded", async (t) => {

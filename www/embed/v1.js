@@ -294,7 +294,7 @@
       if (src) {
         // Read here: to the figure, a file of this page is somebody else's.
         hash = await fetch(src)
-          .then(async (answer) => (answer.ok ? `text=${encodeURIComponent(await answer.text())}` : hash))
+          .then(async (answer) => (answer.ok ? `text=${encodeURIComponent(new TextDecoder("utf-8", { fatal: true }).decode(await answer.arrayBuffer()))}` : hash))
           .catch(() => hash);
       }
       address.hash = hash + this.#moment();

@@ -7,7 +7,7 @@
 //! - `whiteboard`: a story that is drawn by hand, with its start, its waiting messages and its stops.
 //! - [`exercise`]: a scenario with a goal, and the verdict on a solution; [`prediction`]: the answers to its questions.
 //! - [`possible_logs`]: "Could these logs exist?", and exam questions about logs; [`exam_files`]: their sheet and key.
-//! - `class_list`: the solutions of a class, as spreadsheets, forms and mails list them (feature `class-lists`).
+//! - `class_list`: the solutions of a class, as forms, spreadsheets and folders have them (feature `class-lists`).
 //!
 //! A seed and an edition give the same exam questions in each version, because a student's link has only these and the
 //! answers.

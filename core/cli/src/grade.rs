@@ -1,29 +1,26 @@
 //! `raftlab grade`: judges the solutions of a class.
 
 mod archive;
-mod files;
-mod formats;
 mod homework;
+mod inputs;
+mod print;
 
-use std::collections::BTreeMap;
 use std::io::Write;
 
-use clap::{Args, ValueHint};
+use clap::{Args, ValueEnum, ValueHint};
 use encoding_rs::Encoding;
-use raft_sim_classroom::class_list::{Count, LevelMark, Results, Row, Submission};
-use raft_sim_classroom::exercise::{Exercise, Verdict};
+use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Latest, Results};
+use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::possible_logs::exam::Exam;
 use raft_sim_engine::share_link::route::{Overlay, Route};
+use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::document::DocumentKind;
-use serde::Serialize;
 
 use crate::document::OpenDocument;
 use crate::input::Loaded;
 use crate::outcome::{Outcome, verdict};
-use crate::output::{Output, count, note};
-
-/// The most submissions of all lists together.
-const MAX_SUBMISSIONS: usize = 10_000;
+use crate::output::{Output, note};
+use crate::source::use_encoding;
 
 /// Grade solutions to an exercise or to levels, or answers to exam questions
 #[derive(Args)]
@@ -32,205 +29,126 @@ pub struct Grade {
     /// or the link of an exam: `#exam=2.mixed.medium.30.7`
     #[arg(value_hint = ValueHint::FilePath)]
     exercise: String,
-    /// The solutions: links, class lists, scenarios, mails, or folders and ZIP files of them; - for standard input
+    /// The solutions: links, tables, texts, scenarios, or folders and ZIP files of them; - for standard input
     #[arg(required = true, value_name = "SOLUTION", value_hint = ValueHint::AnyPath)]
+    solutions: Vec<String>,
+    /// Join the rows with equal values in this column, given by its heading or its number [default: join nothing]
+    // A list, so that a second column is refused. Otherwise it would replace the first one, and join too many rows.
+    #[arg(long, value_name = "COLUMN")]
+    by: Vec<String>,
+    /// Grade the links in this column; can be repeated [default: the only column with attempts]
+    #[arg(long, value_name = "COLUMN")]
     links: Vec<String>,
+    /// Say whether a student's latest attempt comes first or last in the input
+    #[arg(long, value_name = "PLACE")]
+    latest: Option<LatestPlace>,
     /// Print a table for a spreadsheet
     #[arg(long)]
     csv: bool,
     /// Print the result as JSON
     #[arg(long)]
     json: bool,
-    /// Set the encoding of lists that are not Unicode, for example windows-1250 [default: windows-1252]
-    #[arg(long, value_name = "NAME", value_parser = encoding)]
-    encoding: Option<&'static Encoding>,
 }
 
-fn encoding(name: &str) -> Result<&'static Encoding, &'static str> {
-    Encoding::for_label(name.as_bytes()).ok_or("write a name such as windows-1250, shift_jis or gbk")
-}
-
-/// A row of the output of `--json`.
-#[derive(Serialize)]
-struct GradedRow {
-    number: usize,
-    name: String,
-    verdict: &'static str,
-    solved_at_us: Option<u64>,
-    reason: String,
-    same_run_as: Vec<String>,
-    answers: Vec<StudentAnswer>,
-    explanations: Vec<String>,
-    #[serde(flatten)]
-    marks: Option<ExamMarks>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    levels: Vec<GradedLevel>,
-    #[serde(skip_serializing_if = "String::is_empty")]
-    student_number: String,
-    #[serde(skip_serializing_if = "String::is_empty")]
-    email: String,
-}
-
-/// A student's result in a level.
-#[derive(Serialize)]
-struct GradedLevel {
-    level: String,
-    /// The number of moves of the win; `None` without one.
-    moves: Option<usize>,
-}
-
-/// The additional fields for the sheet of an exam.
-#[derive(Serialize)]
-struct ExamMarks {
-    sheet: u32,
-    points: usize,
-    misconceptions: BTreeMap<&'static str, usize>,
-}
-
-/// A student's answer to a question of the exercise.
-#[derive(Serialize)]
-struct StudentAnswer {
-    question: String,
-    answer: String,
+#[derive(Clone, Copy, ValueEnum)]
+enum LatestPlace {
+    First,
+    Last,
 }
 
 impl Grade {
-    /// Judges every solution and prints a line for each.
-    pub fn run(self, out: &mut Output) -> Outcome {
-        if let Ok(Route { overlay: Some(Overlay::Exam(link)), .. }) = Route::parse(&self.exercise) {
-            let exam = Exam::read(&link).map_err(|error| format!("link: {error}"))?;
-            return self.judge(|results, submission| results.add_answers(&exam, submission), out);
+    /// Judges every solution and prints a line for each. `encoding` is that of the solutions.
+    pub fn run(self, encoding: Option<&'static Encoding>, out: &mut Output) -> Outcome {
+        let assignment = self.assignment()?;
+        use_encoding(encoding);
+        let list = ClassList::new(&inputs::read(&self.solutions)?, &assignment).map_err(String::from)?;
+
+        let choices = self.choices(&list)?;
+        let which_column = column_question(&list);
+        let mut results = Results::new(assignment, list, choices).ok_or(which_column)?;
+        while !results.grade_next() {}
+        if !results.unclear().is_empty() {
+            return Err(order_question(&results).into());
         }
 
+        if self.csv {
+            out.write_all(results.csv().as_bytes())?;
+        } else if self.json {
+            print::json(&results, out)?;
+        } else {
+            print::text(&results, out)?;
+        }
+        if (self.csv || self.json)
+            && let Some(reading) = print::reading(&results)
+        {
+            note(reading);
+        }
+        Ok(verdict(results.solved() == results.rows().len()))
+    }
+
+    fn assignment(&self) -> Result<Assignment, String> {
+        if let Ok(Route { overlay: Some(Overlay::Exam(link)), .. }) = Route::parse(&self.exercise) {
+            return Exam::read(&link).map(Assignment::Exam).map_err(|error| format!("link: {error}"));
+        }
         if let Some(homework) = homework::read(&self.exercise)? {
-            return self.judge(|results, submission| results.add_levels(&homework, submission), out);
+            return Ok(Assignment::Levels(homework));
         }
 
         let open = OpenDocument::read(&self.exercise)?;
         if open.document.kind() == DocumentKind::Level {
-            let homework = homework::of(&[open])?;
-            return self.judge(|results, submission| results.add_levels(&homework, submission), out);
+            return homework::of(&[open]).map(Assignment::Levels);
         }
 
         let scenario = Loaded::of_scenario(&open)?.scenario();
         let exercise = Exercise::new(scenario)
             .ok_or_else(|| format!("{}: no exercise: it has no line `goal …`", self.exercise))?;
-        self.judge(|results, submission| results.add(&exercise, submission), out)
+        Ok(Assignment::Exercise(exercise.into()))
     }
 
-    /// Reads the submissions and prints the results. `add` grades one submission, and appends its row to the results.
-    fn judge(&self, add: impl Fn(&mut Results, &Submission), out: &mut Output) -> Outcome {
-        let submissions = files::submissions(&self.links, self.encoding)?;
-        if submissions.len() > MAX_SUBMISSIONS {
-            return Err(format!("{} submissions: at most {MAX_SUBMISSIONS} at once", submissions.len()).into());
-        }
-        if submissions.is_empty() {
-            return Err(
-                format!("{}: no solutions: a list has a name and a link in each row", self.links.join(", ")).into()
-            );
-        }
-
-        let mut results = Results::default();
-        for student in &submissions {
-            add(&mut results, &student.submission);
-            // This completes the last row, so it must follow `add`.
-            results.attribute_to(student);
-        }
-        results.notes().iter().for_each(note);
-
-        if self.csv {
-            out.write_all(results.csv().as_bytes())?;
-        } else if self.json {
-            let rows = results.rows().iter().enumerate().map(|(index, row)| json_row(&results, index, row));
-            writeln!(out, "{}", serde_json::to_string(&rows.collect::<Vec<_>>())?)?;
-        } else {
-            print(&results, out)?;
-        }
-        Ok(verdict(results.solved() == results.rows().len()))
+    fn choices(&self, list: &ClassList) -> Result<Choices, String> {
+        let by = match &*self.by {
+            [] => None,
+            [name] => Some(column(list, "--by", name)?),
+            _ => return Err("--by takes one column: choose one that identifies a student, such as a login".into()),
+        };
+        let links = self.links.iter().map(|name| column(list, "--links", name)).collect::<Result<_, _>>()?;
+        let latest = self.latest.map(|place| match place {
+            LatestPlace::First => Latest::First,
+            LatestPlace::Last => Latest::Last,
+        });
+        Ok(Choices { by, links, latest })
     }
 }
 
-fn json_row(results: &Results, index: usize, row: &Row) -> GradedRow {
-    GradedRow {
-        number: index + 1,
-        name: row.name.clone(),
-        verdict: row.word(),
-        solved_at_us: match row.verdict {
-            Some(Verdict::Solved(at)) => Some(at.0),
-            _ => None,
-        },
-        reason: row.reason(),
-        same_run_as: results.same_run(index),
-        answers: answers(results, row).collect(),
-        explanations: row.written.explanations.clone(),
-        marks: row.marks.as_ref().map(|marks| ExamMarks {
-            sheet: marks.sheet.student,
-            points: marks.points,
-            misconceptions: marks.misconceptions().map(|(mistake, count)| (mistake.name(), count)).collect(),
-        }),
-        levels: levels(results, row).collect(),
-        student_number: row.identity().number.clone(),
-        email: row.identity().email.clone(),
-    }
-}
-
-/// Returns a student's result in every level of the homework.
-fn levels(results: &Results, row: &Row) -> impl Iterator<Item = GradedLevel> {
-    results.levels().iter().enumerate().map(|(index, level)| {
-        let moves = row.levels().get(index).and_then(LevelMark::moves);
-        GradedLevel { level: level.clone(), moves }
+/// Finds the column that an option names: by its exact heading, or else by its number from 1.
+fn column(list: &ClassList, option: &str, name: &str) -> Result<usize, String> {
+    let count = list.headings().len();
+    let by_number = || name.parse::<usize>().ok()?.checked_sub(1).filter(|column| *column < count);
+    list.column(name).or_else(by_number).ok_or_else(|| match count {
+        0 => format!("{option} {name}: the input has no columns"),
+        _ => format!("{option} {name}: there is no such column. Give a heading or a number:{}", listed(list, 0..count)),
     })
 }
 
-/// Returns the answers of a student, without the questions that the student left open.
-fn answers(results: &Results, row: &Row) -> impl Iterator<Item = StudentAnswer> {
-    let answered = results.questions().iter().zip(&row.written.answers).filter(|(_, answer)| !answer.is_empty());
-    answered.map(|(question, answer)| StudentAnswer { question: question.clone(), answer: answer.clone() })
+/// Returns a line for each column, with its number and its heading.
+fn listed(list: &ClassList, columns: impl Iterator<Item = usize>) -> String {
+    columns.map(|column| format!("\n{:>4}  {}", column + 1, shown(&list.headings()[column]))).collect()
 }
 
-fn print(results: &Results, out: &mut Output) -> std::io::Result<()> {
-    for (index, row) in results.rows().iter().enumerate() {
-        print_row(results, index, row, out)?;
-    }
-    writeln!(out, "{} of {} solved", results.solved(), results.rows().len())?;
-    print_misconceptions(results, out)
+fn column_question(list: &ClassList) -> String {
+    let columns = listed(list, list.link_columns().iter().copied());
+    format!("several columns have links. Pass --links COLUMN for each one with the students' work:{columns}")
 }
 
-fn print_row(results: &Results, index: usize, row: &Row, out: &mut Output) -> std::io::Result<()> {
-    let name = if row.name.is_empty() { String::new() } else { format!(" {}:", row.name) };
-    write!(out, "{:<12}{}:{name} {}", row.word(), index + 1, row.reason())?;
-    match &*results.same_run(index) {
-        [] => writeln!(out)?,
-        same if row.marks.is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
-        same => writeln!(out, "; same run as {}", same.join(", "))?,
+fn order_question(results: &Results) -> String {
+    let mut question = String::from(
+        "equally full sheets of one student have different points, and the latest one counts. Sort the input by time, \
+         and pass --latest first or --latest last to say where the latest attempt is:",
+    );
+    for row in results.unclear().into_iter().map(|index| &results.rows()[index]) {
+        let numbers: Vec<String> = row.joined.iter().map(usize::to_string).collect();
+        let noun = if numbers.len() == 1 { "row" } else { "rows" };
+        question += &format!("\n  {noun} {}  {}", numbers.join(", "), shown(&row.name));
     }
-
-    // A student without a readable link has no marks, and gets no line for any level.
-    for GradedLevel { level, moves } in levels(results, row).take(row.levels().len()) {
-        let moves = moves.map_or("not won".into(), |moves| count(moves as u64, "move"));
-        writeln!(out, "{:<12}{level}: {moves}", "")?;
-    }
-    for StudentAnswer { question, answer } in answers(results, row) {
-        writeln!(out, "{:<12}\"{question}\" {answer}", "")?;
-    }
-    for explanation in &row.written.explanations {
-        writeln!(out, "{:<12}{explanation}", "")?;
-    }
-    Ok(())
-}
-
-fn print_misconceptions(results: &Results, out: &mut Output) -> std::io::Result<()> {
-    let counts = results.misconceptions();
-    if !counts.is_empty() {
-        writeln!(out, "\nStudents  Chosen  Offered  Misconception")?;
-    }
-    for Count { misconception, students, chosen, offered } in counts {
-        writeln!(
-            out,
-            "{students:>8}  {chosen:>6}  {offered:>7}  {}: {}",
-            misconception.name(),
-            misconception.belief()
-        )?;
-    }
-    Ok(())
+    question
 }

@@ -5,10 +5,9 @@ use std::path::Path;
 
 use flate2::read::MultiGzDecoder;
 use raft_sim_traces::MOST_BYTES;
-use raft_sim_traces::decode::decode;
 
 use crate::output::note;
-use crate::source::{empty_error, read_maybe_empty};
+use crate::source::{decode, empty_error, encoding_error, read_maybe_empty};
 
 /// The limit before decoding. In UTF-16, a log has twice as many bytes.
 const MAX_FILE_BYTES: usize = 2 * MOST_BYTES;
@@ -38,8 +37,11 @@ pub fn read_logs(files: &[String]) -> Result<Vec<(String, String)>, String> {
 
 fn text_of(file: &str) -> Result<String, String> {
     let bytes = read_maybe_empty(Path::new(file), MAX_FILE_BYTES).map_err(|error| format!("{file}: {error}"))?;
-    let bytes = unpacked(file, bytes)?;
-    Ok(decode(&bytes).0.into_owned())
+    let decoded = decode(&unpacked(file, bytes)?);
+    match decoded.bad_line_of_log() {
+        Some(line) => Err(format!("{file}: {}", encoding_error(line))),
+        None => Ok(decoded.text),
+    }
 }
 
 /// Unpacks a log that was rotated, such as `etcd.log.1.gz`.

@@ -12,12 +12,11 @@ use raft_sim_engine::share_link::{View, encode};
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_BYTES, parse};
-use raft_sim_traces::decode::decode;
 use serde_json::{Value, json};
 
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
-use crate::source::{read_bytes, sole_file};
+use crate::source::{checked_text, decode, read_bytes, sole_file};
 use crate::workbook;
 
 /// Check whether logs can exist, who can win, and which entries can be lost
@@ -112,7 +111,7 @@ fn read_question(arguments: &[String]) -> Result<PastedQuestion, String> {
 pub fn read_table(file: &str) -> Result<String, String> {
     let bytes = read_bytes(file, 4 * MAX_BYTES)?;
     if !is_workbook(&bytes) {
-        return Ok(decode(&bytes).0.into_owned());
+        return checked_text(file, decode(&bytes));
     }
 
     let mut sheets = workbook::read(file, &bytes, workbook::MergedCells::InFirstRow)

@@ -41,6 +41,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{ArgAction, CommandFactory, Parser, Subcommand, ValueHint};
+use encoding_rs::Encoding;
 use raft_sim_scenario::characters::without_escape_codes;
 
 use output::Output;
@@ -66,6 +67,9 @@ struct Arguments {
         value_hint = ValueHint::AnyPath
     )]
     out: Option<PathBuf>,
+    /// Read files without a byte-order mark in this encoding, such as windows-1252 or gbk [default: utf-8]
+    #[arg(long, global = true, display_order = 101, value_name = "NAME", value_parser = source::encoding)]
+    encoding: Option<&'static Encoding>,
     #[command(subcommand)]
     command: Option<Command>,
 }
@@ -103,6 +107,10 @@ enum Command {
 fn main() -> ExitCode {
     let arguments = command_line::read(std::env::args_os());
     let out = &mut Output::new(arguments.out);
+    // The encoding of a class list is not that of its exercise, so `grade` applies it later.
+    if !matches!(arguments.command, Some(Command::Grade(_))) {
+        source::use_encoding(arguments.encoding);
+    }
 
     let outcome = match arguments.command {
         None => setup::print_help(Arguments::command(), out),
@@ -115,7 +123,7 @@ fn main() -> ExitCode {
         Some(Command::Why(why)) => why.run(out),
         Some(Command::Logs(logs)) => logs.run(out),
         Some(Command::Exam(exam)) => exam.run(out),
-        Some(Command::Grade(grade)) => grade.run(out),
+        Some(Command::Grade(grade)) => grade.run(arguments.encoding, out),
         Some(Command::Export(export)) => export.run(out),
         Some(Command::Trace(trace)) => trace.run(out),
         Some(Command::Test(test)) => test.run(out),

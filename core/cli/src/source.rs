@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, OnceLock, PoisonError};
 
-use raft_sim_traces::decode::decode;
+use encoding_rs::{Encoding, UTF_8};
+use raft_sim_traces::decode::Decoded;
 use same_file::Handle;
 
 use crate::output::note;
@@ -20,9 +21,48 @@ const FILE_EXTENSIONS: [&str; 11] = ["log", "txt", "gz", "json", "jsonl", "csv",
 /// The inputs of this process. Reading adds to them, so no command can forget to protect one from its output.
 static INPUTS: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
 
-/// Reads a text in any encoding that [`decode`] recognises. Empty input is an error.
+/// The encoding of files without a byte-order mark. While it is not set, files are UTF-8 and `--encoding` is no cure.
+static ENCODING: OnceLock<&Encoding> = OnceLock::new();
+
+/// Reads the value of `--encoding`.
+pub fn encoding(name: &str) -> Result<&'static Encoding, &'static str> {
+    Encoding::for_label_no_replacement(name.as_bytes()).ok_or("write a name such as windows-1252, shift_jis or gbk")
+}
+
+/// Applies `--encoding` to all files that are read from now on.
+pub fn use_encoding(encoding: Option<&'static Encoding>) {
+    ENCODING.get_or_init(|| encoding.unwrap_or(UTF_8));
+}
+
+/// Turns bytes into text. A byte-order mark comes before `--encoding`.
+pub fn decode(bytes: &[u8]) -> Decoded {
+    let (text, _, is_malformed) = ENCODING.get().unwrap_or(&UTF_8).decode(bytes);
+    Decoded { text: text.into_owned(), is_malformed }
+}
+
+/// Returns the message for a line with malformed bytes, with the cure.
+pub fn encoding_error(line: usize) -> String {
+    const SAVE: &str = "save the file as UTF-8 (in Excel, as \"CSV UTF-8\")";
+    match ENCODING.get() {
+        Some(encoding) => format!(
+            "line {line} is not {}: {SAVE}, or name its encoding, as in --encoding windows-1252",
+            encoding.name()
+        ),
+        None => format!("line {line} is not UTF-8: save the file as UTF-8"),
+    }
+}
+
+/// Returns the text of a file, unless it has malformed bytes.
+pub fn checked_text(file: &str, decoded: Decoded) -> Result<String, String> {
+    match decoded.bad_line() {
+        Some(line) => Err(format!("{file}: {}", encoding_error(line))),
+        None => Ok(decoded.text),
+    }
+}
+
+/// Reads a text. Empty input and malformed bytes are errors.
 pub fn read_text(file: &str, max_bytes: usize) -> Result<String, String> {
-    Ok(decode(&read_bytes(file, max_bytes)?).0.into_owned())
+    checked_text(file, decode(&read_bytes(file, max_bytes)?))
 }
 
 /// Reads a file, or standard input for `-`. Empty input is an error.
@@ -67,7 +107,7 @@ fn open_input(path: &Path) -> io::Result<Box<dyn Read>> {
 /// Returns true if the bytes contain at most white space and a byte-order mark.
 pub fn is_blank(bytes: &[u8]) -> bool {
     // The first test spares nearly every input the decoding.
-    !bytes.iter().any(u8::is_ascii_graphic) && decode(bytes).0.trim().is_empty()
+    !bytes.iter().any(u8::is_ascii_graphic) && decode(bytes).text.trim().is_empty()
 }
 
 /// Returns the error for an input without content.

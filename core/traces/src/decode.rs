@@ -1,105 +1,68 @@
-//! The decoder of files: editors, terminals and spreadsheets save text in different encodings.
+//! The malformed bytes of a decoded file.
+//!
+//! `raftlab` and the page each decode a file with one library call, which follows a byte-order mark and turns malformed
+//! bytes into U+FFFD. Nothing guesses an encoding, so a text is either right or refused.
 
-use alloc::borrow::Cow;
 use alloc::string::String;
 
-/// The encoding of a text.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Encoding {
-    /// UTF-8, with or without a byte-order mark.
-    Utf8,
-    /// UTF-16, little-endian: "Unicode" in Notepad, and redirected output of PowerShell.
-    Utf16Le,
-    /// UTF-16, big-endian.
-    Utf16Be,
-    /// The 8-bit encoding of Western European Windows.
-    Windows1252,
+use crate::Format;
+
+/// The result of decoding a file.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Decoded {
+    /// The text, without a byte-order mark.
+    pub text: String,
+    /// True if the decoder has replaced bytes. A file can also contain a U+FFFD of its own.
+    pub is_malformed: bool,
 }
 
-/// The characters of the bytes 0x80 to 0x9F in Windows-1252. Unused bytes are the control characters of Latin-1.
-const WINDOWS_1252: [char; 32] = [
-    '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}', '\u{90}', '‘', '’',
-    '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
-];
-
-/// Decodes a text without its byte-order mark. A byte-order mark decides the encoding, otherwise the bytes do. Every
-/// sequence of bytes has a result; bytes that fit no encoding become U+FFFD.
-pub fn decode(bytes: &[u8]) -> (Cow<'_, str>, Encoding) {
-    match bytes {
-        [0xEF, 0xBB, 0xBF, rest @ ..] => (String::from_utf8_lossy(rest), Encoding::Utf8),
-        [0xFF, 0xFE, rest @ ..] => (utf_16(rest, u16::from_le_bytes), Encoding::Utf16Le),
-        [0xFE, 0xFF, rest @ ..] => (utf_16(rest, u16::from_be_bytes), Encoding::Utf16Be),
-        _ if has_zeros(bytes, 1) => (utf_16(bytes, u16::from_le_bytes), Encoding::Utf16Le),
-        _ if has_zeros(bytes, 0) => (utf_16(bytes, u16::from_be_bytes), Encoding::Utf16Be),
-        _ if is_utf_8(bytes) => (String::from_utf8_lossy(bytes), Encoding::Utf8),
-        _ => (Cow::Owned(bytes.iter().copied().map(windows_1252).collect()), Encoding::Windows1252),
+impl Decoded {
+    /// Returns the first line that shows another encoding, from 1.
+    pub fn bad_line(&self) -> Option<usize> {
+        if self.starts_with_half_a_character() {
+            return Some(1);
+        }
+        let position = if self.is_malformed { self.text.find(char::REPLACEMENT_CHARACTER)? } else { return None };
+        Some(self.text[..position].matches('\n').count() + 1)
     }
-}
 
-fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Cow<'_, str> {
-    let units = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]]));
-    Cow::Owned(char::decode_utf16(units).map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER)).collect())
-}
-
-/// Returns true if most pairs of bytes at the start have a zero only at `offset`, 0 or 1, as ASCII has in UTF-16.
-fn has_zeros(bytes: &[u8], offset: usize) -> bool {
-    const SAMPLE_BYTES: usize = 4_096;
-
-    let pairs = bytes[..bytes.len().min(SAMPLE_BYTES)].chunks_exact(2);
-    let total = pairs.len();
-    let ascii = pairs.filter(|pair| pair[offset] == 0 && pair[1 - offset] != 0).count();
-    total > 1 && ascii > total / 2
-}
-
-/// Returns true if bytes are UTF-8, possibly cut or with a few damaged characters.
-fn is_utf_8(bytes: &[u8]) -> bool {
-    let (mut valid, mut damaged) = (0_usize, 0_usize);
-    for chunk in bytes.utf8_chunks() {
-        // ASCII proves nothing, so only the first bytes of longer characters count.
-        valid += chunk.valid().bytes().filter(|byte| *byte >= 0xC0).count();
-        damaged += usize::from(!chunk.invalid().is_empty());
+    /// Does the same for a log. A server's own log is never refused, because rotation and crashes cut it in the middle
+    /// of a character. In a trace, only the end may be cut, because a changed name or value changes the verdict.
+    pub fn bad_line_of_log(&self) -> Option<usize> {
+        let whole_lines = self.text.trim_end_matches(char::REPLACEMENT_CHARACTER);
+        let is_damaged = self.is_malformed && whole_lines.contains(char::REPLACEMENT_CHARACTER);
+        let is_trace = || matches!(Format::of(&self.text), Some(Format::Lines | Format::Maelstrom));
+        if self.starts_with_half_a_character() || is_damaged && is_trace() { self.bad_line() } else { None }
     }
-    damaged <= valid
-}
 
-fn windows_1252(byte: u8) -> char {
-    match byte {
-        0x80..=0x9F => WINDOWS_1252[usize::from(byte - 0x80)],
-        _ => char::from(byte),
+    /// Returns true for UTF-16 without a byte-order mark. It can be valid UTF-8, with a zero beside each letter.
+    fn starts_with_half_a_character(&self) -> bool {
+        matches!(self.text.as_bytes(), [0, 1..=u8::MAX, ..] | [1..=u8::MAX, 0, ..])
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use alloc::vec::Vec;
-
     use super::*;
 
-    #[track_caller]
-    fn check_decodes(bytes: &[u8], text: &str, encoding: Encoding) {
-        assert_eq!(decode(bytes), (Cow::Borrowed(text), encoding));
+    fn decoded(bytes: &[u8]) -> Decoded {
+        Decoded { text: String::from_utf8_lossy(bytes).into(), is_malformed: core::str::from_utf8(bytes).is_err() }
     }
 
     #[test]
-    fn each_encoding_gives_the_same_text() {
-        let text = "title Führung – “x”\r\nservers 3\r\n";
-        let low: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let high: Vec<u8> = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        check_decodes(text.as_bytes(), text, Encoding::Utf8);
-        check_decodes(&[b"\xEF\xBB\xBF", text.as_bytes()].concat(), text, Encoding::Utf8);
-        check_decodes(&[b"\xFF\xFE", &*low].concat(), text, Encoding::Utf16Le);
-        check_decodes(&[b"\xFE\xFF", &*high].concat(), text, Encoding::Utf16Be);
-        check_decodes(&low, text, Encoding::Utf16Le);
-        check_decodes(&high, text, Encoding::Utf16Be);
-        check_decodes(b"title F\xFChrung \x96 \x93x\x94", "title Führung – “x”", Encoding::Windows1252);
+    fn the_first_line_with_malformed_bytes_is_named() {
+        assert_eq!(decoded(b"raft 1\r\ntitle F\xFChrung\n\xFC").bad_line(), Some(2));
+        assert_eq!(decoded(b"r\0a\0").bad_line(), Some(1));
+        assert_eq!(decoded(b"\0{\0}").bad_line_of_log(), Some(1));
+        assert_eq!(decoded(b"\0\0\0a log after its rotation").bad_line_of_log(), None);
+        assert_eq!(decoded("title F\u{FFFD}hrung".as_bytes()).bad_line(), None);
     }
 
     #[test]
-    fn a_text_that_is_cut_off_keeps_its_encoding() {
-        check_decodes("für S1 → S2".as_bytes().split_last().expect("bytes").1, "für S1 → S", Encoding::Utf8);
-        check_decodes(b"f\xC3\xBCr S1 \xE2\x86", "für S1 \u{FFFD}", Encoding::Utf8);
-        check_decodes(b"\xFF\xFES\x001\x00S", "S1", Encoding::Utf16Le);
-        check_decodes(b"", "", Encoding::Utf8);
-        check_decodes(b"a", "a", Encoding::Utf8);
+    fn only_a_trace_is_refused_and_not_for_its_cut_end() {
+        let event: &[u8] = b"{\"server\":\"a\",\"event\":\"leader\",\"term\":1}\n";
+        assert_eq!(decoded(&[event, b"{\"server\":\"\xFC\"}\n"].concat()).bad_line_of_log(), Some(2));
+        assert_eq!(decoded(&[event, b"{\"server\":\"\xE2\x86"].concat()).bad_line_of_log(), None);
+        assert_eq!(decoded(b"008256 VOTE S3 Granting Vote to S1 at T1\n\xE2\x86\nend").bad_line_of_log(), None);
     }
 }

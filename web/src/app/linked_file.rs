@@ -1,14 +1,13 @@
 //! Downloads the file that a link names with `#src=`.
 
-use js_sys::{Promise, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
 use leptos::wasm_bindgen::{JsCast, JsValue};
-use leptos::web_sys::{Headers, RequestInit, Response};
+use leptos::web_sys::{Blob, Headers, RequestInit, Response};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_BYTES, text};
-use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
-use crate::dom::{browser, js};
+use crate::dom::{browser, js, text_file};
 
 /// Fetches a file: no credentials, at most 64 KiB.
 pub async fn fetch(url: &str) -> Result<String, Text> {
@@ -34,7 +33,8 @@ pub async fn fetch(url: &str) -> Result<String, Text> {
     }
 
     let bytes = read(&response).await.map_err(message_of)?.ok_or_else(too_big)?;
-    Ok(decode(&bytes).0.into_owned())
+    let file = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(&*bytes))).map_err(message_of)?;
+    text_file::read(&file).await
 }
 
 /// Reads a response in chunks, so that the size of an endless one is limited. Returns `None` if it is too large.

@@ -1,8 +1,7 @@
 //! Small functions for the browser. In a sandboxed frame, a refused operation has no effect.
 
 use leptos::wasm_bindgen::{JsCast, JsValue};
-use leptos::web_sys::{Document, Element, Event, File, HtmlElement, KeyboardEvent, Response, Storage, Window};
-use raft_sim_traces::decode::decode;
+use leptos::web_sys::{Blob, Document, Element, Event, HtmlElement, KeyboardEvent, Response, Storage, Window};
 use wasm_bindgen_futures::JsFuture;
 
 use super::{js, scheduler, stored_values};
@@ -97,13 +96,8 @@ pub fn focus_in_place(element: &Element) {
     js::call(element, "focus", &[js::object(&[("preventScroll", true.into())])]);
 }
 
-/// Reads a text file in the encoding in which it was saved. `None` if the browser refuses it.
-pub async fn read_file(file: &File) -> Option<String> {
-    Some(decode(&read_bytes(file).await?).0.into_owned())
-}
-
 /// Reads the bytes of a file.
-pub async fn read_bytes(file: &File) -> Option<Vec<u8>> {
+pub async fn read_bytes(file: &Blob) -> Option<Vec<u8>> {
     let buffer = JsFuture::from(file.array_buffer()).await.ok()?;
     Some(js_sys::Uint8Array::new(&buffer).to_vec())
 }

@@ -27,5 +27,6 @@ pub(crate) mod resize;
 pub(crate) mod storage;
 pub(crate) mod storage_text;
 pub(crate) mod stored_values;
+pub(crate) mod text_file;
 pub(crate) mod versions;
 pub(crate) mod zoom;

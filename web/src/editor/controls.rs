@@ -13,11 +13,11 @@ use super::view::Editor;
 use super::{correction, field, formatted, fragment_with_comments, has_comments};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
-use crate::dom::browser;
 use crate::dom::copy_and_save::{copy, save_file};
 use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
+use crate::dom::text_file;
 use crate::state::app_state::use_page;
 use crate::state::link_base;
 use crate::state::playback::Playback;
@@ -96,13 +96,13 @@ fn open_file(editor: Editor, file: File) {
     }
 
     leptos::task::spawn_local(async move {
-        match browser::read_file(&file).await {
+        match text_file::read(&file).await {
             _ if editor.is_closed() => {}
-            Some(text) => {
+            Ok(text) => {
                 editor.message.set("");
                 editor.begin_text(&Document::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
             }
-            None => editor.message.set(texts::NO_FILE),
+            Err(reason) => editor.page.show_error("The file could not be opened.", reason, file.name()),
         }
     });
 }

@@ -111,7 +111,7 @@ pub fn toggle(page: Page) {
 /// The state that the parts of the panel share.
 #[derive(Clone, Copy)]
 pub struct Editor {
-    page: Page,
+    pub(super) page: Page,
     pub(super) field: Field,
     /// The errors that are shown. New ones appear only after a pause in typing.
     pub(super) errors: RwSignal<Vec<ParseError>>,

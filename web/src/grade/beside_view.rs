@@ -3,8 +3,8 @@
 use leptos::prelude::*;
 
 use super::beside::{Pair, beside};
+use super::grading::with_results;
 use super::text as texts;
-use super::view::with_class;
 use crate::dom::flow::When;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
@@ -89,7 +89,7 @@ pub fn ChosenTexts(chosen: ChosenRows) -> impl IntoView {
 }
 
 fn student_name(page: Page, row: usize) -> String {
-    with_class(page, |class| Some(class.name(row))).unwrap_or_default()
+    with_results(page, |results| Some(super::name(results, row))).unwrap_or_default()
 }
 
 /// The table of both texts. With only one chosen row, the other text is the exercise.
@@ -102,8 +102,8 @@ fn TextsSideBySide(chosen: ChosenRows) -> impl IntoView {
         columns.insert(0, None);
     }
 
-    let [first, second] =
-        [0, 1].map(|side| with_class(page, |class| Some(class.text(columns[side]))).unwrap_or_default());
+    let [first, second] = [0, 1]
+        .map(|side| with_results(page, |results| Some(super::text_of(results, columns[side]))).unwrap_or_default());
     let pairs = beside(&first, &second);
     let different_count = pairs.iter().filter(|[left, right]| left != right).count();
 

@@ -1,12 +1,12 @@
 //! The results of an exam: the points of each student, and the misconceptions of the class.
 
 use leptos::prelude::*;
-use raft_sim_classroom::class_list::Count;
+use raft_sim_classroom::class_list::{Assignment, Count, Results};
 use raft_sim_classroom::exam_files;
 
-use super::results_view::{SaveResults, identity_cells, identity_heads};
-use super::view::with_class;
-use super::{Assignment, Class, text as texts};
+use super::grading::with_results;
+use super::results_view::{SaveResults, input_cells, input_heads};
+use super::text as texts;
 use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::NamedTable;
 use crate::dom::copy_and_save::save_file;
@@ -17,12 +17,11 @@ use crate::text::language::t;
 /// Both tables; nothing unless the class has an exam.
 #[component]
 pub fn ExamResults() -> impl IntoView {
-    with_class(use_page(), |class| {
-        let Assignment::Exam(_) = &class.assignment else { return None };
-        let results = &class.results;
+    with_results(use_page(), |results| {
+        let Assignment::Exam(_) = results.assignment() else { return None };
         let misconceptions = results.misconceptions().into_iter().map(misconception_row);
-        let students = (0..results.rows().len()).map(|index| student_row(class, index));
-        let heads = [texts::EXAM_COLUMNS.map(String::from).into(), identity_heads(results)].concat();
+        let students = (0..results.rows().len()).map(|index| student_row(results, index));
+        let heads = [texts::EXAM_COLUMNS.map(String::from).into(), input_heads(results)].concat();
 
         Some(view! {
             <div class="compare">
@@ -51,18 +50,16 @@ fn misconception_row(Count { misconception, students, chosen, offered }: Count) 
     .into_any()
 }
 
-fn student_row(class: &Class, index: usize) -> AnyView {
-    let results = &class.results;
+fn student_row(results: &Results, index: usize) -> AnyView {
     let row = &results.rows()[index];
-    let name = class.name(index);
-    let result = match row.marks.as_ref() {
+    let name = super::name(results, index);
+    let result = match &row.marks {
         Some(marks) => marks.points.to_string(),
-        None if class.has_other_exam(index) => t(texts::OF_OTHER_EXAM),
+        None if super::has_other_exam(row) => t(texts::OF_OTHER_EXAM),
         None => t(texts::result(row.word())),
     };
 
-    let report_button = row.marks.as_ref().map(|marks| {
-        let marks = marks.clone();
+    let report_button = row.marks.clone().map(|marks| {
         let student = name.clone();
         let save = move |_| {
             let report = exam_files::report_page(&marks, &student, &link_base::get());
@@ -82,7 +79,7 @@ fn student_row(class: &Class, index: usize) -> AnyView {
             <td class="reason">{row.reason().to_string()}</td>
             <td class="same">{results.same_run(index).join(", ")}</td>
             <td>{report_button}</td>
-            {identity_cells(results, row)}
+            {input_cells(results, row)}
         </tr>
     }
     .into_any()

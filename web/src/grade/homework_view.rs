@@ -4,15 +4,15 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_library::levels;
-use raft_sim_classroom::class_list::LevelMark;
+use raft_sim_classroom::class_list::{Assignment, LevelMark};
 use raft_sim_classroom::game::Move;
 use raft_sim_classroom::level::Level;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::text::Text;
 
-use super::results_view::{SaveResults, identity_cells, identity_heads};
-use super::view::with_class;
-use super::{Assignment, text as texts};
+use super::grading::with_results;
+use super::results_view::{SaveResults, input_cells, input_heads};
+use super::text as texts;
 use crate::dom::charts::NamedTable;
 use crate::state::app_state::use_page;
 use crate::text::language::t;
@@ -20,18 +20,18 @@ use crate::text::language::t;
 /// The table; nothing if the class has no levels.
 #[component]
 pub fn HomeworkResults() -> impl IntoView {
-    with_class(use_page(), |class| {
-        let Assignment::Levels(homework) = &class.assignment else { return None };
+    with_results(use_page(), |results| {
+        let Assignment::Levels(homework) = results.assignment() else { return None };
 
         let [student, result, reason, _same_run] = texts::COLUMNS;
         let mut heads: Vec<String> = [student, result, reason].map(String::from).into();
-        heads.extend_from_slice(class.results.levels());
-        heads.extend(identity_heads(&class.results));
+        heads.extend(results.levels());
+        heads.extend(input_heads(results));
 
-        let students = class.results.rows().iter().enumerate().map(|(row_index, row)| {
+        let students = results.rows().iter().enumerate().map(|(row_index, row)| {
             let cell = |(column, (heading, level)): (usize, &(String, Arc<Level>))| {
-                let mark = row.levels().get(column).cloned();
-                let name = texts::show_level(&class.name(row_index), heading);
+                let mark = row.levels.get(column).cloned();
+                let name = texts::show_level(&super::name(results, row_index), heading);
                 let level_number = levels::number(level.name());
                 view! { <LevelCell mark level_number name /> }
             };
@@ -39,11 +39,11 @@ pub fn HomeworkResults() -> impl IntoView {
 
             view! {
                 <tr>
-                    <th scope="row">{class.name(row_index)}</th>
+                    <th scope="row">{super::name(results, row_index)}</th>
                     <td class="result">{t(texts::result(row.word()))}</td>
-                    <td class="reason">{row.reason()}</td>
+                    <td class="reason">{row.reason().to_string()}</td>
                     {cells}
-                    {identity_cells(&class.results, row)}
+                    {input_cells(results, row)}
                 </tr>
             }
         });

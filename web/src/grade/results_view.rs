@@ -1,13 +1,14 @@
 //! The results of an exercise, and the parts that the results of an exam share with them.
 
 use leptos::prelude::*;
-use raft_sim_classroom::class_list::{Results, Row, Solution};
-use raft_sim_engine::share_link::View;
+use raft_sim_classroom::class_list::{Assignment, Results, Row, Solution};
+use raft_sim_engine::share_link::{View, find_link};
 use raft_sim_explain::export;
+use raft_sim_scenario::characters::shown;
 
 use super::beside_view::{ChosenRows, ChosenTexts, CompareButton};
-use super::view::with_class;
-use super::{Assignment, text as texts};
+use super::grading::with_results;
+use super::text as texts;
 use crate::dom::charts::NamedTable;
 use crate::dom::copy_and_save::save_file;
 use crate::state::app_state::{Page, use_page};
@@ -20,15 +21,14 @@ const MAX_EVENTS: usize = 300_000;
 /// The table of the students, and the comparison of their texts; nothing unless the class has an exercise.
 #[component]
 pub fn ExerciseResults() -> impl IntoView {
-    let (heads, count) = with_class(use_page(), |class| {
-        let Assignment::Exercise(_) = class.assignment else { return None };
-        let results = &class.results;
+    let (heads, count) = with_results(use_page(), |results| {
+        let Assignment::Exercise(_) = results.assignment() else { return None };
 
         let mut heads: Vec<String> = texts::COLUMNS.map(String::from).into();
         heads.extend_from_slice(results.questions());
         heads.extend(results.has_explanations().then(|| texts::EXPLANATIONS.into()));
         heads.extend([texts::COMPARE.into(), texts::RUN.into()]);
-        heads.extend(identity_heads(results));
+        heads.extend(input_heads(results));
         Some((heads, results.rows().len()))
     })?;
     let chosen = ChosenRows::default();
@@ -50,22 +50,28 @@ pub fn ExerciseResults() -> impl IntoView {
     })
 }
 
-/// The doubtful decisions about the class list, such as rows that count as one student.
-#[component]
-pub fn ListNotes() -> impl IntoView {
-    let notes = with_class(use_page(), |class| Some(class.notes())).unwrap_or_default();
-    notes.into_iter().map(|note| view! { <p role="note">{t(note)}</p> }).collect_view()
+/// Returns the headings of the columns that follow the results: the joined rows, and the columns of the input.
+pub fn input_heads(results: &Results) -> Vec<String> {
+    let joined = results.choices().by.map(|_| texts::JOINED.into());
+    let headings = results.repeated_columns().into_iter().map(|column| results.list().headings()[column].clone());
+    joined.into_iter().chain(headings).collect()
 }
 
-/// Returns the headings of the columns that identify a student.
-pub fn identity_heads(results: &Results) -> Vec<String> {
-    results.identity_columns(texts::STUDENT_NUMBER, texts::EMAIL).into_iter().map(String::from).collect()
-}
-
-/// Returns a student's cells in these columns.
-pub fn identity_cells(results: &Results, row: &Row) -> AnyView {
-    let values = results.identity_columns(&row.identity().number, &row.identity().email);
-    values.into_iter().map(|value| view! { <td>{value.to_string()}</td> }).collect_view().into_any()
+/// Returns the cells of a row in these columns. A cell with a link is shortened: the saved table has all of it.
+pub fn input_cells(results: &Results, row: &Row) -> AnyView {
+    let joined = results.choices().by.map(|_| Vec::from_iter(row.joined.iter().map(usize::to_string)).join(", "));
+    let cells = results.repeated_columns().into_iter().map(|column| {
+        let text = results.cell(row, column);
+        if find_link(text).is_some() { shown(text) } else { text.into() }
+    });
+    let cell = |text: String| {
+        view! {
+            <td class="input">
+                <div>{text}</div>
+            </td>
+        }
+    };
+    joined.into_iter().chain(cells).map(cell).collect_view().into_any()
 }
 
 /// The button that saves the results as a table.
@@ -73,7 +79,7 @@ pub fn identity_cells(results: &Results, row: &Row) -> AnyView {
 pub fn SaveResults() -> impl IntoView {
     let page = use_page();
     let save =
-        move |_| save_file("results.csv", &with_class(page, |class| Some(class.results.csv())).unwrap_or_default());
+        move |_| save_file("results.csv", &with_results(page, |results| Some(results.csv())).unwrap_or_default());
     view! {
         <div class="row">
             <button class="small" on:click=save>
@@ -87,11 +93,10 @@ pub fn SaveResults() -> impl IntoView {
 #[component]
 fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
     let page = use_page();
-    with_class(page, |class| {
-        let results = &class.results;
+    with_results(page, |results| {
         let result = results.rows().get(row)?;
-        let name = class.name(row);
-        let has_solution = class.solution(row).is_some();
+        let name = super::name(results, row);
+        let has_solution = result.solution.is_some();
 
         let answers = &result.written.answers;
         let explanations = &result.written.explanations;
@@ -126,7 +131,7 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
                 {results.has_explanations().then(|| written_cell(explanations.join("\n")))}
                 <td>{has_solution.then(|| view! { <CompareButton chosen row student=name.clone() /> })}</td>
                 <td class="opens">{open_button} {report_button}</td>
-                {identity_cells(results, result)}
+                {input_cells(results, result)}
             </tr>
         })
     })
@@ -134,18 +139,18 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
 
 /// Saves a web page with the explanations of a student, and with pictures of the marked moments.
 fn save_report(page: Page, row: usize) {
-    let run = with_class(page, |class| class.run(row));
+    let run = with_results(page, |results| super::run(results, row));
     if let Some(run) = run {
         save_file(
             &format!("report-{}.html", row + 1),
-            &export::report(&run, export::Until::End, MAX_EVENTS, "en", String::from),
+            &export::report(&run.into(), export::Until::End, MAX_EVENTS, "en", String::from),
         );
     }
 }
 
 /// Opens the solution of a student. The results are there again when the dialog opens.
 fn open_solution(page: Page, row: usize) {
-    let solution = with_class(page, |class| class.solution(row).cloned());
+    let solution = with_results(page, |results| super::solution(results, row).cloned());
     page.leave_dialog(move || {
         match solution {
             Some(Solution::Link(link)) => page.dispatch(Task::OpenLink(link)),

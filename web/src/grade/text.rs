@@ -8,9 +8,9 @@ pub const TITLE: &str = "Grade solutions";
 /// The button that opens the dialog.
 pub const OPEN: &str = "Grade solutions …";
 /// The heading of the choice.
-pub const SOURCE: &str = "Exercise and solutions";
+pub const SOURCE: &str = "Solutions";
 /// The explanation.
-pub const ABOUT: &str = "Choose an exercise, and a class list with names and links, or a folder with one file for each student. You can also drop the files here. Everything stays in this browser: no name and no solution is sent anywhere.";
+pub const ABOUT: &str = "Choose a table or a text with the students' links, or a folder with their files. You can also drop the files here. Everything stays in this browser: no name and no solution is sent anywhere.";
 /// The label of the exercises.
 pub const EXERCISE: &str = "Exercise";
 /// The exercise that the page shows.
@@ -50,10 +50,24 @@ pub const PASTE: &str = "Or paste the list";
 pub const CHECK: &str = "Grade";
 /// The first columns of the results.
 pub const COLUMNS: [&str; 4] = ["Student", "Result", "Reason", "Same run as"];
-/// The column with the number of a student.
-pub const STUDENT_NUMBER: &str = "Student number";
-/// The column with the email address.
-pub const EMAIL: &str = "Email";
+/// The column with the numbers of the joined rows.
+pub const JOINED: &str = "Rows";
+/// The label of the column that joins rows.
+pub const ONE_ROW_PER: &str = "One row per";
+/// Its choice that joins nothing.
+pub const ROW: &str = "row";
+/// The question about the columns with links.
+pub const LINKS_ARE_IN: &str = "Links are in";
+/// Its explanation.
+pub const WHICH_LINKS: &str = "Several columns have links. Choose each one with the students' work.";
+/// The question about the order of the attempts.
+pub const LATEST_IS: &str = "The latest attempt is";
+/// Its first answer.
+pub const FIRST: &str = "first in the input";
+/// Its second answer.
+pub const LAST: &str = "last in the input";
+/// The status while this question is open.
+pub const ANSWER_FIRST: &str = "The points depend on your answer to the question above.";
 /// The column with explanations.
 pub const EXPLANATIONS: &str = "Explanations";
 /// The column with the choice of two texts.
@@ -78,12 +92,13 @@ pub const BACK: &str = "Back to the results";
 pub const DIFFERS: &str = "Different lines";
 /// The button that saves the table.
 pub const SAVE: &str = "Save the table (CSV)";
-/// The message for files without a solution.
-pub const NOTHING: &str = "There is no solution in this input. A class list has a name and a link in each row.";
+/// The reason why a workbook, a document or a ZIP file is not read.
+pub const WORKBOOK: &str =
+    "the page reads no workbook, document or ZIP file: save it as CSV or text, unpack it, or use raftlab grade";
 /// The message for too much input.
 pub const TOO_LARGE: &str = "These files are larger than 32 MB. Use raftlab grade for them.";
-/// The message for too many students or files.
-pub const TOO_MANY: &str = "The page takes at most 10,000 files and students. Use raftlab grade for them.";
+/// The message for too many files.
+pub const TOO_MANY: &str = "The page takes at most 10,000 files. Grade them in parts.";
 
 /// The results, as words for people.
 const RESULTS_IN_WORDS: [(&str, &str); 8] = [
@@ -102,45 +117,22 @@ pub fn result(word: &str) -> &'static str {
     RESULTS_IN_WORDS.iter().find(|(name, _)| *name == word).map_or("", |(_, words)| words)
 }
 
-/// The message for a workbook or document.
-pub fn workbook(file: &str) -> Text {
-    text!(
-        "The page cannot read “{file}”. Save the spreadsheet as CSV, or use raftlab grade.",
-        file = Text::verbatim(file)
-    )
-}
-
-/// The message for a file that the browser cannot open.
-pub fn unreadable(file: &str) -> Text {
-    text!("The browser cannot open “{file}”. Choose the files again.", file = Text::verbatim(file))
-}
-
-/// The note about a guessed encoding.
-pub fn not_unicode(file: &str) -> Text {
-    text!("“{file}” is read as Windows-1252. If names look wrong, save it as UTF-8.", file = Text::verbatim(file))
-}
-
 /// The note about a file or folder whose name starts with a dot.
 pub fn hidden(path: &str) -> Text {
     text!("“{path}” is skipped, because it is hidden.", path = Text::verbatim(path))
 }
 
-/// The note about a first row that may be a student.
-pub fn guessed_header(row: &str) -> Text {
-    text!("The first row is read as the names of the columns: {row}", row = Text::verbatim(row))
-}
-
-/// The note about students whose mark depends on the order of their solutions.
-pub fn unclear_order(names: &str) -> Text {
+/// The explanation of the question about the order, with the rows that depend on it.
+pub fn which_attempt(names: &str) -> Text {
     text!(
-        "No time shows which solution is the latest, so the last one in the list counts for: {names}.",
+        "Equally full sheets have different points, and the latest one counts. The input must be sorted by time. This affects: {names}.",
         names = Text::verbatim(names)
     )
 }
 
-/// The message for a mail.
-pub fn mail(file: &str) -> Text {
-    text!("“{file}” is an email. Use raftlab grade for emails.", file = Text::verbatim(file))
+/// The choice of the exercise or level that was on the page when the solutions were chosen.
+pub fn earlier(title: &str) -> Text {
+    text!("Opened before: {title}", title = Text::verbatim(title))
 }
 
 /// The name of the button that selects a text.

@@ -21,7 +21,7 @@ use wasm_bindgen_futures::JsFuture;
 use super::{Servers, Test, stored, text as texts};
 use crate::dom::copy_and_save::save_file;
 use crate::dom::signal::SetIfNew as _;
-use crate::dom::{browser, js, lazy_script, scheduler};
+use crate::dom::{browser, js, lazy_script, scheduler, text_file};
 use crate::state::app_state::Page;
 use crate::state::tasks::Task;
 use crate::text::language::t;
@@ -248,10 +248,12 @@ pub(super) fn save(page: Page) {
 /// Opens a file in the editor.
 pub(super) fn open(page: Page, file: File) {
     spawn_local(async move {
-        let code = if file.size() < MAX_FILE_BYTES { browser::read_file(&file).await } else { None };
-        match code {
-            Some(code) => stored::begin_code(page, Some(code)),
-            None => say(page, texts::NO_FILE),
+        if file.size() >= MAX_FILE_BYTES {
+            return say(page, texts::NO_FILE);
+        }
+        match text_file::read(&file).await {
+            Ok(code) => stored::begin_code(page, Some(code)),
+            Err(reason) => say(page, reason),
         }
     });
 }

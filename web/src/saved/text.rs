@@ -53,8 +53,6 @@ pub const FOLLOWS: &str = "Another tab has changed this list.";
 pub const GONE: &str = "Another tab has renamed or deleted this run.";
 /// The error for a run whose link would be too long.
 pub const TOO_LONG: &str = "This run is too long for a link. Share its text instead.";
-/// The error for a file that cannot be read.
-pub const NO_FILE: &str = "The file cannot be read.";
 /// The question whether to continue the last run.
 pub const OFFER_TO_CONTINUE: &str = "Continue where you left off?";
 /// The button that continues the last run.

@@ -11,7 +11,6 @@ use leptos::web_sys::{File, KeyboardEvent};
 use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text::Text;
-use wasm_bindgen_futures::JsFuture;
 
 use super::autosave::fragment;
 use super::backup::Values;
@@ -24,7 +23,7 @@ use crate::dom::fields::{Labelled, SubmitButton, on_file};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage::{self, Refusal};
-use crate::dom::{browser, loading};
+use crate::dom::{browser, loading, text_file};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::progress::{self, Done};
@@ -49,7 +48,7 @@ pub async fn is_backup(file: &File) -> bool {
     const START_BYTES: i32 = 16 * 1024;
 
     let Ok(start) = file.slice_with_i32_and_i32(0, START_BYTES) else { return false };
-    let start = JsFuture::from(start.text()).await.ok().and_then(|text| text.as_string()).unwrap_or_default();
+    let start = text_file::decode(&start).await.map(|decoded| decoded.text).unwrap_or_default();
     start.trim_start().starts_with('{') && start.contains("\"raftPlayground\"")
 }
 
@@ -194,8 +193,10 @@ impl DialogState {
         }
 
         leptos::task::spawn_local(async move {
-            let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
-            let Some(text) = text else { return self.show_error(texts::NO_FILE) };
+            let text = match text_file::read(&file).await {
+                Ok(text) => text,
+                Err(reason) => return self.show_error(reason),
+            };
             match SavedRunList::read(&text).and_then(|list| Ok((list, Values::read(&text)?))) {
                 Ok((list, values)) => self.add_work(list, &values),
                 Err(error) => self.show_error(texts::refused(error.text())),

@@ -294,6 +294,14 @@ pub fn error(text: Text) -> Text {
     if sentence.ends_with('?') { sentence } else { text!("{sentence}.", sentence) }
 }
 
+/// The reason why a chosen file has no content.
+pub const NO_ACCESS: &str = "the browser cannot open the file: choose it again";
+
+/// Returns the reason why a file with malformed bytes is refused, with the cure.
+pub fn not_utf_8(line: usize) -> Text {
+    text!("line {line} is not UTF-8: save the file as UTF-8 (in Excel, as “CSV UTF-8”)", line)
+}
+
 /// Returns a parse error with its position.
 pub fn parse_error_with_position(parse_error: &ParseError) -> Text {
     let ParseError { line, column, .. } = *parse_error;

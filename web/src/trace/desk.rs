@@ -19,7 +19,7 @@ use raft_sim_traces::problems::Advice;
 use raft_sim_traces::{MOST_BYTES, Reading, Report, Sighting, TraceError};
 
 use super::{Walk, quote, text as texts};
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, scheduler, text_file};
 use crate::state::app_state::Page;
 
 /// The part of a failed run that plays when its recording opens.
@@ -95,8 +95,10 @@ impl TraceDesk {
         leptos::task::spawn_local(async move {
             let mut texts = Vec::new();
             for file in files {
-                let Some(text) = browser::read_file(&file).await else { return self.refuse("") };
-                texts.push((file.name(), text));
+                match text_file::read_log(&file).await {
+                    Ok(text) => texts.push((file.name(), text)),
+                    Err(reason) => return self.refuse(&format!("{}: {reason}", file.name())),
+                }
             }
             self.start_reading(texts);
         });

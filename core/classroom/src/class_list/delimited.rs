@@ -1,105 +1,115 @@
-//! Splits CSV and similar texts into rows and cells. The delimiter is guessed by trying each one on a sample.
+//! Splits CSV and similar texts into rows and cells.
+//!
+//! A tab, a semicolon or a comma *fits* a text if it gives each row with a link at least two cells.
 
-use alloc::borrow::ToOwned;
-use alloc::collections::BTreeMap;
+use alloc::format;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
 use csv_core::{ReadRecordResult, ReaderBuilder};
-use raft_sim_engine::share_link::find_link;
+use raft_sim_scenario::text::Text;
 
-use super::headings;
+use super::Solution;
+use super::assignment::is_task_by_form;
 
-/// The number of bytes that are read to recognise the format.
-const SAMPLE: usize = 64 * 1024;
+/// A row, and the text from which it was read.
+struct Record<'a> {
+    cells: Vec<String>,
+    source: &'a str,
+    /// The position of `source` in the whole text.
+    start: usize,
+}
 
-/// Returns the rows of a text; `None` if it is no table.
-pub fn rows(text: &str) -> Option<Vec<Vec<String>>> {
-    match declared_delimiter(text) {
-        Some((delimiter, table)) => delimiter.is_ascii().then(|| split(table, delimiter)),
-        None => Some(split(text, guess_delimiter(text)?)),
+/// The quality of a delimiter that fits. Field order matters: the derived ordering compares from the top.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Fit {
+    /// Another delimiter than the file's own leaves its quotes in the middle of cells.
+    has_regular_quotes: bool,
+    /// The number of rows with this `width`.
+    rows: usize,
+    /// The width of the first row with a link.
+    width: usize,
+}
+
+/// Returns the rows of a text, or the mistake in them; `None` if it is no table.
+pub fn rows(text: &str) -> Option<Result<Vec<Vec<String>>, Text>> {
+    let records = match declared_delimiter(text) {
+        Some((delimiter, start)) => split(text, start, delimiter),
+        None => {
+            let fitting = [b',', b';', b'\t'].into_iter().filter_map(|delimiter| {
+                let records = split(text, 0, delimiter);
+                Some((fit(&records)?, records))
+            });
+            // Of equal ones, the last wins: a comma is the most likely to be part of a name.
+            fitting.max_by(|(one, _), (other, _)| one.cmp(other))?.1
+        }
+    };
+
+    // A stray quote at the start of a cell would take in the rows of other students.
+    let swallows_rows = |record: &&Record| record.cells.iter().any(|cell| cell.contains('\n') && !record.quotes(cell));
+    if let Some(record) = records.iter().find(swallows_rows) {
+        let start = record.start + record.source.len() - record.source.trim_start_matches(['\r', '\n']).len();
+        let line = text[..start].matches('\n').count() + 1;
+        return Some(Err(text!("line {line}: a quotation mark starts a cell, but none ends it: remove it", line)));
     }
+    Some(Ok(records.into_iter().map(|record| record.cells).collect()))
 }
 
-/// Reads a first line such as `sep=;`, as Excel does. Returns the delimiter and the text after this line.
-fn declared_delimiter(text: &str) -> Option<(u8, &str)> {
-    let rest = text.strip_prefix("sep=")?;
-    let (_, table) = rest.split_once('\n')?;
-    Some((*rest.as_bytes().first()?, table))
+/// Reads a first line such as `sep=;`, as Excel does. Returns the delimiter and the position after this line.
+fn declared_delimiter(text: &str) -> Option<(u8, usize)> {
+    let delimiter = text.strip_prefix("sep=")?.bytes().next().filter(u8::is_ascii)?;
+    Some((delimiter, text.find('\n')? + 1))
 }
 
-/// Prefers the delimiter that gives the most links a cell of their own, and then the one with the most regular rows.
-fn guess_delimiter(text: &str) -> Option<u8> {
-    let end = text.char_indices().map(|(at, _)| at).find(|at| *at > SAMPLE).unwrap_or(text.len());
-
-    // Of equal scores, the earlier delimiter wins. With the score (0, 0) for all, the text is no table.
-    let mut best = None;
-    let mut best_score = (0, 0);
-    for delimiter in [b'\t', b';', b',', b'|'] {
-        let mut rows = split(&text[..end], delimiter);
-        rows.retain(|row| row.iter().any(|cell| !cell.is_empty()));
-        let score = (rows_with_link_cell(&rows), regular_rows(&rows));
-        if score > best_score {
-            best = Some(delimiter);
-            best_score = score;
+/// Returns `None` if the delimiter of these rows does not fit.
+fn fit(records: &[Record]) -> Option<Fit> {
+    let mut with_attempt = Vec::new();
+    let mut with_task = Vec::new();
+    for record in records {
+        let solutions: Vec<Solution> = record.cells.iter().flat_map(|cell| Solution::all_in(cell)).collect();
+        if solutions.iter().any(|solution| !is_task_by_form(solution.as_str())) {
+            with_attempt.push(record.cells.len());
+        } else if !solutions.is_empty() {
+            with_task.push(record.cells.len());
         }
     }
-    best
-}
 
-/// Counts the rows in which a link fills one of several cells; 0 if they are less than half of the rows with links.
-fn rows_with_link_cell(rows: &[Vec<String>]) -> usize {
-    let is_only_link = |cell: &String| find_link(cell).is_some_and(|link| link.end - link.start >= cell.len());
-    let with_link = rows.iter().filter(|row| has_link(row)).count();
-    let with_link_cell = rows.iter().filter(|row| row.len() > 1 && row.iter().any(is_only_link)).count();
-    if 2 * with_link_cell >= with_link { with_link_cell } else { 0 }
-}
-
-/// Counts the rows with the most common width; 0 if they do not form a table.
-fn regular_rows(rows: &[Vec<String>]) -> usize {
-    let mut rows_by_width: BTreeMap<usize, usize> = BTreeMap::new();
-    for row in rows {
-        *rows_by_width.entry(row.len()).or_default() += 1;
+    // A title above the table can link to the task, and has no delimiter.
+    let widths = if with_attempt.is_empty() { with_task } else { with_attempt };
+    let width = *widths.first()?;
+    if widths.contains(&1) {
+        return None;
     }
-    let (width, count) = rows_by_width.into_iter().max_by_key(|(_, count)| *count).unwrap_or((0, 0));
 
-    let is_table = match rows {
-        [row] => is_complete_header(row),
-        // Half of the rows are enough, because lines above a table, such as its title, have other widths.
-        _ => width > 1 && count > 1 && 2 * count >= rows.len(),
-    };
-    if is_table { count } else { 0 }
+    let is_regular = |record: &Record| record.cells.iter().all(|cell| !cell.contains('"') || record.quotes(cell));
+    let rows = records.iter().filter(|record| record.cells.len() == width).count();
+    Some(Fit { has_regular_quotes: records.iter().all(is_regular), rows, width })
 }
 
-/// Returns true if a row names a column of links and a column of students, so that it is a table without other rows.
-pub fn is_complete_header(row: &[String]) -> bool {
-    let (links, others): (Vec<&str>, Vec<&str>) =
-        row.iter().map(String::as_str).partition(|cell| headings::is_link(cell));
-    !links.is_empty() && headings::is_header(&others) && !has_link(row)
+impl Record<'_> {
+    /// Returns true if the source has one of its cells in quotes, as RFC 4180 writes it.
+    fn quotes(&self, cell: &str) -> bool {
+        self.source.contains(&format!("\"{}\"", cell.replace('"', "\"\"")))
+    }
 }
 
-fn has_link(row: &[String]) -> bool {
-    row.iter().any(|cell| find_link(cell).is_some())
-}
-
-/// Splits a text into rows and cells. Empty lines are left out.
-fn split(text: &str, delimiter: u8) -> Vec<Vec<String>> {
-    // An unpaired quote would put all following text into one cell.
-    let has_paired_quotes = text.bytes().filter(|byte| *byte == b'"').count() % 2 == 0;
-    let mut reader = ReaderBuilder::new().delimiter(delimiter).quoting(has_paired_quotes).build();
+/// Splits a text into rows and cells, from the position `start` on. Empty lines are left out.
+fn split(text: &str, mut start: usize, delimiter: u8) -> Vec<Record<'_>> {
+    let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
 
     // The reader writes the cells of a row into `bytes`, and the offset of each cell's end into `ends`. Both can grow.
     let mut bytes = vec![0; 1_024];
     let mut ends = vec![0; 16];
-    let (mut byte_count, mut cell_count) = (0, 0);
+    let mut byte_count = 0;
+    let mut cell_count = 0;
 
-    let mut input = text.as_bytes();
-    let mut rows = Vec::new();
+    let mut position = start;
+    let mut records = Vec::new();
     loop {
         let (result, consumed, new_bytes, new_cells) =
-            reader.read_record(input, &mut bytes[byte_count..], &mut ends[cell_count..]);
-        input = &input[consumed..];
+            reader.read_record(&text.as_bytes()[position..], &mut bytes[byte_count..], &mut ends[cell_count..]);
+        position += consumed;
         byte_count += new_bytes;
         cell_count += new_cells;
 
@@ -109,15 +119,18 @@ fn split(text: &str, delimiter: u8) -> Vec<Vec<String>> {
             ReadRecordResult::OutputFull => bytes.resize(2 * bytes.len(), 0),
             ReadRecordResult::OutputEndsFull => ends.resize(2 * ends.len(), 0),
             ReadRecordResult::Record => {
-                rows.push(cells(&bytes, &ends[..cell_count]));
-                (byte_count, cell_count) = (0, 0);
+                let cells = cells(&bytes, &ends[..cell_count]);
+                records.push(Record { cells, source: &text[start..position], start });
+                start = position;
+                byte_count = 0;
+                cell_count = 0;
             }
-            ReadRecordResult::End => return rows,
+            ReadRecordResult::End => return records,
         }
     }
 }
 
 fn cells(bytes: &[u8], ends: &[usize]) -> Vec<String> {
     let starts = [0].into_iter().chain(ends.iter().copied());
-    starts.zip(ends).map(|(start, end)| String::from_utf8_lossy(&bytes[start..*end]).trim().to_owned()).collect()
+    starts.zip(ends).map(|(start, end)| String::from_utf8_lossy(&bytes[start..*end]).into_owned()).collect()
 }

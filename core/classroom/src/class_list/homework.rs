@@ -5,7 +5,6 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use super::Solution;
 use crate::game::{Move, Solutions};
 use crate::level::Level;
 
@@ -44,21 +43,10 @@ impl Homework {
         &self.levels
     }
 
-    /// Returns the best mark for each level, or the reason why no link of a student can be read.
-    pub(super) fn grade(&self, handed_in: &[Solution]) -> Result<Vec<LevelMark>, String> {
-        let mut readable = Vec::new();
-        let mut last_error = None;
-        for Solution::Link(link) | Solution::Text(link) in handed_in {
-            match Solutions::read(link) {
-                Ok(solutions) => readable.push(solutions.with_names(self.numbered)),
-                Err(error) => last_error = Some(error),
-            }
-        }
-
-        match last_error {
-            Some(error) if readable.is_empty() => Err(error.into()),
-            _ => Ok(self.levels.iter().map(|(_, level)| LevelMark::best(level, &readable)).collect()),
-        }
+    /// Returns the best mark for each level, among all readable links of a student.
+    pub(super) fn grade(&self, links: Vec<Solutions>) -> Vec<LevelMark> {
+        let links: Vec<Solutions> = links.into_iter().map(|link| link.with_names(self.numbered)).collect();
+        self.levels.iter().map(|(_, level)| LevelMark::best(level, &links)).collect()
     }
 
     /// Returns the marks of a student in words.

@@ -1,18 +1,26 @@
-//! The text in HTML: learning platforms keep answers as HTML, and browsers save pages as HTML.
+//! The text and the tables in HTML: learning platforms keep answers as HTML, and browsers save pages as HTML.
 
 use alloc::borrow::Cow;
 use alloc::string::String;
+use alloc::vec;
 use alloc::vec::Vec;
+
+use raft_sim_engine::share_link::find_link;
 
 /// The limit is high because a tag can contain a share link.
 const MAX_TAG_BYTES: usize = 32 * 1024;
-/// The maximum numbers of columns and rows of a merged cell. They keep the text of a small file small.
+/// The maximum numbers of columns and rows of a merged cell. They keep the table of a small file small.
 const MAX_COLSPAN: usize = 20;
 const MAX_ROWSPAN: usize = 100;
 
-/// Returns a text without tags and entities. The URL of a link replaces its tag. A row of a table becomes a line,
-/// and its cells end with a tab. Each line of a quotation starts with `>`. A text without tags and entities does not
-/// change.
+/// Returns true if a text starts with a tag.
+pub fn is_page(text: &str) -> bool {
+    let text = text.trim_start();
+    text.starts_with("<?xml") || text.starts_with('<') && next_tag(text, 0).is_some_and(|(start, _)| start == 0)
+}
+
+/// Returns a text without tags and entities. A share link behind words replaces its tag. A text without tags and
+/// entities does not change.
 pub fn text(html: &str) -> Cow<'_, str> {
     if next_tag(html, 0).is_none() {
         return decode(html);
@@ -26,36 +34,19 @@ pub fn text(html: &str) -> Cow<'_, str> {
     };
 
     let mut out = String::with_capacity(html.len());
-    let mut cells = MergedCells::default();
-    let mut quotation_starts = Vec::new();
     let mut done = 0;
     while let Some((start, end)) = next_tag(html, done) {
         push(&mut out, &html[done..start]);
 
         let tag = &html[start + 1..end - 1];
-        let name = tag.split(char::is_whitespace).next().unwrap_or_default().to_ascii_lowercase();
         done = end;
-        match name.as_str() {
-            "a" => out.extend([" ", attribute(tag, "href").unwrap_or_default(), " "]),
-            "td" | "th" => cells.start(tag, &mut out),
-            "/td" | "/th" => cells.end(&mut out),
-            "/tr" => {
-                cells.end_row(&mut out);
-                out.push('\n');
+        match name_of(tag).as_str() {
+            "a" => {
+                let url = attribute(tag, "href").filter(|url| find_link(url).is_some());
+                out.extend([" ", url.unwrap_or_default(), " "]);
             }
-            "br" | "br/" | "hr" | "/h1" | "/h2" | "/h3" | "/h4" | "/p" | "/div" | "/li" => out.push('\n'),
-            "blockquote" => quotation_starts.push(out.len()),
-            "/blockquote" => {
-                // One mark is enough for nested quotations. The end of a cell can have removed the start.
-                if let Some(start) = quotation_starts.pop()
-                    && quotation_starts.is_empty()
-                    && out.is_char_boundary(start)
-                {
-                    let quotation = out.split_off(start);
-                    out.extend(quotation.lines().flat_map(|line| ["\n> ", line]));
-                    out.push('\n');
-                }
-            }
+            "/td" | "/th" => out.push(' '),
+            "br" | "br/" | "hr" | "/h1" | "/h2" | "/h3" | "/h4" | "/p" | "/div" | "/li" | "/tr" => out.push('\n'),
             "script" | "style" => done = html[end..].find("</").map_or(html.len(), |at| end + at),
             _ => {}
         }
@@ -64,73 +55,104 @@ pub fn text(html: &str) -> Cow<'_, str> {
     Cow::Owned(decode(&out).into_owned())
 }
 
-/// The cells of a table that cover several rows or columns. HTML leaves out the cells that they cover, but the text
-/// needs a tab for each, or later cells would slip into other columns. The text is repeated in each of its rows.
-#[derive(Default)]
-struct MergedCells {
-    /// For each column, the number of rows from this one on that an earlier cell covers.
-    covered: Vec<usize>,
-    /// For each column, the text of that cell.
-    texts: Vec<String>,
-    /// The position at which the text of the last cell starts.
-    text_start: usize,
-    /// The column after the last cell.
-    column: usize,
-    /// The number of columns of the last cell.
-    width: usize,
+/// Returns the rows of all tables on a page; `None` if no cell has a link. A line outside the tables is a row with one
+/// cell if it has a link, so that no work is dropped.
+pub fn rows(html: &str) -> Option<Vec<Vec<String>>> {
+    let mut table = Table::default();
+    // The tag of the cell in which the text from `done` on lies. HTML may omit the tags that end cells and rows.
+    let mut cell_tag = None;
+    let mut done = 0;
+    let mut searched = 0;
+    while let Some((start, end)) = next_tag(html, searched) {
+        searched = end;
+        let tag = &html[start + 1..end - 1];
+        let name = name_of(tag);
+        if !["table", "tr", "td", "th"].contains(&name.trim_start_matches('/')) {
+            continue;
+        }
+
+        table.add(cell_tag.take(), &html[done..start]);
+        done = end;
+        match name.as_str() {
+            "td" | "th" => cell_tag = Some(tag),
+            "/td" | "/th" => {}
+            _ => table.end_row(),
+        }
+    }
+    table.add(cell_tag, &html[done..]);
+    table.end_row();
+    table.has_link_in_cell.then_some(table.rows)
 }
 
-impl MergedCells {
-    /// Starts the cell of a tag. It follows the columns that cells from earlier rows cover.
-    fn start(&mut self, tag: &str, out: &mut String) {
-        let span = |name| attribute(tag, name).and_then(|count| count.parse().ok()).unwrap_or(1);
-        let skipped = self.covered[self.column..].iter().take_while(|rows| **rows > 0).count();
-        self.repeat(skipped, out);
-        let first = self.column;
-        self.text_start = out.len();
-        self.width = span("colspan").clamp(1, MAX_COLSPAN);
-        self.column = first + self.width;
+/// The rows so far. HTML leaves out the cells that a merged cell covers, so later ones would slip into other columns.
+#[derive(Default)]
+struct Table {
+    rows: Vec<Vec<String>>,
+    /// The cells of the row that has not ended yet.
+    row: Vec<String>,
+    /// For each column, the cell that covers it last.
+    spans: Vec<Span>,
+    has_link_in_cell: bool,
+}
 
-        self.covered.resize(self.covered.len().max(self.column), 0);
-        self.covered[first..self.column].fill(span("rowspan").min(MAX_ROWSPAN));
-        self.texts.resize(self.texts.len().max(self.column), String::new());
-        self.texts[first..self.column].fill(String::new());
+/// A cell whose text is repeated in each of its rows.
+#[derive(Clone, Default)]
+struct Span {
+    text: String,
+    /// The number of rows that it covers, from the present one on.
+    rows: usize,
+}
+
+impl Table {
+    /// Adds the content of a cell with this tag, or the HTML between cells.
+    fn add(&mut self, cell_tag: Option<&str>, html: &str) {
+        let content = text(html);
+        let Some(tag) = cell_tag else {
+            let with_links = content.lines().filter(|line| find_link(line).is_some());
+            return self.rows.extend(with_links.map(|line| vec![line.into()]));
+        };
+        self.has_link_in_cell |= find_link(&content).is_some();
+
+        while let Some(span) = self.spans.get(self.row.len()).filter(|span| span.rows > 0) {
+            self.row.push(span.text.clone());
+        }
+
+        let count = |name| attribute(tag, name).and_then(|count| count.parse().ok()).unwrap_or(1);
+        let rows = count("rowspan").clamp(1, MAX_ROWSPAN);
+        let mut text = String::from(content.trim());
+        for _ in 0..count("colspan").clamp(1, MAX_COLSPAN) {
+            let column = self.row.len();
+            self.spans.resize(self.spans.len().max(column + 1), Span::default());
+            self.spans[column] = Span { text: text.clone(), rows };
+            // Only the first column has the text.
+            self.row.push(core::mem::take(&mut text));
+        }
     }
 
-    fn end(&mut self, out: &mut String) {
-        // The last paragraph of a cell ends no row.
-        while out.len() > self.text_start && out.ends_with(['\n', ' ']) {
-            out.pop();
+    fn end_row(&mut self) {
+        if self.row.is_empty() {
+            return;
         }
-        if let Some(first) = self.column.checked_sub(self.width).and_then(|first| self.texts.get_mut(first))
-            && let Some(text) = out.get(self.text_start..)
-        {
-            *first = text.trim().into();
-        }
-        *out += &"\t".repeat(self.width.max(1));
-    }
 
-    /// Writes the next columns, which cells from earlier rows cover.
-    fn repeat(&mut self, columns: usize, out: &mut String) {
-        for column in self.column..self.column + columns {
-            out.extend([if self.covered[column] > 0 { &self.texts[column] } else { "" }, "\t"]);
-        }
-        self.column += columns;
-    }
+        let rest = self.spans.iter().skip(self.row.len());
+        self.row.extend(rest.map(|span| if span.rows > 0 { span.text.clone() } else { String::new() }));
+        self.rows.push(core::mem::take(&mut self.row));
 
-    fn end_row(&mut self, out: &mut String) {
-        self.repeat(self.covered.len() - self.column, out);
-        self.column = 0;
-        for rows in &mut self.covered {
-            *rows = rows.saturating_sub(1);
+        for span in &mut self.spans {
+            span.rows = span.rows.saturating_sub(1);
         }
-        let used = self.covered.iter().rposition(|rows| *rows > 0).map_or(0, |last| last + 1);
-        self.covered.truncate(used);
+        let used = self.spans.iter().rposition(|span| span.rows > 0).map_or(0, |last| last + 1);
+        self.spans.truncate(used);
     }
+}
+
+/// Returns the name in the text between `<` and `>`, in lower case.
+fn name_of(tag: &str) -> String {
+    tag.split(char::is_whitespace).next().unwrap_or_default().to_ascii_lowercase()
 }
 
 /// Replaces entities: `&uuml;` is `ü`.
-pub fn decode(text: &str) -> Cow<'_, str> {
+fn decode(text: &str) -> Cow<'_, str> {
     if text.contains('&') { html_escape::decode_html_entities(text) } else { Cow::Borrowed(text) }
 }
 

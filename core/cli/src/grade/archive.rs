@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{self, Cursor, Read};
 use std::path::Path;
 
-use raft_sim_classroom::class_list::{account_of, is_system_file};
+use raft_sim_classroom::class_list::is_system_file;
 use zip::ZipArchive;
 
 use crate::output::note;
@@ -58,19 +58,17 @@ pub fn read_folder(folder: &Path) -> io::Result<Vec<File>> {
     Ok(files)
 }
 
-/// Reads the files in a ZIP file, in the order of their names. Returns `None` for other files, and for office
-/// documents, which use ZIP as their container.
-pub fn read_zip(name: &str, bytes: &[u8]) -> Option<Result<Vec<File>, String>> {
+/// Opens a ZIP file. Returns `None` for other files, and for office documents, which use ZIP as their container.
+pub fn open_zip(bytes: &[u8]) -> Option<ZipArchive<Cursor<&[u8]>>> {
     const OFFICE_FILES: [&str; 3] = ["[Content_Types].xml", "mimetype", "content.xml"];
 
-    let mut archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
-    if OFFICE_FILES.iter().any(|file| archive.index_for_name(file).is_some()) {
-        return None;
-    }
-    Some(unpack(name, &mut archive))
+    let archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
+    let is_document = OFFICE_FILES.iter().any(|file| archive.index_for_name(file).is_some());
+    (!is_document).then_some(archive)
 }
 
-fn unpack(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<File>, String> {
+/// Reads the files in a ZIP file, in the order of their names.
+pub fn unpack(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<File>, String> {
     if archive.len() > MAX_FILES {
         return Err(format!("{} files: at most {MAX_FILES}", archive.len()));
     }
@@ -78,11 +76,21 @@ fn unpack(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<Fil
     let mut files = Vec::new();
     let mut bytes_left = MAX_BYTES as u64;
     for index in 0..archive.len() {
-        let mut file = archive.by_index(index).map_err(|error| error.to_string())?;
-        let path = file.name().map_err(|error| error.to_string())?.replace('\\', "/");
-        if file.is_dir() || path.split('/').any(|part| skip_hidden(part, &format!("{name}: {path}"))) {
+        let entry = archive.by_index_raw(index).map_err(|error| error.to_string())?;
+        let path = entry.name().map_err(|error| error.to_string())?.replace('\\', "/");
+        let is_folder = entry.is_dir();
+        drop(entry);
+        if is_folder || path.split('/').any(|part| skip_hidden(part, &format!("{name}: {path}"))) {
             continue;
         }
+
+        let mut file = match archive.by_index(index) {
+            Ok(file) => file,
+            Err(error) => {
+                files.push(File { path, bytes: Err(error.to_string()) });
+                continue;
+            }
+        };
 
         // Too much data fails the whole archive, whereas damaged data fails only this file.
         let mut bytes = Vec::new();
@@ -94,18 +102,6 @@ fn unpack(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<Fil
         files.push(File { path, bytes: read.map(|_| bytes).map_err(|error| error.to_string()) });
     }
 
-    strip_outer_folder(&mut files);
     files.sort_by(|a, b| a.path.split('/').cmp(b.path.split('/')));
     Ok(files)
-}
-
-/// Removes the folder that contains all files, because it is that of the class. A platform's folder is a student's.
-fn strip_outer_folder(files: &mut [File]) {
-    let Some((folder, _)) = files.first().and_then(|file| file.path.split_once('/')) else { return };
-    let prefix = format!("{folder}/");
-    if account_of(folder).is_empty() && files.iter().all(|file| file.path.starts_with(&prefix)) {
-        for file in files {
-            file.path = file.path.split_off(prefix.len());
-        }
-    }
 }

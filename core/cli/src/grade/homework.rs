@@ -10,7 +10,7 @@ use raft_sim_scenario::document::{Document, DocumentKind};
 
 use crate::document::OpenDocument;
 use crate::output::note;
-use crate::source::read_text;
+use crate::source::{checked_text, decode, read_bytes};
 
 /// Returns the levels of a list or a folder; `None` if the argument names a single document.
 pub fn read(argument: &str) -> Result<Option<Homework>, String> {
@@ -42,7 +42,9 @@ pub fn read(argument: &str) -> Result<Option<Homework>, String> {
 fn read_level(file: &str) -> Result<Option<OpenDocument>, String> {
     // Opening a named pipe would block.
     let is_regular_file = Path::new(file).is_file();
-    let text = if is_regular_file { read_text(file, 2 * MAX_BYTES).unwrap_or_default() } else { String::new() };
+    let bytes = if is_regular_file { read_bytes(file, 2 * MAX_BYTES).unwrap_or_default() } else { Vec::new() };
+    let decoded = decode(&bytes);
+    let text = if is_level(&decoded.text) { checked_text(file, decoded)? } else { decoded.text };
 
     match OpenDocument::of_text(file, &text) {
         Ok(open) if open.document.kind() == DocumentKind::Level => {

@@ -70,7 +70,9 @@ impl<'a> Report<'a> {
         // Term 0 means that the question has no term, and that no log has the entry or the protocol is Multi-Paxos.
         let name = |entry: Position| if entry.term.0 == 0 { entry.index.to_string() } else { entry.to_string() };
         let (question, premise_holds) = match asked {
-            Asked::Leader(server) => (text!("Why is {server} the leader?", server), Goal::Leads(server).is_reached(world)),
+            Asked::Leader(server) => {
+                (text!("Why is {server} the leader?", server), Goal::Leads(server).is_reached(world))
+            }
             Asked::Committed(entry) => {
                 (format!("Why is entry {} committed?", name(entry)).into(), Goal::Committed(entry).is_reached(world))
             }

@@ -1,4 +1,4 @@
-//! The solutions of a class as learning platforms, spreadsheets and mail programs save them.
+//! The solutions of a class as learning platforms and spreadsheets save them.
 
 use std::fs;
 use std::io::{Cursor, Write};
@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-use super::{Answer, EXERCISE, handed_in, raftlab};
+use super::{Answer, handed_in, raftlab, raftlab_in};
 
 /// Returns a ZIP file with these texts.
 fn zipped(files: &[(&str, &str)]) -> Vec<u8> {
@@ -44,8 +44,16 @@ fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
         // A first cell with `^` is merged with the one above.
         let merged = rows.lines().zip(1..).filter(|(row, _)| row.starts_with('^'));
         let merged: String = merged.map(|(_, n)| format!("<mergeCell ref=\"A{}:A{n}\"/>", n - 1)).collect();
+        // A last line such as `B2:B3#s2.…` puts a link behind these cells.
+        let (rows, link) = match rows.split_once("\nB2:B3#") {
+            Some((rows, link)) => (rows, format!("<hyperlink ref=\"B2:B3\" r:id=\"page\" location=\"{link}\"/>")),
+            None => (rows, String::new()),
+        };
         let rows: String = rows.replace('^', "").lines().zip(1..).map(row).collect();
-        format!("<worksheet><sheetData>{rows}</sheetData><mergeCells>{merged}</mergeCells></worksheet>")
+        format!(
+            "<worksheet><sheetData>{rows}</sheetData><mergeCells>{merged}</mergeCells>\
+             <hyperlinks>{link}</hyperlinks></worksheet>"
+        )
     };
     let mut files = vec![
         ("[Content_Types].xml".to_owned(), "<Types/>".to_owned()),
@@ -58,6 +66,8 @@ fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
         ("xl/_rels/workbook.xml.rels".into(), format!("<Relationships>{places}</Relationships>")),
     ];
     files.extend(ids().map(|((_, rows), id)| (format!("xl/worksheets/{id}.xml"), sheet(rows))));
+    let page = "<Relationships><Relationship Id=\"page\" Type=\"x/relationships/hyperlink\" Target=\"https://example.org/\"/></Relationships>";
+    files.extend(ids().map(|(_, id)| (format!("xl/worksheets/_rels/{id}.xml.rels"), page.to_owned())));
     zipped(&files.iter().map(|(name, text)| (&**name, &**text)).collect::<Vec<_>>())
 }
 
@@ -96,10 +106,14 @@ impl Folder {
         Folder(folder)
     }
 
+    fn run(&self, arguments: &[&str]) -> Answer {
+        let arguments = [&["grade", "#demo=two-leaders"], arguments].concat();
+        raftlab_in(self.0.to_str().expect("a plain name"), &arguments, "")
+    }
+
     /// Returns `solved Ada, unreadable Ben: reason`, and the notes.
-    fn grade(&self, file: &str) -> (String, String) {
-        let path = self.0.join(file);
-        let answer = raftlab(&["grade", "--json", EXERCISE, path.to_str().expect("a plain name")], "");
+    fn grade(&self, arguments: &[&str]) -> (String, String) {
+        let answer = self.run(&[&["--json"], arguments].concat());
         let rows: Vec<serde_json::Value> =
             serde_json::from_str(&answer.out).unwrap_or_else(|_| panic!("{}", answer.err));
         let text = |row: &serde_json::Value, name: &str| row[name].as_str().expect("a text").to_owned();
@@ -125,141 +139,85 @@ fn links() -> [String; 2] {
 }
 
 #[test]
-fn each_student_in_a_folder_or_a_zip_file_has_one_row() {
+fn each_file_of_a_folder_or_a_zip_file_has_one_row_until_its_folder_joins_them() {
     let [right, wrong] = links();
     let files = [
-        ("Ada Example_12_assignsubmission_file_/first.txt", &*wrong),
-        ("Ada Example_12_assignsubmission_onlinetext_/onlinetext.html", &right),
-        ("Ada Example_13_assignsubmission_file_/try.txt", &wrong),
-        ("Ben_14_assignsubmission_file_/essay.docx", "PK\u{3}\u{4}"),
-        ("Eve_15_assignsubmission_file_/two tries.txt", &format!("{wrong}\n{right}\n")),
-        ("Eve_15_assignsubmission_file_/.DS_Store", "x"),
+        ("Ada_12/first.txt", &*wrong),
+        ("Ada_12/onlinetext.html", &format!("<p><a href=\"{right}\">mine</a></p>")),
+        ("Ada_13/try.txt", &wrong),
+        ("Ben_14/essay.docx", "PK\u{3}\u{4}"),
+        ("Cem_15/reply.eml", &format!("From: Cem <c@example.org>\nSubject: Re\n\n> {right}\n")),
+        ("Eve_16/two tries.txt", &format!("From my first run: {wrong}\n{right}\n")),
+        ("Eve_16/.DS_Store", "x"),
         ("__MACOSX/._Eve", "x"),
     ];
-    let zip = zipped(&files);
     let bytes: Vec<(&str, &[u8])> = files.iter().map(|(name, text)| (*name, text.as_bytes())).collect();
-    let expected = "solved Ada Example (ada example_12), not-reached Ada Example (ada example_13), \
-        unreadable Ben: cannot read essay.docx: a document of an office program: save it as text, solved Eve";
-    assert_eq!(Folder::new("moodle", &bytes).grade("").0, expected);
-    assert_eq!(Folder::new("zip", &[("all.zip", &zip)]).grade("all.zip").0, expected);
-}
+    let folder = Folder::new("moodle", &bytes);
+    let packed = Folder::new("zip", &[("all.zip", &zipped(&files))]);
 
-#[test]
-fn the_groups_of_a_class_can_have_folders() {
-    let [right, wrong] = links();
-    let folder = Folder::new(
-        "groups",
-        &[
-            ("groups/Group A/Ada/x.txt", right.as_bytes()),
-            ("groups/Group A/Ben/x.txt", wrong.as_bytes()),
-            ("groups/Group B/Eve/x.txt", right.as_bytes()),
-            ("tries/Ada/try 1/x.txt", wrong.as_bytes()),
-            ("tries/Ada/try 2/x.txt", right.as_bytes()),
-            ("tries/Ben.bin", b"\x01\x02\x03\x04\x05\x06\x07\x01\x02\x03\x04\xFF"),
-        ],
+    let rows = folder.grade(&["."]).0;
+    assert!(
+        rows.starts_with("not-reached Ada_12/first.txt, solved Ada_12/onlinetext.html, not-reached Ada_13/"),
+        "{rows}"
     );
-    assert_eq!(folder.grade("groups").0, "solved Group A/Ada, not-reached Group A/Ben, solved Group B/Eve");
-    assert_eq!(folder.grade("tries").0, "solved Ada, unreadable Ben: cannot read Ben.bin: no text");
-}
-
-#[test]
-fn a_login_keeps_its_digits_and_a_mail_has_the_name_of_its_sender() {
-    let [right, wrong] = links();
-    let mail = |from: &str, link: &str| format!("From: {from}\nMessage-ID: <1@x.org>\nMIME-Version: 1.0\n\n{link}\n");
-    let (first, second) = (mail("Ada <a@x.org>", &wrong), mail("\"Ada E.\" <a@x.org>", &right));
-    let folder = Folder::new(
-        "logins",
-        &[
-            ("mails/Exercise 3.eml", first.as_bytes()),
-            ("mails/Re Exercise 3.eml", second.as_bytes()),
-            ("logins/s1023456.txt", right.as_bytes()),
-            ("logins/s1023457.txt", right.as_bytes()),
-        ],
-    );
-    assert_eq!(folder.grade("mails").0, "solved Ada");
-    assert_eq!(folder.grade("logins").0, "solved s1023456, solved s1023457");
-}
-
-#[test]
-fn quoted_links_never_replace_the_senders_own() {
-    let [right, wrong] = links();
-    let mail = |name: &str, kind: &str, body: String| {
-        format!("From: {name} <{name}@x.org>\nMIME-Version: 1.0\nContent-Type: {kind}\n\n{body}\n")
-    };
-    let parts = |body: &str, kind: &str, file: &str| {
-        format!("--b\n\n{body}\n--b\nContent-Type: {kind}\nContent-Disposition: attachment\n\n{file}\n--b--")
-    };
-    const MIXED: &str = "multipart/mixed; boundary=b";
-
-    let mails = [
-        mail("Ada", "text/plain", format!("Mine: {right}\n\nOn Monday, Lee wrote:\n> Yours: {wrong}")),
-        mail("Ben", "text/html", format!("<a href=\"{wrong}\">Mine</a><blockquote><p>{right}</p></blockquote>")),
-        mail("Eve", MIXED, parts(&format!("Attached.\n> {wrong}"), "text/plain", &right)),
-        mail("Lee", MIXED, parts("For you.", "message/rfc822", &mail("Uwe", "text/plain", right.clone()))),
-        mail("Zoe", "text/plain", format!("See below.\n> {right}")),
-    ];
-    let mailbox: String = mails.iter().map(|mail| format!("From x@x.org Tue Dec 01 10:00:00 2026\n{mail}\n")).collect();
-    let (rows, notes) = Folder::new("replies", &[("all.mbox", mailbox.as_bytes())]).grade("all.mbox");
-    let of_lee = "unreadable Lee: cannot read a mail: it has no link of its own, only \"For you.\"";
-    assert_eq!(rows, format!("solved Ada, not-reached Ben, solved Eve, {of_lee}, solved Uwe, solved Zoe"));
-    assert!(notes.contains("whose work they are: Zoe.") && notes.contains("own: Ada; Ben; Eve."), "{notes}");
-}
-
-#[test]
-fn each_part_of_a_mail_is_graded_or_reported() {
-    let [right, wrong] = links();
-    let mail = |name: &str, body: &str, headers: &str, content: &str| {
-        format!(
-            "From x@x.org Tue Dec 01 10:00:00 2026\nFrom: {name} <{name}@x.org>\nTo: lee@x.org\n\
-             Content-Type: multipart/mixed; boundary=b\n\n--b\n\n{body}\n--b\n{headers}\n\n{content}\n--b--\n\n"
-        )
-    };
-    const PDF: &str = "Content-Type: application/pdf; name=run.pdf";
-    const LOGO: &str = "Content-Type: image/png; name=logo.png\nContent-ID: <1>";
-    let scenario = raftlab(&["text", &right], "").out;
-    let forwarded = format!("See below.\n\nFrom: Zoe <zoe@x.org>\nTo: Tutor <tutor@x.org>\n\n{right}");
-
-    let mailbox = [
-        mail("Ada", "Attached.", PDF, "%PDF-1.4"),
-        mail("Ben", &wrong, PDF, "%PDF-1.4"),
-        mail("Cem", &wrong, LOGO, "x"),
-        mail("Dan", "Look:", LOGO, "x"),
-        mail("Eve", "Attached.", "Content-Type: text/plain\nContent-Disposition: inline; filename=run.txt", &scenario),
-        mail(
-            "Tutor",
-            &forwarded,
-            "Content-Type: text/csv; name=a.csv",
-            &format!("Name,Link\nUwe,{right}\nVic,{wrong}"),
-        ),
-    ];
-    let (rows, notes) = Folder::new("parts", &[("all.mbox", mailbox.concat().as_bytes())]).grade("all.mbox");
+    assert_eq!(packed.grade(&["all.zip"]).0, rows);
     assert_eq!(
-        rows,
-        "unreadable Ada: cannot read run.pdf: a PDF document, not-reached Ben, not-reached Cem, \
-         unreadable Dan: cannot read logo.png: a picture, solved Eve, \
-         unreadable Tutor: cannot read a mail: it has no link of its own, only \"See below.\", \
-         solved Uwe, not-reached Vic, solved Zoe"
+        packed.grade(&["all.zip", "--by", "folder"]).0,
+        "solved Ada_12, not-reached Ada_13, \
+         unreadable Ben_14: cannot read Ben_14/essay.docx: it is a document of an office program: save it as text, \
+         unreadable Cem_15: cannot read Cem_15/reply.eml: it is a mail, which cannot show whose links it contains: \
+         copy the names and the links into a table, solved Eve_16"
     );
-    assert!(notes.contains("work of Ben is graded: cannot read run.pdf") && !notes.contains("Cem"), "{notes}");
 }
 
 #[test]
-fn all_visible_sheets_count_with_the_addresses_behind_their_words() {
+fn equal_names_in_two_folders_join_nothing() {
+    let [right, wrong] = links();
+    let folder = Folder::new("groups", &[("A/Lee/x.txt", right.as_bytes()), ("B/Lee/x.txt", wrong.as_bytes())]);
+    assert_eq!(folder.grade(&["A", "B", "--by", "folder"]).0, "solved A/Lee, not-reached B/Lee");
+}
+
+#[test]
+fn a_question_or_a_wrong_column_gives_no_marks_and_no_file() {
+    let [right, wrong] = links();
+    let list = format!("Student,Answer,Feedback\nAda,{wrong},See {right}\nBen,{right},\n");
+    let folder = Folder::new("questions", &[("class.csv", list.as_bytes())]);
+    for (options, says) in [
+        (&[][..], "--links COLUMN for each one with the students' work:\n   2  Answer\n   3  Feedback"),
+        (&["--links", "answer"], "--links answer: there is no such column. Give a heading or a number:\n   1  Student"),
+        (&["--links", "2", "--by", "4"], "--by 4: there is no such column"),
+        (&["--links", "2", "--by", "1", "--by", "3"], "--by takes one column"),
+    ] {
+        let Answer { code, out, err } = folder.run(&[&["class.csv", "--csv", "--out", "marks.csv"], options].concat());
+        assert!(code == 2 && out.is_empty() && err.contains(says), "{options:?}: {err}");
+        assert!(!folder.0.join("marks.csv").exists());
+    }
+
+    let (rows, summary) = folder.grade(&["class.csv", "--links", "Answer"]);
+    assert_eq!(rows, "not-reached Ada, solved Ben");
+    assert!(summary.contains("the column \"Answer\"") && summary.contains("--by COLUMN"), "{summary}");
+    assert_eq!(folder.grade(&["class.csv", "--links", "2", "--links", "3"]).0, "solved Ada, solved Ben");
+}
+
+#[test]
+fn all_visible_sheets_count_with_the_links_behind_their_words() {
     let [right, wrong] = links();
     let formula = format!("=HYPERLINK(\"{}\"&amp;\"{}\",\"my solution\")", &right[..90], &right[90..]);
-    let first = format!("Name|Try|Solution\nAda|1|{wrong}\n^|2|{right}\nBen|1|{formula}\n|2|{wrong}");
+    let first = format!("name|Try|Solution\nAda|1|{wrong}\n^|2|{right}\nBen|1|{formula}\n|2|{wrong}");
+    let fragment = right.split_once('#').expect("a link").1;
     let book = workbook(&[
         ("Group A", &first),
-        ("Group B", &format!("Name|Solution\nEve|{right}")),
-        ("-Old", &format!("Name|Solution\nZoe|{wrong}")),
+        ("Group B", &format!("name|Solution\nEve|ours\nKim|ours\nLee|\nB2:B3#{fragment}")),
+        ("-Old", &format!("name|Solution\nZoe|{wrong}")),
         ("Dates", "Exercise|Until\n3|Monday"),
     ]);
     let folder = Folder::new("sheets", &[("class.xlsx", &book), ("class.ods", &open_document(&right))]);
-    let (rows, notes) = folder.grade("class.xlsx");
-    assert_eq!(rows, "solved Ada, solved Ben, not-reached , solved Eve", "{notes}");
-    assert!(notes.contains("may belong to the row above it: Ben; number 3."), "{notes}");
-    assert!(notes.contains("the sheet \"-Old\" is hidden"), "{notes}");
-    assert_eq!(folder.grade("class.ods").0, "solved Ada, solved Ben");
+
+    let (rows, notes) = folder.grade(&["class.xlsx"]);
+    assert_eq!(rows, "not-reached Ada, solved Ada, solved Ben, not-reached 2, solved Eve, solved Kim, missing Lee");
+    assert!(notes.contains("the sheet \"-Old\" is hidden") && notes.contains("\"Dates\" is skipped"), "{notes}");
+    assert!(folder.run(&["class.xlsx", "--csv"]).out.contains("same_run_as,Try,Solution,worksheet\n"));
+    assert_eq!(folder.grade(&["class.ods"]).0, "solved Ada, solved Ben");
 }
 
 #[test]
@@ -269,9 +227,8 @@ fn a_workbook_with_a_password_says_so() {
     let kind = "application/vnd.oasis.opendocument.spreadsheet";
     let file = zipped(&[("mimetype", kind), ("META-INF/manifest.xml", manifest), ("content.xml", "")]);
     let folder = Folder::new("password", &[("class.ods", &file)]);
-    let Answer { code, err, .. } =
-        raftlab(&["grade", EXERCISE, folder.0.join("class.ods").to_str().expect("a name")], "");
-    assert!(code == 2 && err.contains("class.ods is a document with a password: save it without one"), "{err}");
+    let Answer { code, err, .. } = folder.run(&["class.ods"]);
+    assert!(code == 2 && err.contains("\"class.ods\" cannot be graded: it is a document with a password"), "{err}");
 }
 
 #[test]
@@ -307,6 +264,7 @@ fn grade_takes_levels_by_their_numbers_and_names_each_level() {
             "3 Half is enough: not won",
             "5 Echo: not won",
             "1 of 2 solved",
+            "Each row is graded by itself: --by COLUMN joins the rows of one student.",
         ]
     );
     assert_eq!(code, 1);
@@ -338,34 +296,4 @@ fn a_copied_exercise_keeps_its_demands_under_a_new_title() {
         let graded = raftlab(&["grade", &folder.0.join("copy.raft").to_string_lossy(), "-"], &solution).out;
         assert!(graded.starts_with("not-reached") && graded.contains(demand), "{graded}");
     }
-}
-
-#[test]
-fn files_with_one_name_and_several_links_are_different_students_with_a_note() {
-    let [right, wrong] = links();
-    let two_tries = format!("{wrong}\n{right}\n");
-    let files = ["Ada/answer.txt", "Ben/answer.txt"];
-    let folder = Folder::new("arguments", &files.map(|file| (file, two_tries.as_bytes())));
-
-    let [ada, ben] = files.map(|file| folder.0.join(file).to_string_lossy().into_owned());
-    let Answer { out, err, .. } = raftlab(&["grade", EXERCISE, &ada, &ben], "");
-    assert!(out.contains("2 of 2"), "{out}");
-    assert_eq!(err.matches("counts as one student's work").count(), 2, "{err}");
-}
-
-#[test]
-fn the_only_folder_of_a_zip_file_is_that_of_the_class() {
-    let [right, wrong] = links();
-    let zip = zipped(&[("Exercise 3/Ada.txt", &right), ("Exercise 3/Ben.txt", &wrong)]);
-    let (rows, notes) = Folder::new("outer", &[("download.zip", &zip)]).grade("download.zip");
-    assert_eq!((&*rows, &*notes), ("solved Ada, not-reached Ben", ""));
-}
-
-#[test]
-fn logins_of_blackboard_with_the_same_end_get_a_note() {
-    let [right, wrong] = links();
-    let files =
-        [("HW_a_lee_attempt_2026-12-01.txt", right.as_bytes()), ("HW_b_lee_attempt_2026-12-01.txt", wrong.as_bytes())];
-    let (_, notes) = Folder::new("underscores", &files).grade("");
-    assert!(notes.contains("HW_a_lee; HW_b_lee"), "{notes}");
 }

@@ -160,17 +160,16 @@ const LINES: &[(&str, i32, &str, &str)] = &[
     ("link --url=https://example.org/raft/ cluster.raft", 0, "https://example.org/raft/#s2.nBPdmc", ""),
     ("link --url https://example.org/raft/ cluster.raft", 0, "https://example.org/raft/#s2.nBPdmc", ""),
     ("link --url=example.org cluster.raft", 2, "", "write the full URL"),
-    // A class list can be a spreadsheet, a folder of mails, or a folder of a learning platform.
+    // A class list can be a spreadsheet, or a folder of a learning platform.
     (
         "grade exercise.raft class.xlsx",
         1,
         "\nsolved      2: Zoë: at 31.998ms; same run as Ada\nmissing     3: Eve: ",
         "",
     ),
-    ("grade exercise.raft class.mbox", 1, "solved      1: Ada: at 31.998ms\nunreadable  2: Zoë: ", ""),
-    ("grade exercise.raft submissions", 1, "solved      1: Ada: at 31.998ms\nunreadable  2: Zoe: ", ""),
+    ("grade exercise.raft submissions", 1, "onlinetext.html: at 31.998ms\nunreadable  2: Zoe_1002_", ""),
     // One broken solution does not stop the others.
-    ("grade exercise.raft typo.raft solved.raft", 1, "solved      2: Ada: ", ""),
+    ("grade exercise.raft typo.raft solved.raft", 1, "solved      2: solved.raft: ", ""),
     ("grade exercise.raft typo.raft solved.raft", 1, "unreadable  1: typo.raft: line 5:8: ", ""),
 ];
 

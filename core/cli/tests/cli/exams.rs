@@ -54,7 +54,7 @@ fn a_class_gets_points_and_its_misconceptions_are_counted_by_name() {
     }
     let csv = grade(&["--csv"], &list);
     assert!(
-        csv.contains(",sheet,points,longer-log-wins\n") && csv.contains(&format!(",Cem,2,{},{count}\n", 4 - count))
+        csv.contains(",sheet,points,longer-log-wins,link\n") && csv.contains(&format!(",Cem,2,{},{count},", 4 - count))
     );
     let rows: Value = serde_json::from_str(&grade(&["--json"], &list)).expect("JSON");
     assert_eq!(rows[1]["misconceptions"], json!({ "longer-log-wins": count }));
@@ -140,21 +140,27 @@ fn an_exam_with_own_logs_is_graded_from_the_words_on_its_printed_key() {
 }
 
 #[test]
-fn the_last_link_of_a_student_counts_and_not_the_best() {
-    let text = grade(&[], &format!("name,link\nAda,{}\nAda,{}\n", answered(2, "").0, answered(2, "longer-log-wins").0));
-    assert!(text.starts_with("graded ") && text.contains("link 2 of 2"), "{text}");
+fn the_latest_sheet_counts_and_not_the_best_and_only_the_instructor_knows_which_it_is() {
+    let list = format!("name,link\nAda,{}\nBen,\nAda,{}\n", answered(2, "").0, answered(2, "longer-log-wins").0);
+    let asked = raftlab(&["grade", "#exam=winner.medium.4.7", "-", "--by", "name"], &list);
+    assert!(asked.code == 2 && asked.out.is_empty(), "{}", asked.out);
+    assert!(
+        asked.err.contains("--latest first or --latest last") && asked.err.contains("rows 1, 3  Ada"),
+        "{}",
+        asked.err
+    );
+
+    assert!(grade(&["--by", "name", "--latest", "last"], &list).starts_with("graded      1: Ada"));
+    assert!(grade(&["--by", "name", "--latest", "first"], &list).starts_with("solved      1: Ada"));
 }
 
 #[test]
-fn the_date_of_a_mail_counts_and_not_its_place_in_the_mailbox() {
-    let mail = |date: &str, mistake: &str| {
-        let link = answered(2, mistake).0;
-        format!(
-            "From a@x.org Tue Dec 01 10:00:00 2026\nFrom: Ada <a@x.org>\nDate: Tue, 1 Dec 2026 {date}\n\n{link}\n\n"
-        )
-    };
-    let text = grade(&[], &(mail("09:00:00 -0500", "") + &mail("12:00:00 +0100", "longer-log-wins")));
-    assert!(text.starts_with("solved      1: Ada: 4 of 4 right on sheet 2; link 2 of 2\n"), "{text}");
+fn a_blank_sheet_does_not_count_in_place_of_a_damaged_one() {
+    let links = exam(&["--class", "1"]);
+    let blank = links.split('"').nth(1).expect("a link");
+    let (link, _) = answered(1, "");
+    let text = grade(&[], &format!("name,link\nAda,{blank} {}\n", &link[..link.len() - 1]));
+    assert!(text.starts_with("unreadable  1: Ada: the link is incomplete"), "{text}");
 }
 
 #[test]

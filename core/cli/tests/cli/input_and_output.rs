@@ -171,7 +171,7 @@ fn a_file_that_is_read_unasked_or_skipped_is_named() {
         ("trace empty.log votes.jsonl", 1, "empty.log: the file is empty and is skipped"),
         ("trace - - < votes.jsonl", 2, "only once"),
         ("grade levels=3 class", 0, ".late.csv is skipped"),
-        ("grade levels=3 class empty.log", 0, "empty.log is skipped"),
+        ("grade levels=3 class empty.log", 1, "cannot read empty.log"),
         ("grade typo class", 0, "a.raft counts as a level after repairs"),
         ("grade levels class", 0, "plain.raft is skipped"),
         ("grade levels=3 class --out class/list.csv", 2, "would replace this input"),

@@ -4,6 +4,7 @@ mod advice;
 mod classes;
 mod command_lines;
 mod documents;
+mod encodings;
 mod exams;
 mod header;
 mod input_and_output;
@@ -626,12 +627,15 @@ fn grade_takes_a_class_from_a_file_and_writes_a_table() {
         format!("Ada Example,{}\n\n=HYPERLINK(\"x\");{}\n{}\n\u{1b}[31m nonsense\n", links[0], links[0], links[2]);
     let answer = raftlab(&["grade", "--csv", EXERCISE, "-"], &class);
     let lines: Vec<&str> = answer.out.lines().collect();
-    assert_eq!(lines[0], "\u{FEFF}number,name,verdict,solved_at_us,reason,same_run_as");
+    assert_eq!(lines[0], "\u{FEFF}number,name,verdict,solved_at_us,reason,same_run_as,text");
     assert!(lines[1].starts_with("1,Ada Example,solved,463895,at 463.895ms"), "{}", lines[1]);
     assert!(lines[2].starts_with("2,\"'=HYPERLINK(\"\"x\"\")\",solved,"), "{}", lines[2]);
     assert!(lines[3].starts_with("3,,other-run,,"), "{}", lines[3]);
-    assert!(lines[4].starts_with("4,[31m nonsense,missing,,"), "{}", lines[4]);
+    assert!(lines[4].starts_with("4,\u{1b}[31m nonsense,,,"), "{}", lines[4]);
     assert_eq!((answer.code, lines.len()), (1, 5));
+
+    let text = raftlab(&["grade", EXERCISE, "-"], &class).out;
+    assert!(text.contains("4:  nonsense\n2 of 3 solved\n"), "{text}");
 }
 
 #[test]

@@ -34,12 +34,11 @@ fn saved_forms(rows: &[[&str; 4]]) -> Vec<Vec<u8>> {
 
 fn encoded(text: &str, turn: usize) -> Vec<u8> {
     let marked = format!("\u{feff}{text}");
-    match turn % 5 {
+    match turn % 4 {
         0 => text.into(),
         1 => marked.into(),
         2 => marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        3 => marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-        _ => encoding_rs::WINDOWS_1252.encode(text).0.into(),
+        _ => marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
     }
 }
 
@@ -75,13 +74,12 @@ fn a_table_of_logs_is_the_same_in_each_saved_form() {
 #[test]
 fn a_class_list_is_the_same_in_each_saved_form() {
     let rows = [
-        ["Name", "Kennziffer", "Email", "Link"],
+        ["name", "student_number", "email", "Link"],
         ["Groß, Zoë", "0070011", "", WIN],
         ["Groß, Zoë", "0070012", "", ""],
         ["Ben", "0070013", "b@x.org", WIN],
     ];
-    let expected =
-        "Groß, Zoë (0070011)|0070011||solved Groß, Zoë (0070012)|0070012||missing Ben|0070013|b@x.org|solved";
+    let expected = "Groß, Zoë|0070011||solved Groß, Zoë|0070012||missing Ben|0070013|b@x.org|solved";
     for form in saved_forms(&rows) {
         let answer = run_on(&["grade", "--json", "levels=3"], &form);
         assert_eq!(students(&answer), expected, "{:?}", String::from_utf8_lossy(&form));
@@ -130,68 +128,12 @@ fn an_ambiguous_table_of_logs_is_refused() {
 }
 
 #[test]
-fn rows_with_different_numbers_are_never_merged_silently() {
-    let two = "Ada (70011)|70011||solved Ada (70012)|70012||missing";
-    for (list, expected, note) in [
-        ("Name,ID,Link\nAda,70011,WIN\nAda,70012,", two, "separately"),
-        ("姓名,学号,链接\nAda,70011,WIN\nAda,70012,", two, "separately"),
-        ("ID,Name,Xyz,Link\n1,Ada,70011,WIN\n2,Ada,70012,", two, "separately"),
-        ("Ada,70011,WIN\nAda,70012,", two, "separately"),
-        ("Name,TA email,Link\nAda,t@x.org,WIN\nBen,t@x.org,", "Ada|||solved Ben|||missing", ""),
-        (
-            "Name,Xyz,Link\nAda,21-1-1017,WIN\nAda,21-1-1042,",
-            "Ada (21-1-1017)|21-1-1017||solved Ada (21-1-1042)|21-1-1042||missing",
-            "separately",
-        ),
-        (
-            "identifier,github_username,github_id,name,link\nAda L,al,880011,,WIN\n70012,bn,880012,Zed,\nc@x.org,,,,\n,dee,880013,,WIN",
-            "Ada L|||solved 70012|||missing c@x.org|||missing dee|||solved",
-            "",
-        ),
-        ("github_username,roster_identifier,student_repository_name,link\nal,Ada,raft-al,WIN", "Ada|||solved", ""),
-        ("Name,GitHub user ID,ID,Link\nAda,880011,70011,WIN", "Ada|70011||solved", ""),
-        ("Name,User role,Link\nAda,Student,WIN\nBen,Student,", "Ada|||solved Ben|||missing", ""),
-        ("Name,ID,Link\nAda,,\nAda,70011,WIN\nAda,70012,", &format!("Ada|||missing {two}"), "separately"),
-        ("Name,Xyz,Link\nAda,70011,WIN\n,70012,WIN", "Ada|70011||solved 70012|70012||solved", ""),
-        ("Name,Xyz,Link\nAda,k17,WIN\nAda,k23,", "Ada (k17)|||solved Ada (k23)|||missing", "separately"),
-        (
-            "Name,Response ID,Link\nAda,70011,WIN\nAda,70012,",
-            "Ada (70011)|||solved Ada (70012)|||missing",
-            "separately",
-        ),
-        ("ID,Name,Link\n1,Ada,\n2,Ben,\n3,Ada,WIN", "Ada|||solved Ben|||missing", "name alone"),
-        ("Name,Xyz,Link\nAda,2026-12-01,\nAda,2026-12-02,WIN", "Ada|||solved", "name alone"),
-        ("Name,ID,Email,Link\nAda,70011,a@x.org,\nAda,70012,A@x.org,WIN", "Ada|70011|a@x.org|solved", "70011; 70012"),
-        ("Name,Course roll no,Link\nAda,1017,WIN\nAda,1042,", "Ada (1017)|||solved Ada (1042)|||missing", "separately"),
-        ("Name,Student ID,Link\nAda,17,\nA. L.,17,WIN", "Ada|17||solved", "Ada; A. L."),
-        ("Name,Tutor email,Group ID,Link\nAda,t@x.org,7,WIN\nBen,t@x.org,7,", "Ada|||solved Ben|||missing", ""),
-        ("Name,Student ID,Link\nAda,2E+11,WIN\nBen,2E+11,", "Ada|2E+11||solved Ben|2E+11||missing", "rounded"),
-        ("Name,ID,Link\nL, Ada,70011,WIN\nName,ID,Link\nBen,70012,WIN", "L, Ada|70011||solved Ben|70012||solved", ""),
-    ] {
-        let answer = raftlab(&["grade", "--json", "levels=3", "-"], &list.replace("WIN", WIN));
-        assert_eq!(students(&answer), expected, "{list}");
-        assert!(answer.err.contains(note) && answer.err.is_empty() == note.is_empty(), "{list}: {}", answer.err);
-    }
-}
-
-#[test]
-fn namesakes_in_different_lists_stay_apart() {
-    let folder = tempfile::TempDir::new().expect("a folder");
-    fs::create_dir(folder.path().join("late")).expect("a folder");
-    fs::write(folder.path().join("a.csv"), format!("Name,ID,Link\nAda,71,{WIN}\nBen,72,")).expect("a file");
-    fs::write(folder.path().join("late/b.csv"), format!("Name,ID,Link\nAda,73,\nBen,72,{WIN}")).expect("a file");
-    fs::write(folder.path().join("zoe.csv"), "seed,time_us\n1,150000\n2,170000").expect("a file");
-    let answer = raftlab(&["grade", "--json", "levels=3", &folder.path().to_string_lossy()], "");
-    assert_eq!(students(&answer), "Ada (71)|71||solved Ben|72||solved Ada (73)|73||missing zoe|||unreadable");
-}
-
-#[test]
-fn each_kind_of_results_ends_with_the_number_and_the_address() {
+fn each_kind_of_results_ends_with_the_joined_rows_and_the_columns_of_the_input() {
     for work in ["levels=3", "#exam=2.mixed.medium.3.7", "core/cli/tests/cli/files/exercise.raft"] {
-        let csv = |list| raftlab(&["grade", "--csv", work, "-"], list).out;
-        let without = csv("Name,Link\nAda,\n");
-        let (header, row) = without.trim_end().split_once('\n').expect("two lines");
-        let expected = format!("{header},student_number,email\n{row},007,\"'=a@x.org\"\n");
-        assert_eq!(csv("Email,Name,Student ID,Link\n=a@x.org,Ada,007,\n"), expected);
+        let list = format!("email,name,reason,Link\n=a@x.org,Ada,007,\nb@x.org,Ben,,{WIN}\n=A@x.org,Ada,008,\n");
+        let csv = raftlab(&["grade", "--csv", "--by", "email", work, "-"], &list).out;
+        let lines: Vec<&str> = csv.lines().collect();
+        assert!(lines[0].ends_with(",rows,email,input_name,input_reason,Link"), "{csv}");
+        assert!(lines[1].ends_with(",\"1; 3\",\"'=a@x.org\",Ada,007,") && lines.len() == 3, "{csv}");
     }
 }

@@ -1,99 +1,123 @@
 //! The results of a class as a table for a spreadsheet.
 //!
-//! Each row starts with its number, the name and the verdict, and ends with the identity. The [`Details`] between them
-//! differ for an exercise, homework and an exam.
+//! Each row starts with its number, the name and the verdict, and ends with the cells of the input. The columns between
+//! them differ for an exercise, levels and an exam.
 
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use super::{Results, Row};
-use crate::class_list::LevelMark;
+use super::{Count, Results, Row};
+use crate::class_list::{Assignment, LevelMark};
 use crate::exercise::Verdict;
+use crate::possible_logs::exam::Marks;
 
-/// Some columns as CSV, without a comma before or after them.
-struct Details {
-    header: String,
-    rows: Vec<String>,
+struct Column {
+    heading: String,
+    cells: Vec<String>,
 }
 
 impl Results {
     /// Returns the table for a spreadsheet: UTF-8 with a byte-order mark, which Excel needs.
     pub fn csv(&self) -> String {
-        let Details { header, rows } = if self.is_exam {
-            self.exam_details()
-        } else if self.levels.is_empty() {
-            self.exercise_details()
-        } else {
-            self.homework_details()
-        };
-
-        let identity = cells(self.identity_columns("student_number", "email"));
-        let mut out = format!("\u{FEFF}number,name,verdict,{header}{identity}\n");
-        for ((row, details), number) in self.rows.iter().zip(rows).zip(1..) {
-            let identity = cells(self.identity_columns(&row.identity.number, &row.identity.email));
-            out += &format!("{number},{},{},{details}{identity}\n", cell(&row.name), row.word());
+        let mut columns = Vec::from([
+            self.column("number", &|index, _| (index + 1).to_string()),
+            self.column("name", &|_, row| row.name.clone()),
+            self.column("verdict", &|_, row| row.word().into()),
+        ]);
+        columns.extend(match self.assignment {
+            Assignment::Exercise(_) => self.exercise_columns(),
+            Assignment::Levels(_) => self.level_columns(),
+            Assignment::Exam(_) => self.exam_columns(),
+        });
+        if self.choices.by.is_some() {
+            let numbers = |row: &Row| row.joined.iter().map(usize::to_string).collect::<Vec<_>>().join("; ");
+            columns.push(self.column("rows", &|_, row| numbers(row)));
         }
+        self.add_input_columns(&mut columns);
+
+        let line = |text_of: &dyn Fn(&Column) -> &str| {
+            columns.iter().map(|column| cell(text_of(column))).collect::<Vec<_>>().join(",") + "\n"
+        };
+        let mut out = format!("\u{FEFF}{}", line(&|column| &column.heading));
+        out.extend((0..self.rows.len()).map(|index| line(&|column| &column.cells[index])));
         out
     }
 
-    /// Returns the time of the solution, and a column for each text that students wrote.
-    fn exercise_details(&self) -> Details {
-        let explanations = self.has_explanations().then_some("explanations");
-        let header = format!("solved_at_us,reason,same_run_as{}{}", cells(&self.questions), cells(explanations));
+    fn column(&self, heading: &str, text_of: &dyn Fn(usize, &Row) -> String) -> Column {
+        let cells = self.rows.iter().enumerate().map(|(index, row)| text_of(index, row)).collect();
+        Column { heading: heading.into(), cells }
+    }
 
-        let line = |(position, row): (usize, &Row)| {
-            let solved_at = match row.verdict {
-                Some(Verdict::Solved(at)) => at.0.to_string(),
-                _ => String::new(),
-            };
-            let mut texts = Vec::from([row.reason(), self.same_run(position).join("; ")]);
-            // A row without a solution has no answers.
-            texts.extend((0..self.questions.len()).map(|n| row.written.answers.get(n).cloned().unwrap_or_default()));
-            if explanations.is_some() {
-                texts.push(row.written.explanations.join("; "));
-            }
-            solved_at + &cells(&texts)
+    /// Returns the time of the solution, and a column for each text that students wrote.
+    fn exercise_columns(&self) -> Vec<Column> {
+        let solved_at = |row: &Row| match row.verdict {
+            Some(Verdict::Solved(at)) => at.0.to_string(),
+            _ => String::new(),
         };
-        Details { header, rows: self.rows.iter().enumerate().map(line).collect() }
+        let mut columns = Vec::from([
+            self.column("solved_at_us", &|_, row| solved_at(row)),
+            self.column("reason", &|_, row| row.reason().into()),
+            self.column("same_run_as", &|index, _| self.same_run(index).join("; ")),
+        ]);
+
+        for (position, question) in self.questions.iter().enumerate() {
+            // A row without a solution has no answers.
+            let answer = |row: &Row| row.written.answers.get(position).cloned().unwrap_or_default();
+            columns.push(self.column(question, &|_, row| answer(row)));
+        }
+        if self.has_explanations() {
+            columns.push(self.column("explanations", &|_, row| row.written.explanations.join("; ")));
+        }
+        columns
     }
 
     /// Returns the number of wins, and a column for each level with the number of moves.
-    fn homework_details(&self) -> Details {
-        let header = format!("reason,levels_won{}", cells(&self.levels));
+    fn level_columns(&self) -> Vec<Column> {
+        let won = |row: &Row| row.levels.iter().filter_map(LevelMark::moves).count().to_string();
+        let mut columns = Vec::from([
+            self.column("reason", &|_, row| row.reason().into()),
+            self.column("levels_won", &|_, row| if row.is_remark { String::new() } else { won(row) }),
+        ]);
 
-        let line = |row: &Row| {
-            let won = row.levels().iter().filter_map(LevelMark::moves).count();
-            let moves = (0..self.levels.len()).map(|level| Some(row.levels().get(level)?.moves()?.to_string()));
-            format!("{},{won}{}", cell(&row.reason()), cells(moves.map(Option::unwrap_or_default)))
-        };
-        Details { header, rows: self.rows.iter().map(line).collect() }
+        for (position, level) in self.levels().iter().enumerate() {
+            let moves = |row: &Row| Some(row.levels.get(position)?.moves()?.to_string());
+            columns.push(self.column(level, &|_, row| moves(row).unwrap_or_default()));
+        }
+        columns
     }
 
     /// Returns the points, and a column for each misconception of the class.
-    fn exam_details(&self) -> Details {
-        let counts = self.misconceptions();
-        let names = cells(counts.iter().map(|count| count.misconception.name()));
-        let header = format!("reason,same_sheet_as,sheet,points{names}");
-
-        let line = |(position, row): (usize, &Row)| {
-            let marks = match row.marks.as_ref() {
-                Some(marks) => {
-                    let chosen = counts.iter().map(|count| marks.chosen[count.misconception as usize].to_string());
-                    format!(",{},{}{}", marks.sheet.student, marks.points, cells(chosen))
-                }
-                // Empty cells for the sheet, the points and each misconception.
-                None => ",".repeat(2 + counts.len()),
-            };
-            format!("{},{}{marks}", cell(&row.reason()), cell(&self.same_run(position).join("; ")))
+    fn exam_columns(&self) -> Vec<Column> {
+        let of_marks = |heading: &str, number_of: &dyn Fn(&Marks) -> usize| {
+            self.column(heading, &|_, row| row.marks.as_ref().map_or(String::new(), |it| number_of(it).to_string()))
         };
-        Details { header, rows: self.rows.iter().enumerate().map(line).collect() }
-    }
-}
+        let mut columns = Vec::from([
+            self.column("reason", &|_, row| row.reason().into()),
+            self.column("same_sheet_as", &|index, _| self.same_run(index).join("; ")),
+            of_marks("sheet", &|marks| marks.sheet.student as usize),
+            of_marks("points", &|marks| marks.points),
+        ]);
 
-/// Returns cells that continue a row, each after its comma.
-fn cells(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    texts.into_iter().fold(String::new(), |row, text| row + "," + &cell(text.as_ref()))
+        for Count { misconception, .. } in self.misconceptions() {
+            columns.push(of_marks(misconception.name(), &|marks| marks.chosen[misconception as usize]));
+        }
+        columns
+    }
+
+    /// Appends the columns of the input. A heading that the results have already gets the prefix `input_`.
+    fn add_input_columns(&self, columns: &mut Vec<Column>) {
+        for column in self.repeated_columns() {
+            let own = &self.list.headings()[column];
+            let mut heading = own.clone();
+            while columns.iter().any(|known| known.heading == heading)
+                || heading != *own && self.list.column(&heading).is_some()
+            {
+                heading = format!("input_{heading}");
+            }
+            columns.push(self.column(&heading, &|_, row| self.cell(row, column).into()));
+        }
+    }
 }
 
 /// Escapes a text, and quotes it if necessary.

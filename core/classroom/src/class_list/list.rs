@@ -1,0 +1,339 @@
+//! The rows of all inputs under common headings, and the instructor's choices about them.
+
+use alloc::collections::BTreeMap;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
+
+use raft_sim_engine::share_link::find_link;
+use raft_sim_scenario::characters::shown;
+use raft_sim_scenario::text::Text;
+
+use super::part::{Cell, Content};
+use super::table::Table;
+use super::{Assignment, Part, Solution, html};
+
+const MAX_ROWS: usize = 10_000;
+const MAX_COLUMNS: usize = 1_000;
+
+/// The heading whose cells are the names in the results.
+pub(super) const NAME: &str = "name";
+
+// The headings of the columns that the grader adds.
+const TEXT: &str = "text";
+const FILE: &str = "file";
+const FOLDER: &str = "folder";
+const WORKSHEET: &str = "worksheet";
+
+/// The rows of all inputs. A *column* is an index into [`ClassList::headings`].
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct ClassList {
+    headings: Vec<String>,
+    link_columns: Vec<usize>,
+    pub(super) rows: Vec<ListRow>,
+}
+
+/// The decisions that only the instructor can make.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Choices {
+    /// The column whose equal values join rows.
+    pub by: Option<usize>,
+    /// The columns whose links count in a table.
+    pub links: Vec<usize>,
+    /// The order of the attempts. Without it, see [`Results::unclear`](super::Results::unclear).
+    pub latest: Option<Latest>,
+}
+
+/// The place of a student's latest attempt in the input.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Latest {
+    /// The newest attempt comes first.
+    First,
+    /// The newest attempt comes last.
+    Last,
+}
+
+/// A row of the input.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct ListRow {
+    /// The cells that are not empty, by their column.
+    cells: BTreeMap<usize, String>,
+    work: Work,
+    /// The path of its file, if that has no other row.
+    own_file: String,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Work {
+    /// The solutions in the row of a table, by their column.
+    InColumns(BTreeMap<usize, Vec<Solution>>),
+    InLine(Cell),
+    InFile(Vec<Solution>),
+    Unreadable(String),
+}
+
+/// A solution, or the reason why a cell or a file has none.
+pub(super) type Submitted<'a> = Result<&'a Solution, String>;
+
+impl ClassList {
+    /// Puts the rows of all parts under common headings. The only input must be readable, but among several, an
+    /// unreadable one is a row.
+    pub fn new(parts: &[Part], assignment: &Assignment) -> Result<ClassList, Text> {
+        refuse_unreadable(parts)?;
+        refuse_oversized(parts)?;
+
+        let added = added_headings(parts);
+        let mut list = ClassList::default();
+        let mut tables = Vec::new();
+        for part in parts {
+            tables.push(match &part.content {
+                Content::Table(rows) => {
+                    let table = Table::new(rows, assignment);
+                    let columns = list.add_headings(&table.headings, &added)?;
+                    Some((table, columns))
+                }
+                _ => None,
+            });
+        }
+        list.headings.extend(added.iter().map(|heading| String::from(*heading)));
+
+        let has_attempts = tables.iter().flatten().any(|(table, _)| table.has_attempts);
+        for (table, columns) in tables.iter().flatten().filter(|(table, _)| table.has_attempts == has_attempts) {
+            for column in table.link_columns.iter().map(|own| columns[*own]) {
+                if !list.link_columns.contains(&column) {
+                    list.link_columns.push(column);
+                }
+            }
+        }
+
+        for (part, table) in parts.iter().zip(&tables) {
+            let rows = match table {
+                Some((table, columns)) => table.body.iter().map(|row| ListRow::of_cells(row, columns)).collect(),
+                None => ListRow::all_outside_table(part),
+            };
+            list.add_rows(rows, part, &added);
+        }
+        if list.rows.len() > MAX_ROWS { Err(too_many_rows()) } else { Ok(list) }
+    }
+
+    /// Returns the column of each heading of a table. Equal headings of several tables share a column.
+    fn add_headings(&mut self, headings: &[String], added: &[&str]) -> Result<Vec<usize>, Text> {
+        let mut columns = Vec::new();
+        for own in headings {
+            let mut heading = own.clone();
+            while added.contains(&&*heading) || heading != *own && headings.contains(&heading) {
+                heading = format!("input_{heading}");
+            }
+
+            let known = self.column(&heading);
+            columns.push(known.unwrap_or(self.headings.len()));
+            self.headings.extend(known.is_none().then_some(heading));
+        }
+        if self.headings.len() > MAX_COLUMNS { Err(too_many_columns()) } else { Ok(columns) }
+    }
+
+    /// Adds the rows of a part, and fills their added columns.
+    fn add_rows(&mut self, rows: Vec<ListRow>, part: &Part, added: &[&str]) {
+        let path = &part.origin.path;
+        let folder = path.rsplit_once('/').map_or("", |(folder, _)| folder);
+        let first_added = self.headings.len() - added.len();
+        let is_one_row = rows.len() == 1;
+
+        for mut row in rows {
+            for (column, heading) in (first_added..).zip(added) {
+                let text = match (*heading, &row.work) {
+                    (TEXT, Work::InLine(line)) => &*line.text,
+                    (FILE, _) => path,
+                    (FOLDER, _) if part.origin.is_in_folder => folder,
+                    (WORKSHEET, _) => &part.worksheet,
+                    _ => "",
+                };
+                if !text.is_empty() {
+                    row.cells.insert(column, text.into());
+                }
+            }
+            if is_one_row {
+                row.own_file.clone_from(path);
+            }
+            self.rows.push(row);
+        }
+    }
+
+    /// Returns the headings of the tables, and then those that the grader adds, such as `file`. No two are equal.
+    pub fn headings(&self) -> &[String] {
+        &self.headings
+    }
+
+    /// Returns the column with exactly this heading.
+    pub fn column(&self, heading: &str) -> Option<usize> {
+        self.headings.iter().position(|known| known == heading)
+    }
+
+    /// Returns the columns with attempts, or with any link if there is no attempt. If there are several, the instructor
+    /// must choose among them.
+    pub fn link_columns(&self) -> &[usize] {
+        &self.link_columns
+    }
+
+    /// Returns the rows that each row of the result consists of. Case and outer spaces make no difference, and empty
+    /// values join nothing.
+    pub(super) fn groups(&self, by: Option<usize>) -> Vec<Vec<usize>> {
+        let mut groups: Vec<Vec<usize>> = Vec::new();
+        let mut by_value: BTreeMap<String, usize> = BTreeMap::new();
+        for (index, row) in self.rows.iter().enumerate() {
+            let group = match by.and_then(|by| row.cells.get(&by)) {
+                Some(value) => *by_value.entry(value.trim().to_lowercase()).or_insert(groups.len()),
+                None => groups.len(),
+            };
+            match groups.get_mut(group) {
+                Some(rows) => rows.push(index),
+                None => groups.push(vec![index]),
+            }
+        }
+        groups
+    }
+
+    /// Returns the caption of a row. It decides nothing, and is empty if the input has no text for it.
+    pub(super) fn caption(&self, row: &ListRow, choices: &Choices) -> String {
+        if let Some(name) = [choices.by, self.column(NAME)].iter().flatten().find_map(|column| row.cells.get(column)) {
+            return name.clone();
+        }
+
+        let words = match &row.work {
+            Work::InColumns(solutions) => {
+                let first_link = choices.links.iter().min().copied().unwrap_or_default();
+                let is_own = |column: usize| ![FILE, FOLDER, WORKSHEET].contains(&&*self.headings[column]);
+                let joined = |is_taken: &dyn Fn(usize) -> bool| {
+                    let cells = row.cells.iter().filter(|(column, _)| is_own(**column) && is_taken(**column));
+                    cells.map(|(_, text)| &**text).collect::<Vec<_>>().join(", ")
+                };
+
+                let before = joined(&|column| column < first_link && !solutions.contains_key(&column));
+                let other = joined(&|column| !choices.links.contains(&column) && !solutions.contains_key(&column));
+                if before.is_empty() { other } else { before }
+            }
+            Work::InLine(line) => words_beside_link(&line.text).into(),
+            Work::InFile(_) | Work::Unreadable(_) => String::new(),
+        };
+        if words.is_empty() { row.own_file.clone() } else { words }
+    }
+}
+
+impl ListRow {
+    fn new(work: Work) -> ListRow {
+        ListRow { cells: BTreeMap::new(), work, own_file: String::new() }
+    }
+
+    fn of_cells(cells: &[Cell], columns: &[usize]) -> ListRow {
+        let mut texts = BTreeMap::new();
+        let mut solutions = BTreeMap::new();
+        for (cell, column) in cells.iter().zip(columns) {
+            if !cell.text.is_empty() {
+                texts.insert(*column, cell.text.clone());
+            }
+            if !cell.solutions.is_empty() {
+                solutions.insert(*column, cell.solutions.clone());
+            }
+        }
+        ListRow { cells: texts, ..ListRow::new(Work::InColumns(solutions)) }
+    }
+
+    fn all_outside_table(part: &Part) -> Vec<ListRow> {
+        match &part.content {
+            Content::Table(_) => Vec::new(),
+            Content::Lines(lines) => lines.iter().map(|line| ListRow::new(Work::InLine(line.clone()))).collect(),
+            Content::Single(solutions) => vec![ListRow::new(Work::InFile(solutions.clone()))],
+            Content::Unreadable(reason) => {
+                vec![ListRow::new(Work::Unreadable(format!("cannot read {}: {reason}", part.origin.label())))]
+            }
+        }
+    }
+
+    pub(super) fn cell(&self, column: usize) -> &str {
+        self.cells.get(&column).map_or("", String::as_str)
+    }
+
+    /// Returns true for a line of a text without a link. It need not be a student's, so it gets no verdict.
+    pub(super) fn is_remark(&self) -> bool {
+        matches!(&self.work, Work::InLine(line) if line.solutions.is_empty())
+    }
+
+    /// Returns the work in this row, in the order of the input. `links` are the columns that count.
+    pub(super) fn submitted(&self, links: &[usize]) -> Vec<Submitted<'_>> {
+        match &self.work {
+            Work::InLine(Cell { solutions, .. }) | Work::InFile(solutions) => solutions.iter().map(Ok).collect(),
+            Work::Unreadable(reason) => vec![Err(reason.clone())],
+            Work::InColumns(solutions) => {
+                let mut all = Vec::new();
+                for (column, text) in self.cells.iter().filter(|(column, _)| links.contains(column)) {
+                    let words = html::text(text);
+                    match solutions.get(column) {
+                        Some(solutions) => all.extend(solutions.iter().map(Ok)),
+                        None if words.contains(char::is_alphanumeric) => {
+                            all.push(Err(format!("there is no link in \"{}\"", shown(words.trim()))));
+                        }
+                        None => {}
+                    }
+                }
+                all
+            }
+        }
+    }
+}
+
+/// Returns the words before the first link of a line, or else those after it, without the signs around them.
+fn words_beside_link(line: &str) -> &str {
+    let Some(link) = find_link(line) else { return line };
+    let is_sign = |c: char| c.is_whitespace() || ":：;,=|→–—-([<>])".contains(c);
+    let before = line[..link.start].trim_end_matches(|c| is_sign(c) && c != ')');
+    let after = &line[link.end..];
+    if before.is_empty() && find_link(after).is_none() { after.trim_start_matches(is_sign) } else { before }
+}
+
+/// Returns the headings of the columns that say where each row is from.
+fn added_headings(parts: &[Part]) -> Vec<&'static str> {
+    let has_folder = parts.iter().any(|part| part.origin.is_in_folder);
+    let headings = [
+        (TEXT, parts.iter().any(|part| matches!(part.content, Content::Lines(_)))),
+        (FILE, has_folder || parts.iter().any(|part| part.origin != parts[0].origin)),
+        (FOLDER, has_folder),
+        (WORKSHEET, parts.iter().filter(|part| !part.worksheet.is_empty()).count() > 1),
+    ];
+    headings.into_iter().filter_map(|(heading, is_needed)| is_needed.then_some(heading)).collect()
+}
+
+/// Fails without any input, and if the only file cannot be read.
+fn refuse_unreadable(parts: &[Part]) -> Result<(), Text> {
+    match parts {
+        [] => Err(text!("there is no file to grade")),
+        [Part { origin, content: Content::Unreadable(reason), .. }] if !origin.is_in_folder => {
+            Err(match &*origin.path {
+                "" => text!("the input cannot be graded: {reason}", reason),
+                path => text!("\"{file}\" cannot be graded: {reason}", file = Text::verbatim(path), reason),
+            })
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Fails before the slow steps, if a part is far too large.
+fn refuse_oversized(parts: &[Part]) -> Result<(), Text> {
+    for part in parts {
+        match &part.content {
+            Content::Table(rows) if rows.iter().any(|row| row.len() > MAX_COLUMNS) => return Err(too_many_columns()),
+            Content::Table(rows) if rows.len() > 2 * MAX_ROWS => return Err(too_many_rows()),
+            Content::Lines(lines) if lines.len() > MAX_ROWS => return Err(too_many_rows()),
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+fn too_many_rows() -> Text {
+    text!("the input has more than {limit} rows: grade it in parts", limit = MAX_ROWS)
+}
+
+fn too_many_columns() -> Text {
+    text!("the input has more than {limit} columns: delete some", limit = MAX_COLUMNS)
+}

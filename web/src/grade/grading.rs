@@ -1,0 +1,319 @@
+//! The state of the grading dialog. It stays while the instructor looks at a student's run.
+//!
+//! The results are a function of the fields above them: the task, the input and the choices. [`Grading::follow_fields`]
+//! is the only place that starts a grading, which then proceeds in slices after each frame.
+
+use leptos::prelude::*;
+use raft_library::levels;
+use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Homework, Latest, Part, Results};
+use raft_sim_classroom::exercise::Exercise;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, parse};
+
+use super::{are_games, are_sheets, files, has_sheet_of, text as texts};
+use crate::dom::dropped::{Located, MAX_FILES};
+use crate::dom::scheduler::{self, Job};
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::{browser, text_file};
+use crate::state::app_state::Page;
+use crate::state::exam::ChosenExam;
+use crate::state::homework::AssignedLevels;
+use crate::state::scenarios;
+use crate::text::common;
+
+/// The most bytes of all files.
+const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
+
+/// The levels of a homework, until the instructor names others.
+pub const ALL_LEVELS: &str = "1-16";
+
+/// The grading in progress: a new one ends the old one.
+static JUDGE: Job = Job::idle();
+
+/// An option in the list of assignments.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub enum Task {
+    /// The exercise or the level that is open on the page.
+    #[default]
+    Open,
+    /// The one that was open when the input was chosen. A student's run may have replaced it since.
+    Earlier,
+    /// An index into [`library_exercises`].
+    Library(usize),
+    Levels,
+    Exam,
+}
+
+/// The instructor's [`Choices`], by heading: another task can give the input other columns.
+#[derive(Clone, PartialEq, Default)]
+pub struct Answers {
+    pub by: Option<String>,
+    pub links: Vec<String>,
+    pub latest: Option<Latest>,
+}
+
+/// The headings from which the instructor chooses.
+#[derive(Clone, PartialEq, Default)]
+pub struct Columns {
+    pub all: Vec<String>,
+    pub with_links: Vec<String>,
+}
+
+/// The input, as far as it is read.
+#[derive(Default)]
+enum Input {
+    #[default]
+    None,
+    Refused(Text),
+    Read(Vec<Part>),
+}
+
+/// The state of the dialog: `page.state::<Grading>()`.
+#[derive(Default)]
+pub struct Grading {
+    pub task: RwSignal<Task>,
+    on_page: RwSignal<Option<Assignment>>,
+    earlier: RwSignal<Option<Assignment>>,
+    input: RwSignal<Input>,
+    /// Counts the inputs, so that a slow file does not replace a later one.
+    input_number: RwSignal<u32>,
+    /// The notes about skipped files.
+    pub notes: RwSignal<Vec<Text>>,
+    pub answers: RwSignal<Answers>,
+
+    // `follow_fields` derives the rest.
+    /// True once the input has given a list.
+    pub has_list: RwSignal<bool>,
+    pub columns: RwSignal<Columns>,
+    /// True if the input has sheets, but none of the chosen exam.
+    pub lacks_exam: RwSignal<bool>,
+    pub error: RwSignal<Text>,
+    pub results: RwSignal<Option<Results>>,
+}
+
+/// Reads the results without subscribing, if there are any.
+pub fn with_results<T>(page: Page, read: impl FnOnce(&Results) -> Option<T>) -> Option<T> {
+    page.state::<Grading>().results.with_untracked(|results| read(results.as_ref()?))
+}
+
+impl Grading {
+    /// Chooses the task as the dialog opens. An input keeps the task that it has.
+    pub fn open(&self, page: Page, is_exam: bool) {
+        let on_page = assignment_on_page(page);
+        let before = self.on_page.get_untracked();
+        let has_input = self.input.with_untracked(|input| matches!(input, Input::Read(_)));
+
+        if is_exam {
+            self.task.set(Task::Exam);
+        } else if !has_input {
+            self.task.set(if on_page.is_some() { Task::Open } else { Task::Levels });
+        } else if self.task.get_untracked() == Task::Open && before != on_page {
+            self.earlier.set(before);
+            self.task.set(Task::Earlier);
+        }
+        self.on_page.set(on_page);
+    }
+
+    /// Returns the tasks to choose from, with their labels.
+    pub fn tasks(&self) -> Vec<(Task, Text)> {
+        let on_page = self.on_page.with_untracked(|assignment| match assignment.as_ref()? {
+            Assignment::Levels(_) => Some((Task::Open, texts::THIS_LEVEL.into())),
+            _ => Some((Task::Open, texts::THIS_RUN.into())),
+        });
+        let earlier = self.earlier.with_untracked(|assignment| {
+            let title = match assignment.as_ref()? {
+                Assignment::Exercise(exercise) => &exercise.scenario().title,
+                Assignment::Levels(homework) => &homework.levels().first()?.0,
+                Assignment::Exam(_) => return None,
+            };
+            Some((Task::Earlier, texts::earlier(title)))
+        });
+        let shipped = library_exercises().enumerate().map(|(index, shipped)| {
+            let title = parse(shipped.text).map(|parsed| parsed.scenario.title).unwrap_or_default();
+            (Task::Library(index), Text::from(title))
+        });
+
+        let others = [(Task::Levels, texts::LEVELS.into()), (Task::Exam, texts::EXAM.into())];
+        on_page.into_iter().chain(earlier).chain(shipped).chain(others).collect()
+    }
+
+    /// Forgets the input, and all that belongs to it.
+    fn clear(&self) {
+        self.input_number.update(|number| *number = number.wrapping_add(1));
+        self.input.set(Input::None);
+        self.notes.set(Vec::new());
+        self.answers.set(Answers::default());
+        self.has_list.set(false);
+        self.results.set(None);
+    }
+
+    /// Reads files, which replace the input. A file that cannot be read is one row.
+    pub fn read_files(&'static self, page: Page, chosen: Vec<Located>) {
+        if chosen.is_empty() {
+            return;
+        }
+        self.clear();
+        if chosen.len() > MAX_FILES {
+            return self.input.set(Input::Refused(texts::TOO_MANY.into()));
+        }
+        if chosen.iter().map(|(_, file)| file.size()).sum::<f64>() > MAX_FILE_BYTES {
+            return self.input.set(Input::Refused(texts::TOO_LARGE.into()));
+        }
+
+        let number = self.input_number.get_untracked();
+        leptos::task::spawn_local(async move {
+            let selection = files::select(chosen);
+            let mut parts = Vec::new();
+            for (origin, file) in selection.files {
+                parts.push(match browser::read_bytes(&file).await.zip(text_file::decode(&file).await) {
+                    Some((bytes, decoded)) => files::part(origin, &bytes, &decoded),
+                    None => Part::unreadable(origin, common::NO_ACCESS.into()),
+                });
+            }
+
+            if self.input_number.get_untracked() == number {
+                self.take(page, parts);
+                self.notes.set(selection.notes);
+            }
+        });
+    }
+
+    /// Replaces the input. If most solutions are exam sheets or games, the task follows them.
+    pub fn take(&self, page: Page, parts: Vec<Part>) {
+        self.clear();
+        if are_sheets(&parts) {
+            self.task.set(Task::Exam);
+            let chosen = page.state::<ChosenExam>();
+            let stored = untrack(|| chosen.all());
+            // The first one is the chosen exam.
+            if let Some(position @ 1..) = stored.iter().position(|exam| has_sheet_of(exam, &parts)) {
+                chosen.open(stored[position].clone());
+            }
+        } else if are_games(&parts) && !matches!(untrack(|| self.assignment(page)), Ok(Assignment::Levels(_))) {
+            self.task.set(Task::Levels);
+        }
+        self.input.set(Input::Read(parts));
+    }
+
+    /// Returns the chosen work, or the mistake in the numbers of its levels. Subscribes to the fields that it reads.
+    fn assignment(&self, page: Page) -> Result<Assignment, Text> {
+        let assignment = match self.task.get() {
+            Task::Open => self.on_page.get(),
+            Task::Earlier => self.earlier.get(),
+            Task::Exam => Some(Assignment::Exam(page.state::<ChosenExam>().get())),
+            Task::Library(index) => {
+                library_exercises().nth(index).and_then(|shipped| exercise(parse(shipped.text).ok()?.scenario))
+            }
+            Task::Levels => {
+                let numbers = page.state::<AssignedLevels>().get();
+                let numbers = if numbers.trim().is_empty() { ALL_LEVELS } else { &numbers };
+                Some(Assignment::Levels(levels::homework(numbers).map_err(common::error)?))
+            }
+        };
+        Ok(assignment.expect("the list offers only tasks that exist"))
+    }
+
+    /// Grades the input as the fields say, and subscribes to them.
+    pub fn follow_fields(&'static self, page: Page) {
+        self.lacks_exam.set_if_new(self.input.with(|input| match (input, self.assignment(page)) {
+            (Input::Read(parts), Ok(Assignment::Exam(exam))) => are_sheets(parts) && !has_sheet_of(&exam, parts),
+            _ => false,
+        }));
+
+        let listed = self.input.with(|input| match input {
+            Input::None => Err(Text::default()),
+            Input::Refused(reason) => Err(reason.clone()),
+            Input::Read(parts) => self.list(page, parts),
+        });
+        let answers = self.answers.get();
+
+        self.error.set(listed.as_ref().err().cloned().unwrap_or_default());
+        self.columns.set_if_new(listed.as_ref().map(|(_, list)| Columns::of(list)).unwrap_or_default());
+        if listed.is_ok() {
+            self.has_list.set_if_new(true);
+        }
+        self.start(listed.ok().and_then(|(assignment, list)| {
+            let choices = answers.choices(&list);
+            Results::new(assignment, list, choices)
+        }));
+    }
+
+    /// Returns the work and the rows to grade, or the message that takes the place of the results.
+    fn list(&self, page: Page, parts: &[Part]) -> Result<(Assignment, ClassList), Text> {
+        let assignment = self.assignment(page)?;
+        if let Assignment::Exam(exam) = &assignment
+            && self.lacks_exam.get_untracked()
+        {
+            // An exam that is not stored has a random seed, which nobody has chosen.
+            let is_stored = untrack(|| page.state::<ChosenExam>().stored.has(&exam.link()));
+            return Err(if is_stored { texts::OTHER_EXAM } else { texts::NO_EXAM }.into());
+        }
+
+        let list = ClassList::new(parts, &assignment).map_err(common::error)?;
+        Ok((assignment, list))
+    }
+
+    /// Replaces the results, unless they are already those of the same fields.
+    fn start(&'static self, new: Option<Results>) {
+        let is_same = self.results.with_untracked(|old| {
+            old.as_ref().zip(new.as_ref()).is_some_and(|(old, new)| {
+                old.assignment() == new.assignment() && old.choices() == new.choices() && old.list() == new.list()
+            })
+        });
+        if is_same {
+            return;
+        }
+
+        self.results.set(new);
+        JUDGE.start(move || {
+            let mut is_over = true;
+            if self.results.with_untracked(Option::is_some) {
+                self.results.update(|results| {
+                    is_over = results.as_mut().is_none_or(|it| scheduler::work(|| it.grade_next(), |is_over| !is_over));
+                });
+            }
+            is_over
+        });
+    }
+}
+
+impl Answers {
+    fn choices(&self, list: &ClassList) -> Choices {
+        Choices {
+            by: self.by.as_ref().and_then(|heading| list.column(heading)),
+            // A column without a checkbox must not count.
+            links: Vec::from_iter(
+                list.link_columns().iter().copied().filter(|it| self.links.contains(&list.headings()[*it])),
+            ),
+            latest: self.latest,
+        }
+    }
+}
+
+impl Columns {
+    fn of(list: &ClassList) -> Columns {
+        let with_links = list.link_columns().iter().map(|column| list.headings()[*column].clone()).collect();
+        Columns { all: list.headings().into(), with_links }
+    }
+}
+
+fn library_exercises() -> impl Iterator<Item = &'static scenarios::Shipped> {
+    scenarios::EXERCISES.iter().chain(scenarios::RULES)
+}
+
+fn exercise(scenario: Scenario) -> Option<Assignment> {
+    Exercise::new(scenario).map(|exercise| Assignment::Exercise(exercise.into()))
+}
+
+/// Returns the exercise on the page, or its level unless that is a level of the game.
+fn assignment_on_page(page: Page) -> Option<Assignment> {
+    page.read(|playback| match playback.level() {
+        Some(level) if levels::number(level.name()).is_some() => None,
+        Some(level) => {
+            let mut homework = Homework::default();
+            homework.add(level.title().into(), level.clone().into());
+            Some(Assignment::Levels(homework))
+        }
+        None => exercise(Scenario::clone(playback.scenario())),
+    })
+}
