@@ -1,13 +1,14 @@
 //! Reads the visible sheets of a workbook as rows of text.
 //!
-//! A cell can show "my solution" and hide a link behind these words, so each link's URL is appended to its cell's text.
+//! A cell can show "my solution" and hide a link behind these words, so a share link is appended to its cell's text.
 //! URLs come from the hyperlinks of an XLSX sheet, from `HYPERLINK` formulas, and from the XML of an OpenDocument file.
 
 mod open_document;
 
 use std::io::Cursor;
 
-use calamine::{Dimensions, Ods, OdsError, Range, Reader, SheetVisible, Sheets, Xls, XlsError, Xlsx, XlsxError};
+use calamine::{Data, Dimensions, Ods, OdsError, Range, Reader, SheetVisible, Sheets, Xls, XlsError, Xlsx, XlsxError};
+use raft_sim_engine::share_link::find_link;
 
 use crate::output::note;
 
@@ -38,8 +39,6 @@ pub fn read(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String
 
 fn sheets(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, Rows)>, calamine::Error> {
     let content = open_document::content(bytes);
-    let rewritten = content.as_ref().and_then(|content| open_document::with_inline_links(bytes, content));
-    let bytes = rewritten.as_deref().unwrap_or(bytes);
     let mut book = calamine::open_workbook_auto_from_rs(Cursor::new(bytes))?;
     let hidden = book.sheets_metadata().iter().filter(|sheet| sheet.visible != SheetVisible::Visible);
     let hidden: Vec<String> = hidden.map(|sheet| sheet.name.clone()).collect();
@@ -52,15 +51,20 @@ fn sheets(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, 
         }
 
         let mut sheet = Sheet {
-            rows: cells.rows().map(|row| row.iter().map(ToString::to_string).collect()).collect(),
+            rows: cells.rows().map(|row| row.iter().map(text_of).collect()).collect(),
             start: cells.start().unwrap_or_default(),
         };
+        let open_document::Extras { links, merged_cells } =
+            open_document::extras(content.as_deref().unwrap_or_default(), &name);
+        for (region, url) in links {
+            sheet.append_url(region, &url);
+        }
         if let Sheets::Xlsx(book) = &mut book {
             for link in book.hyperlinks_by_sheet_name(&name)? {
                 // XLSX stores the part after `#` separately.
                 let fragment = link.location.map(|location| format!("#{location}")).unwrap_or_default();
                 let url = link.target.map(|target| target + &fragment).unwrap_or_default();
-                sheet.append_url(link.range.start, &url);
+                sheet.append_url(link.range, &url);
             }
         }
         if let Ok(formulas) = book.worksheet_formula(&name) {
@@ -70,7 +74,7 @@ fn sheets(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, 
             let regions = match &mut book {
                 Sheets::Xlsx(book) => book.merge_cells_by_sheet_name(&name)?,
                 Sheets::Xls(book) => book.merge_cells_by_sheet_name(&name)?,
-                _ => open_document::merged_cells(content.as_deref().unwrap_or_default(), &name),
+                _ => merged_cells,
             };
             regions.into_iter().for_each(|region| sheet.repeat_downwards(region));
         }
@@ -79,6 +83,17 @@ fn sheets(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, 
 
     sheets.retain(|(_, rows)| !rows.is_empty());
     Ok(sheets)
+}
+
+/// Returns the text of a cell. A workbook stores a date as a number of days, which no reader would recognise.
+fn text_of(cell: &Data) -> String {
+    match cell {
+        Data::DateTime(time) if time.is_datetime() => {
+            let (year, month, day, hour, minute, second, _) = time.to_ymd_hms_milli();
+            format!("{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}")
+        }
+        _ => cell.to_string(),
+    }
 }
 
 /// The used part of a sheet.
@@ -95,11 +110,21 @@ impl Sheet {
         cells.get_mut(column.checked_sub(left)? as usize)
     }
 
-    fn append_url(&mut self, position: (u32, u32), url: &str) {
-        if let Some(cell) = self.cell_mut(position)
-            && !cell.contains(url)
-        {
-            cell.push_str(&format!(" {url}"));
+    /// Appends a share link to each used cell of a region. Other URLs, such as `mailto:`, would only change the text.
+    fn append_url(&mut self, Dimensions { start, end }: Dimensions, url: &str) {
+        if find_link(url).is_none() {
+            return;
+        }
+
+        // A region can be a whole column, so it is cut to the used part of the sheet.
+        let (top, left) = self.start;
+        let rows = (top..).zip(&mut self.rows).skip(start.0.saturating_sub(top) as usize);
+        for (_, cells) in rows.take_while(|(row, _)| *row <= end.0) {
+            for (column, cell) in (left..).zip(cells) {
+                if (start.1..=end.1).contains(&column) && !cell.is_empty() && !cell.contains(url) {
+                    cell.push_str(&format!(" {url}"));
+                }
+            }
         }
     }
 
@@ -115,7 +140,8 @@ impl Sheet {
         let (top, left) = formulas.start().unwrap_or_default();
         for (row, column, formula) in formulas.used_cells() {
             if let Some(url) = formula_url(formula) {
-                self.append_url((top + row as u32, left + column as u32), &url);
+                let position = (top + row as u32, left + column as u32);
+                self.append_url(Dimensions { start: position, end: position }, &url);
             }
         }
     }

@@ -1,12 +1,11 @@
 //! The links and the merged cells of an OpenDocument file, which calamine does not read.
 
-use std::io::{Cursor, Read, Write};
+use std::io::{Cursor, Read};
 
 use calamine::Dimensions;
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
-use zip::write::SimpleFileOptions;
-use zip::{CompressionMethod, ZipArchive, ZipWriter};
+use zip::ZipArchive;
 
 /// The entry with the sheets.
 const CONTENT: &str = "content.xml";
@@ -24,48 +23,28 @@ pub fn content(bytes: &[u8]) -> Option<String> {
     Some(content)
 }
 
-/// Returns a copy of a file with each URL of its [`content`] in the text of its cell.
-pub fn with_inline_links(bytes: &[u8], content: &str) -> Option<Vec<u8>> {
-    let mut archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
-    let mut out = ZipWriter::new(Cursor::new(Vec::new()));
-    let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
-    for index in 0..archive.len() {
-        let file = archive.by_index_raw(index).ok()?;
-        if file.name().ok()? != CONTENT {
-            out.raw_copy_file(file).ok()?;
-        }
-    }
-    out.start_file(CONTENT, stored).ok()?;
-    out.write_all(inline_xml_links(content).as_bytes()).ok()?;
-    Some(out.finish().ok()?.into_inner())
+/// The parts of a sheet that calamine does not read.
+#[derive(Default)]
+pub struct Extras {
+    /// The URL of each link, with its cell. Equal neighbours are stored as one repeated cell.
+    pub links: Vec<(Dimensions, String)>,
+    /// The first column of each cell that covers several rows.
+    pub merged_cells: Vec<Dimensions>,
 }
 
-/// Replaces `<text:a xlink:href="https://…">my solution</text:a>` by `my solution https://…`.
-fn inline_xml_links(content: &str) -> String {
-    let mut out = String::with_capacity(content.len());
-    let mut rest = content;
-    while let Some((before, link)) = rest.split_once("<text:a ") {
-        let Some((tag, after)) = link.split_once('>') else { break };
-        let Some((words, after)) = after.split_once("</text:a>") else { break };
-        let url = tag.split_once("href=\"").and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default();
-        out.extend([before, words, " ", url]);
-        rest = after;
-    }
-    out.push_str(rest);
-    out
-}
-
-/// Returns the first column of each cell of a sheet that covers several rows.
-pub fn merged_cells(content: &str, sheet: &str) -> Vec<Dimensions> {
+/// Reads the links and the merged cells of one sheet in a [`content`].
+pub fn extras(content: &str, sheet: &str) -> Extras {
     let mut reader = Reader::from_str(content);
-    let mut regions = Vec::new();
+    let mut extras = Extras::default();
     let mut is_in_sheet = false;
-    let (mut row, mut next_row, mut column) = (0u32, 0u32, 0u32);
+    // The present row and cell, each with its repetitions.
+    let mut rows = 0u32..0;
+    let mut columns = 0u32..0;
 
     loop {
         let tag = match reader.read_event() {
             Ok(Event::Start(tag) | Event::Empty(tag)) => tag,
-            Ok(Event::Eof) | Err(_) => return regions,
+            Ok(Event::Eof) | Err(_) => return extras,
             Ok(_) => continue,
         };
         let count = |name| attribute(&tag, name).and_then(|count| count.parse().ok()).unwrap_or(1u32);
@@ -73,18 +52,24 @@ pub fn merged_cells(content: &str, sheet: &str) -> Vec<Dimensions> {
         match tag.name().as_ref() {
             "table:table" => {
                 is_in_sheet = attribute(&tag, "table:name").is_some_and(|name| name == sheet);
-                next_row = 0;
+                rows = 0..0;
             }
             "table:table-row" => {
-                (row, column) = (next_row, 0);
-                next_row = row.saturating_add(count("table:number-rows-repeated"));
+                rows = rows.end..rows.end.saturating_add(count("table:number-rows-repeated"));
+                columns = 0..0;
             }
             "table:table-cell" | "table:covered-table-cell" => {
-                let rows = count("table:number-rows-spanned");
-                if is_in_sheet && rows > 1 {
-                    regions.push(Dimensions { start: (row, column), end: (row.saturating_add(rows - 1), column) });
+                columns = columns.end..columns.end.saturating_add(count("table:number-columns-repeated"));
+                let height = count("table:number-rows-spanned");
+                if is_in_sheet && height > 1 {
+                    let end = (rows.start.saturating_add(height - 1), columns.start);
+                    extras.merged_cells.push(Dimensions { start: (rows.start, columns.start), end });
                 }
-                column = column.saturating_add(count("table:number-columns-repeated"));
+            }
+            "text:a" if is_in_sheet => {
+                let end = (rows.end.saturating_sub(1), columns.end.saturating_sub(1));
+                let region = Dimensions { start: (rows.start, columns.start), end };
+                extras.links.extend(attribute(&tag, "xlink:href").map(|url| (region, url)));
             }
             _ => {}
         }
