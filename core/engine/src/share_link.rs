@@ -24,7 +24,6 @@ use alloc::borrow::Cow;
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::{String, ToString};
-use alloc::vec::Vec;
 use core::fmt;
 
 use base64::Engine;
@@ -32,6 +31,7 @@ use base64::alphabet::URL_SAFE;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+use percent_encoding::percent_decode_str;
 use raft_core::{ServerId, Time};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{
@@ -576,24 +576,7 @@ fn first_segment(url: &str) -> &str {
 
 /// Decodes `%41` as `A` and keeps invalid codes. Returns `None` if the bytes are not text.
 pub fn percent_decode(text: &str) -> Option<String> {
-    let bytes = text.as_bytes();
-    let hex_digit = |at: usize| char::from(*bytes.get(at)?).to_digit(16);
-
-    let mut out = Vec::with_capacity(bytes.len());
-    let mut at = 0;
-    while at < bytes.len() {
-        if bytes[at] == b'%'
-            && let Some(high) = hex_digit(at + 1)
-            && let Some(low) = hex_digit(at + 2)
-        {
-            out.push((high * 16 + low) as u8);
-            at += 3;
-        } else {
-            out.push(bytes[at]);
-            at += 1;
-        }
-    }
-    String::from_utf8(out).ok()
+    percent_decode_str(text).decode_utf8().ok().map(Cow::into_owned)
 }
 
 /// Encodes all characters that are not allowed in a fragment as `%41`, and also a sign at the end.
