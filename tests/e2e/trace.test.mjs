@@ -146,6 +146,38 @@ test("the logs of several servers show who led, and the same faults are played",
   await page.getByText("The leaders of a real cluster").first().waitFor();
 });
 
+test("pasted logs show every leader with its end and its reason, also after Back from the simulator", async (t) => {
+  const page = await openPage(t, { paused: true });
+  const dialog = await openTraces(page);
+  const raft = (second, words) => `${new Date(Date.UTC(2024, 4, 2, 10, 0, second)).toISOString()} I | raft: ${words}`;
+  const logs = { a1: [], b2: [] };
+  for (let term = 1; term <= 120; term++) {
+    const id = term % 2 ? "a1" : "b2";
+    logs[id].push(
+      raft(10 * term, `${id} became candidate at term ${term}`),
+      raft(10 * term, `${id} became leader at term ${term}`),
+      raft(10 * term + 8, `${id} stepped down to follower since quorum is not active`),
+      raft(10 * term + 8, `${id} became follower at term ${term}`),
+    );
+  }
+  await dialog.getByText("Or paste its text").click();
+  await dialog.getByRole("textbox", { name: "Or paste its text" }).fill(`${[...logs.a1, ...logs.b2].reverse().join("\n")}\n`);
+  await dialog.getByRole("button", { name: "Check" }).click();
+
+  const leaders = dialog.getByRole("region", { name: "Leaders" });
+  const cells = (row) => leaders.locator("tbody tr").nth(row).locator("td").allInnerTexts();
+  await leaders.getByText("No line names a later leader.").waitFor();
+  assert.deepEqual((await cells(1)).slice(0, 5), ["2", "b2", "2024-05-02 10:00:20.000", "2024-05-02 10:00:28.000", "2s"]);
+  const last = await cells(119);
+  assert.deepEqual(last.slice(0, 5), ["120", "b2", "2024-05-02 10:20:00.000", "2024-05-02 10:20:08.000", ""]);
+  assert.match(last[5], /^no majority\s+line 2: /);
+
+  await leaders.getByRole("button", { name: "Try this in the simulator" }).click();
+  await page.getByText("The leaders of a real cluster").first().waitFor();
+  await page.goBack();
+  await leaders.getByText("No line names a later leader.").waitFor();
+});
+
 /** The recording of a test in which S2 answers a vote request by leading the same term. */
 const TWO_LEADERS = [
   { event: "run", protocol: 1, scenario: "raft 1\nservers 2\nat 1s expect safe\n" },

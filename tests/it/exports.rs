@@ -54,6 +54,9 @@ fn an_export_has_what_the_run_has_or_says_what_it_lacks() {
             ("a waiting message", !story.undelivered.is_empty()),
             ("two leaders", story.has_two_leaders),
             ("two commits", story.has_two_commits),
+            ("two commits with snapshots", story.has_two_commits && story.example("").contains("snapshot-every")),
+            ("a changed majority", story.has_two_leaders && story.example("").contains("rule majority")),
+            ("a forced cluster", story.has_two_commits && story.example("").contains("force-new-cluster")),
         ] {
             *cases.entry(case).or_default() += usize::from(is_met);
         }

@@ -1,6 +1,8 @@
 //! Logs of simulated clusters in the forms of real systems, as collectors write them. Such a log is mixed, late and cut.
 //! A correct cluster is never accused, and a bug still is.
 
+mod orders;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;

@@ -11,7 +11,7 @@ use std::io::{BufWriter, Write};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueHint};
 use raft_sim_scenario as scenario;
-use raft_sim_traces::{Format, Gap, Leadership, Reading, Reason, Report, Sighting, TraceError};
+use raft_sim_traces::{Format, Reading, Report, Sighting, TraceError};
 
 use crate::log_file::read_logs;
 use crate::outcome::{Outcome, verdict};
@@ -110,23 +110,4 @@ fn location(report: &Report, line: u64) -> String {
 /// Returns `FILE:LINE` for the first line that shows a known problem.
 fn sighting_location(sighting: &Sighting, files: &[String]) -> String {
     format!("{}:{}", files.get(sighting.file).map_or("", String::as_str), sighting.line)
-}
-
-/// Returns the times without a leader.
-fn gaps(report: &Report, group: &Leadership) -> impl Iterator<Item = Gap> {
-    group.leaders.iter().filter_map(|interval| report.ending(interval)?.gap)
-}
-
-/// Returns the reason why a leader was lost.
-fn reason_text(reason: Reason) -> &'static str {
-    match reason {
-        Reason::Transfer => "transfer",
-        Reason::Shutdown => "transfer before a stop",
-        Reason::Stopped => "it stopped",
-        Reason::Failed => "its disk or memory failed",
-        Reason::Slow => "it hung or was slow",
-        Reason::NoMajority => "no majority",
-        Reason::Unreachable => "not reachable",
-        _ => "no reason found",
-    }
 }

@@ -58,6 +58,8 @@ pub(crate) struct ClusterCheck {
     committed: BTreeMap<Index, (ServerId, u64)>,
     /// The first entry at each index that a server logged as applied, with its term.
     applied: BTreeMap<Index, AppliedEntry>,
+    /// The first snapshot that ends at each index.
+    snapshots: BTreeMap<Index, AppliedEntry>,
     /// The commit indexes that leaders logged, with their terms.
     leader_commits: Vec<(Term, Index)>,
     /// The numbers of entries with equal values and with different values on several servers.
@@ -150,7 +152,7 @@ impl ClusterCheck {
         match fact.event {
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_)
                 if self.ignores_entries => {}
-            Event::Campaigns(_) | Event::NoLeader | Event::Led { .. } => {}
+            Event::Campaigns(_) | Event::Announced | Event::NoLeader | Event::Led { .. } => {}
             Event::OneCluster => self.is_one_cluster = true,
             Event::Mentions(term) => {
                 let highest = self.mentions.entry(id).or_default();

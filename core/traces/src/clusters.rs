@@ -56,7 +56,12 @@ pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usi
     for (index, fact) in facts.iter().enumerate() {
         if matches!(
             fact.event,
-            Event::Mentions(_) | Event::Campaigns(_) | Event::NoLeader | Event::Follows | Event::Led { .. }
+            Event::Mentions(_)
+                | Event::Campaigns(_)
+                | Event::Announced
+                | Event::NoLeader
+                | Event::Follows
+                | Event::Led { .. }
         ) {
             continue;
         }

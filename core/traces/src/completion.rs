@@ -1,4 +1,4 @@
-//! The work after the last line: dropping cut lines, merging files, and finding where clusters begin.
+//! The work after the last line: dropping cut lines, merging parts, and finding where clusters begin.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::ToString;
@@ -15,6 +15,7 @@ impl LogReader {
         }
 
         self.drop_cut_lines();
+        self.identify_announced_leaders();
         self.name_servers_after_writers();
         // Only real servers have problems, because a test refuses connections on purpose. Sightings need the names of
         // all servers, and the line numbers from before the merge.
@@ -23,7 +24,8 @@ impl LogReader {
         }
         self.drop_unused_names();
 
-        if self.files.len() > 1 || self.files.iter().any(|file| file.is_concatenated) {
+        let has_moved_lines = self.origins.iter().zip(1..).any(|(origin, number)| *origin != (0, number));
+        if self.parts.len() > 1 || has_moved_lines {
             self.merge();
         }
         // The search for the end of a leadership needs the signals in the order of time.
@@ -42,17 +44,16 @@ impl LogReader {
         let mut terms: BTreeSet<u64> = self.facts.iter().map(|fact| fact.term().0).collect();
         terms.insert(terms.last().map_or(0, |term| term + 1));
 
-        let last_lines = self.files.iter().skip(1).map(|next| next.lines_before).chain([self.line_number]);
         let mut cut_lines = BTreeSet::new();
-        for (file, last_line) in self.files.iter().zip(last_lines) {
+        for file in &self.files {
             // The first line has lost its start if it lacks the time stamp that later lines have.
-            if !file.first_line_has_stamp && file.later_stamps > 1 {
-                cut_lines.insert(file.lines_before + 1);
+            if file.stamps > 1 {
+                cut_lines.extend(file.undated_first_line);
             }
 
-            let mut last_facts = self.facts.iter().filter(|fact| fact.line == last_line);
-            if file.lacks_line_end && last_facts.any(|fact| self.may_lack_digits(fact, &terms)) {
-                cut_lines.insert(last_line);
+            let mut last_facts = self.facts.iter().filter(|fact| Some(fact.line) == file.unended_line);
+            if last_facts.any(|fact| self.may_lack_digits(fact, &terms)) {
+                cut_lines.extend(file.unended_line);
             }
         }
 

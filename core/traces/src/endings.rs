@@ -47,6 +47,20 @@ pub enum Gap {
 }
 
 impl Reason {
+    /// Returns it in a few words, for the table of leaders.
+    pub fn text(self) -> Text {
+        match self {
+            Reason::Transfer => text!("transfer"),
+            Reason::Shutdown => text!("transfer before a stop"),
+            Reason::Stopped => text!("it stopped"),
+            Reason::Failed => text!("its disk or memory failed"),
+            Reason::Slow => text!("it hung or was slow"),
+            Reason::NoMajority => text!("no majority"),
+            Reason::Unreachable => text!("not reachable"),
+            Reason::Unknown => text!("no reason found"),
+        }
+    }
+
     /// Returns the nearest of the four kinds of loss.
     pub fn loss(self) -> Loss {
         match self {

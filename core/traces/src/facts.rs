@@ -40,6 +40,8 @@ pub(crate) enum Event {
     Campaigns(Term),
     /// The server is no longer the leader.
     Follows,
+    /// Consul names the server as the new leader. The line has no term, and another name than the lines of Raft.
+    Announced,
     /// The server knows no leader.
     NoLeader,
     /// The server was the leader of the line's writer, which is in the term `until` now.
@@ -95,8 +97,8 @@ pub(crate) struct Fact {
     pub at: Moment,
     /// The true time is up to so many microseconds later, because a time stamp has few digits.
     pub slack: i64,
-    /// An index into [`crate::LogReader::files`].
-    pub file: usize,
+    /// An index into [`crate::LogReader::parts`].
+    pub part: usize,
     /// The program that wrote the line, as an index into [`crate::LogReader::writers`].
     pub writer: usize,
 }
@@ -110,6 +112,11 @@ impl Fact {
         }
     }
 
+    /// Returns that term, or the one for which the server asks.
+    pub(crate) fn named_term(&self) -> Term {
+        if let Event::Campaigns(term) = self.event { term } else { self.term() }
+    }
+
     /// Returns true if the server votes for itself.
     pub(crate) fn is_own_vote(&self) -> bool {
         matches!(self.event, Event::Vote(_, to) if to == self.server)
@@ -118,6 +125,11 @@ impl Fact {
     /// Returns true if the server starts an election or a pre-vote.
     pub(crate) fn is_candidacy(&self) -> bool {
         self.is_own_vote() || matches!(self.event, Event::Campaigns(_))
+    }
+
+    /// Returns true if the line says that the server leads.
+    pub(crate) fn names_leader(&self) -> bool {
+        matches!(self.event, Event::Leads(_) | Event::Announced)
     }
 
     /// Returns true if the server has stopped, which a restart also shows.
@@ -131,7 +143,8 @@ impl Fact {
             Event::Term(_) | Event::Vote(..) | Event::Leads(_) => true,
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_) => true,
             Event::Crash | Event::Restart | Event::EntriesHidden | Event::OneCluster | Event::OlderSnapshot(_) => false,
-            Event::Mentions(_) | Event::Campaigns(_) | Event::Follows | Event::NoLeader | Event::Led { .. } => false,
+            Event::Mentions(_) | Event::Campaigns(_) | Event::Follows | Event::NoLeader => false,
+            Event::Announced | Event::Led { .. } => false,
         }
     }
 }

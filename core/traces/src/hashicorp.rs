@@ -9,7 +9,7 @@ use alloc::string::{String, ToString};
 use raft_core::Term;
 
 use super::tidy::term_after;
-use super::{Event, LogReader};
+use super::{Basis, Event, LogReader};
 
 /// The state of the reader for hashicorp/raft.
 #[derive(Default)]
@@ -31,6 +31,13 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // Each program is a Raft group of its own, because Consul and Nomad often run on the same machines.
     if let Some(program) = program(line) {
         reader.set_program(program);
+    }
+
+    if let Some(leader) = announced_leader(line) {
+        if line.contains("agent.server") {
+            reader.set_program("Consul");
+        }
+        return reader.try_record(leader, Event::Announced, Basis::Sent);
     }
 
     if let Some((_, configuration)) = line.split_once("[{Suffrage:") {
@@ -58,6 +65,12 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     read_role(line, reader)
 }
 
+/// Reads Consul's `New leader elected: payload=server-2`, which older versions write without the label.
+fn announced_leader(line: &str) -> Option<&str> {
+    let (_, rest) = line.split_once("New leader elected")?;
+    word_after(rest, "payload=").or_else(|| word_after(rest, ": "))
+}
+
 /// Reads `entering leader state`, and the same for the other roles. Returns true if the line contains a fact.
 fn read_role(line: &str, reader: &mut LogReader) -> bool {
     let role = line.split_once("entering ").and_then(|(_, rest)| rest.split_once(" state")).map(|(role, _)| role);
@@ -70,6 +83,7 @@ fn read_role(line: &str, reader: &mut LogReader) -> bool {
             if let Some(leader) = word_after(line, "leader-address=").or_else(|| word_after(line, "leader=")) {
                 reader.join_peers(node, leader);
             }
+            reader.end_candidacy(node);
             reader.try_record_unsynced(node, Event::Follows)
         }
         "candidate" | "Candidate" => {
@@ -80,7 +94,7 @@ fn read_role(line: &str, reader: &mut LogReader) -> bool {
         }
         "leader" | "Leader" => {
             // This line has no term.
-            let term = reader.candidacy_term(node);
+            let term = reader.end_candidacy(node);
             reader.try_record_unsynced(node, Event::Leads(term))
         }
         _ => false,

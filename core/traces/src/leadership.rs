@@ -2,6 +2,8 @@
 //!
 //! A *reign* is one leadership, and a *signal* a line that names a known problem.
 
+mod starts;
+
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -10,10 +12,13 @@ use raft_core::{ServerId, Term};
 use raft_sim_scenario::text::Text;
 
 use super::endings::Ending;
-use super::reign::{Reign, misses_leader};
+use super::reign::Reign;
 use super::signals::Signal;
 use super::time_stamps::{Moment, SECOND};
 use super::{Event, Fact, LogReader};
+
+/// The usual least size of a cluster. A log with fewer servers probably lacks some.
+const MIN_SERVERS: usize = 3;
 
 /// The leaders of one Raft group.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -24,10 +29,6 @@ pub struct Leadership {
     pub servers: Vec<String>,
     /// The leaderships in the order of their terms.
     pub leaders: Vec<LeaderInterval>,
-    /// The first unusual line.
-    pub odd: Option<Odd>,
-    /// The time of the last line.
-    pub ends: Moment,
 }
 
 /// A leadership of one server.
@@ -37,12 +38,14 @@ pub struct LeaderInterval {
     pub term: Option<u64>,
     /// The leader, with its name in the log.
     pub leader: String,
-    /// The start. It prints as `?` if the log begins later.
+    /// The start. It prints as `?` if the log does not show it.
     pub from: Moment,
     /// The line of the start: see [`Report::place`](super::Report::place).
     pub line: u64,
     /// The end and its cause. `None` if the server was still the leader at the end of the log.
     pub lost: Option<(Moment, Loss)>,
+    /// The line that explains the end.
+    pub cause: Option<Odd>,
     /// The time from its end to the next leader, in microseconds. `None` if no other leader followed. It can be too
     /// short: [`Report::ending`](super::Report::ending) says whether it is exact.
     pub without: Option<u64>,
@@ -61,17 +64,6 @@ pub enum Loss {
     Unknown,
 }
 
-/// The line that explains why a server lost its leadership.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Cause {
-    /// The server, with its name in the log.
-    pub leader: String,
-    /// The term, if the log has it.
-    pub term: Option<u64>,
-    /// The line.
-    pub line: Odd,
-}
-
 /// An unusual line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Odd {
@@ -83,20 +75,11 @@ pub struct Odd {
     pub meaning: Text,
 }
 
-impl Leadership {
-    /// Returns the total time without a leader in microseconds, and the number of such intervals.
-    pub fn without_leader(&self) -> (u64, usize) {
-        let gaps = || self.leaders.iter().filter_map(|reign| reign.without).filter(|gap| *gap > 0);
-        (gaps().sum(), gaps().count())
-    }
-}
-
 /// The leaders of all Raft groups, and why they were lost.
 #[derive(Default)]
 pub(crate) struct Leaders {
     /// The group with the most lines comes first.
     pub groups: Vec<Leadership>,
-    pub causes: Vec<Cause>,
     /// The number of leaderships that began before the log.
     pub earlier: usize,
     /// The end of each leadership, by its line and its term.
@@ -115,7 +98,7 @@ pub(crate) fn all(reader: &LogReader) -> Leaders {
 /// Returns the first of the elections after the last leader of the largest Raft group, if they repeat.
 pub(crate) fn leaderless(reader: &LogReader) -> Option<Odd> {
     let largest_group = reader.facts.chunk_by(|a, b| a.group == b.group).next()?;
-    let after_leader = largest_group.rsplit(|fact| matches!(fact.event, Event::Leads(_) | Event::Follows)).next()?;
+    let after_leader = largest_group.rsplit(|fact| fact.names_leader() || fact.event == Event::Follows).next()?;
     let mut candidacies = after_leader.iter().filter(|fact| fact.is_candidacy());
     let first = candidacies.next()?;
 
@@ -133,10 +116,7 @@ pub(crate) fn leaderless(reader: &LogReader) -> Option<Odd> {
 impl Leaders {
     /// Adds the Raft group of these facts, if it has a leader.
     fn add_group(&mut self, facts: &[Fact], reader: &LogReader) {
-        let mut starts = starts_by_term(facts);
-        if starts.is_empty() {
-            starts = starts_without_terms(facts);
-        }
+        let starts = starts::all(facts);
         let earlier = EarlierLeader::before(starts.first().copied(), facts);
         let Some(first) = earlier.as_ref().map(|earlier| &earlier.start).or(starts.first().copied()) else { return };
 
@@ -148,9 +128,10 @@ impl Leaders {
             writers.entry(fact.server).or_insert(fact.writer);
         }
 
+        let shows_every_leader = shows_every_leader(facts, &writers, reader);
         let reign = |start, server, next: usize| {
             let leader_writer = writers.get(&server).copied();
-            Reign { reader, facts, signals, start, next: starts.get(next).copied(), leader_writer }
+            Reign { reader, facts, signals, start, next: starts.get(next).copied(), leader_writer, shows_every_leader }
         };
 
         let mut leaders = Vec::new();
@@ -166,27 +147,31 @@ impl Leaders {
             group: reader.groups.iter().find(|(_, id)| **id == first.group).map(|(name, _)| name.clone()),
             servers: server_names(facts, reader),
             leaders,
-            odd: first_trouble(signals, first.at),
-            ends: facts.iter().map(|fact| fact.at).max().unwrap_or_default(),
         });
     }
 
     /// Records how a leadership ended, and returns its interval. `line` names the leader.
     fn add_reign(&mut self, reign: &Reign, term: Option<Term>, line: u64) -> LeaderInterval {
-        let Fact { server, at: from, .. } = *reign.start;
+        let Fact { server, at, part, .. } = *reign.start;
+        let from = reign.reader.known_time(part, at);
         let term = term.map(|term| term.0).filter(|term| *term > 0);
         let leader = reign.reader.names.name(server).to_string();
         let Some(end) = reign.end() else {
-            return LeaderInterval { term, leader, from, line, lost: None, without: None };
+            return LeaderInterval { term, leader, from, line, lost: None, cause: None, without: None };
         };
 
-        if let Some(cause) = end.cause {
-            self.causes.push(Cause { leader: leader.clone(), term, line: cause });
-        }
         self.endings.insert((line, term), end.ending);
 
         let without = reign.next.map(|next| (next.at.0 - end.at.0).max(0).unsigned_abs());
-        LeaderInterval { term, leader, from, line, lost: Some((end.at, end.ending.reason.loss())), without }
+        LeaderInterval {
+            term,
+            leader,
+            from,
+            line,
+            lost: Some((end.at, end.ending.reason.loss())),
+            cause: end.cause,
+            without,
+        }
     }
 }
 
@@ -219,16 +204,10 @@ impl EarlierLeader {
 
 fn server_names(facts: &[Fact], reader: &LogReader) -> Vec<String> {
     let mut servers: Vec<ServerId> =
-        facts.iter().filter(|fact| fact.is_substantial()).map(|fact| fact.server).collect();
+        facts.iter().filter(|fact| fact.is_substantial() || fact.names_leader()).map(|fact| fact.server).collect();
     servers.sort_unstable();
     servers.dedup();
     servers.into_iter().map(|id| reader.names.name(id).to_string()).collect()
-}
-
-/// Returns the first trouble after the first election, or else the first of all.
-fn first_trouble(signals: &[Signal], first_election: Moment) -> Option<Odd> {
-    let trouble = || signals.iter().filter(|signal| signal.problem.is_trouble());
-    trouble().find(|signal| signal.at > first_election).or(trouble().next()).map(Odd::of)
 }
 
 impl Odd {
@@ -237,34 +216,10 @@ impl Odd {
     }
 }
 
-/// Returns the first line of each term that names its leader. The leader's own line is preferred.
-fn starts_by_term(facts: &[Fact]) -> Vec<&Fact> {
-    let mut terms: BTreeMap<Term, &Fact> = BTreeMap::new();
-    for fact in facts {
-        let Event::Leads(Some(term)) = fact.event else { continue };
-        let known = terms.entry(term).or_insert(fact);
-        if fact.basis.is_in_order() && !known.basis.is_in_order() {
-            *known = fact;
-        }
-    }
-    terms.into_values().collect()
-}
-
-/// Returns the same for a log without terms: each line that names another leader, or the same one after a time without
-/// a leader.
-fn starts_without_terms(facts: &[Fact]) -> Vec<&Fact> {
-    let mut starts: Vec<&Fact> = Vec::new();
-    let mut is_lost = false;
-    for fact in facts {
-        match fact.event {
-            Event::NoLeader => is_lost |= starts.last().is_some_and(|last| misses_leader(facts, fact, last)),
-            Event::Restart => is_lost |= starts.last().is_some_and(|last| last.server == fact.server),
-            Event::Leads(None) if is_lost || starts.last().is_none_or(|last| last.server != fact.server) => {
-                starts.push(fact);
-                is_lost = false;
-            }
-            _ => {}
-        }
-    }
-    starts
+/// Returns true if each leader has a line: the servers name the leaders that they hear of, or all of them have lines of
+/// their own. A server that wins has the entries of the leaders before it, so it has heard of a leader since then.
+fn shows_every_leader(facts: &[Fact], writers: &BTreeMap<ServerId, usize>, reader: &LogReader) -> bool {
+    let has_hearsay = facts.iter().any(|fact| fact.names_leader() && !fact.basis.is_in_order());
+    let mut members = reader.peers.members(facts[0].group);
+    has_hearsay || (writers.len() >= MIN_SERVERS && members.all(|member| writers.contains_key(&member)))
 }

@@ -2,11 +2,12 @@
 //!
 //! A log tells which entries servers stored, and which votes, leaders and commits there were. It is untrusted and
 //! rarely complete: it can be cut, wrapped, in another encoding, mixed with the output of a test runner, or contain
-//! several runs. The check has three steps:
+//! several runs. The check has four steps:
 //!
-//! 1. [`tidy`] restores the original lines, and the reader of their format returns [`Fact`]s.
-//! 2. [`clusters`] finds the places at which the servers of another run begin.
-//! 3. [`check`] checks the facts of each cluster. A finding has two lines and a certainty. Missing, late or mixed lines
+//! 1. [`order`] divides the lines into *parts*, one for each server, with the oldest line first.
+//! 2. [`tidy`] restores the original lines, and the reader of their format returns [`Fact`]s.
+//! 3. [`clusters`] finds the places at which the servers of another run begin.
+//! 4. [`check`] checks the facts of each cluster. A finding has two lines and a certainty. Missing, late or mixed lines
 //!    of a correct program never give a certain finding.
 //!
 //! The log of a real cluster also tells who led ([`leadership`]), why each leader was lost ([`endings`]), and which
@@ -22,6 +23,7 @@ extern crate raft_sim_scenario;
 pub mod decode;
 pub mod problems;
 mod reading;
+mod order;
 mod reader;
 mod facts;
 mod writers;
@@ -69,20 +71,19 @@ mod tests;
 use alloc::string::String;
 use core::fmt;
 
-pub use clocks::Clock;
 pub use endings::{Ending, Gap, Reason};
 pub use finding::{Certainty, Finding, Rule};
 pub use journal::{Failure, Journal, Message};
-pub use leadership::{Cause, LeaderInterval, Leadership, Loss, Odd};
+pub use leadership::{LeaderInterval, Leadership, Loss, Odd};
 pub use reading::Reading;
 pub use replay::{Replay, Step, value};
 pub use report::Report;
-pub use rerun::rerun;
 pub use server::{Change, Server};
 pub use sightings::Sighting;
 pub use time_stamps::Moment;
 pub use write::{WrittenTrace, write};
 
+use clocks::Clock;
 use facts::{Basis, Event, Fact};
 use names::ServerNames;
 use reader::LogReader;
@@ -99,6 +100,8 @@ pub const MOST_LINES: u64 = 1_000_000;
 pub const MOST_LINE: usize = 64 * 1024;
 /// The maximum number of servers.
 pub const MOST_SERVERS: usize = 64;
+/// The maximum number of Raft groups whose leaders get a table.
+pub const MOST_TABLES: usize = 5;
 /// The highest index and term.
 pub const MOST_NUMBER: u64 = 1_000_000_000_000;
 /// The number of lines that are searched for the format of a log.

@@ -73,6 +73,11 @@ impl ServerNames {
         self.by_name.get(name).copied()
     }
 
+    /// Returns all spellings of some servers.
+    pub(crate) fn spellings<'a>(&'a self, servers: &'a BTreeSet<ServerId>) -> impl Iterator<Item = &'a str> {
+        self.by_name.iter().filter(|(_, id)| servers.contains(id)).map(|(name, _)| name.as_str())
+    }
+
     /// Returns the server that has the host of an address, unless several servers have it.
     pub(crate) fn only_one_at_host(&self, address: &str) -> Option<ServerId> {
         let host = &address[..=address.rfind(':')?];
@@ -121,6 +126,11 @@ impl ServerNames {
     /// Returns the name of a server in the log.
     pub(crate) fn name(&self, id: ServerId) -> &str {
         self.by_id.get(&id).map_or("?", String::as_str)
+    }
+
+    /// Returns the displayed name of the server with a spelling, or else that spelling.
+    pub(crate) fn displayed<'a>(&'a self, spelling: &'a str) -> &'a str {
+        self.known(spelling).and_then(|id| self.by_id.get(&id)).map_or(spelling, String::as_str)
     }
 
     /// Returns all servers in order.

@@ -73,13 +73,12 @@ fn read_metadata_leader(line: &str, reader: &mut LogReader) -> bool {
 
 /// Reads the name of a server that starts. Another name without a prefix begins the log of another server.
 fn read_name(name: &str, reader: &mut LogReader) {
-    // A writer has a time as soon as it has a fact.
-    if let Some(&LogWriter { file, prefix: None, now: Some(_), .. }) = reader.writers.get(reader.writer)
+    if let Some(&LogWriter { part, prefix: None, has_facts: true, .. }) = reader.writers.get(reader.writer)
         && reader.own_server() != Some(name)
     {
         reader.writer = reader.writers.len();
-        reader.writers.push(LogWriter { file, ..LogWriter::default() });
-        reader.writers_by_prefix.insert((file, String::new()), reader.writer);
+        reader.writers.push(LogWriter { part, ..LogWriter::default() });
+        reader.writers_by_prefix.insert((part, String::new()), reader.writer);
     }
     reader.set_own_server(name);
 }
@@ -110,7 +109,7 @@ fn read_raft_message(id: &str, message: &str, reader: &mut LogReader) -> bool {
         "Switching to candidate" => reader.try_record_unsynced(id, Event::Campaigns(Term(0))),
         "Switching to follower" => reader.try_record_unsynced(id, Event::Follows),
         "Switching to leader" => {
-            let term = reader.candidacy_term(id);
+            let term = reader.end_candidacy(id);
             try_record_own(id, Event::Leads(term), reader)
         }
         _ if message.starts_with("Sending out voteRequest") => {

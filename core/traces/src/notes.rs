@@ -9,13 +9,13 @@ use raft_core::Time;
 use raft_sim_scenario::text::Text;
 
 use super::text::IncompleteLines;
-use super::writers::LogFile;
+use super::writers::LogPart;
 use super::{Clock, LogReader, MOST_SERVERS, Moment};
 
 const MAX_LISTED_CLUSTERS: usize = 5;
 
 /// Returns the notes of a report. `clusters` has the first line of each cluster.
-pub(crate) fn all(reader: &LogReader, clusters: &[u64]) -> Vec<Text> {
+pub(crate) fn all(reader: &LogReader, clusters: &[u64], has_leaders: bool) -> Vec<Text> {
     let mut notes = Vec::new();
     notes.extend(about_clusters(reader, clusters));
     if let Some(line) = reader.first_cut_line {
@@ -27,17 +27,8 @@ pub(crate) fn all(reader: &LogReader, clusters: &[u64]) -> Vec<Text> {
             line = reader.line_name(line)
         ));
     }
-    if reader.files.iter().any(LogFile::is_reversed) {
-        notes.push(text!(
-            "The newest line seems to come first, so the leaders and the findings can be wrong. Reverse the lines, for \
-             example with tac."
-        ));
-    } else if let Some(line) = reader.files.iter().find_map(|file| file.setbacks.values().min()) {
-        notes.push(text!(
-            "The time goes back on line {line}, so later times and reasons can be wrong. If the log of another server \
-             begins there, give it a file of its own.",
-            line = reader.line_name(*line)
-        ));
+    if has_leaders {
+        notes.extend(about_unknown_times(reader));
     }
     if reader.has_too_many_servers {
         notes.push(text!("The log has more than {n} servers. The others were skipped.", n = MOST_SERVERS));
@@ -48,10 +39,29 @@ pub(crate) fn all(reader: &LogReader, clusters: &[u64]) -> Vec<Text> {
         let file = Text::verbatim(&file.name);
         notes.push(text!("No line of {file} is understood, so its server was not checked.", file));
     }
-    for (clock, file) in reader.clocks.iter().zip(&reader.files).skip(1) {
-        if file.is_understood {
-            notes.push(about_clock(*clock, file, &reader.files[0]));
+    for (index, (clock, part)) in reader.clocks.iter().zip(&reader.parts).enumerate() {
+        if part.has_facts && index != reader.reference_clock {
+            notes.push(about_clock(*clock, part, reader));
         }
+    }
+    notes
+}
+
+/// Says why the table of leaders lacks some times.
+fn about_unknown_times(reader: &LogReader) -> Vec<Text> {
+    let mut notes = Vec::new();
+    if let Some(line) = reader.parts.iter().find_map(|part| part.setbacks.values().min()) {
+        notes.push(text!(
+            "The time goes back on line {line}, so the times and reasons that depend on the order are unknown.",
+            line = reader.line_name(*line)
+        ));
+    }
+    if let Some(line) = reader.first_unread_date {
+        notes.push(text!(
+            "The date on line {line} is not understood, so such lines have no time. Write dates as 2025-05-06, for \
+             example with journalctl -o short-iso.",
+            line = reader.line_name(line)
+        ));
     }
     notes
 }
@@ -63,7 +73,8 @@ fn about_clusters(reader: &LogReader, clusters: &[u64]) -> Option<Text> {
     }
 
     let later = clusters.get(1..).filter(|later| !later.is_empty())?;
-    let mut lines: Vec<String> = later.iter().take(MAX_LISTED_CLUSTERS).map(u64::to_string).collect();
+    let mut lines: Vec<String> =
+        later.iter().take(MAX_LISTED_CLUSTERS).map(|line| reader.merged_line_name(*line).to_string()).collect();
     if later.len() > MAX_LISTED_CLUSTERS {
         lines.push("…".into());
     }
@@ -74,10 +85,12 @@ fn about_clusters(reader: &LogReader, clusters: &[u64]) -> Option<Text> {
     ))
 }
 
-/// Compares the clock of a file with that of the first file.
-fn about_clock(clock: Clock, file: &LogFile, first: &LogFile) -> Text {
-    let has_time_stamps = file.now != Moment::UNKNOWN;
-    let (file, first) = (Text::verbatim(&file.name), Text::verbatim(&first.name));
+/// Compares the clock of a part with the reference.
+fn about_clock(clock: Clock, part: &LogPart, reader: &LogReader) -> Text {
+    let name = |part: &LogPart| Text::verbatim(reader.names.displayed(&part.name));
+    let has_time_stamps = part.now != Moment::UNKNOWN;
+    let file = name(part);
+    let first = name(&reader.parts[reader.reference_clock]);
     if !has_time_stamps {
         return text!("The lines of {file} have no time stamps, so they come before all others.", file);
     }

@@ -63,3 +63,24 @@ pub(crate) fn is_in(line: &str, peer: &str) -> bool {
 pub(crate) fn writer(line: &str) -> Option<&str> {
     line.split_once("local-member-id\":\"")?.1.split('"').next()
 }
+
+/// Returns the [`writer`], or else the server that a line of etcd's raft library begins with.
+/// Example: `a1 stepped down to follower since quorum is not active`.
+pub(crate) fn author(line: &str) -> Option<&str> {
+    let verbs = [" stepped down to follower", " [term ", " starts leadership transfer"];
+    writer(line).or_else(|| verbs.iter().find_map(|verb| line.split_once(verb)?.0.rsplit([' ', '"']).next()))
+}
+
+/// Returns the server that a line about a transfer names as the next leader.
+pub(crate) fn transferee(line: &str) -> Option<&str> {
+    if line.contains("received MsgTimeoutNow") {
+        return author(line);
+    }
+
+    // `starts to transfer leadership to b2`, `starts leadership transfer from a1 to b2`
+    let (_, rest) = line
+        .split_once("transferee-member-id\":\"")
+        .or_else(|| line.split_once("leadership to "))
+        .or_else(|| line.split_once("transfer from ")?.1.split_once(" to "))?;
+    rest.split([' ', '"', '\\']).next()
+}

@@ -31,6 +31,12 @@ impl Peers {
         self.root(group, first) == self.root(group, second)
     }
 
+    /// Returns the servers of a Raft group that lines connect with others. A server can come several times.
+    pub(crate) fn members(&self, group: u32) -> impl Iterator<Item = ServerId> {
+        let links = self.0.range((group, ServerId(0))..=(group, ALL));
+        links.flat_map(|((_, server), parent)| [*server, *parent]).filter(|server| *server != ALL)
+    }
+
     /// Returns the server that stands for all servers of its cluster.
     fn root(&self, group: u32, mut server: ServerId) -> ServerId {
         while let Some(next) = self.0.get(&(group, server)) {

@@ -2,7 +2,8 @@
 //!
 //! A line loses the prefix of its log collector, and is then tried as a line of a test runner, a row of a table,
 //! objects, and a sentence. Its *writer* is the program that printed it, and its *run* the test that it belongs to.
-//! Lines count from 1 through all files, until [`LogReader::merge`] numbers them in the order of time.
+//! Lines count from 1 through all *parts* (see [`crate::order`]), until [`LogReader::merge`]
+//! numbers them in the order of time.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -17,10 +18,10 @@ use super::objects::OpenObject;
 use super::peers::Peers;
 use super::problems::Sign;
 use super::tidy::tidy;
-use super::writers::LogFile;
+use super::writers::{LogFile, LogPart, Origin};
 use super::{
-    Basis, Clock, Event, Fact, Format, LogWriter, MOST_LINES, MOST_NUMBER, MOST_SERVERS, Moment, TraceError, etcd,
-    groups, hashicorp, lines, maelstrom, nats, prefixes, records, runner, signals, text, time_stamps,
+    Basis, Clock, Event, Fact, Format, LogWriter, MOST_NUMBER, MOST_SERVERS, Moment, TraceError, etcd, groups,
+    hashicorp, lines, maelstrom, nats, prefixes, records, runner, signals, text, time_stamps,
 };
 
 const MAX_UNKNOWN_EXAMPLES: usize = 3;
@@ -55,8 +56,11 @@ pub(crate) struct LogReader {
     /// The groups that are only named after a program, such as Consul. Unrelated clusters can share such a name.
     pub programs: BTreeSet<u32>,
     pub files: Vec<LogFile>,
+    pub parts: Vec<LogPart>,
+    /// The origin of each line, including the current one.
+    pub origins: Vec<Origin>,
     pub writers: Vec<LogWriter>,
-    /// The writer of each file and prefix, which can be empty.
+    /// The writer of each part and prefix, which can be empty.
     pub writers_by_prefix: BTreeMap<(usize, String), usize>,
 
     // The counts and examples for the report.
@@ -64,6 +68,7 @@ pub(crate) struct LogReader {
     pub events: BTreeMap<Format, u64>,
     pub skipped_lines: u64,
     pub first_cut_line: Option<u64>,
+    pub first_unread_date: Option<u64>,
     /// The first lines that could not be read, with their numbers.
     pub unknown_examples: Vec<(u64, String)>,
     pub has_too_many_servers: bool,
@@ -73,10 +78,11 @@ pub(crate) struct LogReader {
     pub borders: Vec<usize>,
     /// The Raft groups and lines at which another cluster may start.
     pub possible_borders: Vec<(u32, u64)>,
-    /// The clock of each file, if the log was merged.
+    /// The clock of each part, and the part with which they are compared, if the log was merged.
     pub clocks: Vec<Clock>,
-    /// The file and the original number of each line, if the log was merged.
-    pub merged_lines: Vec<(usize, u64)>,
+    pub reference_clock: usize,
+    /// The origin of each line by its new number, if the log was merged.
+    pub merged_lines: Vec<Origin>,
 
     // Each format keeps its own state between lines.
     pub lines: lines::LinesState,
@@ -88,12 +94,9 @@ pub(crate) struct LogReader {
 }
 
 impl LogReader {
-    /// Reads the next line, with its line end, of the file that [`Self::begin_file`] has begun.
+    /// Reads the next line, with its line end, of the part that [`Self::begin_part`] has begun.
     pub(crate) fn next_line(&mut self, line: &str, etcd: &mut Option<etcd::InteractionTest>) -> Result<(), TraceError> {
         self.line_number += 1;
-        if self.line_number > MOST_LINES {
-            return Err(self.error(format!("a log has at most {MOST_LINES} lines")));
-        }
 
         // A signal is a line that names a known problem. Only lines with a fact or a signal get a time.
         let first_fact = self.facts.len();
@@ -114,13 +117,19 @@ impl LogReader {
         Ok(())
     }
 
+    /// Reads only the facts of a line, for a first look at a log. Its errors wait for the real pass.
+    pub(crate) fn skim(&mut self, line: &str) {
+        self.group = NO_GROUP;
+        _ = self.read_line(line, 1);
+    }
+
     pub(crate) fn record_candidacy(&mut self, name: &str, term: Term) {
         self.server_log.candidates.insert((self.group, name.to_string()), term);
     }
 
-    /// Returns the term of a server's last candidacy, in which it can win.
-    pub(crate) fn candidacy_term(&self, name: &str) -> Option<Term> {
-        self.server_log.candidates.get(&(self.group, name.to_string())).copied().filter(|term| *term > Term(0))
+    /// Returns the term of a server's last candidacy, which its win or loss ends.
+    pub(crate) fn end_candidacy(&mut self, name: &str) -> Option<Term> {
+        self.server_log.candidates.remove(&(self.group, name.to_string())).filter(|term| *term > Term(0))
     }
 
     pub(crate) fn error(&self, what: impl Into<String>) -> TraceError {
@@ -182,8 +191,9 @@ impl LogReader {
         if depth == 0 || prefixed.name.is_some() {
             self.set_writer(prefixed.name);
         }
-        if let Some(job) = prefixed.job.filter(|job| self.runner.job.as_deref() != Some(job)) {
-            self.runner.job = Some(job.to_string());
+        if let Some(job) = prefixed.job.filter(|job| self.runner.job.as_deref() != Some(job))
+            && self.runner.job.replace(job.to_string()).is_some()
+        {
             self.begin_cluster();
         }
         prefixed.line
@@ -326,7 +336,7 @@ impl LogReader {
             // `stamp` sets these after the whole line is read.
             at: Moment::UNKNOWN,
             slack: 0,
-            file: 0,
+            part: 0,
         });
     }
 

@@ -4,18 +4,25 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+use super::order::{Part, Scan, arrange};
 use super::report::LogCheck;
-use super::{Format, LogReader, MOST_BYTES, MOST_LINE, MOST_SERVERS, Replay, Report, Sighting, TraceError, etcd};
+use super::writers::LogFile;
+use super::{Format, LogReader, MOST_BYTES, MOST_SERVERS, Replay, Report, Sighting, TraceError, etcd};
 
-/// The thousandths of the progress that reading the lines takes. Checking their facts takes the rest.
-const READING_SHARE: u64 = 800;
+/// The thousandths of the progress for scanning the lines, reading them, and checking their facts.
+const SCAN_SHARE: u64 = 200;
+const READING_SHARE: u64 = 600;
+const CHECK_SHARE: u64 = 200;
 
 /// A log that is read in slices, so that a page can show the progress.
 pub struct Reading<T> {
     files: Vec<(String, T)>,
-    /// The number of files that are read, and the number of bytes of the next one.
-    file: usize,
-    offset: usize,
+    /// The first pass over the lines, until it has put them in order.
+    scan: Option<Scan>,
+    parts: Vec<Part>,
+    /// The number of parts that are read, and the number of lines of the next one.
+    part: usize,
+    line: usize,
     /// The state between lines, which only interaction tests need.
     etcd: Option<etcd::InteractionTest>,
     reader: LogReader,
@@ -44,8 +51,18 @@ impl<T: AsRef<str>> Reading<T> {
             (None, _) => false,
         };
         let etcd = is_interaction_test.then(etcd::InteractionTest::default);
-        let reader = LogReader { chosen_format: format, ..LogReader::default() };
-        Ok(Reading { files, file: 0, offset: 0, etcd, reader, stores_replay: false, check: None })
+        let log_files = files.iter().map(|(name, _)| LogFile { name: name.clone(), ..LogFile::default() }).collect();
+        Ok(Reading {
+            files,
+            scan: Some(Scan::default()),
+            parts: Vec::new(),
+            part: 0,
+            line: 0,
+            etcd,
+            reader: LogReader { chosen_format: format, files: log_files, ..LogReader::default() },
+            stores_replay: false,
+            check: None,
+        })
     }
 
     /// Also stores the changes, for a replay.
@@ -62,21 +79,31 @@ impl<T: AsRef<str>> Reading<T> {
 
     /// Returns the progress in thousandths.
     pub fn progress(&self) -> u64 {
-        let size = |files: &[(String, T)]| files.iter().map(|(_, text)| text.as_ref().len() as u64).sum::<u64>();
-        let done = size(&self.files[..self.file]) + self.offset as u64;
-        let read = (done * READING_SHARE).checked_div(size(&self.files)).unwrap_or(READING_SHARE);
+        let share = |share: u64, done: u64, all: u64| (share * done).checked_div(all).unwrap_or(share);
+        if let Some(scan) = &self.scan {
+            let size = |files: &[(String, T)]| files.iter().map(|(_, text)| text.as_ref().len() as u64).sum::<u64>();
+            return share(SCAN_SHARE, size(&self.files[..scan.file]) + scan.offset as u64, size(&self.files));
+        }
+
+        let lines = self.parts.iter().map(|part| part.lines.len() as u64).sum();
         let checked = self.check.as_ref().map_or(0, |check| check.progress(&self.reader));
-        read + checked * (1_000 - READING_SHARE) / 1_000
+        SCAN_SHARE + share(READING_SHARE, self.reader.line_number, lines) + share(CHECK_SHARE, checked, 1_000)
     }
 
-    /// Reads this number of lines, or checks their facts. Returns true if the check is complete.
+    /// Scans or reads this number of lines, or checks their facts. Returns true if the check is complete.
     pub fn go_on(&mut self, lines: u64) -> Result<bool, TraceError> {
         if let Some(check) = &mut self.check {
             return Ok(check.advance(&self.reader, lines));
         }
 
-        self.read_lines(usize::try_from(lines).unwrap_or(usize::MAX))?;
-        if self.file == self.files.len() {
+        let count = usize::try_from(lines).unwrap_or(usize::MAX);
+        if self.scan.is_some() {
+            self.scan_lines(count)?;
+            return Ok(false);
+        }
+
+        self.read_lines(count)?;
+        if self.part == self.parts.len() {
             if let Some(etcd) = &mut self.etcd {
                 etcd.flush(&mut self.reader);
             }
@@ -86,26 +113,38 @@ impl<T: AsRef<str>> Reading<T> {
         Ok(false)
     }
 
-    /// Reads up to `count` lines, and stops at the end of the current file.
+    /// Scans up to `count` lines, and puts all lines in order after the last one.
+    fn scan_lines(&mut self, count: usize) -> Result<(), TraceError> {
+        let (names, texts): (Vec<&str>, Vec<&str>) =
+            self.files.iter().map(|(name, text)| (name.as_str(), text.as_ref())).unzip();
+        if let Some(scan) = &mut self.scan
+            && let Some(text) = texts.get(scan.file)
+        {
+            return scan.advance(&names, text, count);
+        }
+
+        self.parts = arrange(self.scan.take().unwrap_or_default(), &texts);
+        Ok(())
+    }
+
+    /// Reads up to `count` lines, and stops at the end of the current part.
     fn read_lines(&mut self, count: usize) -> Result<(), TraceError> {
-        let Some((name, text)) = self.files.get(self.file) else { return Ok(()) };
-        let text = text.as_ref();
-        if self.offset == 0 {
-            let paths: Vec<&str> = self.files.iter().map(|(name, _)| &**name).collect();
-            self.reader.begin_file(name, server_of_file(name, &paths));
+        let Some(part) = self.parts.get(self.part) else { return Ok(()) };
+        if self.line == 0 {
+            self.reader.begin_part(part);
         }
 
-        // Some programs end a line with only a carriage return.
-        let line_end = if text.bytes().take(MOST_LINE).any(|byte| byte == b'\n') { '\n' } else { '\r' };
-        for line in text[self.offset..].split_inclusive(line_end).take(count) {
-            self.offset += line.len();
-            self.reader.next_line(line, &mut self.etcd).map_err(|error| self.reader.in_file(error))?;
+        let texts: Vec<&str> = self.files.iter().map(|(_, text)| text.as_ref()).collect();
+        for line in part.lines[self.line..].iter().take(count) {
+            self.line += 1;
+            self.reader.origins.push((line.file as usize, line.number.into()));
+            self.reader.next_line(line.text(&texts), &mut self.etcd).map_err(|error| self.reader.in_file(error))?;
         }
 
-        if self.offset == text.len() {
-            self.reader.end_file();
-            self.file += 1;
-            self.offset = 0;
+        if self.line == part.lines.len() {
+            self.reader.end_part();
+            self.part += 1;
+            self.line = 0;
         }
         Ok(())
     }
@@ -123,28 +162,4 @@ impl<T: AsRef<str>> Reading<T> {
         let is_interaction_test = self.etcd.is_some();
         Ok(check.end(self.reader, is_interaction_test))
     }
-}
-
-/// Returns `node-1` for `logs/node-1.log`.
-fn file_stem(path: &str) -> &str {
-    let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
-    name.split_once('.').map_or(name, |(stem, _)| stem)
-}
-
-/// Returns the server of a file: `node-1` for `logs/node-1.log`, and `s1` for `s1/raft.log` beside `s2/raft.log`.
-fn server_of_file<'a>(path: &'a str, all: &[&str]) -> &'a str {
-    let stem = file_stem(path);
-    let namesakes: Vec<&str> = all.iter().copied().filter(|other| *other != path && file_stem(other) == stem).collect();
-
-    let differs =
-        |&(level, folder): &(usize, &str)| namesakes.iter().any(|other| folders(other).nth(level) != Some(folder));
-    match folders(path).enumerate().find(differs) {
-        Some((_, folder)) if !folder.is_empty() && !folder.starts_with('.') => folder,
-        _ => stem,
-    }
-}
-
-/// Returns the folders of a file, the innermost first.
-fn folders(path: &str) -> impl Iterator<Item = &str> {
-    path.rsplit(['/', '\\']).skip(1)
 }

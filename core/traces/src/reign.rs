@@ -11,7 +11,7 @@ mod outage;
 
 use raft_core::Term;
 
-use super::endings::{Ending, Reason};
+use super::endings::{Ending, Gap, Reason};
 use super::leadership::Odd;
 use super::problems::Sign;
 use super::signals::Signal;
@@ -31,6 +31,8 @@ pub(crate) struct Reign<'a> {
     pub next: Option<&'a Fact>,
     /// The program that wrote the lines of the leader.
     pub leader_writer: Option<usize>,
+    /// True if any leader of the Raft group would have a line in the log.
+    pub shows_every_leader: bool,
 }
 
 pub(crate) struct ReignEnd {
@@ -45,7 +47,7 @@ pub(crate) struct ReignEnd {
 struct LossTime {
     at: Moment,
     slack: i64,
-    file: usize,
+    part: usize,
     /// False if the leader may have been lost earlier.
     is_exact: bool,
 }
@@ -60,17 +62,34 @@ impl<'a> Reign<'a> {
             let until = first_evidence.map_or(i64::MAX, |restart| restart.at.0);
             if let Some(stop) = self.leader_signals(Sign::Stops, self.start.at.0, until).next() {
                 let ending = Ending { reason: Reason::Stopped, gap: None };
-                return Some(ReignEnd { at: stop.at, ending, cause: Some(Odd::of(stop)) });
+                return Some(ReignEnd {
+                    at: self.reader.known_time(stop.part, stop.at),
+                    ending,
+                    cause: Some(Odd::of(stop)),
+                });
             }
         }
 
         let evidence = first_evidence.or(self.next)?;
         let reason::Explanation { reason, cause, mut lost } = reason::explain(self, evidence);
+        if !self.knows_order(evidence, lost) {
+            let ending = Ending { reason: Reason::Unknown, gap: self.next.map(|_| Gap::Unknown) };
+            return Some(ReignEnd { at: Moment::UNKNOWN, ending, cause: None });
+        }
+
         // The line about the next leader does not show when this one was lost.
         lost.is_exact &= first_evidence.is_some() || lost.at < evidence.at;
 
         let (at, gap) = self.next.map(|next| self.outage(lost, reason, next)).unzip();
         Some(ReignEnd { at: at.unwrap_or(lost.at), ending: Ending { reason, gap }, cause })
+    }
+
+    /// Returns false if a clock was set back, so that the times around the end do not show which lines belong to it.
+    fn knows_order(&self, evidence: &Fact, lost: LossTime) -> bool {
+        let is_known = |part: usize, at: Moment| self.reader.known_time(part, at) == at;
+        is_known(evidence.part, evidence.at)
+            && is_known(lost.part, lost.at)
+            && evidence.at.0 + evidence.slack >= self.start.at.0
     }
 
     /// Returns the first fact up to the next leader that shows that this leadership is over.
@@ -110,12 +129,12 @@ impl<'a> Reign<'a> {
         self.facts_until(next.at.0).filter(is_its_candidacy).find(|fact| fact.at.0 >= last.at.0 - TOLERANCE)
     }
 
-    /// Returns the possible error of a time between two files. A corrected clock is known only within its limits.
+    /// Returns the possible error of a time between two parts. A corrected clock is known only within its limits.
     fn clock_error(&self, one: usize, other: usize) -> i64 {
         if one == other {
             return 0;
         }
-        let clocks = [one, other].into_iter().filter_map(|file| self.reader.clocks.get(file));
+        let clocks = [one, other].into_iter().filter_map(|part| self.reader.clocks.get(part));
         clocks.filter(|clock| clock.correction != 0).map(|clock| clock.uncertainty.unwrap_or(SECOND)).sum()
     }
 
@@ -150,7 +169,9 @@ impl<'a> Reign<'a> {
     }
 
     fn is_by_leader(&self, signal: &Signal) -> bool {
-        self.leader_writer == Some(signal.writer)
+        // Among the mixed lines of several servers, only a leader can write these.
+        let is_of_a_leader = matches!(signal.problem.sign, Sign::Stall | Sign::NoMajority);
+        self.leader_writer == Some(signal.writer) || (is_of_a_leader && self.reader.writers[signal.writer].is_shared)
     }
 }
 

@@ -8,8 +8,9 @@ use raft_sim_scenario::text::Text;
 
 use super::check::{ClusterCheck, LogContext};
 use super::facts::NO_GROUP;
+use super::writers::{Origin, origin_among};
 use super::{
-    Cause, Change, Clock, Ending, Fact, Failure, Finding, Format, LeaderInterval, Leadership, LogReader, Odd, Replay,
+    Change, Ending, Fact, Failure, Finding, Format, Gap, LeaderInterval, Leadership, LogReader, Moment, Odd, Replay,
     Step, leadership, notes,
 };
 
@@ -49,31 +50,37 @@ pub struct Report {
     pub notes: Vec<Text>,
     /// The names of the files.
     pub files: Vec<String>,
-    /// The clock of each file if there are several.
-    pub clocks: Vec<Clock>,
     /// The leaders of each Raft group, if the lines have time stamps.
     pub leadership: Vec<Leadership>,
-    /// The lines that explain why the leaders were lost.
-    pub causes: Vec<Cause>,
     /// The first of the elections at the end of a real cluster's log, if they repeat and no line shows a winner.
     pub leaderless: Option<Odd>,
     /// The end of each leadership, by its line and its term.
     endings: BTreeMap<(u64, Option<u64>), Ending>,
     /// The file and the original number of each line. It is empty unless the log was merged.
-    places: Vec<(usize, u64)>,
+    places: Vec<Origin>,
 }
 
 impl Report {
     /// Returns the file of a line, from 0, and the number of the line in that file. The logs of several servers are
     /// merged by time, and findings have lines of the merged log.
     pub fn place(&self, line: u64) -> (usize, u64) {
-        let place = line.checked_sub(1).and_then(|line| self.places.get(usize::try_from(line).ok()?));
-        place.copied().unwrap_or((0, line))
+        origin_among(&self.places, line)
     }
 
     /// Returns why a leadership ended, and how long there was no leader after it.
     pub fn ending(&self, reign: &LeaderInterval) -> Option<Ending> {
         self.endings.get(&(reign.line, reign.term)).copied()
+    }
+
+    /// Returns the times without a leader in a Raft group.
+    pub fn gaps(&self, group: &Leadership) -> impl Iterator<Item = Gap> {
+        group.leaders.iter().filter_map(|reign| self.ending(reign)?.gap)
+    }
+
+    /// Returns the leaderships whose end a line explains, each with this line.
+    pub fn causes(&self) -> impl Iterator<Item = (&LeaderInterval, &Odd)> {
+        let reigns = self.leadership.iter().flat_map(|group| &group.leaders);
+        reigns.filter_map(|reign| Some((reign, reign.cause.as_ref()?)))
     }
 
     /// Returns the violations, then the unclear findings.
@@ -214,7 +221,7 @@ impl LogCheck {
         })
     }
 
-    pub(crate) fn end(mut self, reader: LogReader, is_interaction_test: bool) -> (Report, Replay) {
+    pub(crate) fn end(mut self, mut reader: LogReader, is_interaction_test: bool) -> (Report, Replay) {
         self.add_to_totals(&reader);
         self.findings.sort_by_key(|finding| finding.line);
         let (findings, unclear) = self.findings.into_iter().partition(|finding| finding.certainty.is_violation());
@@ -227,8 +234,17 @@ impl LogCheck {
         };
 
         let prefixes = reader.writers.iter().filter(|writer| writer.prefix.is_some()).count();
-        let shows_leaders = reader.is_of_real_servers() || reader.files.len() > 1 || prefixes > 1;
-        let leaders = if shows_leaders { leadership::all(&reader) } else { Default::default() };
+        let is_one_dated_run = self.clusters.len() == 1
+            && matches!(format, Format::Text | Format::Dslogs)
+            && reader.runner.border_lines == 0
+            && reader.facts.iter().all(|fact| fact.at != Moment::UNKNOWN);
+        let shows_leaders = reader.is_of_real_servers() || reader.parts.len() > 1 || prefixes > 1 || is_one_dated_run;
+        let leaders = if shows_leaders {
+            reader.divide_shared_writers();
+            leadership::all(&reader)
+        } else {
+            Default::default()
+        };
 
         let report = Report {
             format,
@@ -244,13 +260,11 @@ impl LogCheck {
             unclear,
             more: self.has_more_findings,
             failure: reader.lines.journal.failure.clone(),
-            notes: notes::all(&reader, &self.clusters),
+            notes: notes::all(&reader, &self.clusters, !leaders.groups.is_empty()),
             leadership: leaders.groups,
-            causes: leaders.causes,
             leaderless: if reader.is_of_real_servers() { leadership::leaderless(&reader) } else { None },
             endings: leaders.endings,
             files: reader.files.iter().map(|file| file.name.clone()).collect(),
-            clocks: reader.clocks,
             places: reader.merged_lines,
         };
 

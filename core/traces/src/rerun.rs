@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::{Scenario, parse};
 
-use super::{Format, LeaderInterval, Leadership, Loss, Moment, Reason, Report};
+use super::{Format, LeaderInterval, Leadership, Moment, Reason, Report};
 
 /// The maximum number of leader changes in the scenario.
 const MAX_CHANGES: usize = 8;
@@ -35,18 +35,8 @@ fn settings(format: Format) -> &'static str {
     }
 }
 
-/// Returns the scenario if the log has a leader and the cluster is small enough for the simulator.
-pub fn rerun(leadership: &Leadership, format: Format) -> Option<Scenario> {
-    scenario(leadership, format, &|reign| match reign.lost {
-        Some((_, Loss::Stopped)) => Reason::Stopped,
-        Some((_, Loss::Slow)) => Reason::Slow,
-        Some((_, Loss::Network)) => Reason::Unreachable,
-        Some((_, Loss::Unknown)) | None => Reason::Unknown,
-    })
-}
-
 impl Report {
-    /// Returns [`rerun`] of the largest Raft group. A report also knows transfers, and leaders that gave up.
+    /// Returns the scenario of the largest Raft group, if it has a leader and is small enough for the simulator.
     pub fn rerun(&self) -> Option<Scenario> {
         let reason = |reign: &LeaderInterval| self.ending(reign).map_or(Reason::Unknown, |ending| ending.reason);
         scenario(self.leadership.first()?, self.format, &reason)

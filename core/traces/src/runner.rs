@@ -46,6 +46,11 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     true
 }
 
+/// Returns true if a test runner wrote the line.
+pub(crate) fn is_of_runner(line: &str) -> bool {
+    if line.starts_with('{') { line.contains("\"Action\":") } else { is_border(line) || is_parallel(line) }
+}
+
 /// Example: `=== RUN   TestReElection`.
 fn is_border(line: &str) -> bool {
     const GO: &[&str] = &["=== RUN", "--- PASS", "--- FAIL", "--- SKIP", "ok  \t", "FAIL\t", "exit status "];

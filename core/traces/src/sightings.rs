@@ -49,7 +49,7 @@ impl Sighting {
     }
 }
 
-/// Returns the problems of a log whose files are not merged yet, the one that explains most first.
+/// Returns the problems of a log whose parts are not merged yet, the one that explains most first.
 pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
     let evidence = &reader.server_log.evidence;
     let trouble = evidence.ranking().filter(|problem| problem.is_trouble());
@@ -79,15 +79,15 @@ fn sighting(problem: &'static Problem, reader: &LogReader) -> Option<Sighting> {
     let relevant = signals.clone().filter(|signal| evidence.has_ended(signal.file_line()) == has_ended);
     let peers = first_peers(relevant.chain(all_signals.iter().filter(is_anchor)), reader);
 
-    let (file, line) = first;
+    let (file, line) = reader.origin(first.1);
     Some(Sighting {
         problem,
         count: anchors.len() + signals.filter(|signal| !is_anchor(signal)).count(),
         file,
-        line: line - reader.files.get(file).map_or(0, |file| file.lines_before),
+        line,
         peers,
         has_ended,
-        advice: evidence.advice(problem, first, |id| Text::verbatim(displayed_name(id, reader))),
+        advice: evidence.advice(problem, first, |id| Text::verbatim(reader.names.displayed(id))),
         meaning: evidence.meaning(problem, first),
     })
 }
@@ -95,14 +95,10 @@ fn sighting(problem: &'static Problem, reader: &LogReader) -> Option<Sighting> {
 fn first_peers<'a>(signals: impl Iterator<Item = &'a Signal>, reader: &LogReader) -> Vec<String> {
     let mut peers = Vec::new();
     for peer in signals.filter_map(|signal| signal.peer.as_deref()) {
-        let peer = displayed_name(peer, reader);
+        let peer = reader.names.displayed(peer).to_string();
         if peers.len() < MAX_PEERS && !peers.contains(&peer) {
             peers.push(peer);
         }
     }
     peers
-}
-
-fn displayed_name(id: &str, reader: &LogReader) -> String {
-    reader.names.known(id).map_or(id, |server| reader.names.name(server)).to_string()
 }

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_core::Term;
 use raft_sim_scenario::characters::shown;
 
-use super::problems::{FileLine, LogEvidence, Phrases, Problem};
+use super::problems::{FileLine, LogEvidence, Phrases, Problem, Sign};
 use super::time_stamps::Moment;
 use super::timers::LoggedTimers;
 use super::{LogReader, Sighting, peer_names, quantities};
@@ -18,7 +18,8 @@ pub(crate) struct ServerLogState {
     /// True from the first line on that looks like a line of a real server.
     pub is_server: bool,
     pub signals: Vec<Signal>,
-    pub phrases: Phrases,
+    /// The first line sorts them, which takes a while.
+    pub phrases: Option<Phrases>,
     pub evidence: LogEvidence,
     /// The problems of the whole log, which `LogReader::end` sets.
     pub sightings: Vec<Sighting>,
@@ -38,9 +39,11 @@ pub(crate) struct Signal {
     pub at: Moment,
     /// The true time is up to so many microseconds later, because a time stamp has few digits.
     pub slack: i64,
-    pub file: usize,
+    pub part: usize,
     /// The program that wrote the line.
     pub writer: usize,
+    /// The server that the line names as its writer.
+    pub author: Option<String>,
     pub problem: &'static Problem,
     /// The name or the address of the other server in the line.
     pub peer: Option<String>,
@@ -52,7 +55,7 @@ pub(crate) struct Signal {
 impl Signal {
     /// Returns its key in [`LogEvidence`]. It is valid only until a merge renumbers the lines.
     pub(crate) fn file_line(&self) -> FileLine {
-        (self.file, self.line)
+        (self.part, self.line)
     }
 
     /// Returns the time at which the duration in the line began.
@@ -90,29 +93,36 @@ const SERVER_MARKERS: [&str; 12] = [
 const DURATION_LABELS: [&str; 6] =
     ["\"took\":\"", "\"exceeded-duration\":\"", "took too long (", "sync duration of ", "timeout for ", "time: "];
 
+pub(crate) fn is_of_real_server(line: &str) -> bool {
+    SERVER_MARKERS.iter().any(|marker| line.contains(marker))
+}
+
 /// Records a line about a problem, or about the settings of a real server.
 pub(crate) fn read(text: &str, reader: &mut LogReader) {
-    reader.server_log.is_server |= SERVER_MARKERS.iter().any(|marker| text.contains(marker));
+    reader.server_log.is_server = reader.server_log.is_server || is_of_real_server(text);
     if reader.server_log.is_server
         && reader.server_log.timers.read(text)
         && let Some(writer) = reader.writers.get_mut(reader.writer)
     {
-        // A writer without a time has no fact yet.
-        writer.has_timers |= writer.now.is_none();
+        writer.has_timers |= !writer.has_facts;
     }
 
-    let file = reader.file_index();
+    let part = reader.part_index();
     let line = reader.line_number;
     let prefix = reader.writers.get(reader.writer).and_then(|writer| writer.prefix.as_deref());
     let log = &mut reader.server_log;
-    let Some(problem) = log.evidence.read(&log.phrases, prefix, text, (file, line)) else { return };
+    let Some(problem) = log.evidence.read(log.phrases.get_or_insert_default(), prefix, text, (part, line)) else {
+        return;
+    };
+    let peer = if problem.sign == Sign::Transfer { peer_names::transferee(text) } else { peer_names::of(text) };
 
     log.signals.push(Signal {
         line,
-        file,
+        part,
         writer: reader.writer,
+        author: peer_names::author(text).map(shown),
         problem,
-        peer: peer_names::of(text).map(shown),
+        peer: peer.map(shown),
         took: quantities::micros_after(text, &DURATION_LABELS),
         probe: probe_report(text),
         // `LogReader::stamp` sets these after the whole line is read.

@@ -8,6 +8,7 @@ use alloc::vec::Vec;
 use super::*;
 
 mod files;
+mod orders;
 mod real_clusters;
 
 /// Returns `term S1 1; vote S1 1 S1` as lines of JSON.
@@ -98,6 +99,14 @@ fn every_rule_is_broken_at_its_line() {
     check_finds("leader S1 1; append S1 1 1; truncate S1 1", &["3: leader-append-only: "]);
     check_finds("append S1 1 1; commit S1 1; append S2 1 2; commit S2 1", &["4: state-machine-safety: "]);
     check_finds("append S1 1 1; commit S1 1; leader S2 2", &["3: leader-completeness: "]);
+}
+
+#[test]
+fn a_snapshot_contradicts_another_committed_entry_at_its_index() {
+    let expected = "S2 commits an entry of term 2 at index 1, where S1 committed one of term 1";
+    check_violations(&lines("snapshot S1 1 1; snapshot S2 1 2"), &[&format!("2: {expected}")]);
+    check_violations(&lines("append S1 1 1 a; commit S1 1; snapshot S2 1 2"), &[&format!("3: {expected}")]);
+    check_violations(&lines("append S1 1 1 a; commit S1 1; snapshot S2 1 1; snapshot S1 1 1"), &[]);
 }
 
 #[test]
@@ -747,7 +756,7 @@ fn changes_are_described_with_the_names_of_the_trace() {
                 {\"server\":\"bob\",\"event\":\"append\",\"index\":1,\"term\":1,\"value\":\"x=1\"}\n";
     let mut reading = Reading::new(text, None).expect("a trace").to_replay();
     assert_eq!(reading.go_on(1), Ok(false));
-    assert!(reading.progress() > 300);
+    assert!((50..200).contains(&reading.progress()));
     while !reading.go_on(5).expect("lines") {}
     let (_, replay) = reading.end().expect("an end");
     let said: Vec<String> = replay.steps().iter().map(|step| replay.said(step)).collect();
@@ -800,8 +809,6 @@ fn the_logs_of_several_servers_tell_who_led_each_term() {
     assert_eq!(leaders(&report), ["5 a1 200 ms", "6 b2"]);
     let group = &report.leadership[0];
     assert_eq!(group.leaders[0].lost.map(|(_, loss)| loss), Some(Loss::Slow));
-    let odd = group.odd.as_ref().expect("a sign of trouble");
-    assert_eq!((report.place(odd.line), odd.at.to_string()), ((0, 5), "2024-05-02 10:03:20.000".into()));
     assert!(report.findings.is_empty(), "{:?}", report.findings);
 }
 
@@ -819,15 +826,20 @@ fn an_excerpt_without_the_name_of_its_program_tells_who_led_each_term() {
 fn clocks_that_differ_are_corrected_by_messages() {
     let report = merged(&[("a.log", ETCD_A), ("b.log", &ETCD_B.replace("10:0", "09:5"))]);
     assert_eq!(leaders(&report), ["5 a1 200 ms", "6 b2"]);
-    let clock = report.clocks[1];
-    // Ten minutes between the vote request and its reply.
-    let near = (clock.correction - 600_000_000).abs() < 6_000 && clock.uncertainty.is_some_and(|exact| exact < 6_000);
-    assert!(near, "{clock:?}");
-    assert!(report.notes.iter().any(|note| note.starts_with("The clock of b.log is ")), "{:?}", report.notes);
+    // Ten minutes between the vote request and its reply. Of two clocks, the one whose log begins first counts.
+    assert_eq!(&report.leadership[0].leaders[1].from.to_string()[..19], "2024-05-02 09:53:21");
+    assert!(report.notes[0].starts_with("The clock of a.log is "), "{:?}", report.notes);
+
+    // The clock that most servers agree with counts.
+    let third = ETCD_B.lines().take(3).map(|line| line.replace("b2", "c3") + "\n").collect::<String>();
+    let report = merged(&[("a.log", ETCD_A), ("b.log", &ETCD_B.replace("10:0", "09:5")), ("c.log", &third)]);
+    assert_eq!(&report.leadership[0].leaders[1].from.to_string()[..19], "2024-05-02 10:03:21");
+
     // An equal clock does not change, and a server without messages limits nothing.
-    let silent = "2024-05-02 10:00:00 I | raft: c3 became follower at term 4\n";
+    let silent = "2024-05-02 10:00:01 I | raft: c3 became follower at term 4\n";
     let report = merged(&[("a.log", ETCD_A), ("b.log", ETCD_B), ("c.log", silent)]);
-    assert_eq!((report.clocks[1].correction, report.clocks[2].uncertainty), (0, None));
+    assert!(report.notes[0].starts_with("The clock of b.log agrees"), "{:?}", report.notes);
+    assert!(report.notes[1].starts_with("The clocks of c.log and a.log may differ"), "{:?}", report.notes);
 }
 
 #[test]
@@ -898,7 +910,7 @@ fn leaders_of_nats_are_found() {
 #[test]
 fn the_faults_of_a_real_cluster_are_played_with_the_same_leaders() {
     let report = merged(&[("a.log", ETCD_A), ("b.log", ETCD_B)]);
-    let scenario = rerun(&report.leadership[0], report.format).expect("a scenario");
+    let scenario = report.rerun().expect("a scenario");
     let text = raft_sim_scenario::format(&scenario);
     for step in ["servers 3", "when S1 is leader", "pause S1", "when S2 is leader", "resume S1"] {
         assert!(text.contains(step), "{step}: {text}");
@@ -1014,7 +1026,7 @@ fn journald_keeps_the_time_and_the_host_of_a_message_in_other_fields() {
 #[test]
 fn the_line_that_explains_a_lost_leader_is_known() {
     let report = merged(&[("a.log", ETCD_A), ("b.log", ETCD_B)]);
-    let causes = report.causes.iter().map(|cause| (&*cause.leader, cause.term, report.place(cause.line.line)));
+    let causes = report.causes().map(|(reign, cause)| (&*reign.leader, reign.term, report.place(cause.line)));
     assert_eq!(causes.collect::<Vec<_>>(), [("a1", Some(5), (0, 5))]);
 }
 

@@ -22,6 +22,8 @@ enum KnownPart {
 }
 
 pub(crate) const SECOND: i64 = 1_000_000;
+/// Lines of several threads or pipes change places by at most so many microseconds.
+pub(crate) const JITTER: i64 = 200_000;
 const DAY: i64 = 86_400 * SECOND;
 /// The days that stand for no date and for no year, and the first real date: 1970-01-02, 1972-01-01 and 1980-01-01.
 const NO_DATE: i64 = DAY;
@@ -50,7 +52,7 @@ impl fmt::Display for Moment {
 }
 
 impl Moment {
-    /// The time of the lines before the first time stamp of a file. It is the default value.
+    /// The time of the lines before the first time stamp of a file, and any other unknown time. It is the default value.
     pub(crate) const UNKNOWN: Moment = Moment(0);
 
     /// Returns its date and time in whole seconds.
@@ -113,11 +115,25 @@ const ANY_YEAR: i32 = 1_972;
 
 /// Returns the time stamp of a line, or the [`better`] one if a log collector added another.
 pub(crate) fn stamp(line: &str) -> Option<TimeStamp> {
+    search(line, |bytes| usable_stamps(bytes).fold(None, |best, stamp| better(best, Some(stamp))))
+}
+
+/// Returns the time at which a line was written. Later time stamps in it can be about anything.
+pub(crate) fn first_stamp(line: &str) -> Option<TimeStamp> {
+    if line.starts_with('{')
+        && let Some((_, rest)) = line.split_once("\"__REALTIME_TIMESTAMP\"")
+    {
+        return of_journal(rest.split('"').nth(1)?);
+    }
+    search(line, |bytes| usable_stamps(bytes).next())
+}
+
+fn search(line: &str, find: impl Fn(&[u8]) -> Option<TimeStamp>) -> Option<TimeStamp> {
     let all = line.as_bytes();
     // An object can have its time at the end, after a long message.
     let end = &all[all.len().saturating_sub(MAX_SCANNED_BYTES)..];
-    let found = best(&all[..all.len().min(MAX_SCANNED_BYTES)]);
-    found.or_else(|| if line.starts_with('{') { best(end) } else { None })
+    let found = find(&all[..all.len().min(MAX_SCANNED_BYTES)]);
+    found.or_else(|| if line.starts_with('{') { find(end) } else { None })
 }
 
 /// Returns the time stamp with the fuller date, or else the more precise one.
@@ -127,26 +143,49 @@ pub(crate) fn better(first: Option<TimeStamp>, second: Option<TimeStamp>) -> Opt
     second.into_iter().chain(first).max_by_key(rank)
 }
 
-fn best(bytes: &[u8]) -> Option<TimeStamp> {
-    let mut best = None;
-    let mut at = 0;
-    while at < bytes.len() {
-        let scan = StampScanner { bytes, at };
-        let found = match at.checked_sub(1).map(|before| bytes[before]) {
-            // etcd 3.4 writes `raft2020/06/22 00:09:59`.
-            Some(b'a'..=b'z') => scan.dated(),
-            Some(before) if before.is_ascii_alphanumeric() => None,
-            _ => scan.any(),
-        };
+/// Returns true if a time of day follows a date in an unknown form, such as `mai 06` or `06.05.2025`.
+pub(crate) fn has_unread_date(line: &str) -> bool {
+    let bytes = &line.as_bytes()[..line.len().min(MAX_SCANNED_BYTES)];
+    stamps(bytes).any(|(start, stamp)| lacks_its_date(stamp, &bytes[..start]))
+}
 
-        if let Some((stamp, end)) = found {
-            best = better(best, Some(stamp));
-            at = end;
-        } else {
+/// Leaves out the times whose date is not understood. The nearest day would only be a guess.
+fn usable_stamps(bytes: &[u8]) -> impl Iterator<Item = TimeStamp> {
+    stamps(bytes).filter(|(start, stamp)| !lacks_its_date(*stamp, &bytes[..*start])).map(|(_, stamp)| stamp)
+}
+
+fn lacks_its_date(stamp: TimeStamp, before: &[u8]) -> bool {
+    let mut words = before.rsplit(|byte| *byte == b' ').filter(|word| !word.is_empty());
+    let Some(word) = words.next() else { return false };
+
+    let is_day_or_year = matches!(word.len(), 2 | 4) && word.iter().all(u8::is_ascii_digit) && words.next().is_some();
+    let fields = word.split(|byte| b"./-".contains(byte));
+    let has_digits = |field: &&[u8]| field.iter().any(u8::is_ascii_digit);
+    let is_whole_date = fields.clone().count() == 3 && fields.filter(has_digits).count() >= 2;
+    stamp.at.known() == KnownPart::Time && (is_day_or_year || is_whole_date)
+}
+
+/// Returns the time stamps in some bytes, each with the offset of its start.
+fn stamps(bytes: &[u8]) -> impl Iterator<Item = (usize, TimeStamp)> {
+    let mut at = 0;
+    core::iter::from_fn(move || {
+        while at < bytes.len() {
+            let scan = StampScanner { bytes, at };
+            let found = match at.checked_sub(1).map(|before| bytes[before]) {
+                // etcd 3.4 writes `raft2020/06/22 00:09:59`.
+                Some(b'a'..=b'z') => scan.dated(),
+                Some(before) if before.is_ascii_alphanumeric() => None,
+                _ => scan.any(),
+            };
+
+            if let Some((stamp, end)) = found {
+                at = end;
+                return Some((scan.at, stamp));
+            }
             at += 1;
         }
-    }
-    best
+        None
+    })
 }
 
 /// Returns the rest of a line after the time stamp at its start.
@@ -304,6 +343,7 @@ impl StampScanner<'_> {
 
 #[cfg(test)]
 mod tests {
+    use alloc::format;
     use alloc::string::ToString;
 
     use super::*;
@@ -334,6 +374,19 @@ mod tests {
             assert_eq!(stamp(line), None, "{line}");
         }
     }
+
+    #[test]
+    fn a_time_after_an_unread_date_is_no_time() {
+        for date in ["5月 06", "mai 06", "06.05.2025", "05/06/2025", "06-May-2025", "06 May 2025"] {
+            let line = format!("{date} 17:00:00 m1 etcd[9]: a1 became leader at term 5");
+            assert!(stamp(&line).is_none() && has_unread_date(&line), "{line}");
+            assert!(stamp(&format!("{line} 2025-05-06T17:00:00Z")).is_some(), "{line}");
+        }
+        for start in ["", "[12] ", "node 1 ", "kv-1 | ", "kv-raft-1 ", "10.0.0.1 ", "May 06 "] {
+            assert!(stamp(&format!("{start}17:00:00 ready")).is_some(), "{start}");
+        }
+    }
+
     #[test]
     fn a_missing_date_comes_from_the_line_before_and_from_nowhere_else() {
         let read = |lines: &[&str]| {

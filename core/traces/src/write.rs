@@ -7,7 +7,7 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Index, Log, Message, Position, ServerId, Term, Time};
+use raft_core::{Entry, Index, Log, Message, Position, ServerId, Term, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::kv_store::caption;
@@ -135,7 +135,7 @@ impl WrittenState {
 
         // The reader of a trace judges logs by the rules of Raft.
         if world.protocol() == Protocol::Raft {
-            self.write_snapshot(server, received, &mut write_line);
+            self.write_snapshot(world, server, received, &mut write_line);
             self.write_entries(server.log(), &mut write_line);
             self.write_commit(server.commit(), &mut write_line);
         }
@@ -208,7 +208,13 @@ impl WrittenState {
 
     /// Writes a new snapshot. One move can store entries, commit them and replace them with a snapshot. Their lines
     /// come first, because the reader could not compare them with the commits of other servers afterwards.
-    fn write_snapshot(&mut self, server: &Server, received: Option<&Flight>, write_line: &mut impl FnMut(&str, &str)) {
+    fn write_snapshot(
+        &mut self,
+        world: &World,
+        server: &Server,
+        received: Option<&Flight>,
+        write_line: &mut impl FnMut(&str, &str),
+    ) {
         let base = server.log().base();
         if base == self.log.base() {
             return;
@@ -216,7 +222,11 @@ impl WrittenState {
 
         // A disk can lose its snapshot, and a bug can install a stale one.
         let event = if base.index < self.log.base().index { "older-snapshot" } else { "snapshot" };
-        let replaced = with_received_entries(&self.log, received, base);
+        let replaced = if server.leads() {
+            with_own_entries(&self.log, world, base)
+        } else {
+            with_received_entries(&self.log, received, base)
+        };
         if replaced.holds(base) {
             self.write_entries(&replaced, write_line);
             // A snapshot from the leader says nothing about the server's own entries.
@@ -274,6 +284,16 @@ fn with_received_entries(log: &Log, received: Option<&Flight>, wanted: Position)
     {
         log.truncate(previous.index.next());
         log.append_all(entries);
+    }
+    log
+}
+
+/// Returns a leader's log with the entries of its term up to a position. Only the checker still has them.
+fn with_own_entries(log: &Log, world: &World, wanted: Position) -> Log {
+    let mut log = log.clone();
+    for index in (log.last_index().0 + 1..=wanted.index.0).map(Index) {
+        let Some(payload) = world.checker().created_payload(Position { index, ..wanted }) else { break };
+        log.append(Entry { term: wanted.term, payload: payload.clone() });
     }
     log
 }

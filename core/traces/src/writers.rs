@@ -1,5 +1,5 @@
-//! The files of a log, and its *writers*: the programs that printed its lines. A file has several writers if a log
-//! collector has put the name of a container, a pod or a host before each line.
+//! The files of a log, its *parts* (see [`crate::order`]), and its *writers*: the programs that printed its lines. A
+//! part has several writers if they run on one host, or if the lines of a test keep their order.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
@@ -10,18 +10,23 @@ use raft_sim_scenario::text::Text;
 
 use super::facts::NO_GROUP;
 use super::names::MIN_ID_LENGTH;
-use super::{Event, LogReader, Moment, TraceError, names};
+use super::order::Part;
+use super::{Basis, Event, Fact, LogReader, Moment, TraceError, names};
+
+/// The file of a line, from 0, and the number of the line in that file.
+pub(crate) type Origin = (usize, u64);
 
 /// A program that wrote lines of the log.
 #[derive(Debug, Default)]
 pub(crate) struct LogWriter {
-    pub file: usize,
+    pub part: usize,
     /// The prefix of its lines: the name of a container, a pod or a host.
     pub prefix: Option<String>,
     /// The name that the program gives itself.
     pub name: Option<String>,
-    /// The time of its last fact, if it has one.
-    pub now: Option<Moment>,
+    pub has_facts: bool,
+    /// True if it stands for the lines of several servers that do not say which of them wrote them.
+    pub is_shared: bool,
     /// True if it has named its timers before its first fact.
     pub has_timers: bool,
     /// The Raft groups of NATS that it has led since its start, each with its name there.
@@ -35,16 +40,30 @@ pub(crate) struct LoggedServer {
     pub writer: usize,
 }
 
-/// A file of a log.
+/// A file of a log, as the user gave it.
 #[derive(Debug, Default)]
 pub(crate) struct LogFile {
     pub name: String,
-    /// The server that the file is named after.
+    /// True if a line has a fact.
+    pub is_understood: bool,
+    /// The number of time stamps. Only lines with a fact or a signal count, here and in the next two fields.
+    pub stamps: u64,
+    /// Its first line if that has no time stamp, and its last one if that has no line end.
+    pub undated_first_line: Option<u64>,
+    pub unended_line: Option<u64>,
+}
+
+/// The state of the reader for a [`Part`].
+#[derive(Debug, Default)]
+pub(crate) struct LogPart {
+    pub name: String,
+    /// The server that its file is named after.
     pub server: String,
-    /// The number of lines in the previous files.
-    pub lines_before: u64,
-    /// The number of runs that began in the previous files.
+    /// The number of runs that began in the previous parts.
     pub runs_before: u32,
+    pub has_facts: bool,
+    /// The time of its first line, which supplies the day to a time stamp without one.
+    pub begins: Moment,
     /// The time of the last line with a time stamp.
     pub now: Moment,
     pub zones: super::time_zones::Zones,
@@ -52,70 +71,48 @@ pub(crate) struct LogFile {
     pub slack: i64,
     /// The precision in microseconds of the coarsest time stamp of a fact.
     pub precision: i64,
-    /// True if a line has a fact.
-    pub is_understood: bool,
-    pub first_line_has_stamp: bool,
-    /// The number of time stamps after the first line. Only lines with a fact or a signal are searched for one.
-    pub later_stamps: u64,
-    /// True if it has the logs of several servers one after another.
-    pub is_concatenated: bool,
-    /// A fact whose time stamp goes back gets the file's later time. These are such times, each with its first line.
+    /// A fact whose time stamp goes back gets the part's later time. These are such times, each with its first line.
     pub setbacks: BTreeMap<Moment, u64>,
-    /// The last time stamp as the line has it, which can be before `now`.
-    pub last_stamp: Option<Moment>,
-    /// The numbers of time stamps that are later and earlier than the one before them.
-    pub steps_forward: u64,
-    pub steps_back: u64,
-    /// True if the last line with a fact or a signal has no line end.
-    pub lacks_line_end: bool,
-}
-
-impl LogFile {
-    /// Returns true if the newest line seems to be the first, as log viewers list them.
-    pub fn is_reversed(&self) -> bool {
-        // A clock that was set back, or the log of a second server, is one step.
-        self.steps_back > 1 + 2 * self.steps_forward
-    }
 }
 
 impl LogReader {
-    pub(crate) fn begin_file(&mut self, name: &str, server: &str) {
-        let (name, server) = (name.to_string(), server.to_string());
-        if !name.is_empty() {
-            self.default_server = Some(server.clone());
+    pub(crate) fn begin_part(&mut self, part: &Part) {
+        if !part.default_server.is_empty() {
+            self.default_server = Some(part.default_server.clone());
         }
-        self.files.push(LogFile {
-            name,
-            server,
-            lines_before: self.line_number,
+        self.server_log.candidates.clear();
+        self.parts.push(LogPart {
+            name: part.name.clone(),
+            server: part.default_server.clone(),
             runs_before: self.run,
+            begins: part.first_dated().map_or(Moment::UNKNOWN, |line| line.at),
             precision: 1,
-            ..LogFile::default()
+            ..LogPart::default()
         });
         self.set_writer(None);
     }
 
-    /// Returns the index of the current file.
-    pub(crate) fn file_index(&self) -> usize {
-        self.files.len().saturating_sub(1)
+    /// Returns the index of the current part.
+    pub(crate) fn part_index(&self) -> usize {
+        self.parts.len().saturating_sub(1)
     }
 
     /// Sets the program that wrote the current line, by the prefix of the line.
     pub(crate) fn set_writer(&mut self, prefix: Option<String>) {
-        let file = self.file_index();
-        if self.writers.get(self.writer).is_some_and(|current| current.file == file && current.prefix == prefix) {
+        let part = self.part_index();
+        if self.writers.get(self.writer).is_some_and(|current| current.part == part && current.prefix == prefix) {
             return;
         }
 
         let next = self.writers.len();
-        let key = (file, prefix.clone().unwrap_or_default());
+        let key = (part, prefix.clone().unwrap_or_default());
         self.writer = *self.writers_by_prefix.entry(key).or_insert(next);
         if self.writer == next {
-            self.writers.push(LogWriter { file, prefix, ..LogWriter::default() });
+            self.writers.push(LogWriter { part, prefix, ..LogWriter::default() });
         }
     }
 
-    pub(crate) fn end_file(&mut self) {
+    pub(crate) fn end_part(&mut self) {
         if let Some(open) = self.open_object.take() {
             self.first_cut_line.get_or_insert(open.first_line);
             self.skipped_lines += 1;
@@ -124,25 +121,88 @@ impl LogReader {
         self.server_log.has_undated_stop = false;
     }
 
+    /// Returns the origin of a line. `number` is from before a merge.
+    pub(crate) fn origin(&self, number: u64) -> Origin {
+        origin_among(&self.origins, number)
+    }
+
     /// Returns an error with the number of the line in its file.
     pub(crate) fn in_file(&self, error: TraceError) -> TraceError {
-        let lines_before = self.files.last().map_or(0, |file| file.lines_before);
-        TraceError { line: error.line.saturating_sub(lines_before), file: self.file_index(), ..error }
+        let (file, line) = self.origin(error.line);
+        TraceError { line, file, ..error }
     }
 
     /// Names a line for the reader, with its file if there are several. `number` is from before a merge.
     pub(crate) fn line_name(&self, number: u64) -> Text {
-        let [first, _, ..] = &*self.files else { return number.into() };
-        let file = self.files.iter().rfind(|file| file.lines_before < number).unwrap_or(first);
-        text!("{line} of {file}", line = number - file.lines_before, file = Text::verbatim(&file.name))
+        self.origin_name(self.origin(number))
     }
 
     /// Does the same for the line of a fact, which a merge may have renumbered.
     pub(crate) fn merged_line_name(&self, number: u64) -> Text {
-        let index = number.checked_sub(1).and_then(|index| usize::try_from(index).ok());
-        match index.and_then(|index| self.merged_lines.get(index)) {
-            Some(&(file, line)) => self.line_name(self.files[file].lines_before + line),
-            None => number.into(),
+        self.origin_name(origin_among(&self.merged_lines, number))
+    }
+
+    fn origin_name(&self, (file, line): Origin) -> Text {
+        if self.files.len() < 2 {
+            return line.into();
+        }
+        text!("{line} of {file}", line, file = Text::verbatim(&self.files[file].name))
+    }
+
+    /// Returns true if the server of a fact has written its line. The other sentences of a real server can be about
+    /// anything that looks like a name.
+    pub(crate) fn is_own_line(&self, fact: &Fact) -> bool {
+        if self.server_log.is_server {
+            return fact.basis == Basis::Unsynced;
+        }
+        fact.basis.is_in_order() && !matches!(fact.event, Event::Mentions(_))
+    }
+
+    /// Gives each server a writer of its own where the lines of several are mixed without a prefix. A signal goes with
+    /// the server that it names as its author. The others stay with the shared writer, which is no server's.
+    pub(crate) fn divide_shared_writers(&mut self) {
+        let mut servers_by_writer: BTreeMap<usize, BTreeSet<ServerId>> = BTreeMap::new();
+        for fact in self.facts.iter().filter(|fact| self.is_own_line(fact)) {
+            servers_by_writer.entry(fact.writer).or_default().insert(fact.server);
+        }
+
+        let mut own_writers = BTreeMap::new();
+        for (shared, servers) in servers_by_writer {
+            let LogWriter { part, has_timers, .. } = self.writers[shared];
+            if servers.len() > 1 && self.writers[shared].prefix.is_none() {
+                self.writers[shared].is_shared = true;
+                for server in servers {
+                    own_writers.insert((shared, server), self.writers.len());
+                    self.writers.push(LogWriter { part, has_timers, has_facts: true, ..LogWriter::default() });
+                }
+            }
+        }
+
+        for fact in self.facts.iter_mut().filter(|fact| fact.basis.is_in_order()) {
+            fact.writer = own_writers.get(&(fact.writer, fact.server)).copied().unwrap_or(fact.writer);
+        }
+        for signal in &mut self.server_log.signals {
+            let Some(author) = signal.author.as_ref().and_then(|author| self.names.known(author)) else { continue };
+            signal.writer = own_writers.get(&(signal.writer, author)).copied().unwrap_or(signal.writer);
+        }
+    }
+
+    /// Learns which address belongs to a name of Consul: a server that has just won announces itself.
+    pub(crate) fn identify_announced_leaders(&mut self) {
+        let mut winners: BTreeMap<(usize, u32), ServerId> = BTreeMap::new();
+        let mut same_servers = BTreeMap::new();
+        for fact in &self.facts {
+            let writer = (fact.writer, fact.group);
+            match fact.event {
+                Event::Leads(_) => _ = winners.insert(writer, fact.server),
+                Event::Follows => _ = winners.remove(&writer),
+                Event::Announced => same_servers.extend(winners.remove(&writer).map(|winner| (fact.server, winner))),
+                _ => {}
+            }
+        }
+
+        for fact in self.facts.iter_mut().filter(|fact| fact.event == Event::Announced) {
+            fact.server = same_servers.get(&fact.server).copied().unwrap_or(fact.server);
         }
     }
 
@@ -160,16 +220,21 @@ impl LogReader {
             let (Some(name), Some(server)) = (&names[writer], servers.first()) else { continue };
             let is_unique = servers.len() == 1 && names.iter().flatten().filter(|other| *other == name).count() == 1;
             let id = self.names.name(*server).to_string();
-            if is_unique && id.len() >= MIN_ID_LENGTH && id.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+            if is_unique
+                && !name.is_empty()
+                && name != "-"
+                && id.len() >= MIN_ID_LENGTH
+                && id.bytes().all(|byte| byte.is_ascii_hexdigit())
+            {
                 self.names.rename(&id, name);
             }
         }
     }
 
-    /// Returns the prefix of a writer, or else the name of its file if there are several.
+    /// Returns the prefix of a writer, or else the name of its file if there are several parts.
     fn outside_name(&self, writer: &LogWriter) -> Option<String> {
         match &writer.prefix {
-            None if self.files.len() > 1 => Some(self.files[writer.file].server.clone()),
+            None if self.parts.len() > 1 => Some(self.parts[writer.part].server.clone()),
             prefix => prefix.clone(),
         }
     }
@@ -226,4 +291,10 @@ impl LogReader {
         let stem = |writer: usize| self.writers.get(writer)?.prefix.as_deref().map(names::unnumbered);
         matches!((stem(first), stem(second)), (Some(first), Some(second)) if first != second)
     }
+}
+
+/// Returns the origin of a line among `origins`. If they lack it, the line has not moved.
+pub(crate) fn origin_among(origins: &[Origin], number: u64) -> Origin {
+    let origin = number.checked_sub(1).and_then(|index| origins.get(usize::try_from(index).ok()?));
+    origin.copied().unwrap_or((0, number))
 }

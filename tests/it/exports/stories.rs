@@ -67,7 +67,8 @@ impl Story {
     pub fn random(seed: u64) -> Story {
         let text = text(&mut Chance::new(seed), seed);
         let scenario = parse(&text).unwrap_or_else(|error| panic!("seed {seed}: {error}\n{text}")).scenario;
-        let is_correct = scenario.bugs.is_empty() && !text.contains("wipe");
+        let is_correct =
+            scenario.bugs.is_empty() && !["wipe", "force-new-cluster", "rule"].iter().any(|word| text.contains(word));
         Story { seed, scenario: Arc::new(possible(scenario)), is_correct, ..Story::default() }.played()
     }
 
@@ -81,6 +82,7 @@ impl Story {
         let mut run = RunByMove::new(Run::new(self.scenario.clone(), &mut trace));
         let mut leaders: BTreeMap<Term, ServerId> = BTreeMap::new();
         let mut committed: BTreeMap<Index, Entry> = BTreeMap::new();
+        let mut committed_terms: BTreeMap<Index, Term> = BTreeMap::new();
 
         loop {
             let world = run.run().world();
@@ -104,7 +106,11 @@ impl Story {
                 for index in (before.commit.0 + 1..=state.commit.0).map(Index) {
                     let Some(entry) = server.log().entry(index) else { continue };
                     self.has_two_commits |= committed.entry(index).or_insert_with(|| entry.clone()) != entry;
+                    self.has_two_commits |= *committed_terms.entry(index).or_insert(entry.term) != entry.term;
                 }
+                // One move can commit an entry and replace it with a snapshot.
+                let base = server.log().base();
+                self.has_two_commits |= *committed_terms.entry(base.index).or_insert(base.term) != base.term;
             }
 
             if !run.is_inside_step() && run.run().is_over() {
@@ -133,9 +139,12 @@ fn text(chance: &mut Chance, seed: u64) -> String {
         ("set pre-vote on", 8),
         ("set check-quorum on", 8),
         ("set fsync 4ms", 6),
-        ("set snapshot-every 2", 6),
+        (*chance.pick(&["set snapshot-every 1", "set snapshot-every 2"]), 4),
         ("set duplicate 20%", 8),
-        ("set replication pipelined", 6),
+        (*chance.pick(&["set replication pipelined", "set replication streaming"]), 4),
+        ("set loss 10%", 8),
+        ("learners S6", 8),
+        ("start S2 term 1 log 1 1\nstart S3 term 1 log 1", 8),
     ] {
         if chance.once_in(odds) {
             lines.push(line.into());
@@ -148,6 +157,8 @@ fn text(chance: &mut Chance, seed: u64) -> String {
     }
     if is_manual && !chance.once_in(3) {
         lines.push(format!("bug {}", chance.pick(&BUGS)));
+    } else if chance.once_in(4) {
+        lines.push("rule majority = 1".into());
     }
 
     lines.push("at 0ms timeout S2".into());
@@ -172,6 +183,12 @@ fn actions(chance: &mut Chance, is_manual: bool, value: usize) -> String {
     let write = format!("write {key}={value}000 to S{one} by C{}", 1 + chance.below(3));
     let settle = format!("settle S{one} S{other}");
 
+    match chance.below(30) {
+        0 => return format!("crash S{one}\nforce-new-cluster S{one}\ntimeout S{one}"),
+        1 => return format!("remove S{one}"),
+        2 => return format!("read {key} from S{one}"),
+        _ => {}
+    }
     match chance.below(if is_manual { 20 } else { 14 }) {
         0..=2 => write,
         3 => format!("add S{}", chance.pick(&[1, 5])),

@@ -36,8 +36,11 @@ pub fn check(story: &Story, faults: &mut Faults) {
 
 /// Returns the findings for which `raftlab trace` fails. It checks nothing if no server ever votes.
 fn violations(trace: &str) -> Vec<String> {
-    let findings = foreign_traces::check(trace, None).map(|report| report.findings).unwrap_or_default();
-    findings.into_iter().map(|finding| finding.text).collect()
+    match foreign_traces::check(trace, None) {
+        Ok(report) => report.findings.into_iter().map(|finding| finding.text).collect(),
+        Err(error) if error.what.starts_with("nothing was checked") => Vec::new(),
+        Err(error) => panic!("{error}\n{trace}"),
+    }
 }
 
 /// Returns the state of a server at first, and after each of its lines, as docs/formats.md describes them.

@@ -6,6 +6,7 @@
 //! The recording of a tested program, which `recording::read` accepts, opens as a run of the page. Any other trace
 //! stays in the dialog. If it has messages, it plays there, and [`Walk`] calls it a *recording* too.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -28,11 +29,17 @@ const LEAD_IN: Time = Time::millis(50);
 const SLICE_MICROS: u64 = 10_000;
 /// The number of lines between two looks at the clock.
 const LINES_PER_BATCH: u64 = 100;
+/// The most lost leaders whose lines are quoted. The table of leaders has all of them.
+const MAX_CAUSES: usize = 3;
 /// A recording plays so many times slower than real time.
 const SLOWDOWN: u64 = 25;
 
 /// The name and the text of a file.
 type LogFile = (String, Rc<str>);
+
+/// The last logs of real servers. The dialog opens with them, so that Back from the simulator returns to their result.
+#[derive(Default)]
+struct LastServerLogs(RefCell<Vec<LogFile>>);
 
 /// The state and the signals of the dialog. They end with it.
 #[derive(Clone, Copy)]
@@ -41,8 +48,8 @@ pub struct TraceDesk {
     walk: StoredValue<Option<Walk>, LocalStorage>,
     /// The number of opened logs. Only the last one is read.
     generation: StoredValue<u32>,
-    /// The reason why a real cluster lost its leader or has none, with the line that shows it.
-    pub cause: StoredValue<Option<(Text, String)>>,
+    /// The reasons why a real cluster lost its first leaders or has none, each with the line that shows it.
+    pub causes: StoredValue<Vec<(Text, String)>>,
     /// Notifies when the number of done steps changes.
     pub position_changed: RwSignal<()>,
     /// Notifies in each frame of a playing recording, whose messages also move between two steps.
@@ -65,7 +72,7 @@ impl TraceDesk {
             page,
             walk: StoredValue::new_local(None),
             generation: StoredValue::new(0),
-            cause: StoredValue::new(None),
+            causes: StoredValue::new(Vec::new()),
             position_changed: RwSignal::new(()),
             frame_played: RwSignal::new(()),
             log_changed: RwSignal::new(()),
@@ -78,7 +85,15 @@ impl TraceDesk {
 
     /// Reads a log without a file.
     pub fn open_text(self, text: String) {
-        self.start_reading(vec![(String::new(), text)]);
+        self.start_reading(vec![(String::new(), text.into())]);
+    }
+
+    /// Reads the last logs of real servers again, if there are any.
+    pub fn reopen(self) {
+        let files = self.page.state::<LastServerLogs>().0.borrow().clone();
+        if !files.is_empty() {
+            self.start_reading(files);
+        }
     }
 
     /// Reads the files of a log, if there are any.
@@ -96,7 +111,7 @@ impl TraceDesk {
             let mut texts = Vec::new();
             for file in files {
                 match text_file::read_log(&file).await {
-                    Ok(text) => texts.push((file.name(), text)),
+                    Ok(text) => texts.push((file.name(), text.into())),
                     Err(reason) => return self.refuse(&format!("{}: {reason}", file.name())),
                 }
             }
@@ -105,7 +120,7 @@ impl TraceDesk {
     }
 
     /// Forgets the previous log, and begins to read these files, each with its name and its text.
-    fn start_reading(self, files: Vec<(String, String)>) {
+    fn start_reading(self, files: Vec<LogFile>) {
         let Some(generation) = self.generation().map(|generation| generation.wrapping_add(1)) else { return };
         self.generation.set_value(generation);
         self.error.set(Text::default());
@@ -114,7 +129,6 @@ impl TraceDesk {
         self.walk.set_value(None);
         self.log_changed.set(());
 
-        let files: Vec<LogFile> = files.into_iter().map(|(name, text)| (name, text.into())).collect();
         if let [(_, text)] = &*files
             && let Some(played) = recording::read(text)
         {
@@ -153,15 +167,20 @@ impl TraceDesk {
     fn finish_reading(self, reading: Reading<Rc<str>>, files: Vec<LogFile>, outcome: Result<(), TraceError>) {
         self.progress.set(None);
 
-        let (names, contents): (Vec<String>, Vec<Rc<str>>) = files.into_iter().unzip();
+        let (names, contents): (Vec<String>, Vec<Rc<str>>) = files.iter().cloned().unzip();
         let problem = |sighting: &Sighting| (texts::sighting(sighting, &names), sighting.advice.clone());
         self.problems.set(reading.sightings().iter().map(problem).collect());
 
-        let (report, replay) = match outcome.and_then(|()| reading.end()) {
+        let has_problems = !reading.sightings().is_empty();
+        let result = outcome.and_then(|()| reading.end());
+        let has_leaders = result.as_ref().is_ok_and(|(report, _)| !report.leadership.is_empty());
+        self.page.state::<LastServerLogs>().0.replace(if has_problems || has_leaders { files } else { Vec::new() });
+
+        let (report, replay) = match result {
             Ok(result) => result,
             Err(error) => return self.refuse(&error.to_string()),
         };
-        self.cause.set_value(cause_of_missing_leader(&report, &contents));
+        self.causes.set_value(causes_of_missing_leaders(&report, &contents));
         self.walk.set_value(Some(Walk::new(report, replay)));
         self.log_changed.set(());
 
@@ -265,12 +284,9 @@ impl TraceDesk {
     }
 }
 
-/// Returns the reason why the cluster lost its leader or has none, with the text of the line that shows it.
-fn cause_of_missing_leader(report: &Report, contents: &[Rc<str>]) -> Option<(Text, String)> {
-    let (reason, line) = match (report.causes.first(), &report.leaderless) {
-        (Some(cause), _) => (texts::cause(report, cause), cause.line.line),
-        (None, Some(election)) => (texts::leaderless(report, election), election.line),
-        (None, None) => return None,
-    };
-    Some((reason, quote(report, contents, line)?))
+/// Returns the reasons why the cluster lost its first leaders or has none, with the text of the lines that show them.
+fn causes_of_missing_leaders(report: &Report, contents: &[Rc<str>]) -> Vec<(Text, String)> {
+    let losses = report.causes().take(MAX_CAUSES).map(|(reign, odd)| (texts::cause(report, &reign.leader, odd), odd));
+    let elections = report.leaderless.iter().map(|odd| (texts::odd_line(report, odd), odd));
+    losses.chain(elections).filter_map(|(reason, odd)| Some((reason, quote(report, contents, odd.line)?))).collect()
 }

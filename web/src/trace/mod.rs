@@ -13,6 +13,8 @@ mod desk;
 #[cfg(target_arch = "wasm32")]
 mod report_view;
 #[cfg(target_arch = "wasm32")]
+mod leaders_view;
+#[cfg(target_arch = "wasm32")]
 mod replay_view;
 pub mod text;
 

@@ -1,10 +1,9 @@
-//! The results of the check of a log: known problems, the verdict, the violations and the leaders.
+//! The results of the check of a log: known problems, the verdict and the violations.
 
 use leptos::prelude::*;
-use raft_core::Time;
 use raft_sim_scenario::text::Text;
+use raft_sim_traces::Finding;
 use raft_sim_traces::problems::Advice;
-use raft_sim_traces::{Finding, Gap, LeaderInterval};
 
 use super::desk::TraceDesk;
 use super::text as texts;
@@ -15,7 +14,6 @@ use crate::state::tasks::Task;
 use crate::text::language::{t, verbatim};
 
 const MAX_LISTED_FINDINGS: usize = 8;
-const MAX_LISTED_LEADERS: usize = 100;
 
 /// A part of the dialog under its heading.
 #[component]
@@ -51,7 +49,7 @@ pub fn KnownProblems(problems: Vec<(Text, Advice)>) -> impl IntoView {
     }
 }
 
-/// The verdict with the size of the log, the cause of a lost leadership, and the notes.
+/// The verdict with the size of the log, the causes of lost leaderships, and the notes.
 #[component]
 pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
     desk.peek(|walk| {
@@ -68,7 +66,7 @@ pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
             </p>
         };
 
-        let cause = desk.cause.get_value().map(|(cause, line)| {
+        let causes = desk.causes.get_value().into_iter().map(|(cause, line)| {
             view! {
                 <div class="trace-cause">
                     <p>
@@ -78,6 +76,8 @@ pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
                 </div>
             }
         });
+
+        let causes = causes.collect_view();
 
         let correct_behaviour = failure.map(|failure| &failure.raft).filter(|text| !text.is_empty());
         let notes = report.notes.iter().map(|note| {
@@ -90,7 +90,7 @@ pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
 
         view! {
             // A violation comes first. Without one, the cause of a lost leadership does.
-            {if has_violation { (verdict, cause).into_any() } else { (cause, verdict).into_any() }}
+            {if has_violation { (verdict, causes).into_any() } else { (causes, verdict).into_any() }}
             {correct_behaviour.map(|text| view! { <p>{t(texts::raft(text))}</p> })}
             {notes.collect_view()}
         }
@@ -123,57 +123,6 @@ pub fn TraceFindings(desk: TraceDesk) -> impl IntoView {
         view! {
             <TitledSection title=texts::FINDINGS>
                 <ul class="trace-findings">{items}</ul>
-            </TitledSection>
-        }
-    })
-}
-
-/// The table of leaders, with the button that runs a scenario with the same faults.
-#[component]
-pub fn TraceLeaders(desk: TraceDesk) -> impl IntoView {
-    let rows = desk.peek(|walk| {
-        let row = |interval: &LeaderInterval| {
-            let step = walk.at_line(interval.line);
-            let term = interval.term.map_or(String::from("?"), |term| term.to_string());
-            let leaderless_time =
-                walk.report.ending(interval).and_then(|ending| ending.gap).map(Gap::text).unwrap_or_default();
-            view! {
-                <tr>
-                    <td>{term}</td>
-                    <td>{interval.leader.to_string()}</td>
-                    <td>
-                        <button class="quiet" on:click=move |_| desk.seek(|_| Some(step))>
-                            {interval.from.to_string()}
-                        </button>
-                    </td>
-                    <td>{t(leaderless_time)}</td>
-                </tr>
-            }
-        };
-        Some(walk.report.leadership.first()?.leaders.iter().take(MAX_LISTED_LEADERS).map(row).collect_view())
-    });
-
-    let play = move |_| {
-        if let Some(scenario) = desk.peek(|walk| walk.report.rerun()).flatten() {
-            desk.open_run(scenario, Time::ZERO);
-        }
-    };
-    let head = |name| view! { <th scope="col">{t(name)}</th> };
-
-    rows.flatten().map(|rows| {
-        view! {
-            <TitledSection title=texts::LEADERS>
-                <div>
-                    <div class="scroll">
-                        <table class="grid-table">
-                            <thead>
-                                <tr>{texts::LEADER_COLUMNS.map(head).collect_view()}</tr>
-                            </thead>
-                            <tbody>{rows}</tbody>
-                        </table>
-                    </div>
-                    <button on:click=play>{t(texts::TRY)}</button>
-                </div>
             </TitledSection>
         }
     })

@@ -3,7 +3,7 @@
 use raft_core::Time;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
-use raft_sim_traces::{Cause, Finding, Odd, Report, Sighting};
+use raft_sim_traces::{Finding, Gap, Odd, Report, Sighting};
 
 /// The title of the dialog.
 pub const TITLE: &str = "Check your own Raft's log";
@@ -18,7 +18,9 @@ pub const PROBLEMS: &str = "Known problems in this log";
 /// The heading of the leaders.
 pub const LEADERS: &str = "Leaders";
 /// The columns of the table of leaders.
-pub const LEADER_COLUMNS: [&str; 4] = ["Term", "Leader", "From (UTC)", "No leader after it for"];
+pub const LEADER_COLUMNS: [&str; 6] = ["Term", "Leader", "From (UTC)", "To (UTC)", "No leader after it for", "Reason"];
+/// The sentence under a table whose last leader was lost.
+pub const NO_LATER_LEADER: &str = "No line names a later leader.";
 /// The button that runs a scenario with the same faults.
 pub const TRY: &str = "Try this in the simulator";
 /// The button that uses the run of the page.
@@ -97,15 +99,25 @@ fn line_of(files: &[String], file: usize, n: u64) -> Text {
 }
 
 /// Returns the line that explains why a server lost its leadership.
-pub fn cause(report: &Report, cause: &Cause) -> Text {
-    let leader = Text::verbatim(&cause.leader);
-    let what = &cause.line.meaning;
-    let place = line(report, cause.line.line);
+pub fn cause(report: &Report, leader: &str, cause: &Odd) -> Text {
+    let leader = Text::verbatim(leader);
+    let what = &cause.meaning;
+    let place = line(report, cause.line);
     text!("{leader} loses its leadership: {what} ({place}).", leader, what, place)
 }
 
-/// Returns the first of the elections that no server wins.
-pub fn leaderless(report: &Report, odd: &Odd) -> Text {
+/// Returns the sentence above a table that has only the latest leaders.
+pub fn omitted_leaders(count: usize) -> Text {
+    text!("Earlier leaders that are not listed: {n}. raftlab trace lists all of them.", n = count)
+}
+
+/// Returns the total time without a leader.
+pub fn total_gap(gap: Gap) -> Text {
+    text!("No leader for {time} in all.", time = gap.text())
+}
+
+/// Returns the meaning of a line, such as the first of the elections that no server wins.
+pub fn odd_line(report: &Report, odd: &Odd) -> Text {
     text!("{place}: {what}", place = line(report, odd.line), what = &odd.meaning)
 }
 

@@ -8,8 +8,9 @@ use leptos::web_sys::{Event, File, HtmlInputElement};
 use raft_sim_traces as foreign_traces;
 
 use super::desk::TraceDesk;
+use super::leaders_view::TraceLeaders;
 use super::replay_view::TraceReplay;
-use super::report_view::{KnownProblems, TraceFindings, TraceLeaders, TraceVerdict};
+use super::report_view::{KnownProblems, TraceFindings, TraceVerdict};
 use super::{Walk, text as texts};
 use crate::components::modal::Modal;
 use crate::dom::fields::{Labelled, PasteField};
@@ -43,7 +44,12 @@ pub fn TraceDialog() -> impl IntoView {
     let page = use_page();
     page.pause_behind_dialog();
     let desk = TraceDesk::new(page);
-    desk.open_files(page.state::<DroppedLogs>().0.take());
+    let dropped = page.state::<DroppedLogs>().0.take();
+    if dropped.is_empty() {
+        desk.reopen();
+    } else {
+        desk.open_files(dropped);
+    }
 
     let problems = move || {
         let problems = desk.problems.get();

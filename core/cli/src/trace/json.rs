@@ -3,7 +3,7 @@
 use raft_sim_traces::{Failure, Finding, Gap, LeaderInterval, Leadership, Loss, Report, Sighting};
 use serde_json::{Value, json};
 
-use super::{gaps, location, reason_text, sighting_location};
+use super::{location, sighting_location};
 use crate::log_advice;
 
 pub(super) fn report_json(report: &Report, sightings: &[Sighting]) -> Value {
@@ -55,7 +55,7 @@ fn sighting_json(report: &Report, sighting: &Sighting) -> Value {
 }
 
 fn group_json(report: &Report, group: &Leadership) -> Value {
-    let total_gap = gaps(report, group).reduce(Gap::plus).unwrap_or(Gap::Exact(Default::default()));
+    let total_gap = report.gaps(group).reduce(Gap::plus).unwrap_or(Gap::Exact(Default::default()));
     json!({
         "group": group.group,
         "servers": group.servers,
@@ -74,7 +74,7 @@ fn interval_json(report: &Report, interval: &LeaderInterval) -> Value {
         "from": interval.from.to_string(),
         "to": interval.lost.map(|(at, _)| at.to_string()),
         "cause": interval.lost.map(|(_, loss)| cause(loss)),
-        "reason": ending.map(|ending| reason_text(ending.reason)),
+        "reason": ending.map(|ending| ending.reason.text().to_string()),
         "withoutLeader": gap.map(|gap| gap.least().0),
         "withoutLeaderIs": gap.map(certainty),
         "line": location(report, interval.line),

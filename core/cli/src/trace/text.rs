@@ -3,18 +3,15 @@
 use std::io::{self, Write};
 
 use raft_sim_engine::share_link::{View, encode};
-use raft_sim_traces::{Cause, Failure, Finding, Format, Gap, LeaderInterval, Leadership, Report, Sighting};
+use raft_sim_traces::{Failure, Finding, Format, Gap, LeaderInterval, Leadership, MOST_TABLES, Report, Sighting};
 
-use super::{gaps, location, reason_text, sighting_location};
+use super::{location, sighting_location};
 use crate::log_advice;
 use crate::output::count;
 use crate::suite::shell_word;
 
 /// The most lost leaders that are explained before the result. The table of leaders has all of them.
 const MAX_CAUSES: usize = 3;
-
-/// The most Raft groups that get a table of leaders.
-const MAX_GROUPS: usize = 5;
 
 const TIMESTAMP_WIDTH: usize = 23;
 
@@ -31,7 +28,7 @@ pub(super) fn print(report: &Report, sightings: &[Sighting], files: &[String], o
         writeln!(out, "note: {note}")?;
     }
 
-    for group in report.leadership.iter().take(MAX_GROUPS) {
+    for group in report.leadership.iter().take(MOST_TABLES) {
         print_leaders(report, group, out)?;
     }
     if let Some(scenario) = report.rerun() {
@@ -109,7 +106,7 @@ fn looks_healthy(report: &Report, sightings: &[Sighting]) -> bool {
 
 /// Prints why the cluster lost its leaders, each with the line that shows the cause, and elections without a winner.
 fn print_causes(report: &Report, out: &mut impl Write) -> io::Result<()> {
-    for Cause { leader, term, line } in report.causes.iter().take(MAX_CAUSES) {
+    for (LeaderInterval { leader, term, .. }, line) in report.causes().take(MAX_CAUSES) {
         let term = term.map(|term| format!(" in term {term}")).unwrap_or_default();
         writeln!(out, "{}: {leader} loses its leadership{term}: {}", location(report, line.line), line.meaning)?;
     }
@@ -150,11 +147,12 @@ fn print_leaders(report: &Report, group: &Leadership, out: &mut impl Write) -> i
         writeln!(out, "{}", row([&term, &interval.leader, &from, &to, &ending_text(report, interval)]))?;
     }
 
-    if let Some((lost, _)) = group.leaders.last().and_then(|interval| interval.lost) {
-        writeln!(out, "The log shows no leader from {lost} to its end.")?;
+    // Another server can have won without a line in these logs.
+    if group.leaders.last().is_some_and(|interval| interval.lost.is_some()) {
+        writeln!(out, "No line names a later leader.")?;
     }
-    if let Some(sum) = gaps(report, group).reduce(Gap::plus) {
-        writeln!(out, "No leader for {} in all, {}.", sum.text(), count(gaps(report, group).count() as u64, "time"))?;
+    if let Some(sum) = report.gaps(group).reduce(Gap::plus) {
+        writeln!(out, "No leader for {} in all, {}.", sum.text(), count(report.gaps(group).count() as u64, "time"))?;
     }
     Ok(())
 }
@@ -163,5 +161,5 @@ fn print_leaders(report: &Report, group: &Leadership, out: &mut impl Write) -> i
 fn ending_text(report: &Report, interval: &LeaderInterval) -> String {
     let Some(ending) = report.ending(interval) else { return String::new() };
     let gap = ending.gap.map(|gap| format!("{} ", gap.text())).unwrap_or_default();
-    format!("{gap}({})", reason_text(ending.reason))
+    format!("{gap}({})", ending.reason.text())
 }

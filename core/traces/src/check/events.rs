@@ -40,7 +40,8 @@ impl ServerAtLine<'_> {
             Event::Restart => self.restart(Change::Restarts),
             Event::EntriesHidden => self.check.ignore_entries(),
             Event::Follows => self.follow(),
-            Event::Mentions(_) | Event::Campaigns(_) | Event::NoLeader | Event::Led { .. } | Event::OneCluster => {}
+            Event::Mentions(_) | Event::Campaigns(_) | Event::OneCluster => {}
+            Event::Announced | Event::NoLeader | Event::Led { .. } => {}
         }
     }
 
@@ -388,11 +389,7 @@ impl ServerAtLine<'_> {
         let Self { line, id, .. } = *self;
         let first = *self.check.applied.entry(index).or_insert(AppliedEntry { by: id, line, term });
         if first.term != term {
-            let clash = Clash::OtherCommit { index, server: id, term, first: first.by, before: first.term };
-            self.report(Some(first.line), clash, None);
-            if let Some(finding) = self.check.pending.last_mut() {
-                finding.is_proven = true;
-            }
+            self.report_proven(first, Position { term, index });
         } else if self.server().log.term(index).is_some_and(|stored| stored != term) {
             // The line on which the server replaced the entry is missing.
             self.check.gaps.entry(id).or_insert(line);
@@ -413,7 +410,34 @@ impl ServerAtLine<'_> {
         }
     }
 
+    /// Compares the last entry of a snapshot, which is committed, with the other committed entries at its index.
+    fn compare_snapshot(&mut self, last: Position) {
+        let Self { line, id, .. } = *self;
+        let Position { index, term } = last;
+        let first = *self.check.snapshots.entry(index).or_insert(AppliedEntry { by: id, line, term });
+        if first.term != term {
+            return self.report_proven(first, last);
+        }
+
+        let committed = self.check.checker.committed_term(index).zip(self.check.committed.get(&index).copied());
+        if let Some((before, (first, first_line))) = committed
+            && before != term
+        {
+            self.report(Some(first_line), Clash::OtherCommit { index, server: id, term, first, before }, None);
+        }
+    }
+
+    /// Reports an entry that contradicts the first one at its index. Both lines have the term, so they prove it.
+    fn report_proven(&mut self, first: AppliedEntry, Position { index, term }: Position) {
+        let clash = Clash::OtherCommit { index, server: self.id, term, first: first.by, before: first.term };
+        self.report(Some(first.line), clash, None);
+        if let Some(finding) = self.check.pending.last_mut() {
+            finding.is_proven = true;
+        }
+    }
+
     fn snapshot(&mut self, last: Position) {
+        self.compare_snapshot(last);
         if last.index <= self.server().log.base().index {
             return;
         }

@@ -17,13 +17,18 @@ use crate::{Event, Fact, Gap, Reason};
 impl Reign<'_> {
     /// Returns the latest time at which the leader was lost, and the time from then until the `next` leader.
     pub(super) fn outage(&self, lost: LossTime, reason: Reason, next: &Fact) -> (Moment, Gap) {
-        let has_setback = self.reader.is_setback(lost.file, lost.at) || self.reader.is_setback(next.file, next.at);
-        if lost.at == Moment::UNKNOWN || has_setback || !self.shows_election_of(next) {
+        let has_setback = self.reader.has_setback(lost.part, lost.at, next.at)
+            || self.reader.known_time(next.part, next.at) == Moment::UNKNOWN;
+        if lost.at == Moment::UNKNOWN
+            || has_setback
+            || !self.shows_election_of(next)
+            || !self.rules_out_leader_before(next)
+        {
             return (lost.at, Gap::Unknown);
         }
 
         let measured = next.at.0 - lost.at.0;
-        let error = lost.slack + self.clock_error(lost.file, next.file);
+        let error = lost.slack + self.clock_error(lost.part, next.part);
         if lost.is_exact && error + next.slack <= TOLERANCE {
             return (lost.at, Gap::Exact(whole_millis(measured)));
         }
@@ -59,20 +64,26 @@ impl Reign<'_> {
         vote.server != self.start.server && has_timers && !own.any(Fact::is_stop)
     }
 
-    /// Returns true if the log shows when the next leader won, and each term before it. A server that was cut off hears
-    /// of a leader late, and an excerpt can lack leaders.
+    /// Returns true if the log shows when the next leader won. A server that was cut off hears of a leader late.
     fn shows_election_of(&self, next: &Fact) -> bool {
         let near = self.facts_between(next.at.0 - SECOND, next.at.0 + SECOND);
-        let shows_win = near.iter().any(|fact| match fact.event {
+        near.iter().any(|fact| match fact.event {
             Event::Vote(term, candidate) => term == next.term() && candidate == next.server,
             Event::Leads(_) => fact.server == next.server && fact.basis.is_in_order(),
             _ => false,
-        });
+        })
+    }
 
-        let term_of = |fact: &Fact| if let Event::Campaigns(term) = fact.event { term } else { fact.term() };
-        let logged_terms: BTreeSet<Term> = self.facts_until(next.at.0).map(term_of).collect();
+    /// Returns true if no other server can have led before the next leader. An excerpt can lack whole terms, and the
+    /// log of one server can lack the leaders among the others.
+    fn rules_out_leader_before(&self, next: &Fact) -> bool {
+        if self.start.term() == Term(0) || next.term() == Term(0) {
+            return self.shows_every_leader;
+        }
+
+        let logged_terms: BTreeSet<Term> = self.facts_until(next.at.0).map(Fact::named_term).collect();
         let mut terms_between = self.start.term().0 + 1..next.term().0;
-        shows_win && terms_between.all(|term| logged_terms.contains(&Term(term)))
+        terms_between.all(|term| self.shows_every_leader && logged_terms.contains(&Term(term)))
     }
 }
 

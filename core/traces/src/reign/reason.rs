@@ -7,6 +7,8 @@
 
 use alloc::collections::BTreeMap;
 
+use raft_core::Term;
+
 use super::{LossTime, Reign, TOLERANCE, between};
 use crate::problems::Sign;
 use crate::signals::{ProbeReport, Signal};
@@ -40,7 +42,7 @@ pub(super) fn explain(reign: &Reign, evidence: &Fact) -> Explanation {
         end: evidence.at.0,
         latest_end: evidence.at.0 + evidence.slack + TOLERANCE,
         timeout: reign.reader.server_log.timers.election_timeout(),
-        lost: LossTime { at: evidence.at, slack: evidence.slack, file: evidence.file, is_exact: false },
+        lost: LossTime { at: evidence.at, slack: evidence.slack, part: evidence.part, is_exact: false },
     };
 
     // These reasons have their own time of the loss.
@@ -56,8 +58,8 @@ pub(super) fn explain(reign: &Reign, evidence: &Fact) -> Explanation {
 
     // For the other reasons, the leader was lost when its connections closed.
     let closed = search.last_closed_connection();
-    if let Some(closed @ &Signal { at, slack, file, .. }) = closed {
-        search.lost = LossTime { at, slack, file, is_exact: !search.has_timed_out(closed) };
+    if let Some(closed @ &Signal { at, slack, part, .. }) = closed {
+        search.lost = LossTime { at, slack, part, is_exact: !search.has_timed_out(closed) };
     }
     if let Some(stop) = stop {
         return search.conclude(Reason::Stopped, Odd::of(stop));
@@ -97,8 +99,8 @@ impl<'a> Search<'a> {
     fn transfer(&self, stop: Option<&Signal>) -> Option<Explanation> {
         // With whole seconds, the transfer that began this leadership can seem to follow its start.
         let is_new = |signal: &&Signal| self.reign.is_by_leader(signal) || signal.at.0 > self.reign.latest_start();
-        let transfer =
-            self.reign.signals(Sign::Transfer, self.end - self.timeout - SECOND, self.latest_end).find(is_new)?;
+        let mut attempts = self.reign.signals(Sign::Transfer, self.end - self.timeout - SECOND, self.latest_end);
+        let transfer = attempts.find(|attempt| is_new(attempt) && self.has_succeeded(attempt))?;
 
         let (reason, cause) = match stop {
             Some(stop) => {
@@ -108,6 +110,14 @@ impl<'a> Search<'a> {
             None => (Reason::Transfer, Odd::of(transfer)),
         };
         Some(Explanation { reason, cause: Some(cause), lost: LossTime { is_exact: true, ..self.lost } })
+    }
+
+    /// Returns true if the server that was to take over has won the next term, before the leader gave up.
+    fn has_succeeded(&self, transfer: &Signal) -> bool {
+        let Reign { start, next: Some(next), reader, .. } = self.reign else { return false };
+        let is_transferee = transfer.peer.as_ref().is_none_or(|peer| reader.names.known(peer) == Some(next.server));
+        let skips_terms = start.term() > Term(0) && next.term() > start.term().next();
+        is_transferee && next.server != start.server && !skips_terms && self.no_majority().is_none()
     }
 
     /// A leader that hangs writes its line when it runs again, which can be long after the election.
@@ -121,7 +131,7 @@ impl<'a> Search<'a> {
             // The start of the stall, but within the leadership. If the start moves back, the slack grows by as much.
             at: Moment(stall.began().min(self.end)).max(self.reign.start.at),
             slack: stall.slack + (stall.began() - self.end).max(0),
-            file: stall.file,
+            part: stall.part,
             is_exact: false,
         };
         Some(Explanation { reason: Reason::Slow, cause: Some(Odd::of(stall)), lost })
@@ -242,25 +252,34 @@ impl<'a> Search<'a> {
             reign.facts_until(step_down.at.0).filter(|fact| (next.line..step_down.line).contains(&fact.line));
         let knew_leader =
             meanwhile.any(|fact| fact.writer == step_down.writer && matches!(fact.event, Event::Leads(_)));
-        let delay = step_down.at.0 - next.at.0 - next.slack - reign.clock_error(step_down.file, next.file);
+        let delay = step_down.at.0 - next.at.0 - next.slack - reign.clock_error(step_down.part, next.part);
         if knew_leader || !self.is_long(delay) {
             return None;
         }
 
         // A clock that is ahead also looks like a delay, so this needs comparable clocks or a failed contact.
-        let is_real_delay = self.have_comparable_clocks(step_down, next) || self.is_missed_between(next, step_down);
+        let is_real_delay = self.clock_difference(next).is_some_and(|difference| self.is_long(delay - difference))
+            || self.log_start_together(step_down, next)
+            || self.is_missed_between(next, step_down);
         let meaning = text!("it steps down long after its successor has won, so it probably hung or was cut off");
         is_real_delay.then_some(Odd { at: step_down.at, line: step_down.line, meaning })
     }
 
-    /// Returns true if messages limit both clocks, or both writers logged the start of the leadership at the same time.
-    fn have_comparable_clocks(&self, one: &Fact, other: &Fact) -> bool {
-        let clocks = &self.reign.reader.clocks;
-        let has_limits = |fact: &Fact| clocks.get(fact.file).is_some_and(|clock| clock.uncertainty.is_some());
-        (one.file != other.file && has_limits(one) && has_limits(other))
-            || (one.writer != other.writer
-                && self.logs_start_on_time(one.writer)
-                && self.logs_start_on_time(other.writer))
+    /// Returns the difference between the clocks of the leader and its successor, as far as their time stamps show it.
+    /// The successor learned of the leader's term at about the time of its win.
+    fn clock_difference(&self, next: &Fact) -> Option<i64> {
+        let start = self.reign.start;
+        let near = self.reign.facts_between(start.at.0 - FAULT_WINDOW, start.at.0 + FAULT_WINDOW);
+        let in_term = near
+            .iter()
+            .find(|fact| fact.server == next.server && fact.basis.is_in_order() && fact.term() == start.term())?;
+        let difference = (start.at.0 - in_term.at.0).abs() - start.slack.max(in_term.slack);
+        (start.term() > Term(0)).then_some(difference.max(0))
+    }
+
+    /// Returns true if the writers of two lines logged the start of the leadership at the same time.
+    fn log_start_together(&self, one: &Fact, other: &Fact) -> bool {
+        one.writer != other.writer && self.logs_start_on_time(one.writer) && self.logs_start_on_time(other.writer)
     }
 
     fn logs_start_on_time(&self, writer: usize) -> bool {

@@ -5,7 +5,7 @@ use raft_sim_scenario::format as text_of;
 use super::*;
 
 /// Returns a log of etcd for lines such as `01.500 b2 became leader at term 3`, which begin with their second.
-fn etcd(lines: &str) -> String {
+pub(super) fn etcd(lines: &str) -> String {
     let line = |line: &str| {
         let (second, message) = line.trim().split_once(' ').expect("a time and a message");
         format!("2026-03-02 10:00:{second} I | raft: {message}\n")
@@ -14,7 +14,7 @@ fn etcd(lines: &str) -> String {
 }
 
 /// Returns such a log of hashicorp/raft. `candidate 2`, `leader` and `follower` stand for the lines of these roles.
-fn hashicorp(server: u8, lines: &str) -> String {
+pub(super) fn hashicorp(server: u8, lines: &str) -> String {
     let line = |line: &str| {
         let (second, message) = line.trim().split_once(' ').expect("a time and a message");
         let message = match message.split_once(' ').unwrap_or((message, "")) {
@@ -29,7 +29,7 @@ fn hashicorp(server: u8, lines: &str) -> String {
 }
 
 /// Returns such a log of NATS. `leads`, `follows a`, `none`, `starts a` and `ready` stand for their lines.
-fn nats(lines: &str) -> String {
+pub(super) fn nats(lines: &str) -> String {
     let line = |line: &str| {
         let (second, message) = line.trim().split_once(' ').expect("a time and a message");
         let message = match message.split_once(' ').unwrap_or((message, "")) {
@@ -53,8 +53,15 @@ fn change(of_leader: &str, of_follower: &str) -> Report {
     merged(&[("a.log", &first), ("b.log", &second)])
 }
 
+/// Reads a log that has no event to check.
+fn refuse(reading: &mut Reading<&str>) {
+    while let Ok(is_complete) = reading.go_on(u64::MAX) {
+        assert!(!is_complete);
+    }
+}
+
 /// Returns the reason and the time without a leader after the first leader.
-fn ending(report: &Report) -> (Reason, String) {
+pub(super) fn ending(report: &Report) -> (Reason, String) {
     let ending = report.ending(&report.leadership[0].leaders[0]).expect("an end");
     (ending.reason, ending.gap.expect("a next leader").text().to_string())
 }
@@ -189,7 +196,7 @@ fn an_excerpt_without_terms_has_its_problems_with_count_first_line_and_peers() {
                slow fdatasync\n\
                {\"msg\":\"unhealthy\",\"remote-peer-id\":\"8e9e\",\"error\":\"connection refused\"}\n";
     let mut reading = Reading::new(log, None).expect("a log");
-    assert!(reading.go_on(u64::MAX).is_err(), "nothing was checked");
+    refuse(&mut reading);
     let seen: Vec<String> =
         reading.sightings().iter().map(|seen| format!("{}: {}", seen.line, seen.sentence())).collect();
     let refused = "2: a server cannot be reached: its port is closed (2 lines, about 91bc and 8e9e)";
@@ -310,7 +317,7 @@ fn a_leader_that_steps_down_late_was_not_reachable_unless_its_clock_may_be_ahead
 fn a_restart_and_an_initialisation_end_a_leadership_of_hashicorp_raft() {
     let cause = |lines: &str| {
         let log = hashicorp(1, &format!("00.000 candidate 2; 00.010 leader; {lines}; 09.000 follower"));
-        merged(&[("a.log", &log)]).causes.first().map(|cause| cause.line.meaning.to_string())
+        merged(&[("a.log", &log)]).causes().next().map(|(_, cause)| cause.meaning.to_string())
     };
     let loads = "08.990 initial configuration: index=1 servers=\"[{Suffrage:Voter ID:a Address:10.0.0.1:8300}]\"";
     assert_eq!(cause(""), None);
@@ -327,7 +334,7 @@ fn a_problem_is_not_about_its_messenger_or_about_a_list_of_members() {
         ("duplicate ID: need at least one voter in configuration: {[{Nonvoter b2 10.0.0.2:8300}]}", &[]),
     ] {
         let mut reading = Reading::new(line, None).expect("a log");
-        assert!(reading.go_on(u64::MAX).is_err(), "the line has no event");
+        refuse(&mut reading);
         assert_eq!(reading.sightings()[0].peers, peers, "{line}");
     }
 }
@@ -400,52 +407,63 @@ fn a_follower_of_hashicorp_raft_is_one_peer_under_its_id_and_its_address() {
 #[test]
 fn a_line_that_shows_a_problem_in_two_ways_counts_once() {
     let mut reading = Reading::new("panic: open /etc/a.pem: permission denied", None).expect("a log");
-    assert!(reading.go_on(u64::MAX).is_err(), "the line has no event");
+    refuse(&mut reading);
     let first = &reading.sightings()[0];
     assert_eq!((first.problem.name, first.count), ("permissions", 1));
 }
 
 #[test]
-fn logs_that_follow_one_another_in_one_file_have_the_leaders_of_separate_files() {
-    let leaders = |report: Report| -> Vec<_> {
-        report.leadership[0].leaders.iter().map(|reign| (reign.from, reign.lost, report.ending(reign))).collect()
-    };
-    let pod = |name: &str, log: &str| log.lines().map(|line| format!("[pod/{name}/db] {line}\n")).collect::<String>();
-    let of_nats = [
-        nats("10 starts a; 11 leads; 15 starts a; 15 ready; 21 follows b"),
-        nats("10 starts b; 12 follows a; 20 leads"),
-    ];
-    let of_etcd = [
-        etcd(
-            "01.000 a1 became leader at term 2; 35.000 etcdserver: restarting member a1 in cluster c7c7 at commit index 9",
-        ),
-        etcd(
-            "28.500 lost the TCP streaming connection with peer a1; 30.000 b2 became candidate at term 3; 30.010 b2 became leader at term 3",
-        ),
-    ];
-    let apart = |[a, b]: &[String; 2]| leaders(merged(&[("a.log", a), ("b.log", b)]));
-    for logs in [&of_nats, &of_etcd] {
-        assert_eq!(leaders(merged(&[("all.log", &(pod("a", &logs[0]) + &pod("b", &logs[1])))])), apart(logs));
+fn a_transfer_is_the_reason_only_if_it_succeeds() {
+    let gives_up = "29.900 a1 stepped down to follower since quorum is not active; 29.900 a1 became follower at term 2";
+    let stops = "29.000 received terminated signal, shutting down";
+    let to = |server: &str| format!("29.001 a1 [term 2] starts to transfer leadership to {server}");
+    for (of_leader, reason) in [
+        (to("b2"), Reason::Transfer),
+        (to("c3"), Reason::Unknown),
+        (format!("{}; {gives_up}", to("b2")), Reason::NoMajority),
+        (format!("{stops}; {}", to("c3")), Reason::Stopped),
+    ] {
+        assert_eq!(ending(&change(&of_leader, "")).0, reason, "{of_leader}");
     }
-    assert_eq!(leaders(merged(&[("all.log", &of_nats.concat())])), apart(&of_nats));
-
-    // Without a name, a clock that was set back looks the same.
-    let report = merged(&[("all.log", &of_etcd.concat())]);
-    assert_eq!(ending(&report).1, "an unknown time");
-    assert!(report.notes[0].starts_with("The time goes back on line 4"), "{:?}", report.notes);
 }
 
 #[test]
-fn a_log_with_the_newest_line_first_gets_a_note() {
-    let log = hashicorp(2, "01.000 candidate 7; 02.000 leader; 10.000 follower; 11.000 candidate 8; 13.000 leader");
-    let reversed: String = log.split_inclusive('\n').rev().collect();
-    let has_note = |log| merged(&[("a.log", log)]).notes.iter().any(|note| note.contains("Reverse the lines"));
-    assert_eq!([has_note(&log), has_note(&reversed)], [false, true]);
+fn leaders_with_and_without_terms_are_in_one_table() {
+    let names = |lines: &str| {
+        let report = merged(&[("a.log", &hashicorp(1, lines).replace("storage.raft", "agent.server.raft"))]);
+        let rows = leaders(&report).into_iter().map(|row| row.split([' ', ':']).take(2).collect::<Vec<_>>().join(" "));
+        rows.collect::<Vec<_>>().join(", ")
+    };
+    let named = |second: &str, name: &str| format!("{second} agent.server: New leader elected: payload={name}");
+    let wins = format!("01.000 candidate 4; 01.100 leader; {}; 10.000 follower", named("01.200", "east"));
 
-    // Three logs that follow one another, each with small steps.
-    let quick = |id| hashicorp(id, &format!("01.000 candidate {id}; 01.150 leader; 01.300 follower; 01.450 follower"));
-    let joined = [quick(1), quick(2), quick(3)].concat();
-    assert!(!has_note(&joined));
+    assert_eq!(names("01.000 leader; 05.000 follower; 09.000 leader"), "? 10.0.0.1, ? 10.0.0.1");
+    assert_eq!(names("01.000 leader; 05.000 follower; 08.000 candidate 9; 09.000 leader"), "? 10.0.0.1, 9 10.0.0.1");
+    assert_eq!(names(&format!("{wins}; {}", named("15.000", "west"))), "4 10.0.0.1, ? west");
+    // The news of its own win comes back late.
+    assert_eq!(names(&format!("{wins}; {}", named("10.100", "east"))), "4 10.0.0.1");
+}
+
+#[test]
+fn the_log_of_one_server_shows_no_outage_in_which_another_may_have_led() {
+    let gap = |then: &str| {
+        let log = hashicorp(1, &format!("00.000 candidate 2; 00.010 leader; 05.000 follower; {then}"));
+        ending(&merged(&[("a.log", &log)])).1
+    };
+    assert_eq!(gap("50.000 candidate 3; 50.000 leader"), "at least 44.999s");
+    assert_eq!(gap("06.000 candidate 3; 06.010 follower; 50.000 candidate 4; 50.000 leader"), "an unknown time");
+    assert_eq!(gap("50.000 leader"), "an unknown time");
+}
+
+#[test]
+fn a_line_among_those_of_several_servers_is_the_leaders_only_if_it_says_so() {
+    let reason = |line: &str| {
+        let log = format!("00.000 a1 became leader at term 2; {line}; 30.000 b2 became leader at term 3");
+        ending(&merged(&[("all.log", &etcd(&log))])).0
+    };
+    assert_eq!(reason("29.000 wal: sync duration of 1.4s"), Reason::Unknown);
+    assert_eq!(reason(r#"29.000 wal: sync duration of 1.4s {"local-member-id":"b2"}"#), Reason::Unknown);
+    assert_eq!(reason(r#"29.000 wal: sync duration of 1.4s {"local-member-id":"a1"}"#), Reason::Slow);
 }
 
 #[test]
