@@ -157,3 +157,27 @@ fn the_steps_to_a_new_leader_get_past_voters_that_trust_the_old_one() {
     assert!(why(start, "why is S3 not the leader?").contains("[transfer to S3]"));
     assert!(why(&format!("{start} crash S1\nafter 30ms"), "why is S3 not the leader?").contains("achieve this"));
 }
+
+#[test]
+fn the_network_is_blamed_only_for_a_message_that_it_lost() {
+    let start =
+        "servers 3\nset fsync 40ms\nset election-timeout 1s..2s\nat 0ms crash S3\ntimeout S1\nwhen S2 vote = S1";
+    for (then, cause) in [
+        ("crash S2\nrestart S2", "S2 crashed before answering the request of S1"),
+        ("set loss 100%\nafter 100ms set loss 0%", "the network lost S1's messages to or from S2"),
+    ] {
+        let said = why(&format!("{start}\n{then}\nafter 200ms expect no leader"), "why is S1 not the leader?");
+        assert!(said.contains(cause), "{said}");
+    }
+
+    let said = raftlab(&["why", "#demo=learner-never-votes", "why is there no leader?"], "").out;
+    assert!(said.contains("S3 has not answered, and does not know that it is a voter"), "{said}");
+}
+
+#[test]
+fn each_of_two_leaders_in_a_term_appends_its_own_write() {
+    let lines = "servers 3\nclients 2\nrule majority = 1\nat 0ms partition S1 | S2 | S3\ntimeout S1\ntimeout S2\n\
+                 after 10ms write a=1 to S1\nafter 40ms write b=2 to S2 by C2\nafter 40ms mark end";
+    let said = why(lines, "what happened to entry 2@1?");
+    assert!(said.contains("S1 appends a=1 as entry 2") && said.contains("S2 appends b=2 as entry 2"), "{said}");
+}

@@ -3,8 +3,8 @@
 //! Each missing vote has an [`Obstacle`], and a [`Shortfall`] names those that cost the majority. A *fault* is an
 //! obstacle that lasts until somebody repairs it, such as a crash or a cut. `view` is always the candidate's state.
 
-use raft_core::{Envelope, Message, Note, RoleName, ServerId, StepDown, View, VoteRefusal};
-use raft_sim_engine::world::event_log::What;
+use raft_core::{Envelope, Message, Note, RoleName, ServerId, StepDown, Time, View, VoteRefusal};
+use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
@@ -13,6 +13,7 @@ use raft_sim_scenario::text::Text;
 use super::obstacle::{Obstacle, Shortfall};
 use super::server::has_not_heard_of;
 use super::{Claim, Inspector, Reason};
+use crate::facts::links::loss_in_flight;
 use crate::facts::votes::{accepts_log, vote_in};
 
 /// The recorded end of a request for a vote or pre-vote: it was granted, refused, ignored or lost.
@@ -149,7 +150,7 @@ impl Inspector<'_> {
             // A newer log outlasts the recorded reason, because it also costs the vote in later terms.
             return if accepts_log(self.world, voter, view.id) { fate } else { Some(Obstacle::NewerLog) };
         }
-        self.lasting_refusal(view, voter).or_else(|| self.campaign_obstacle(view, host, request, fate))
+        self.lasting_refusal(view, voter).or_else(|| self.campaign_obstacle(view, host, request, fate, start))
     }
 
     /// Returns the obstacle of a voter that is reachable and accepts the candidate's log. `request` is in flight now,
@@ -160,6 +161,7 @@ impl Inspector<'_> {
         voter: &Server,
         request: Option<&Flight>,
         fate: Option<Obstacle>,
+        start: usize,
     ) -> Option<Obstacle> {
         // This voter has never seen the request, so what it has done since is not the reason.
         if request.is_none() && matches!(fate, Some(Obstacle::Lost | Obstacle::Missed)) {
@@ -180,10 +182,46 @@ impl Inspector<'_> {
             (None, None) if self.world.server(view.id)?.is_writing() && view.role == RoleName::Candidate => {
                 Obstacle::OwnDisk
             }
-            // Nothing is in flight and nobody has refused, so the request or the vote must be lost.
-            (None, None | Some(GRANTED)) => Obstacle::Lost,
+            (None, None | Some(GRANTED)) => self.unanswered(view.id, voter, start),
             (None, Some(obstacle)) => obstacle,
         })
+    }
+
+    /// Returns the reason why a voter has neither refused nor has a message on its way, since the record `start`.
+    fn unanswered(&self, candidate: ServerId, voter: &Server, start: usize) -> Obstacle {
+        let there = (Place::Server(candidate), Place::Server(voter.id));
+        let is_request = |trip: &Trip| {
+            (trip.from, trip.to) == there && matches!(trip.kind, MessageKind::Vote | MessageKind::PreVote)
+        };
+        let is_reply = |trip: &Trip| {
+            (trip.to, trip.from) == there && matches!(trip.kind, MessageKind::VoteReply | MessageKind::PreVoteReply)
+        };
+
+        let began = self.records.get(start).map_or(Time::ZERO, |record| record.at);
+        let is_own = |trip: &Trip| trip.sent >= began && (is_request(trip) || is_reply(trip));
+        let events = self.records[start..].iter().map(|record| &record.what);
+        let recorded_loss = events.clone().rev().find_map(|what| match what {
+            What::Lost(trip, loss) if is_own(trip) => Some(*loss),
+            _ => None,
+        });
+        let own_flights = self.flights.iter().filter(|flight| is_own(&flight.trip()));
+        if let Some(loss) = own_flights.filter_map(|flight| loss_in_flight(self.world, flight)).next().or(recorded_loss)
+        {
+            return Obstacle::of_loss(loss);
+        }
+
+        let is_arrival = |what: &&What| match what {
+            What::Arrived(trip) | What::Waits(trip) | What::WaitsForDisk(trip) => is_request(trip),
+            _ => false,
+        };
+        let mut since_arrival = events.skip_while(|what| !is_arrival(what));
+        if since_arrival.any(|what| matches!(what, What::Crashed(id, _) if *id == voter.id)) {
+            Obstacle::CrashedFirst
+        } else if voter.view().is_some_and(|view| !view.members.votes(voter.id)) {
+            Obstacle::UnawareVoter
+        } else {
+            Obstacle::Silent
+        }
     }
 
     fn vote_request_in_flight(&self, view: &View<'_>, voter: ServerId) -> Option<&Flight> {

@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use raft_core::{Index, Note, Payload, Position, ServerId};
-use raft_sim_engine::checks::safety::Conflict;
+use raft_sim_engine::checks::safety::{Conflict, Violation};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::{Request, Sessions};
 use raft_sim_engine::world::node_host::Server;
@@ -280,6 +280,33 @@ impl Inspector<'_> {
     pub(super) fn request_in(&self, entry: Position) -> Option<Request> {
         match self.world.checker().created_payload(entry)? {
             Payload::Command(command) => Request::decode(command),
+            _ => None,
+        }
+    }
+
+    /// Returns the request that a leader appends in a record. Two leaders of one term can append different ones at one
+    /// position. The checker keeps only the first of them, so a later one is known only while its leader has it.
+    pub(super) fn appended_request(&self, record_index: usize) -> Option<Request> {
+        let What::Decided(leader, Note::AppendsCommand { at }) = self.records[record_index].what else { return None };
+        let is_disputed = |violation: &Violation| matches!(violation.clash, Conflict::LogsDisagree { .. });
+        if !self.world.checker().violations().iter().any(is_disputed) {
+            return self.request_in(at);
+        }
+
+        let mut creations = self.creations_of(at);
+        if creations.next() == Some(record_index) && self.has_all_records && self.initial_holders(at).is_empty() {
+            return self.request_in(at);
+        }
+
+        // The leader can have lost its entry, and got the other one since.
+        let entry = self.world.server(leader)?.log().entry(at.index).filter(|entry| entry.term == at.term)?;
+        let has_replaced_it = self.records[record_index + 1..].iter().any(|record| match record.what {
+            What::Decided(id, Note::Stores { first, last }) => id == leader && (first..=last).contains(&at.index),
+            What::Decided(id, Note::AppendsCommand { at: again }) => id == leader && again == at,
+            _ => false,
+        });
+        match &entry.payload {
+            Payload::Command(command) if !has_replaced_it => Request::decode(command),
             _ => None,
         }
     }

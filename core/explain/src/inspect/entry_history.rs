@@ -15,7 +15,7 @@ use super::Inspector;
 impl Inspector<'_> {
     /// Returns the indexes of the records about an entry, in order.
     pub(super) fn events_of_entry(&self, entry: Position) -> Vec<usize> {
-        let creation = self.creation_of(entry);
+        let creation = self.creations_of(entry).next();
         if creation.is_none() && !self.has_existed(entry) && self.initial_holders(entry).is_empty() {
             return Vec::new();
         }
@@ -53,6 +53,12 @@ impl Inspector<'_> {
     /// Returns the index of the record in which a leader appends an entry.
     pub(super) fn creation_of(&self, entry: Position) -> Option<usize> {
         self.last_record(&|what| appended(what).is_some_and(|(_, at)| at == entry))
+    }
+
+    /// Returns all such records. There are several if a term has had two leaders, or a crash has undone an append.
+    pub(super) fn creations_of(&self, entry: Position) -> impl Iterator<Item = usize> {
+        (0..self.records.len())
+            .filter(move |index| appended(&self.records[*index].what).is_some_and(|(_, at)| at == entry))
     }
 
     /// Returns the servers whose logs have an entry at the start of the scenario.

@@ -324,7 +324,7 @@ impl Inspector<'_> {
             ),
             What::Asks { .. } => self.retry(record_index).unwrap_or_else(|| line(record).text),
             What::Decided(leader, Note::AppendsCommand { at }) => {
-                let sentence = match self.request_in(*at) {
+                let sentence = match self.appended_request(record_index) {
                     Some(request) => text!(
                         "{leader} appends {request} as entry {index}.",
                         leader,

@@ -35,6 +35,12 @@ pub(super) enum Obstacle {
     NewerTerm,
     HearsLeader,
     VotedForOther,
+    /// The voter got the request, and crashed before its reply left.
+    CrashedFirst,
+    /// The voter has not answered, and takes itself for a learner or a stranger.
+    UnawareVoter,
+    /// The voter has not answered, and no record says why.
+    Silent,
     /// The voter was down or cut off when a message was due.
     Missed,
     Lost,
@@ -142,6 +148,14 @@ impl Obstacle {
             Obstacle::NewerTerm => text!("a newer term has begun on {others}", others),
             Obstacle::HearsLeader => text!("{others} still trusted a leader when {server} asked", others, server),
             Obstacle::VotedForOther => text!("{others} already voted for another candidate", others),
+            Obstacle::CrashedFirst => {
+                text!("{others} crashed before answering the request of {server}", others, server)
+            }
+            Obstacle::UnawareVoter if is_one => {
+                text!("{others} has not answered, and does not know that it is a voter", others)
+            }
+            Obstacle::UnawareVoter => text!("{others} have not answered, and do not know that they are voters", others),
+            Obstacle::Silent => text!("no vote of {others} has arrived", others),
             Obstacle::Missed => {
                 text!("an earlier crash or cut stopped {server}'s messages to or from {others}", server, others)
             }

@@ -188,11 +188,12 @@ impl Inspector<'_> {
 
     /// Returns the recorded entries of a request, the oldest first.
     pub(super) fn entries_of_request(&self, client: ClientId, serial: u64) -> Vec<Position> {
-        let is_own = |entry| {
-            self.request_in(entry).is_some_and(|request| (request.client, request.serial) == (Some(client), serial))
+        let is_own = |record_index| {
+            let request = self.appended_request(record_index);
+            request.is_some_and(|request| (request.client, request.serial) == (Some(client), serial))
         };
-        Vec::from_iter(self.records.iter().filter_map(|record| match record.what {
-            What::Decided(_, Note::AppendsCommand { at }) if is_own(at) => Some(at),
+        Vec::from_iter(self.records.iter().enumerate().filter_map(|(record_index, record)| match record.what {
+            What::Decided(_, Note::AppendsCommand { at }) if is_own(record_index) => Some(at),
             _ => None,
         }))
     }
