@@ -2,7 +2,7 @@
 
 use raft_sim::formats::share_link::route::{Place, Route};
 use raft_sim::scenario::document::{Document, DocumentKind, PICTURE_PARTS, formatted};
-use raft_sim::scenario::{self, Class, tokens};
+use raft_sim::scenario::{self, Action, Class, tokens};
 use std::sync::Arc;
 
 use crate::language::{Chance, any_scenario, any_text, mangled};
@@ -136,6 +136,21 @@ fn through_link(place: Place) -> Document {
         other => panic!("{other:?}"),
     };
     Document::parse(&text).expect("a document")
+}
+
+#[test]
+fn a_caption_is_the_text_that_its_author_typed() {
+    for seed in 0..effort::runs(2_000) {
+        let chance = &mut Chance::new(seed);
+        let typed = if chance.one_in(4) { any_text(chance).to_owned() } else { any_misleading_text(chance) };
+        let start = chance.pick(&["at 1s ", "when leader\n  ", "when S1 log = 1\n  "]);
+        let text = format!("raft 1\n{start}{} {typed}\n", chance.pick(&["stop", "note", "mark"]));
+
+        let document = through_link(Place::Text(formatted(&text).unwrap()));
+        let actions = document.scenario().unwrap().scenario.steps.remove(0).actions;
+        let is_typed = matches!(&actions[..], [Action::Stop { caption: own, .. } | Action::Note(own) | Action::Mark(own)] if *own == typed);
+        assert!(is_typed, "{text}{actions:?}");
+    }
 }
 
 #[test]

@@ -1,11 +1,15 @@
 //! A drawing means what it says: a reachable start is safe, and a write appends an entry.
 
+use std::collections::BTreeMap;
+
 use raft_core::{Index, ServerId, Term};
 use raft_sim::explore::Chance;
 use raft_sim::scenario::{Action, MAX_CLIENTS, Scenario, Who, format_action, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::World;
 use raft_sim::world::event_log::Trace;
+use raft_sim::world::free_client::free_client;
+use raft_sim_classroom::possible_logs::PastedQuestion;
 use raft_sim_classroom::whiteboard::{Cursor, Editor, Setup, SetupRole, read_write};
 use std::sync::Arc;
 
@@ -46,6 +50,21 @@ fn use_any_tool(start: &mut Setup, chance: &mut Chance) {
     }
 }
 
+/// Pastes the logs as a table, in which some servers have a term and a vote.
+fn paste_with_votes(start: &mut Setup, chance: &mut Chance) {
+    let mut table = String::new();
+    for row in &start.rows {
+        let terms: String = row.log.iter().map(|(term, _)| format!(" {term}")).collect();
+        let term = start.term_of(row).0.max(1) + chance.below(2);
+        let vote = format!(" term {term} vote {}", chance.pick(&start.rows).id);
+        table += &format!("{}:{terms}{}\n", row.id, if chance.once_in(3) { &vote } else { "" });
+    }
+
+    let mut question = PastedQuestion::read(&[&table]).unwrap_or_else(|error| panic!("{error}\n{table}"));
+    question.table.logs.no_op = start.has_no_op;
+    *start = Setup::of_table(&question.table);
+}
+
 /// Types the entries in any order, with other edits and reloads in between.
 fn draw_any_start(chance: &mut Chance) -> Author {
     let mut author = Author::new();
@@ -72,6 +91,13 @@ fn draw_any_start(chance: &mut Chance) -> Author {
         }
     }
 
+    if chance.once_in(4) {
+        paste_with_votes(&mut start, chance);
+        use_any_tool(&mut start, chance);
+    }
+    if chance.once_in(6) {
+        start.remove_server(chance.below(start.rows.len() as u64) as usize).unwrap();
+    }
     author.0.set_start(start);
     author
 }
@@ -86,9 +112,9 @@ fn any_move(world: &World, chance: &mut Chance) -> Action {
         return chance.pick(&[Action::Deliver, Action::Deliver, Action::Drop, Action::Duplicate])(message);
     }
 
-    let count = world.servers().len() as u64;
-    let server = 1 + chance.below(count);
-    let other = 1 + (server + chance.below(count - 1)) % count;
+    let mut ids = Vec::from_iter(world.ids().map(|id| id.0));
+    let server = ids.swap_remove(chance.below(ids.len() as u64) as usize);
+    let other = chance.pick(&ids);
     let leader = world.leader().unwrap_or(ServerId(1));
     let words = match chance.below(14) {
         0..=1 => format!("timeout S{server}"),
@@ -114,6 +140,7 @@ fn after_a_reachable_start_correct_raft_violates_no_property() {
     });
 
     let mut violations = Vec::new();
+    let mut cases: BTreeMap<&str, u64> = BTreeMap::new();
     for _ in 0..effort::runs(2_000) {
         let (seed, mut chance, author) = starts.next().unwrap();
         let scenario = Scenario { clients: MAX_CLIENTS, ..Scenario::clone(&author.0.story()) };
@@ -121,6 +148,18 @@ fn after_a_reachable_start_correct_raft_violates_no_property() {
         let mut start = World::new(&scenario, trace);
         for action in scenario.actions() {
             start.act(action, trace).unwrap();
+        }
+
+        let rows = author.0.start().unwrap().rows;
+        let has_typed_vote = rows.iter().any(|row| row.vote.is_some());
+        for (case, is_met) in [
+            ("a leader", start.leader().is_some()),
+            ("a commit mark", rows.iter().any(|row| row.commit > Some(Index(0)))),
+            ("a pasted vote", has_typed_vote),
+            ("added votes", !has_typed_vote && start.leader().is_none() && author.text().contains(" vote ")),
+            ("a removed server", rows.iter().zip(1..).any(|(row, number)| row.id != ServerId(number))),
+        ] {
+            *cases.entry(case).or_default() += u64::from(is_met);
         }
 
         // The first election decides most, so each server gets to start it.
@@ -141,34 +180,44 @@ fn after_a_reachable_start_correct_raft_violates_no_property() {
         }
     }
     assert!(violations.is_empty(), "{} starts, such as:\n{}", violations.len(), violations[0]);
+    assert!(!effort::is_thorough() || cases.values().all(|count| *count >= 20), "{cases:?}");
 }
 
-/// Presses *Write* as the page does: with an idle client, a new one, or else C1.
+/// Presses *Write* as the page does.
 fn press_write(author: &mut Author, leader: ServerId) -> bool {
     let timeline = author.here();
-    let clients = timeline.run().world().clients();
-    let idle = clients.iter().find(|client| client.waits_for().is_none() && client.wishes.is_empty());
-    let client = idle.map_or(clients.len() as u32 % MAX_CLIENTS + 1, |client| client.id.0);
-    author.act(&format!("write x=1 to {leader} by C{client}"))
+    let client = free_client(timeline.scenario(), timeline.run().world());
+    author.act(&format!("write x=1 to {leader}{}", client.map(|client| format!(" by {client}")).unwrap_or_default()))
 }
 
 fn make_any_edit(author: &mut Author, chance: &mut Chance) {
     let scenario = Scenario::clone(&author.0.story());
     let step = chance.below(scenario.steps.len() as u64 + 3) as usize;
     let row = chance.below(3) as usize;
-    match chance.below(10) {
+    match chance.below(12) {
         0..=1 => author.change_start(|start| match start.rows[row].log.len() {
             length @ 1.. if chance.below(4) == 0 => start.delete_from(row, length),
-            length => start.set_entry(row, length + 1, 1).unwrap(),
+            length => {
+                let term = start.rows[row].log.last().map_or(1, |(term, _)| term.0);
+                start.set_entry(row, length + 1, term).unwrap();
+            }
         }),
         2 if (Setup::steps_in(&scenario)..scenario.steps.len()).contains(&step) => author.0.remove_move(step).unwrap(),
         3..=4 => {
             author.look(step);
             author.act(chance.pick::<&str>(&["settle", "drop all", "timeout S2", "crash S3", "isolate S1"]));
         }
+        5 => author.0.undo(),
+        6 => {
+            // The old leader hears nothing of this election.
+            author.look(usize::MAX);
+            author.act("partition S1 | S2 S3\ntimeout S2\nsettle");
+        }
         _ => {
-            if let Some(leader) = author.look(step).run().world().leader() {
-                press_write(author, leader);
+            let timeline = author.look(step);
+            let leaders = Vec::from_iter(timeline.run().world().servers().iter().filter(|server| server.leads()));
+            if !leaders.is_empty() {
+                press_write(author, chance.pick(&leaders).id);
             }
         }
     }
@@ -196,16 +245,20 @@ fn first_lost_write(scenario: &Scenario) -> Option<(usize, usize)> {
 #[test]
 fn after_any_edit_a_write_on_a_leader_appends_an_entry_or_is_named_as_impossible() {
     let mut named = 0;
+    let mut two_leaders = 0;
     for seed in 0..effort::runs(2_000) {
         let chance = &mut Chance::new(seed);
         let mut author = Author::new();
         author.change_start(|start| {
-            start.set_entry(0, 1 + chance.below(7) as usize, 1).unwrap();
-            start.set_role(0, SetupRole::Leader);
+            let leader = chance.below(3) as usize;
+            start.set_entry(leader, 1 + chance.below(7) as usize, 1 + chance.below(3)).unwrap();
+            start.set_role(leader, SetupRole::Leader);
         });
 
-        for _ in 0..6 {
+        for _ in 0..8 {
             make_any_edit(&mut author, chance);
+            let end = author.look(usize::MAX);
+            two_leaders += usize::from(end.run().world().servers().iter().filter(|server| server.leads()).count() > 1);
             let Some((step, waiting)) = first_lost_write(&author.0.story()) else { continue };
 
             let text = author.text();
@@ -216,7 +269,7 @@ fn after_any_edit_a_write_on_a_leader_appends_an_entry_or_is_named_as_impossible
         }
     }
     if effort::is_thorough() {
-        assert!(named > 20, "{named}");
+        assert!(named > 20 && two_leaders > 20, "{named}, {two_leaders}");
     }
 }
 

@@ -10,6 +10,7 @@ use raft_core::{ServerId, Time};
 use raft_sim_classroom::whiteboard::has_bare_terms;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::free_client::free_client;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::why::Step;
@@ -161,7 +162,7 @@ impl Page {
     /// Sends a client's request.
     pub fn request(&self, operation: Operation, to: Option<ServerId>) -> bool {
         let is_write = matches!(operation, Operation::Set { .. });
-        let by = self.read(|playback| membership::free_client(playback.scenario(), playback.world()));
+        let by = self.read(|playback| free_client(playback.scenario(), playback.world()));
         let is_sent = self.act(Action::Request { operation, to: to.map(Who::Server), by });
         if !is_sent || !is_write {
             return is_sent;

@@ -1,14 +1,12 @@
-//! The choices that the page makes for the user who changes the cluster or sends a request. Plain data.
+//! The choices that the page makes for the user who changes the cluster. Plain data.
 
 use raft_core::{Index, NoChange, Note, ServerId};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::client::Client;
 use raft_sim_engine::world::event_log::{Trace, What};
-use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_explain::narration::line;
 use raft_sim_picture::moment::members;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, MAX_CLIENTS, MAX_SERVER_NUMBER, MAX_SERVERS, Scenario};
+use raft_sim_scenario::{Action, MAX_SERVER_NUMBER, MAX_SERVERS, Scenario};
 
 /// Returns the names of the servers that the run can still start.
 pub fn unused_names(scenario: &Scenario, world: &World) -> Vec<ServerId> {
@@ -48,36 +46,4 @@ pub fn rejection(world: &World, action: &Action) -> Option<Text> {
     let is_early = matches!(rejected.what, What::Decided(_, Note::RefusesChange { why: NoChange::TooEarly { .. } }));
     let advice = (is_early && !world.settings().no_op()).then(|| "Commit a write first.".into());
     Some(Text::sentences([line(&rejected).text].into_iter().chain(advice)))
-}
-
-/// Returns the client for a new request: an idle one, or else a new one. `None` means the default client C1, at which
-/// the request waits in line if necessary.
-pub fn free_client(scenario: &Scenario, world: &World) -> Option<ClientId> {
-    // A solution must keep its exercise's number of clients, and a program knows the clients from its start.
-    let can_add_client = scenario.goals.is_empty() && !scenario.programs.are_needed() && scenario.clients < MAX_CLIENTS;
-
-    let client = match idle_client(world) {
-        Some(idle) => idle.id,
-        None if can_add_client => ClientId(scenario.clients + 1),
-        None => return None,
-    };
-    if client == ClientId(1) { None } else { Some(client) }
-}
-
-/// Returns a running client with no open or queued request. It prefers one that knows the leader, because any other
-/// would first ask a follower, or wait for a server that is down.
-fn idle_client(world: &World) -> Option<&Client> {
-    let leader = world.leader();
-    let mut first_idle = None;
-    for client in world.clients() {
-        let is_idle = client.waits_for().is_none() && client.wishes.is_empty() && !client.is_paused();
-        if !is_idle {
-            continue;
-        }
-        if leader.is_some() && client.presumed_leader() == leader {
-            return Some(client);
-        }
-        first_idle = first_idle.or(Some(client));
-    }
-    first_idle
 }

@@ -22,6 +22,7 @@ pub(crate) mod message_summary;
 pub mod kv_store;
 pub mod kv_snapshot;
 pub mod client;
+pub mod free_client;
 pub mod clock_and_disk_faults;
 pub(crate) mod disk_writes;
 pub mod broken_rules;

@@ -1,6 +1,7 @@
 //! Tests of what the sandbox leaves out while nothing unusual happens. They look at each frame of a running picture.
 
 use raft_core::{ServerId, Time};
+use raft_sim_engine::world::free_client::free_client;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_picture::marks::{Colour, Mark, Subject};
 use raft_sim_picture::mentions::stressed;
@@ -8,7 +9,6 @@ use raft_sim_picture::motion::Motion;
 use raft_sim_picture::{Arrangement, Picture, View, picture};
 use raft_sim_scenario::{Action, MessageKind, Reconfiguration, Scenario, Who, parse};
 
-use crate::state::membership::free_client;
 use crate::state::playback::Playback;
 use crate::state::{first_run, scenarios};
 

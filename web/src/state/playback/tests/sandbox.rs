@@ -2,6 +2,7 @@
 
 use raft_core::{Index, ServerId, Time};
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::free_client::free_client;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_explore::Chance;
 use raft_sim_picture::marks::{Colour, Mark, Subject};
@@ -10,7 +11,7 @@ use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture, tex
 use raft_sim_scenario::{Action, Heal, Reconfiguration, Who};
 
 use crate::course::next_step::wall;
-use crate::state::membership::{free_client, next_server};
+use crate::state::membership::next_server;
 use crate::state::playback::Playback;
 use crate::state::scenarios;
 
