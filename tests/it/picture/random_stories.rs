@@ -11,7 +11,7 @@ use raft_sim::world::network::Flight;
 const ATTEMPTS: usize = 24;
 
 /// Each story has one line of each row.
-const SETTINGS: [&[&str]; 8] = [
+const SETTINGS: [&[&str]; 10] = [
     &["set latency 10ms", "set latency 5ms..25ms", "set latency 30ms"],
     &["", "set snapshot-every 2", "set snapshot-every 3"],
     &["", "", "set pre-vote on", "set check-quorum on"],
@@ -20,6 +20,14 @@ const SETTINGS: [&[&str]; 8] = [
     &["", "", "", "set loss 15%"],
     &["", "", "set election-timeout 900ms on S3"],
     &["", "", "", "", "", "", "", "set network manual"],
+    &["", "", "", "", "", "", "bug double-vote", "bug no-uptodate-check", "bug commit-old-term"],
+    &[
+        "",
+        "",
+        "",
+        "start S1 term 2 log 1 2\nstart S2 term 1 log 1 1 1",
+        "start S1 term 1 log 1:x=1 commit 1\nstart S2 term 1 log 1:x=1",
+    ],
 ];
 
 /// Returns the text of the story with a seed.
@@ -41,8 +49,8 @@ pub fn text(seed: u64) -> String {
 
         let Step { action, stop } = step(&mut chance, timeline.run().world());
         let line = format!("at {millis}ms {action}\n");
-        let parsed = parse(&[&*header, &line].concat()).unwrap_or_else(|error| panic!("{line}{error}"));
-        if timeline.act(parsed.scenario.steps[0].actions[0].clone()).is_ok() {
+        let parsed = parse(&[&*text, &line].concat()).unwrap_or_else(|error| panic!("{line}{error}"));
+        if timeline.act(parsed.scenario.steps.last().unwrap().actions[0].clone()).is_ok() {
             text += &[line, stop].concat();
         }
     }
@@ -69,7 +77,7 @@ fn step(chance: &mut Chance, world: &World) -> Step {
 
     let flights: Vec<&Flight> = world.flights().into_iter().filter(|flight| is_between_servers(flight)).collect();
     let is_manual = world.settings().network() == raft_sim::scenario::Network::Manual;
-    let choice = if is_manual && chance.once_in(2) { 0 } else { chance.below(29) };
+    let choice = if is_manual && chance.once_in(2) { 0 } else { chance.below(32) };
 
     let with_stop = |action| Step { action, stop: STOP.into() };
     let action = match choice {
@@ -97,6 +105,9 @@ fn step(chance: &mut Chance, world: &World) -> Step {
         19 | 20 => format!("remove {one} via {leader}"),
         21 => format!("clock {one} x0.5"),
         22 => format!("set never-leads on on {one}"),
+        23 => format!("add S{} via {leader}", ids.len() + 1),
+        24 => format!("read x from {one} by C{}", 1 + chance.below(4)),
+        25 => format!("transfer to {follower}"),
         _ => format!("write x={} to {leader} by C{}", chance.below(10), 1 + chance.below(4)),
     };
     if chance.once_in(5) { with_stop(action) } else { Step { action, stop: String::new() } }

@@ -96,7 +96,7 @@ fn actions(chance: &mut Chance, servers: u64, has_changes: bool, idle: &mut Idle
 
 /// A run that keeps its records.
 pub struct Played {
-    run: Run,
+    pub run: Run,
     trace: Trace,
     pub records: Vec<Record>,
 }

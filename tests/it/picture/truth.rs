@@ -85,7 +85,7 @@ fn check_moment(findings: &mut Findings, chance: &mut Chance, name: &str, played
         messages::check(findings, &case);
         facts::check_islands(findings, &case);
         if drawn.labels().iter().any(|(label, _)| label.name == "lag") {
-            bars::check(findings, case.world, &drawn);
+            bars::check(findings, played, &drawn);
         } else if view.arrangement != Arrangement::Ring {
             let ruler = logs::check(findings, &case);
             facts::check_under_logs(findings, &case, &ruler);

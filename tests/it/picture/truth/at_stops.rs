@@ -23,7 +23,9 @@ use crate::picture::{Findings, random_stories, roles};
 fn each_mark_at_a_stop_of_a_random_story_agrees_with_the_run_so_far() {
     let mut findings = Findings::default();
     for seed in 0..effort::runs(2_000) {
-        check_story(&mut findings, &format!("random_stories::text({seed})"), &random_stories::text(seed));
+        let has_diagram =
+            check_story(&mut findings, &format!("random_stories::text({seed})"), &random_stories::text(seed));
+        assert!(has_diagram, "seed {seed}");
     }
 
     #[rustfmt::skip]
@@ -33,6 +35,7 @@ fn each_mark_at_a_stop_of_a_random_story_agrees_with_the_run_so_far() {
         "only a recorded loss is called lost", "a message on a cut link ends at a cross", "a doomed message",
         "a message stays on its side of a wall", "a rail has the copies on the disks", "a rail has the votes",
         "a snapshot instead of a copy", "a term above a column is that of all logs", "a rim shrinks while its timer runs",
+        "a message that has changed a server has an arrow",
     ]);
 }
 
@@ -45,18 +48,21 @@ fn each_mark_at_a_stop_of_the_library_agrees_with_the_run_so_far() {
     findings.conclude(&["an open bar is its server's state", "a reply is drawn with its request"]);
 }
 
-fn check_story(findings: &mut Findings, name: &str, text: &str) {
+/// Returns false if the story is too long for a sequence diagram.
+fn check_story(findings: &mut Findings, name: &str, text: &str) -> bool {
     let story = Arc::new(parse(text).unwrap_or_else(|error| panic!("{name}: {error}")).scenario);
     let chronicle = Chronicle::of(&story);
 
     let mut walk = Walk::new(&story);
     let mut past = Past::starting_in(walk.world());
     let mut records = Vec::new();
+    let mut arrivals = diagrams::Arrivals::default();
     let mut delivered = None;
     while walk.next_stop().is_some()
         && let Some(step) = walk.next()
     {
         past.add(&step, walk.world());
+        arrivals.add(&step, walk.world());
         if !step.is_remark {
             delivered = delivered_by_hand(&story, &step);
         }
@@ -72,10 +78,16 @@ fn check_story(findings: &mut Findings, name: &str, text: &str) {
         if walk.world().protocol() == Protocol::Raft {
             roles::check_stop(findings, &walk, &records);
         }
-        if let Some(chronicle) = &chronicle {
-            diagrams::check_sequence(findings, chronicle, &walk, &records, &past);
+        // The diagram of such a story begins here.
+        if stop == 0 && story.opens_at_first_stop() {
+            arrivals = diagrams::Arrivals::default();
         }
+        if let Some(chronicle) = &chronicle {
+            diagrams::check_sequence(findings, chronicle, &walk, &records, &past, &arrivals);
+        }
+        arrivals.pass_stop();
     }
+    chronicle.is_some()
 }
 
 /// Checks the rows with room for all marks, and one more view.

@@ -9,6 +9,7 @@ use raft_sim_picture::marks::Subject;
 use raft_sim_picture::{Arrangement, Picture, View, picture};
 
 use super::super::{layout, reading};
+use super::past::Past;
 use super::{Findings, Played, SIZES};
 
 /// A follower falls far behind, an old leader keeps entries that never count, and the cluster is overloaded.
@@ -29,7 +30,7 @@ fn the_bars_of_a_heavy_load_are_true_legible_and_described() {
             let mut view = View::new(width, height, Arrangement::Rows);
             view.is_phone = width < 400.0;
             let drawn = picture(&moment, &view);
-            check(&mut findings, played.world(), &drawn);
+            check(&mut findings, &played, &drawn);
             layout::check_texts(&mut findings, &view, &drawn, &layout::texts(&drawn));
             let labels = drawn.labels();
             // A wall can change the size of the servers.
@@ -59,6 +60,19 @@ fn the_bars_of_a_heavy_load_are_true_legible_and_described() {
 }
 
 #[test]
+fn the_bars_compare_the_entries_in_snapshots_after_a_violation() {
+    let text = "raft 1\nservers 3\nrule majority = 1\nset snapshot-every 50\nset load 3000/s\nat 0ms timeout S1\n\
+                at 100ms isolate S1\n";
+    let mut findings = Findings::default();
+    let mut played = Played::new(parse(text).unwrap().scenario);
+    played.advance(Time::millis(800));
+    assert!(!played.world().checker().violations().is_empty());
+
+    check(&mut findings, &played, &picture(&played.moment(), &View::new(900.0, 400.0, Arrangement::Rows)));
+    findings.conclude(&["a log with wrong entries"]);
+}
+
+#[test]
 fn a_reader_who_goes_to_an_entry_sees_it_under_load() {
     let mut played = Played::new(parse(RUN).unwrap().scenario);
     played.advance(Time::millis(200));
@@ -70,7 +84,12 @@ fn a_reader_who_goes_to_an_entry_sees_it_under_load() {
     }
 }
 
-pub fn check(findings: &mut Findings, world: &World, drawn: &Picture) {
+pub fn check(findings: &mut Findings, played: &Played, drawn: &Picture) {
+    let world = played.world();
+    // After a violation, a snapshot can have other entries than the committed ones.
+    let past = (!world.checker().violations().is_empty()).then(|| Past::of_entries(&played.run));
+    // `Past` follows an entry to the one before it, which needs Log Matching.
+    let knows_entries = world.checker().violations().iter().all(|it| it.property().name() != "log-matching");
     findings.check("only a heavy load has bars", world.is_under_heavy_load(), &());
     let leaders =
         world.servers().iter().filter(|it| it.view().is_some_and(|view| view.role == raft_core::RoleName::Leader));
@@ -83,12 +102,18 @@ pub fn check(findings: &mut Findings, world: &World, drawn: &Picture) {
         let (word, done) = if leader.is_some_and(|leader| leader.id == id) {
             ("waiting", server.commit().0)
         } else {
-            ("behind", shared_entries(findings, world, server, model))
+            ("behind", shared_entries(findings, world, past.as_ref(), server, model))
         };
         findings.see(word);
         let expected = format!("{} {word}", model.log().last_index().0.saturating_sub(done));
         let shown = reading::text(row, "lag").unwrap().replace(',', "").replace("entries ", "");
-        findings.check("a bar has the right number", reading::abbreviates(&shown, &expected), &(id, &shown, &expected));
+        if knows_entries || word == "waiting" {
+            findings.check(
+                "a bar has the right number",
+                reading::abbreviates(&shown, &expected),
+                &(id, &shown, &expected),
+            );
+        }
         if server.log().last_index().0 > 0 && reading::shapes(row).all(|shape| shape.name != "bar-stored") {
             findings.see("a log beyond the scale");
         }
@@ -105,14 +130,14 @@ pub fn check(findings: &mut Findings, world: &World, drawn: &Picture) {
     findings.check("the bars and the line are in the order of their indexes", is_ordered, &edges);
 }
 
-fn shared_entries(findings: &mut Findings, world: &World, one: &Server, other: &Server) -> u64 {
+fn shared_entries(findings: &mut Findings, world: &World, past: Option<&Past>, one: &Server, other: &Server) -> u64 {
     let end = one.log().last_index().min(other.log().last_index()).0;
     let term = |server: &Server, n| {
-        // After a violation, a snapshot can have other entries than the committed ones.
-        if !world.checker().violations().is_empty() {
-            return world.term_of_entry(server, Index(n));
-        }
-        server.log().term(Index(n)).or(world.checker().committed_entry(Index(n)).map(|it| it.term))
+        let compacted = || match past {
+            Some(past) => past.term_in(server.log(), Index(n)),
+            None => world.checker().committed_term(Index(n)),
+        };
+        server.log().term(Index(n)).or_else(compacted)
     };
     let differs = |n: &u64| term(one, *n).zip(term(other, *n)).is_some_and(|(own, theirs)| own != theirs);
     match (1..=end).find(differs) {

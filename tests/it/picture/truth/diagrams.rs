@@ -1,16 +1,19 @@
 //! The sequence diagram of a stop shows the servers' states, and each message once, as far as it has got. Both diagrams
 //! keep the servers' names apart.
 
-use raft_core::{RoleName, Term};
+use std::collections::BTreeSet;
+
+use raft_core::{Position, RoleName, ServerId, Term};
 use raft_sim::explain::export::Chronicle;
-use raft_sim::explain::storyboard::Walk;
+use raft_sim::explain::storyboard::{Move, Walk};
 use raft_sim::scenario::MessageKind;
 use raft_sim::scenario::document::Document;
 use raft_sim::text::Text;
 use raft_sim::world::World;
-use raft_sim::world::event_log::{Record, What};
+use raft_sim::world::event_log::{Record, Trip, What};
 use raft_sim::world::node_host::{Condition, Server};
 use raft_sim_picture::marks::{Colour, Group, Shape, Subject};
+use raft_sim_picture::moment::request_of;
 use raft_sim_picture::roles::{ExtraBoxes, Layout, Roles, Transitions};
 use raft_sim_picture::{Arrangement, Picture, View};
 use std::sync::Arc;
@@ -19,7 +22,14 @@ use super::past::Past;
 use super::{Findings, hue};
 use crate::picture::reading;
 
-pub fn check_sequence(findings: &mut Findings, chronicle: &Chronicle, stop: &Walk, records: &[Record], past: &Past) {
+pub fn check_sequence(
+    findings: &mut Findings,
+    chronicle: &Chronicle,
+    stop: &Walk,
+    records: &[Record],
+    past: &Past,
+    arrivals: &Arrivals,
+) {
     let world = stop.world();
     let now = chronicle.position(chronicle.moves_at(stop), world.now());
     let sequence = chronicle.sequence(now, |time| time.to_string(), &|_| Text::default());
@@ -37,13 +47,25 @@ pub fn check_sequence(findings: &mut Findings, chronicle: &Chronicle, stop: &Wal
     }
 
     let arrows: Vec<_> = groups.iter().filter_map(|group| arrow(group)).collect();
+    let is_sample = sequence.omission.as_ref().is_some_and(|words| words.starts_with("only some"));
+    for trip in &arrivals.decisive {
+        // An exchange from before the previous stop is past, which a narrow diagram leaves out.
+        let is_new = trip.id >= arrivals.first_of_scene && request_of(trip.kind) == trip.kind;
+        let is_shown = if is_new {
+            arrows.iter().any(|(id, _)| *id == trip.id)
+        } else {
+            sequence.messages.iter().any(|message| message.trip.id == trip.id)
+        };
+        findings.check("a message that has changed a server has an arrow", is_shown || is_sample, trip);
+    }
+
     for (id, group) in &arrows {
         findings.check("a message has one arrow", arrows.iter().filter(|(other, _)| other == id).count() == 1, id);
         check_end(findings, records, *id, group);
 
         let is_faded = group.opacity < 1.0;
         let is_subject = stop.cause().is_some_and(|cause| cause.has(*id));
-        let Some(request) = past.request_of(*id).filter(|request| is_in_diagram(chronicle, world, request.id)) else {
+        let Some(request) = past.request_of(*id).filter(|request| arrivals.all.contains(&request.id)) else {
             continue;
         };
         // The answer to a client is a result, which needs no request unless the stop is about it.
@@ -54,10 +76,43 @@ pub fn check_sequence(findings: &mut Findings, chronicle: &Chronicle, stop: &Wal
     }
 }
 
-/// Returns false for a message that has arrived before the diagram begins.
-fn is_in_diagram(chronicle: &Chronicle, world: &World, id: u64) -> bool {
-    let mut records = chronicle.records.iter().take_while(|record| record.event <= world.events());
-    records.any(|record| matches!(record.what, What::Arrived(trip) if trip.id == id))
+/// The things that have happened since the diagram begins, as the test has noted them.
+#[derive(Default)]
+pub struct Arrivals {
+    all: BTreeSet<u64>,
+    /// The messages since the previous stop whose arrival has changed a server.
+    decisive: Vec<Trip>,
+    /// The first message that was sent after the previous stop.
+    first_of_scene: u64,
+    next_message: u64,
+    states: Vec<(Term, Option<ServerId>, bool, Position)>,
+}
+
+impl Arrivals {
+    /// Notes a move, which has led to a world.
+    pub fn add(&mut self, step: &Move, world: &World) {
+        let state = |server: &Server| (server.term(), server.voted_for(), server.leads(), server.log().last());
+        let before = std::mem::replace(&mut self.states, world.servers().iter().map(state).collect());
+        let arrived = Vec::from_iter(step.records.iter().filter_map(|record| match record.what {
+            What::Arrived(trip) => Some(trip),
+            _ => None,
+        }));
+
+        self.all.extend(arrived.iter().map(|trip| trip.id));
+        self.next_message = self.next_message.max(step.sent.end);
+        // With several arrivals in one move, any of them can have made the change.
+        if let [trip] = arrived[..]
+            && before.len() == self.states.len()
+            && before != self.states
+        {
+            self.decisive.push(trip);
+        }
+    }
+
+    pub fn pass_stop(&mut self) {
+        self.decisive.clear();
+        self.first_of_scene = self.next_message;
+    }
 }
 
 /// Returns the bars that a server must have, each with the colour of its term.

@@ -8,8 +8,10 @@ use raft_sim::explain::storyboard::{Move, Walk};
 use raft_sim::explore::{Chance, draw};
 use raft_sim::scenario::{MessageKind, parse};
 use raft_sim::world::World;
-use raft_sim::world::event_log::{Record, What};
+use raft_sim::world::event_log::{Record, Trace, What};
 use raft_sim::world::network::{Flight, Parcel, Place};
+use raft_sim::world::run::Run;
+use raft_sim::world::run::by_move::RunByMove;
 use raft_sim_picture::moment::request_of;
 
 /// The past of a run. The default knows nothing.
@@ -33,6 +35,30 @@ impl Past {
         past.note_entries(world);
         past.flights.extend(world.flights().into_iter().map(|flight| (flight.id, flight.clone())));
         past
+    }
+
+    /// Plays a run again up to its present event, and notes only the entries.
+    pub fn of_entries(present: &Run) -> Past {
+        let trace = &mut Trace::silent();
+        let mut run = RunByMove::new(Run::new(present.scenario().clone(), trace));
+        let mut past = Past::default();
+        let mut ends = BTreeMap::new();
+        loop {
+            // A leader that is a majority can append, commit and compact its entries in one move.
+            for server in run.run().world().servers() {
+                let base = server.log().base();
+                let mut end = ends.insert(server.id, server.log().last()).unwrap_or(base);
+                while server.leads() && end.index < base.index {
+                    let next = Position { index: end.index.next(), term: base.term };
+                    past.previous_terms.insert(next, std::mem::replace(&mut end, next).term);
+                }
+            }
+            past.note_entries(run.run().world());
+            let is_there = !run.is_inside_step() && run.run().world().events() >= present.world().events();
+            if is_there || run.advance(trace).is_none() {
+                return past;
+            }
+        }
     }
 
     /// Notes a move, which has led to a world.

@@ -1,8 +1,9 @@
 //! A server shows its own value, role, term, votes and place in the configuration.
 
-use raft_core::{Payload, RoleName, Time, View};
+use raft_core::{Note, Payload, RoleName, Time, View};
 use raft_sim::scenario::operation::FILLER;
 use raft_sim::scenario::parse;
+use raft_sim::world::event_log::{Record, What};
 use raft_sim::world::kv_store::{Request, Store};
 use raft_sim::world::node_host::{Condition, Server};
 use raft_sim_picture::marks::{Colour, Group};
@@ -101,16 +102,27 @@ fn check_role(findings: &mut Findings, server: &Server, group: &Group) {
     findings.check("the colour of a server is its role and term", is_right, &server.id);
 }
 
-/// Checks that the rim has lost at least the part of the timer that is over.
+/// Checks that the rim shows the rest of the timer.
 fn check_rim(findings: &mut Findings, case: &Case<'_>, server: &Server, group: &Group) {
-    let Some(rim) = reading::shapes(group).find(|shape| shape.name == "timer") else { return };
+    let Some(rim) = reading::shapes(group).find(|shape| shape.name == "timer") else {
+        let is_plain_voter = server.view().is_some_and(|view| view.members.votes(view.id) && view.members_index.0 == 0);
+        let has_time_left = server.election_timer().is_some_and(|(_, end)| end > case.world.now());
+        let needs_rim = is_plain_voter && has_time_left && !server.leads() && !has_changed_members(case.records);
+        return findings.check("a voter's timer has a rim", !needs_rim, &server.id);
+    };
     // The gap after the one dash is twice as long as the whole rim.
     let (dash, gap) = rim.pen.unwrap().dashes.unwrap();
     let shown = 2.0 * dash / gap;
 
     let (start, end) = server.election_timer().unwrap();
-    let left = end.since(case.world.now()).0 as f64 / end.since(start).0 as f64;
-    findings.check("a rim shrinks while its timer runs", shown <= left + 0.001, &(server.id, shown, left));
+    // All servers have one scale, so that the shortest rim runs out first. A longer timer has a scale of its own.
+    let whole = end.since(start).max(case.world.settings().all().election_timeout.end);
+    let left = end.since(case.world.now()).0 as f64 / whole.0 as f64;
+    findings.check("a rim shrinks while its timer runs", (shown - left).abs() < 0.002, &(server.id, shown, left));
+}
+
+fn has_changed_members(records: &[Record]) -> bool {
+    records.iter().any(|record| matches!(record.what, What::Decided(_, Note::ChangesMembers { .. })))
 }
 
 #[test]
