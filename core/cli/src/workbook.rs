@@ -121,8 +121,8 @@ impl Sheet {
         let rows = (top..).zip(&mut self.rows).skip(start.0.saturating_sub(top) as usize);
         for (_, cells) in rows.take_while(|(row, _)| *row <= end.0) {
             for (column, cell) in (left..).zip(cells) {
-                if (start.1..=end.1).contains(&column) && !cell.is_empty() && !cell.contains(url) {
-                    cell.push_str(&format!(" {url}"));
+                if (start.1..=end.1).contains(&column) && !cell.is_empty() {
+                    append(cell, url);
                 }
             }
         }
@@ -139,11 +139,36 @@ impl Sheet {
     fn append_formula_urls(&mut self, formulas: &Range<String>) {
         let (top, left) = formulas.start().unwrap_or_default();
         for (row, column, formula) in formulas.used_cells() {
-            if let Some(url) = formula_url(formula) {
-                let position = (top + row as u32, left + column as u32);
-                self.append_url(Dimensions { start: position, end: position }, &url);
+            if let Some(url) = formula_url(formula).filter(|url| find_link(url).is_some()) {
+                // A script writes a formula without its value, so the cell can be empty, and outside the used part.
+                append(self.grow_to((top + row as u32, left + column as u32)), &url);
             }
         }
+    }
+
+    /// Extends the used part to a cell, and returns that cell.
+    fn grow_to(&mut self, (row, column): (u32, u32)) -> &mut String {
+        let (top, left) = self.start;
+        if column < left {
+            for cells in &mut self.rows {
+                cells.splice(..0, vec![String::new(); (left - column) as usize]);
+            }
+        }
+        self.rows.splice(..0, vec![Vec::new(); top.saturating_sub(row) as usize]);
+        self.start = (top.min(row), left.min(column));
+
+        let row = (row - self.start.0) as usize;
+        let column = (column - self.start.1) as usize;
+        self.rows.resize(self.rows.len().max(row + 1), Vec::new());
+        let cells = &mut self.rows[row];
+        cells.resize(cells.len().max(column + 1), String::new());
+        &mut cells[column]
+    }
+}
+
+fn append(cell: &mut String, url: &str) {
+    if !cell.contains(url) {
+        cell.push_str(&format!(" {url}"));
     }
 }
 

@@ -136,7 +136,10 @@ pub fn reading(results: &Results) -> Option<String> {
         }
     };
     Some(match choices.by {
-        Some(by) => format!("{links}Rows are joined by {}.", quoted(&by)),
+        Some(by) => {
+            let rows = count(results.rows().iter().map(|row| row.joined.len() as u64).sum(), "row");
+            format!("{links}Equal values in {} have joined {rows} into {}.", quoted(&by), results.size())
+        }
         None => format!("{links}Each row is graded by itself: --by COLUMN joins the rows of one student."),
     })
 }

@@ -33,6 +33,8 @@ fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
         .collect();
     let sheet = |rows: &str| {
         let cell = |(place, text): (String, &str)| match text.strip_prefix('=') {
+            // A script writes no value.
+            Some(formula) if formula.ends_with("\"\")") => format!("<c r=\"{place}\"><f>{formula}</f></c>"),
             Some(formula) => format!("<c r=\"{place}\" t=\"str\"><f>{formula}</f><v>my solution</v></c>"),
             None if text.is_empty() => String::new(),
             None => format!("<c r=\"{place}\" t=\"inlineStr\"><is><t>{text}</t></is></c>"),
@@ -218,6 +220,16 @@ fn all_visible_sheets_count_with_the_links_behind_their_words() {
     assert!(notes.contains("the sheet \"-Old\" is hidden") && notes.contains("\"Dates\" is skipped"), "{notes}");
     assert!(folder.run(&["class.xlsx", "--csv"]).out.contains("same_run_as,Try,Solution,worksheet\n"));
     assert_eq!(folder.grade(&["class.ods"]).0, "solved Ada, solved Ben");
+}
+
+#[test]
+fn a_formula_without_a_value_has_its_link_also_outside_the_other_cells() {
+    let [right, wrong] = links().map(|link| format!("=HYPERLINK(\"{link}\",\"\")"));
+    let last = workbook(&[("a", &format!("Ada|{right}\nBen|{wrong}\n|{right}"))]);
+    let first = workbook(&[("a", &format!("{right}|\n{wrong}|Ben"))]);
+    let folder = Folder::new("formulas", &[("last.xlsx", &last), ("first.xlsx", &first)]);
+    assert_eq!(folder.grade(&["last.xlsx"]).0, "solved Ada, not-reached Ben, solved ");
+    assert_eq!(folder.grade(&["first.xlsx"]).0, "solved , not-reached Ben");
 }
 
 #[test]
