@@ -177,7 +177,11 @@ test("an instructor hands out two exams, and grades the first", async (t) => {
 test("an exam that an earlier version has stored survives a change, because it may be out", async (t) => {
   const prepare = (page) => page.addInitScript((link) => (localStorage["raft-playground.exam"] ??= link), EXAM);
   const page = await openPage(t, { hash: "#make-exam", prepare });
-  await type(page, "Seed", "8");
+  // The click ends the typing, so the card of the earlier exam must not move the button away.
+  await page.getByRole("textbox", { name: "Seed", exact: true }).fill("8");
+  const download = page.waitForEvent("download");
+  await button(page, "Save the key").click({ delay: 200 });
+  await download;
   await button(page, "Restore it").click();
   assert.ok((await page.locator("#exam-link").inputValue()).endsWith(EXAM));
 });

@@ -19,10 +19,11 @@ use crate::text::language::t;
 /// The id of the element around the fields.
 pub(super) const FIELDS: &str = "exam-fields";
 
-/// The fields that determine the exam, and the other stored exams.
+/// The fields that determine the exam.
 #[component]
 pub fn ExamSettings(
-    /// True to hide the edition field unless the exam has edition 1. The grading dialog always shows it.
+    /// True to leave out the stored exams, and the edition field unless the exam has edition 1. The grading dialog
+    /// shows both.
     #[prop(optional)]
     is_brief: bool,
 ) -> impl IntoView {
@@ -35,16 +36,10 @@ pub fn ExamSettings(
         exam.level != Level::Hard && matches!(exam.kind, QuestionKind::Safe | QuestionKind::Mixed)
     };
 
-    let restore = move |link: &str| {
-        if let Ok(exam) = Exam::read(link) {
-            chosen.choose(exam);
-        }
-    };
     let own_row = move |position| view! { <OwnQuestionRow position /> };
 
     view! {
-        <div class="exam-stored">
-            <VersionCards versions=chosen.stored about=texts::STORED field=FIELDS shown=String::new show=restore />
+        <div>
             <div id=FIELDS tabindex="-1">
                 <div class="exam-settings">
                     <ExamSelect
@@ -83,6 +78,25 @@ pub fn ExamSettings(
                 <small hidden=move || !lacks_figure_8()>{t(texts::LACKS_FIGURE_8)}</small>
                 <Repeat count=move || chosen.get().own.len() children=own_row />
             </div>
+            {(!is_brief).then(|| view! { <StoredExams /> })}
+        </div>
+    }
+}
+
+/// The other stored exams. A change of a field can add one while the pointer is on its way to a button, so they belong
+/// below the buttons.
+#[component]
+pub fn StoredExams() -> impl IntoView {
+    let chosen = use_page().state::<ChosenExam>();
+    let restore = move |link: &str| {
+        if let Ok(exam) = Exam::read(link) {
+            chosen.open(exam);
+        }
+    };
+
+    view! {
+        <div class="exam-stored">
+            <VersionCards versions=chosen.stored about=texts::STORED field=FIELDS shown=String::new show=restore />
         </div>
     }
 }

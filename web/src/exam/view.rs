@@ -7,7 +7,7 @@ use raft_sim_engine::share_link::route::Overlay;
 
 use super::key_view::ExamKey;
 pub use super::settings_view::ExamSettings;
-use super::settings_view::{ExamNumber, FIELDS};
+use super::settings_view::{ExamNumber, FIELDS, StoredExams};
 use super::{sheet_view, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
@@ -126,6 +126,7 @@ pub fn ExamDialog() -> impl IntoView {
                         </div>
                     </details>
                     <CopyField id="exam-link" name=texts::LINK text=move || link_base::get() + &chosen.get().link() />
+                    <StoredExams />
                 </div>
                 <section class="exam" aria-labelledby="exam-preview">
                     <h3 id="exam-preview">{t(texts::PREVIEW)}</h3>
