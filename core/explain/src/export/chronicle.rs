@@ -278,9 +278,9 @@ impl Chronicle {
         }
     }
 
-    /// Returns the servers, and the clients that have a message in the story.
+    /// Returns the servers, also those that join later, and the clients that have a message in the story.
     fn lines(&self) -> Vec<Place> {
-        let world = self.first_world();
+        let world = self.end.world();
         let takes_part =
             |client: &Place| self.passages.iter().any(|it| it.trip.from == *client || it.trip.to == *client);
         let clients = world.clients().iter().map(|client| Place::Client(client.id));
