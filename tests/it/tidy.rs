@@ -325,8 +325,18 @@ fn section(manifest: &str, name: &str) -> Vec<String> {
 #[test]
 fn dependencies_run_one_way() {
     assert_eq!(section("core/raft/Cargo.toml", "dependencies"), ["serde = { workspace = true, optional = true }"]);
-    let others =
-        ["libm", "miniz_oxide", "base64", "csv-core", "html-escape", "time", "serde", "serde-json-core", "serde_json"];
+    let others = [
+        "libm",
+        "miniz_oxide",
+        "base64",
+        "csv-core",
+        "html-escape",
+        "time",
+        "serde",
+        "serde-json-core",
+        "serde_json",
+        "percent-encoding",
+    ];
     for (folder, below) in LAYERS {
         for line in section(&format!("core/{folder}/Cargo.toml"), "dependencies") {
             let name = line.split([' ', '.']).next().expect("a name");
