@@ -36,13 +36,14 @@ const SCREENS = {
   "a story": ["#demo=leader-crash", ["Start →", /^(Play all|Pause)/, "Share"]],
   "a chapter": ["#lesson=one-server&stop=2", [/^Help/]],
   "a level": ["#level=anyone", [/^Time out/, "Share"]],
-  "Make a story": ["#tools&at=1s", ["Make a story", "Keep this stop", "Edit caption", "Save caption", "Add a stop", "Cancel"]],
+  "Make a story": ["#tools&at=1s", ["Keep this stop", "Edit caption", "Save caption", "Add a stop", "Cancel"]],
   "the whiteboard": ["#board=figure-7", [/^Time out/, "Keep this stop", "Edit caption", "Save caption", "Remove stop"]],
 };
 
 for (const [screen, [hash, buttons]] of Object.entries(SCREENS)) {
   test(`a double click runs one command: ${screen}`, async (t) => {
     const page = await openPage(t, { hash, stored: ["panel"] });
+    if (screen === "Make a story") await button(page, screen).click();
     for (const name of buttons) {
       await settled(page);
       const clicked = await doubleClick(page, button(page, name));

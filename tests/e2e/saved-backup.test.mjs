@@ -123,7 +123,9 @@ test("an import replaces no work of this browser, and changes no preference", as
   const values = { program: ["// Theirs.\n"], "public-url": ["https://example.org/"], theme: ["dark"], later: ["x"] };
   await drop(page, "backup.json", JSON.stringify({ raftPlayground: 1, runs: [], values }));
   await page.getByText(/was added to yours\. Some work in the file is damaged, or needs a newer version/).waitFor();
-  assert.deepEqual(await work(page), { program: PROGRAM, "program.others": JSON.stringify(values.program) });
+  const { saved, ...others } = await work(page);
+  assert.deepEqual(JSON.parse(saved).runs, []);
+  assert.deepEqual(others, { program: PROGRAM, "program.others": JSON.stringify(values.program) });
   await page.keyboard.press("Escape");
   await page.locator(".versions .with", { hasText: "// Theirs." }).waitFor();
 });
