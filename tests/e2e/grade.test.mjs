@@ -158,7 +158,7 @@ test("only the instructor joins rows and chooses among columns, as on the comman
     writeFileSync(join(folder, "class.csv"), text);
     await columns.getByRole("checkbox", { name: "Answer" }).check();
     await dialog.getByText("1 of 3 solved the exercise.").waitFor();
-    await dialog.getByRole("cell", { name: "b@example.org" }).waitFor();
+    await dialog.getByRole("cell", { name: "b@example.org", exact: true }).waitFor();
     assert.equal(await saved(page, dialog), graded(folder, "class.csv", "--links", "Answer"));
 
     await dialog.getByRole("combobox", { name: "One row per" }).selectOption("Email");
