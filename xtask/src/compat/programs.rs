@@ -9,8 +9,8 @@ use super::with_forward_slashes;
 use crate::run::{Outcome, cargo, command, output_of, root, run, target_dir};
 use crate::{files, native};
 
-/// The first line and the digest that the program of `raft-sim` printed in its release.
-const SIMULATED: [&str; 2] = ["@FIRST@", "digest @DIGEST@"];
+/// The last election and the digest that the program of `raft-sim` printed in its release.
+const SIMULATED: [&str; 2] = ["S1 becomes the leader of term 2", "digest 3eb5424bc71392d6"];
 
 /// Tests the programs of the release that is unpacked in this folder.
 pub fn test(release: &Path) -> Outcome {
