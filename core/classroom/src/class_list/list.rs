@@ -203,19 +203,15 @@ impl ClassList {
         let words = match &row.work {
             Work::InColumns(solutions) => {
                 let first_link = choices.links.iter().min().copied().unwrap_or_default();
-                let mut before = Vec::new();
-                let mut after = Vec::new();
-                for (column, text) in &row.cells {
-                    let is_added = [FILE, FOLDER, WORKSHEET].contains(&&*self.headings[*column]);
-                    if !is_added && !solutions.contains_key(column) && !choices.links.contains(column) {
-                        if *column < first_link { before.push(&**text) } else { after.push(&**text) }
-                    }
-                }
+                let is_own = |column: usize| ![FILE, FOLDER, WORKSHEET].contains(&&*self.headings[column]);
+                let joined = |is_taken: &dyn Fn(usize) -> bool| {
+                    let cells = row.cells.iter().filter(|(column, _)| is_own(**column) && is_taken(**column));
+                    cells.map(|(_, text)| &**text).collect::<Vec<_>>().join(", ")
+                };
 
-                // The comma in a chat's time makes a table, and leaves the author in the cell of the link.
-                let link_cell = html::text(row.cell(first_link));
-                before.extend(words_before_link(link_cell.trim()).filter(|words| !words.is_empty()));
-                if before.is_empty() { after.join(", ") } else { before.join(", ") }
+                let before = joined(&|column| column < first_link && !solutions.contains_key(&column));
+                let other = joined(&|column| !choices.links.contains(&column) && !solutions.contains_key(&column));
+                if before.is_empty() { other } else { before }
             }
             Work::InLine(line) => words_beside_link(&line.text).into(),
             Work::InFile(_) | Work::Unreadable(_) => String::new(),
@@ -286,23 +282,13 @@ impl ListRow {
     }
 }
 
-/// Returns the words before the first link of a line, or else those after its only link.
+/// Returns the words before the first link of a line, or else those after it, without the signs around them.
 fn words_beside_link(line: &str) -> &str {
     let Some(link) = find_link(line) else { return line };
+    let is_sign = |c: char| c.is_whitespace() || ":：;,=|→–—-([<>])".contains(c);
+    let before = line[..link.start].trim_end_matches(|c| is_sign(c) && c != ')');
     let after = &line[link.end..];
-    match words_before_link(line) {
-        Some("") if find_link(after).is_none() => after.trim_start_matches(|c| is_separator(c) || c == ')'),
-        before => before.unwrap_or_default(),
-    }
-}
-
-/// Returns the words before the first link of a text, without the signs around them; `None` if it has no link.
-fn words_before_link(text: &str) -> Option<&str> {
-    Some(text[..find_link(text)?.start].trim_matches(is_separator))
-}
-
-fn is_separator(c: char) -> bool {
-    c.is_whitespace() || ":：;,=|→–—-([<>]".contains(c)
+    if before.is_empty() && find_link(after).is_none() { after.trim_start_matches(is_sign) } else { before }
 }
 
 /// Returns the headings of the columns that say where each row is from.

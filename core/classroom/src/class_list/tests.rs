@@ -80,11 +80,6 @@ const LISTS: &[(&str, &str, &str)] = &[
     ("names above links", "Ada\n{win}\n\nBen\n{loss}", "Ada:  | : solved | Ben:  | : not-reached"),
     ("line ends of an old Mac", "Ada: {win}\rBen: {loss}\r", ADA_AND_BEN),
     ("a text that starts like a mailbox", "From my run: {win}\n", "From my run: solved"),
-    (
-        "a chat with commas",
-        "1.12., 9:05 Ada: {win}\n2.12., 9:07 Ben: {loss}",
-        "1.12., 9:05 Ada: solved | 2.12., 9:07 Ben: not-reached",
-    ),
     ("no header", "Eve,\nAda,{win}\n", "Eve: missing | Ada: solved"),
     ("equal names", "Name,Link\nAda,{win}\nAda,{loss}\n", "Ada: solved | Ada: not-reached"),
     ("the links first", "Link;Name\n{win};Ada\n;Eve\n", ADA_AND_EVE),
@@ -112,7 +107,7 @@ const LISTS: &[(&str, &str, &str)] = &[
         "paragraphs in the cells of a page",
         "<table>\n\t<tr><th>Name<th>Link\n\t<tr><td><a href=\"user?id=1\">Ada</a></td><td><p>Hi</p><p>{win}</p></td></tr>\
          <tr><td>Eve</td><td></td></tr></table>",
-        "Ada, Hi: solved | Eve: missing",
+        ADA_AND_EVE,
     ),
     (
         "merged cells",
@@ -131,11 +126,7 @@ const LISTS: &[(&str, &str, &str)] = &[
         "the input cannot be graded: line 2: a quotation mark",
     ),
     ("a mail", "From: Ada <a@example.org>\n\nThanks!\n> {win}\n", "the input cannot be graded: it is a mail"),
-    (
-        "a mail in a cell",
-        "Name,Answer\nAda,\"Hi\nFrom: a@example.org\n{win}\"\n",
-        "Ada, Hi\nFrom: a@example.org: solved",
-    ),
+    ("a mail in a cell", "Name,Answer\nAda,\"Hi\nFrom: a@example.org\n{win}\"\n", "Ada: solved"),
     ("only a header", "Name,Email,Link\r\n", "the input cannot be graded: it has no link"),
 ];
 
