@@ -118,7 +118,8 @@ test("drafts survive a closed editor and a reload, Share keeps them, and Undo br
   await author.press("Undo", "Undo", "Redo", "Undo", "Stop 2: A stop.");
   assert.equal(await captionField(page).inputValue(), "A stop. And");
   await author.press("Make a story");
-  assert.ok((await scenario(page)).startsWith(written.replace("A stop.", "A stop. And")), "a closed editor hides no draft");
+  // A closed editor hides no draft from the reader.
+  assert.match(await scenario(page), /at 100ms note A note\.\nat 200ms.*\s*stop A stop\. And\n\s*point S1\nat 1s\n {2}stop Half a\n/);
   await command(page, "seek", { t: 1_000_000 });
 
   await page.evaluate(() => void Object.defineProperty(window, "localStorage", { value: null }));

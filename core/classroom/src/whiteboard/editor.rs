@@ -33,7 +33,7 @@ pub struct Editor {
     drawing: Drawing,
     strip: Strip,
     cursor: Cursor,
-    /// The moment at which the author has last typed the caption of a new stop, or added or removed a step.
+    /// The moment at which the author has last typed the caption of a new stop, or made or removed a move.
     typed_at: Cursor,
     undo_stack: Vec<(Drawing, Cursor)>,
     redo_stack: Vec<(Drawing, Cursor)>,
@@ -449,14 +449,25 @@ impl Editor {
             self.strip = self.drawing.replay(self.translate);
         }
 
-        if self.story().steps.len() != before.story.steps.len() {
-            self.typed_at = cursor;
-        }
+        self.move_typed_caption(&before.story, cursor);
         if self.drawing != before {
             self.push_undo(before);
         }
         self.cursor = cursor;
         self.is_typing = false;
+    }
+
+    /// Lets the half-typed caption of a new stop follow a move at `cursor`, and keep its moment after any other edit.
+    fn move_typed_caption(&mut self, before: &Scenario, cursor: Cursor) {
+        let count_moves = |story: &Scenario| story.actions().filter(|action| !action.is_remark()).count();
+        if count_moves(self.story()) != count_moves(before) {
+            self.typed_at = cursor;
+        } else if (cursor.now, cursor.event) <= (self.typed_at.now, self.typed_at.event) {
+            // Each step is an event.
+            let added_steps = self.story().steps.len() as isize - before.steps.len() as isize;
+            self.typed_at.steps = self.typed_at.steps.saturating_add_signed(added_steps);
+            self.typed_at.event = self.typed_at.event.saturating_add_signed(added_steps as i64);
+        }
     }
 
     fn push_undo(&mut self, before: Drawing) {
