@@ -98,8 +98,8 @@ fn write_typos(text: &str, out: &mut Output) {
 }
 
 fn write_run(story: &Arc<Scenario>, out: &mut Output) {
-    out.text("scenario", raft_sim::scenario::format(&story));
-    out.text("link", share_link::encode(&story, &share_link::View::default()));
+    out.text("scenario", raft_sim::scenario::format(story));
+    out.text("link", share_link::encode(story, &share_link::View::default()));
 
     let board = Storyboard::of(story);
     for stop in &board.stops {
@@ -112,7 +112,7 @@ fn write_run(story: &Arc<Scenario>, out: &mut Output) {
     let end = board.end.world().now();
     write_exports(story, end, out);
 
-    let mut timeline = Timeline::new(Scenario::clone(&story));
+    let mut timeline = Timeline::new(Scenario::clone(story));
     for number in 1..=MOMENTS_PER_RUN {
         timeline.seek(Time(end.0 * number / MOMENTS_PER_RUN));
         out.value("moment", (timeline.now(), timeline.run().world().digest()));

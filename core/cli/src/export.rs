@@ -153,7 +153,7 @@ impl Export {
         let story_excerpt = || self.checked(Excerpt::of_story(story, start, until, MAX_EVENTS), start);
         let from = start.unwrap_or_default();
         let raw_end = chosen_end.unwrap_or(Until::LastStep);
-        let raw_excerpt = || self.checked(Excerpt::for_programs(&story, from, raw_end, MAX_EVENTS), start);
+        let raw_excerpt = || self.checked(Excerpt::for_programs(story, from, raw_end, MAX_EVENTS), start);
 
         // `has_effect` in command_line.rs lists the options that each format uses.
         let text = match format {

@@ -29,10 +29,12 @@ use crate::message;
 
 /// Returns the card of a message before its delivery.
 pub fn fields(world: &World, flight: &Flight) -> MessageFacts {
-    let mut card = MessageFacts::default();
-    card.name = message::name(world, flight);
-    card.route = text!("{from} to {to}", from = flight.from, to = flight.to);
-    card.fields = message::fields(world, flight).into_iter().map(|field| (field.name, field.value)).collect();
+    let mut card = MessageFacts {
+        name: message::name(world, flight),
+        route: text!("{from} to {to}", from = flight.from, to = flight.to),
+        fields: message::fields(world, flight).into_iter().map(|field| (field.name, field.value)).collect(),
+        ..MessageFacts::default()
+    };
 
     if let Parcel::Raft(envelope) = &flight.parcel {
         card.term = envelope.term;
@@ -224,9 +226,7 @@ pub(crate) fn node(world: &World, id: ServerId) -> Option<&Node> {
 }
 
 fn unreached(question: Text) -> Check {
-    let mut check = Check::default();
-    check.question = question;
-    check
+    Check { question, ..Check::default() }
 }
 
 /// Puts "Yes." or "No." before the facts.

@@ -27,7 +27,7 @@ impl<'a> Cover<'a> {
         }
 
         // Given logs are the subject only if the introduction describes them. That of an unknown story probably does.
-        let known = Story::told_by(&story);
+        let known = Story::told_by(story);
         let has_given_logs = beginning.world().servers().iter().any(|server| server.log().last_index().0 > 0);
         let has_introduction = !story.about.is_empty();
         if known.map_or(has_given_logs && has_introduction, Story::introduces_logs) {

@@ -38,7 +38,7 @@ impl Extent {
         let mut clients = 0;
         for client in world.clients() {
             let Some(call) = client.last_call() else { continue };
-            let is_of_setup = story.is_drawn() && is_request_of_setup(&story, client.id, call.serial);
+            let is_of_setup = story.is_drawn() && is_request_of_setup(story, client.id, call.serial);
             if &**call.operation.key() != FILLER && !is_of_setup {
                 clients += 1;
                 self.longest_request = self.longest_request.max(alloc::format!("{}", call.operation).len());

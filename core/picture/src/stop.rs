@@ -31,9 +31,9 @@ impl Surface {
     pub fn arrangement(self, story: &Scenario, is_of_library: bool) -> Arrangement {
         let has_logs = match self {
             _ if story.is_drawn() => true,
-            _ if is_of_library && is_told_without_logs(&story) => false,
+            _ if is_of_library && is_told_without_logs(story) => false,
             // An embed is too small to spend its width on no-ops.
-            Surface::Embed => is_about_logs(&story),
+            Surface::Embed => is_about_logs(story),
             Surface::Viewer | Surface::Slide => true,
         };
         if has_logs { Arrangement::Rows } else { Arrangement::Ring }

@@ -261,7 +261,7 @@ pub fn format_action(action: &Action) -> String {
         Action::Stop { caption, .. } => f!("stop {}", clean_text(caption, MAX_TEXT)).trim_end().to_string(),
         Action::Ask(quiz) => f!("ask {quiz}"),
         Action::Because(text) => f!("because {}", clean_text(text, MAX_TEXT)),
-        Action::NewStop => f!("new-stop"),
+        Action::NewStop => "new-stop".to_string(),
         Action::Mark(name) => f!("mark {}", clean_text(name, MAX_TITLE)),
         Action::PointMessages(choice) => f!("{choice}"),
         Action::Expect { predicate, within } => f!("expect {}", awaited(predicate, within)),

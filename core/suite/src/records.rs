@@ -17,6 +17,7 @@ pub struct Record {
 
 /// An event of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(clippy::large_enum_variant, reason = "each input of a program is a step, so a box would only add allocations")]
 pub enum What {
     /// A program got an input and answered. Without an answer it failed.
     Step {

@@ -35,7 +35,7 @@ impl Author {
     }
 
     pub fn look(&mut self, steps: usize) -> Timeline {
-        let scenario = Scenario::clone(&self.0.story());
+        let scenario = Scenario::clone(self.0.story());
         let end = self.0.strip().impossible.as_ref().map_or(scenario.steps.len(), |(step, _)| *step);
         let steps = steps.max(Setup::steps_in(&scenario)).min(end);
         let mut timeline = Timeline::new(scenario);
@@ -100,7 +100,7 @@ fn typed_words(text: &str) -> BTreeSet<String> {
 
 /// Makes a random edit, or only looks. Returns the numbers of added and deleted stops, and notes the typed words.
 fn any_work(author: &mut Author, chance: &mut Chance, word: String, words: &mut BTreeSet<String>) -> (usize, usize) {
-    let scenario = Scenario::clone(&author.0.story());
+    let scenario = Scenario::clone(author.0.story());
     let stops = &author.0.strip().stops;
     let stop = (!stops.is_empty()).then(|| chance.pick(stops).clone());
     let step = chance.below(scenario.steps.len() as u64 + 1) as usize;

@@ -143,7 +143,7 @@ fn after_a_reachable_start_correct_raft_violates_no_property() {
     let mut cases: BTreeMap<&str, u64> = BTreeMap::new();
     for _ in 0..effort::runs(2_000) {
         let (seed, mut chance, author) = starts.next().unwrap();
-        let scenario = Scenario { clients: MAX_CLIENTS, ..Scenario::clone(&author.0.story()) };
+        let scenario = Scenario { clients: MAX_CLIENTS, ..Scenario::clone(author.0.story()) };
         let trace = &mut Trace::silent();
         let mut start = World::new(&scenario, trace);
         for action in scenario.actions() {
@@ -191,7 +191,7 @@ fn press_write(author: &mut Author, leader: ServerId) -> bool {
 }
 
 fn make_any_edit(author: &mut Author, chance: &mut Chance) {
-    let scenario = Scenario::clone(&author.0.story());
+    let scenario = Scenario::clone(author.0.story());
     let step = chance.below(scenario.steps.len() as u64 + 3) as usize;
     let row = chance.below(3) as usize;
     match chance.below(12) {
@@ -259,7 +259,7 @@ fn after_any_edit_a_write_on_a_leader_appends_an_entry_or_is_named_as_impossible
             make_any_edit(&mut author, chance);
             let end = author.look(usize::MAX);
             two_leaders += usize::from(end.run().world().servers().iter().filter(|server| server.leads()).count() > 1);
-            let Some((step, waiting)) = first_lost_write(&author.0.story()) else { continue };
+            let Some((step, waiting)) = first_lost_write(author.0.story()) else { continue };
 
             let text = author.text();
             let impossible = author.0.strip().impossible.as_ref().map(|(step, _)| *step);

@@ -358,7 +358,7 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
     }
 
     let text = match &route.place {
-        Place::Scenario(run) => raft_sim_scenario::format(&run),
+        Place::Scenario(run) => raft_sim_scenario::format(run),
         Place::Text(text) => text.clone(),
         _ => return (fragment, String::new()),
     };

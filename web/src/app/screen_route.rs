@@ -111,7 +111,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
 fn route_of_run(model: &Model, run: &Arc<Scenario>, overlay: Option<&Overlay>, occasion: Occasion) -> Route {
     let playback = &model.playback;
     // The link that opened the run describes it only until the user changes the scenario.
-    let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run));
+    let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, run));
     let mut route = plain_route(playback, run, origin);
 
     // The URL of an unchanged scenario omits a moment that the user has not chosen: the run is as it opened, is only

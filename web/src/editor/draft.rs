@@ -50,7 +50,7 @@ impl Draft {
     pub fn of(run: &Arc<Scenario>, source: Option<&str>) -> Draft {
         let text = text_of(run, source);
         Draft {
-            content: parse_for(&run, &text),
+            content: parse_for(run, &text),
             text,
             run: run.clone(),
             outdated: false,
@@ -105,7 +105,7 @@ impl Draft {
         let old_run = std::mem::replace(&mut self.run, new_run.clone());
         // The parsed scenario has the `programs` of the old run (see `parse_for`), so it could never equal the new one.
         if old_run.programs != new_run.programs {
-            self.content = parse_for(&new_run, &self.text);
+            self.content = parse_for(new_run, &self.text);
         }
 
         let is_text_of = |run: &Arc<Scenario>| self.parsed().is_some() && describes(&self.text, run);

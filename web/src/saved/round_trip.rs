@@ -143,7 +143,7 @@ impl Author {
                 after,
                 before,
                 "the author's picture has changed\n{}",
-                raft_sim_scenario::format(&self.playback.scenario())
+                raft_sim_scenario::format(self.playback.scenario())
             );
         }
         self.seen.push((caption, if keeps_picture { before } else { after }));
@@ -183,7 +183,7 @@ impl Author {
         let end = self.playback.end() + Time::millis(1);
         seek(&mut self.playback, end);
         self.write_caption();
-        let text = raft_sim_scenario::format(&self.playback.scenario());
+        let text = raft_sim_scenario::format(self.playback.scenario());
         let run = &read(&text);
         assert_eq!(Seen::in_viewer(run, END), Seen::in_picture(&self.playback), "at the end\n{text}");
         let mut deck = Deck::new(String::from);
@@ -196,7 +196,7 @@ impl Author {
             let expected = self.seen_at(caption).clone();
             let (line, _) = self.playback.captions().pop().expect("a caption");
             self.playback.edit_caption(line, "").expect("an empty text");
-            let text = raft_sim_scenario::format(&self.playback.scenario());
+            let text = raft_sim_scenario::format(self.playback.scenario());
             assert_eq!(Seen::in_viewer(&read(&text), END), expected, "without the last stop\n{text}");
         }
     }
@@ -214,7 +214,7 @@ impl Author {
                 Seen::in_picture(&self.playback),
                 before,
                 "{}",
-                raft_sim_scenario::format(&self.playback.scenario())
+                raft_sim_scenario::format(self.playback.scenario())
             );
         }
     }
@@ -225,7 +225,7 @@ impl Author {
 
     /// Checks each stop of the downloaded file in the viewer. Returns the number of stops with a card.
     fn check_file(&self) -> usize {
-        let text = raft_sim_scenario::format(&self.playback.scenario());
+        let text = raft_sim_scenario::format(self.playback.scenario());
         let run = &read(&text);
         assert_eq!(*run, self.playback.scenario().clone(), "{text}");
         assert_eq!(unmet_choices(run), [], "{text}");
@@ -245,7 +245,7 @@ impl Author {
 
     /// Checks a run that has opened at its stored moment. With the same scenario, it has the stops of the file.
     fn check_opened(&self, opened: &Playback, form: &str) {
-        let text = raft_sim_scenario::format(&opened.scenario());
+        let text = raft_sim_scenario::format(opened.scenario());
         assert_eq!(opened.scenario().clone(), self.playback.scenario().clone(), "through {form}:\n{text}");
         assert_eq!(Seen::in_picture(opened), Seen::in_picture(&self.playback), "through {form}:\n{text}");
     }

@@ -98,7 +98,7 @@ impl Page {
 
     /// Returns true if the open run is a story of the library, by its name or by its captions.
     pub fn is_library_story(&self, run: &Scenario) -> bool {
-        self.library_scenario.get_untracked().is_some() || has_library_captions(&run)
+        self.library_scenario.get_untracked().is_some() || has_library_captions(run)
     }
 
     /// Returns true if an embed without `view` shows the logs of the run that is open.

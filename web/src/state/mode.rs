@@ -150,7 +150,7 @@ impl Page {
         replay.hurry_seek(self.world(|world| world.events()).max(MAX_LINKED_EVENT));
         let cursor = Cursor::of(replay.run());
         replay.let_flow();
-        if raft_sim_scenario::format(&replay.scenario()) != self.text() {
+        if raft_sim_scenario::format(replay.scenario()) != self.text() {
             return None;
         }
 

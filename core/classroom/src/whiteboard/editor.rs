@@ -80,7 +80,7 @@ impl Editor {
 
     /// Notes the start from which the story was made, or could not be made. That is no edit.
     pub fn assume_start(&mut self, setup: Setup) {
-        self.drawing.refusal = setup.applied_to(&self.story()).err();
+        self.drawing.refusal = setup.applied_to(self.story()).err();
         self.drawing.start = Some(setup);
     }
 
@@ -218,14 +218,14 @@ impl Editor {
 
     /// Removes the move in a step.
     pub fn remove_move(&mut self, step: usize) -> Result<(), Text> {
-        let scenario = without_move(&self.story(), step)?;
+        let scenario = without_move(self.story(), step)?;
         self.apply_removal(scenario, step);
         Ok(())
     }
 
     /// Removes the stop in a step.
     pub fn remove_stop(&mut self, step: usize) {
-        self.apply_removal(with_caption(&self.story(), step, None), step);
+        self.apply_removal(with_caption(self.story(), step, None), step);
     }
 
     /// Takes a scenario that lacks a step or a part of it. The cursor moves back if a whole step before it is gone.
@@ -345,13 +345,13 @@ impl Editor {
 
     /// Replaces the start, and goes there. A refused one stays as it was typed.
     pub fn set_start(&mut self, setup: Setup) {
-        self.begin_with(setup, Scenario::clone(&self.story()));
+        self.begin_with(setup, Scenario::clone(self.story()));
     }
 
     /// Replaces the start by a template. A title that the author has typed stays.
     pub fn use_template(&mut self, name: &str) {
         let Some((setup, template)) = Setup::template(name) else { return };
-        let mut scenario = Scenario::clone(&self.story());
+        let mut scenario = Scenario::clone(self.story());
         if TEMPLATES.iter().any(|(_, title, _)| *title == scenario.title) {
             scenario.title = template.title;
         }
@@ -382,7 +382,7 @@ impl Editor {
     /// Returns a copy that ends at the cursor, with a title and a history of its own.
     #[must_use]
     pub fn with_other_ending(&self, title: String) -> Editor {
-        let mut scenario = Scenario { title, ..Scenario::clone(&self.story()) };
+        let mut scenario = Scenario { title, ..Scenario::clone(self.story()) };
         scenario.steps.truncate(self.cursor.steps);
         let mut drawing = self.drawing.clone();
         drawing.set_story(scenario.with_look_of(self.story()), None);
@@ -441,7 +441,7 @@ impl Editor {
         if !keeps_strip {
             if *self.story() != before.story {
                 // The `in-flight` and `followed` lines of a stop can name messages that the edit has taken away.
-                let scenario = without_stale_choices(Scenario::clone(&self.story()));
+                let scenario = without_stale_choices(Scenario::clone(self.story()));
                 if scenario != **self.story() {
                     self.drawing.story = scenario.into();
                 }

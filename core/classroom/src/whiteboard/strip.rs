@@ -77,8 +77,8 @@ impl Proposals {
     fn of(story: &Scenario, records: &[Record]) -> Proposals {
         let named = |text| story.labels.named(text);
         Proposals {
-            current: named(proposed_caption(&story, records)),
-            without_rounds: named(proposal_without_rounds(&story, records)),
+            current: named(proposed_caption(story, records)),
+            without_rounds: named(proposal_without_rounds(story, records)),
             of_last_move: proposals_of_last_move(records).map(named).collect(),
         }
     }
@@ -150,7 +150,7 @@ impl Strip {
         let failed = failure.map(|failure| (failure.step, why_it_fails(story, failure)));
 
         // The run goes on after a stuck write, and has none after a failure.
-        let stuck = if story.is_drawn() { StuckWrite::first(&story) } else { None };
+        let stuck = if story.is_drawn() { StuckWrite::first(story) } else { None };
         let stuck = stuck.map(|write| (write.line.step, why_impossible(story, write.line, &write.reason())));
         Strip { stops, impossible: stuck.or(failed) }
     }
@@ -169,7 +169,7 @@ pub(super) fn only_adds_unplayed_steps(before: &Scenario, after: &Scenario) -> b
     }
 
     let Some(added) = after.steps.strip_prefix(before.steps.as_slice()) else { return false };
-    let header = |story: &Scenario| Scenario { steps: Vec::new(), ..Scenario::clone(&story) };
+    let header = |story: &Scenario| Scenario { steps: Vec::new(), ..Scenario::clone(story) };
     !added.is_empty() && added.iter().all(|step| caption_of(step).is_none()) && header(before) == header(after)
 }
 

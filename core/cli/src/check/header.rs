@@ -18,13 +18,13 @@ pub fn warnings(document: &Document, run: &Scenario) -> Vec<Warning> {
     }
 
     for rule in run.rules.iter().map(|edited| edited.rule) {
-        if let Some(advice) = rule.missing_setting(&run) {
+        if let Some(advice) = rule.missing_setting(run) {
             let text = format!("rule {}: {advice}", rule.name());
             warnings.push(Warning { line: line_of(document, "rule", rule.name()), text: text.into() });
         }
     }
 
-    if let Some(reason) = start_lines::objection(&run) {
+    if let Some(reason) = start_lines::objection(run) {
         warnings.push(Warning { line: None, text: reason.at_start() });
     }
     warnings

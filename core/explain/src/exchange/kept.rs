@@ -84,10 +84,12 @@ impl PresentMessages {
 
     /// Returns the line that follows a message; `None` if this moment does not have it.
     pub fn choice_of(&self, flight: &Flight) -> Option<MessageChoice> {
-        let mut choice = MessageChoice::default();
-        choice.kind = Some(flight.kind());
-        choice.from.push(flight.from.end());
-        choice.to.push(flight.to.end());
+        let mut choice = MessageChoice {
+            kind: Some(flight.kind()),
+            from: [flight.from.end()].into(),
+            to: [flight.to.end()].into(),
+            ..MessageChoice::default()
+        };
 
         // The line counts the messages of this kind on this link, from 1.
         let index = self.matching(&choice).position(|message| message.flight.id == flight.id)?;

@@ -348,7 +348,7 @@ impl Excerpt {
 
     /// Returns the title of the scenario.
     pub fn title(&self) -> &str {
-        title_of(&self.story())
+        title_of(self.story())
     }
 
     /// Returns all servers, then all clients.

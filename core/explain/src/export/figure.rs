@@ -26,7 +26,7 @@ pub fn figure<'b>(board: &'b Storyboard, stops: &[&'b Stop], translate: fn(Text)
     }
 
     let broken_rules = Text::sentences(board.end.broken_rules().into_iter().map(|(statement, _)| statement));
-    let title = translate(String::from(title_of(&story)).into());
+    let title = translate(String::from(title_of(story)).into());
     raft_sim_picture::figure::figure(&title, &panels, broken_rules, &story.labels, translate)
 }
 

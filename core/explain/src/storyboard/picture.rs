@@ -73,11 +73,12 @@ impl Walk {
 
     /// Returns the style with the story's names and look, and with the present card.
     pub fn style(&self) -> SlideStyle {
-        let mut style = SlideStyle::default();
-        style.labels = Labels::clone(&self.story().labels);
-        style.is_whiteboard = self.story().is_drawn();
-        style.card = self.card().cloned();
-        style
+        SlideStyle {
+            labels: Labels::clone(&self.story().labels),
+            is_whiteboard: self.story().is_drawn(),
+            card: self.card().cloned(),
+            ..SlideStyle::default()
+        }
     }
 
     /// Draws the present moment beside a caption. A question hides the facts that would answer it.

@@ -188,7 +188,7 @@ pub fn followed_in(actions: &[Action]) -> Option<&MessageChoice> {
 
 /// Returns the number of steps before the beginning of a story: 1 if the whiteboard has written a set-up, or else 0.
 pub fn hidden_steps(story: &Scenario) -> usize {
-    let Some(prelude) = prelude_of(&story) else { return 0 };
+    let Some(prelude) = prelude_of(story) else { return 0 };
 
     // An older text lacks the line `drawn`, but only the whiteboard writes fillers (`write _=_`).
     let is_filler =

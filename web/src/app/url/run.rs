@@ -37,7 +37,7 @@ const FIX_BRANCH_LENGTH: Time = Time::seconds(5);
 
 /// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
 pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, left: Option<&LeftRun>) -> Result<(), Obstacle> {
-    let AdaptedRun { scenario, variant } = apply_seed_and_size(page, &run, &route.view)?;
+    let AdaptedRun { scenario, variant } = apply_seed_and_size(page, run, &route.view)?;
     if variant.is_some() {
         // The link's answer and stop refer to the original story, and not to its variant.
         route.answer = None;
@@ -53,7 +53,7 @@ pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, left: Opti
     }
 
     page.update(|model| model.linked_end = linked_end);
-    page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(&run) }));
+    page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(run) }));
     Ok(())
 }
 

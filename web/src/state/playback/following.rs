@@ -136,7 +136,7 @@ impl Playback {
 
         let step = self.step_with_text_here()?;
         let choice = followed_in(&self.scenario().steps[step].actions)?;
-        Some((step, PresentMessages::of(&self.timeline)?.followed(&choice)?))
+        Some((step, PresentMessages::of(&self.timeline)?.followed(choice)?))
     }
 
     /// Returns the followed message, unless the run has moved on since its end.

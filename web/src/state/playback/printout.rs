@@ -26,7 +26,7 @@ impl Printout {
     /// no stop, or takes too long.
     pub fn of(story: &Arc<Scenario>, has_time: &mut dyn FnMut() -> bool) -> Option<Printout> {
         // The snippets of Share have the text of a library story, and not its name.
-        let key_stop = name_by_title(&story).and_then(Story::find).map(|story| story.key_stop);
+        let key_stop = name_by_title(story).and_then(Story::find).map(|story| story.key_stop);
         Printout::with_key_stop(story, key_stop, has_time)
     }
 

@@ -438,7 +438,7 @@ impl Reader {
 
     /// Returns a question of the story before its answer.
     pub fn asked(&self, quiz: &Quiz) -> Asked {
-        Asked::new(Box::new(quiz.clone()), &self.walk.story())
+        Asked::new(Box::new(quiz.clone()), self.walk.story())
     }
 }
 

@@ -175,7 +175,7 @@ mod tests {
         let moment = (playback.now(), playback.end(), playback.world().events(), playback.world().digest());
         (
             moment,
-            raft_sim_scenario::format(&playback.scenario()),
+            raft_sim_scenario::format(playback.scenario()),
             playback.branches().len(),
             playback.history.listed.clone(),
         )

@@ -79,7 +79,7 @@ fn check_link(user: &User) {
 
 /// Checks the moment of the URL. Its scenario stays text, because packing it takes longer than a short run.
 fn check_url(user: &User) {
-    let place = Place::Text(raft_sim_scenario::format(&user.playback.scenario()));
+    let place = Place::Text(raft_sim_scenario::format(user.playback.scenario()));
     let route = Route { place, view: user.playback.url_view(), ..user.playback.route_to_moment() };
     check_opened(user, &open(&route.to_string()), "the URL");
 }
@@ -106,7 +106,7 @@ fn check_saved_work(user: &User) {
 
     let editor = Editor::reopen(&list.runs[1].story().expect("a story"), String::from).expect("a readable story");
     let mut opened = Playback::new(editor.story().clone());
-    opened.show_version(Scenario::clone(&editor.story()), editor.cursor());
+    opened.show_version(Scenario::clone(editor.story()), editor.cursor());
     settle(&mut opened);
     check_opened(user, &opened, "the saved story");
 }
@@ -174,7 +174,7 @@ fn short_run(seed: u64) {
     check_packed_forms(&user);
     check_link_during_seek(&mut user);
     check_new_stop(&mut user);
-    check_diagrams(&Place::Text(raft_sim_scenario::format(&user.playback.scenario())), user.playback.scenario(), None);
+    check_diagrams(&Place::Text(raft_sim_scenario::format(user.playback.scenario())), user.playback.scenario(), None);
 }
 
 fn long_run(seed: u64) {

@@ -27,7 +27,7 @@ fn parsed(text: &str) -> Arc<Scenario> {
 }
 
 fn through_share_link(story: &Arc<Scenario>) -> Arc<Scenario> {
-    let link = share_link::encode(&story, &share_link::View::default());
+    let link = share_link::encode(story, &share_link::View::default());
     let Source::Scenario(scenario, _) = share_link::decode(&link).expect("a link").source else {
         panic!("no scenario")
     };
@@ -78,7 +78,7 @@ fn loud_things(drawn: &Picture) -> BTreeSet<String> {
 fn check_slide(name: &str, reader: &Reader, arrangement: Arrangement) {
     let walk = reader.walk();
     let mut deck = Deck::new(String::from);
-    deck.set_library_story(has_library_captions(&walk.story()));
+    deck.set_library_story(has_library_captions(walk.story()));
     deck.add_run(walk.story(), Time::ZERO, "#story");
     let mut style = walk.style();
     style.has_warning = true;

@@ -70,7 +70,7 @@ impl User {
 
     /// Describes the way here.
     pub fn report(&self) -> String {
-        format!("{}\n{}", self.log.join("\n"), raft_sim_scenario::format(&self.playback.scenario()))
+        format!("{}\n{}", self.log.join("\n"), raft_sim_scenario::format(self.playback.scenario()))
     }
 
     fn note(&mut self, operation: &str) {
