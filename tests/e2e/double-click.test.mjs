@@ -29,7 +29,8 @@ async function doubleClick(page, control) {
 }
 
 /** The labels that stand for one command. */
-const commandOf = (label) => label.replace(/^Write x=\d+$/, "Write").replace(/^(Start →|Next →|Continue|Skip the motion)$/, "Next");
+const commandOf = (label) =>
+  label.replace(/^Write x=\d+$/, "Write").replace(/^(Start →|Next →|Continue|Skip the motion)$/, "Next");
 
 const SCREENS = {
   "the home page": ["", [/^Write x/, /^Play|^Pause/, /^Help/]],
@@ -64,7 +65,9 @@ test("both clicks on Write and on Next count", async (t) => {
   await doubleClick(sandbox, button(sandbox, /^Write x/));
   assert.equal((await scenario(sandbox)).match(/at 1s write/g).length, 2);
 
-  const story = await openPage(t, { hash: `#text=${encodeURIComponent("raft 1\nat 1s stop A.\nat 2s stop B.\nat 3s stop C.\n")}&stop=1` });
+  const story = await openPage(t, {
+    hash: `#text=${encodeURIComponent("raft 1\nat 1s stop A.\nat 2s stop B.\nat 3s stop C.\n")}&stop=1`,
+  });
   assert.deepEqual(await doubleClick(story, button(story, "Next →")), ["Next →", "Skip the motion"]);
 });
 
@@ -84,6 +87,8 @@ test("stops of one moment stay apart for the reader, with the caption that was o
   for (const [index, caption] of ["Who leads?", "Think.", "The one with the crown."].entries()) {
     if (index > 0) await reader.keyboard.press("PageDown");
     await reader.locator("#story-says").getByText(caption, { exact: true }).waitFor();
-    await page.getByRole("button", { name: `Stop ${index + 1}: ${caption}`, includeHidden: true }).waitFor({ state: "attached" });
+    await page
+      .getByRole("button", { name: `Stop ${index + 1}: ${caption}`, includeHidden: true })
+      .waitFor({ state: "attached" });
   }
 });

@@ -104,8 +104,12 @@ test("drafts survive a closed editor and a reload, Share keeps them, and Undo br
   assert.deepEqual(await drafts(), typed);
   await author.press("Link");
   await page.locator("#share-link").waitFor();
-  assert.match(await page.locator("#share-text").inputValue(), /note A note\. And\n[^]*stop A stop\. And\n[^]*at 1s\n {2}stop Half a\n/);
+  assert.match(
+    await page.locator("#share-text").inputValue(),
+    /note A note\. And\n.*stop A stop\. And\n.*at 1s\n {2}stop Half a\n/s,
+  );
   await author.press("Close", "Undo");
+  assert.equal(await scenario(page), written);
   await reload(page);
   await page.getByText("Saved", { exact: true }).waitFor();
   assert.deepEqual(await drafts(), typed);
@@ -119,7 +123,10 @@ test("drafts survive a closed editor and a reload, Share keeps them, and Undo br
   assert.equal(await captionField(page).inputValue(), "A stop. And");
   await author.press("Make a story");
   // A closed editor hides no draft from the reader.
-  assert.match(await scenario(page), /at 100ms note A note\.\nat 200ms.*\s*stop A stop\. And\n\s*point S1\nat 1s\n {2}stop Half a\n/);
+  assert.match(
+    await scenario(page),
+    /at 100ms note A note\.\nat 200ms.*\s*stop A stop\. And\n\s*point S1\nat 1s\n {2}stop Half a\n/,
+  );
   await command(page, "seek", { t: 1_000_000 });
 
   await page.evaluate(() => void Object.defineProperty(window, "localStorage", { value: null }));

@@ -29,7 +29,10 @@ async function work(page) {
 }
 
 const stores = (page, start) =>
-  page.waitForFunction((start) => Object.keys(localStorage).some((key) => key.startsWith(`raft-playground.${start}`)), start);
+  page.waitForFunction(
+    (start) => Object.keys(localStorage).some((key) => key.startsWith(`raft-playground.${start}`)),
+    start,
+  );
 
 async function visit(page, hash) {
   await openLink(page, hash);
@@ -90,7 +93,9 @@ const PARTS = {
   },
 };
 
-test("the work of every part of the page is in a fresh browser after an export and a drop", { timeout: 180_000 }, async (t) => {
+test("the work of every part of the page is in a fresh browser after an export and a drop", {
+  timeout: 180_000,
+}, async (t) => {
   const page = await openPage(t, SANDBOX);
   for (const [name, use] of Object.entries(PARTS)) {
     await use(page);

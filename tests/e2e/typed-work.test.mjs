@@ -90,12 +90,19 @@ test("with a running program, Undo takes back a rule and then a write", LONG, as
   await button(page, /^Write x/).click();
   await tab(page, "Rules");
   await page.getByRole("switch", { name: "One vote per term" }).click();
-  await page.getByText(/built-in Raft/).first().waitFor();
+  await page
+    .getByText(/built-in Raft/)
+    .first()
+    .waitFor();
   await tab(page, "Rules");
   for (const line of ["bug double-vote", "write x"]) {
     assert.ok((await scenario(page)).includes(line), line);
     await button(page, /^Undo$/).click();
-    await poll(`no ${line}`, () => scenario(page), (text) => !text.includes(line));
+    await poll(
+      `no ${line}`,
+      () => scenario(page),
+      (text) => !text.includes(line),
+    );
   }
 });
 
