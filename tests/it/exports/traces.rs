@@ -96,7 +96,11 @@ fn the_trace_of_a_library_story_has_a_violation_if_and_only_if_its_run_breaks_fi
     for story in stories::all() {
         let scenario = parse(scenarios::find(story.name).unwrap().text).unwrap().scenario;
         let (run, _) = Run::played(scenario.clone(), 1_000_000);
-        let is_unsafe = !run.world().checker().violations().iter().all(is_about_clients);
+        // A trace has no state machines either, so it also reports two snapshots that end at one index in different
+        // terms. The checker looks at what the servers apply, which can still be the same.
+        let ends = || run.world().servers().iter().map(|server| server.log().base());
+        let has_two_snapshots = ends().any(|one| ends().any(|other| one.index == other.index && one != other));
+        let is_unsafe = has_two_snapshots || !run.world().checker().violations().iter().all(is_about_clients);
 
         let found = violations(&foreign_traces::write(Arc::new(scenario), None, 1_000_000).text);
         if found.is_empty() == is_unsafe {
