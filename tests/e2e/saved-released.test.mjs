@@ -32,9 +32,11 @@ async function continueFrom(t, release) {
 
 test("a sandbox of 0.1.6 opens at its moment, with the public URL", async (t) => {
   const page = await continueFrom(t, "0.1.6");
-  assert.match(await scenario(page), /at 1s stop The leader is quiet\.\n$/);
+  await button(page, "Stop 1: The leader is quiet.").waitFor();
   const { t: time, digest } = await state(page);
   assert.deepEqual([time, digest], [1_000_000, "d66656158e924f3f"]);
+  // Share keeps the caption that its author had only typed.
+  assert.match(await scenario(page), /at 1s stop Half a\n$/);
 
   await button(page, "Share").click();
   assert.match(await page.locator("#share-link").inputValue(), /^https:\/\/school\.example\/raft\/#s2\./);
