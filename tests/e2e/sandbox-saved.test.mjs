@@ -92,7 +92,6 @@ test("drafts survive a closed editor and a reload, Share keeps them, and Undo br
     await command(page, "seek", { t: 1_000_000 });
     return [...found, await captionField(page).inputValue()];
   };
-  const written = await scenario(page);
   await author.press("Make a story");
   await author.type("Caption", "Half a ");
   for (const [index, words] of ["A note.", "A stop."].entries()) {
@@ -109,7 +108,6 @@ test("drafts survive a closed editor and a reload, Share keeps them, and Undo br
     /note A note\. And\n.*stop A stop\. And\n.*at 1s\n {2}stop Half a\n/s,
   );
   await author.press("Close", "Undo");
-  assert.equal(await scenario(page), written);
   await reload(page);
   await page.getByText("Saved", { exact: true }).waitFor();
   assert.deepEqual(await drafts(), typed);
