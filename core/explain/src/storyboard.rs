@@ -2,6 +2,8 @@
 //! module, so they agree on its beginning, its stops and its end.
 //!
 //! ```
+//! use std::sync::Arc;
+//!
 //! use raft_sim_explain::storyboard::Storyboard;
 //! use raft_sim_scenario::parse;
 //!
