@@ -83,6 +83,20 @@ fn a_condition_is_run_to_and_one_that_does_not_come_ends_at_the_limit() {
 }
 
 #[test]
+fn a_shortened_run_has_no_future_that_an_action_could_leave_as_a_branch() {
+    let mut timeline = Timeline::new(scenario("raft 1\nservers 3\n"));
+    timeline.seek(Time::seconds(1));
+    let (digest, records) = (timeline.world().digest(), timeline.all_records().to_vec());
+    assert_eq!(go(&mut timeline, Goal::Next(Stop::Crash), Time::seconds(20)), Progress::Nowhere);
+
+    timeline.shorten(Time::seconds(1));
+    assert_eq!((timeline.end(), timeline.world().digest()), (Time::seconds(1), digest));
+    assert_eq!(timeline.all_records(), records);
+    timeline.act(Action::Crash(Who::Leader)).expect("a server leads");
+    assert!(timeline.branches().is_empty());
+}
+
+#[test]
 fn a_wrong_condition_is_refused_at_its_word() {
     for (text, column) in [("S9 is leader", 1), ("leader is S1 crash S2", 14), ("S1 is ledaer", 7), ("", 1)] {
         let error = parse_condition(text, &scenario(CRASHES)).expect_err(text);

@@ -183,9 +183,9 @@ impl Timeline {
 
         for _ in 0..budget {
             let Some(due) = self.run.next_due().filter(|due| *due <= time) else {
-                // No event is left before the time, so this only moves the clock.
+                // No event is left before the time, so this only moves the clock, unless that waits for a program.
                 self.run.advance(time, 1, &mut self.silent);
-                self.end = self.end.max(time);
+                self.end = self.end.max(self.now());
                 return true;
             };
 

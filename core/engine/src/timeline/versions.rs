@@ -69,16 +69,29 @@ impl Timeline {
         self.rewrite(scenario);
     }
 
+    /// Makes an earlier time the end and moves there, as if the later part had never been shown.
+    pub fn shorten(&mut self, end: Time) {
+        if end < self.end {
+            self.seek(end);
+            self.forget_future(&|_| ());
+        }
+    }
+
     /// Replaces the scenario by one with the same steps until now, and forgets the later part of the run.
     pub(super) fn rewrite(&mut self, scenario: Scenario) {
         self.open_step = None;
 
+        let scenario = Arc::new(scenario);
+        self.forget_future(&|run| run.rewrite(scenario.clone()));
+    }
+
+    /// Forgets the part of the run after the present moment, and adapts each state that stays.
+    fn forget_future(&mut self, adapt: &dyn Fn(&mut Run)) {
         let now = self.now();
         let events = self.events();
-        let scenario = Arc::new(scenario);
 
-        self.keyframes.cut(events, &|run| run.rewrite(scenario.clone()));
-        self.run.rewrite(scenario);
+        self.keyframes.cut(events, adapt);
+        adapt(&mut self.run);
         self.recent.cut(events);
         self.end = now;
         self.is_end_ahead = false;
