@@ -170,15 +170,30 @@ test("only the instructor joins rows and chooses among columns, as on the comman
   await noMarks(dialog);
 });
 
+test("a column with one word for everybody gives no marks, until another one is chosen", async (t) => {
+  const page = await openPage(t, { hash: link(EXERCISE) });
+  const dialog = await openClass(page);
+  const text = `Name,Email,Link\nAda,anonymous,${link(solution(1))}\nBen,anonymous,\n`;
+  await dialog.getByLabel("Class list, or files").setInputFiles(csv(text));
+  await dialog.getByText("1 of 2 solved the exercise.").waitFor();
+
+  const by = dialog.getByRole("combobox", { name: "One row per" });
+  await by.selectOption("Email");
+  await dialog.getByRole("alert").getByText("2 rows would get one mark").waitFor();
+  await noMarks(dialog);
+  await by.selectOption("Name");
+  await dialog.getByText("1 of 2 solved the exercise.").waitFor();
+});
+
 test("two full sheets of one student get no points until the instructor says which is the latest", async (t) => {
   const page = await openPage(t, { hash: "#grade-exam" });
   const dialog = page.getByRole("dialog", { name: "Grade solutions" });
   const sheet = (answers) => `#sheet=2.mixed.medium.10.1.${answers}.4aecd8ef`;
-  const text = `id,link\n4711,${sheet("00090202020100000000")}\n4711,${sheet("0009020202010f050700")}\n`;
+  const text = `id,link\n4711,${sheet("00090202020100000000")}\n4711,${sheet("0009020202010f050700")}\n4712,\n`;
   await dialog.getByLabel("Class list, or files").setInputFiles(csv(text));
   await dialog.getByLabel("Your link to the exam").fill("#exam=2.mixed.medium.10.7");
   await button(page, "Grade with this exam").click();
-  await dialog.getByText("2 of 2 checked").waitFor();
+  await dialog.getByText("3 of 3 checked").waitFor();
 
   await dialog.getByRole("combobox", { name: "One row per" }).selectOption("id");
   const order = dialog.getByRole("group", { name: "The latest attempt is" });

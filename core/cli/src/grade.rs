@@ -9,7 +9,7 @@ use std::io::Write;
 
 use clap::{Args, ValueEnum, ValueHint};
 use encoding_rs::Encoding;
-use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Latest, Results};
+use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Latest, Obstacle, Results};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::possible_logs::exam::Exam;
 use raft_sim_engine::share_link::route::{Overlay, Route};
@@ -65,7 +65,10 @@ impl Grade {
 
         let choices = self.choices(&list)?;
         let which_column = column_question(&list);
-        let mut results = Results::new(assignment, list, choices).ok_or(which_column)?;
+        let mut results = Results::new(assignment, list, choices).map_err(|obstacle| match obstacle {
+            Obstacle::WhichLinks => which_column,
+            Obstacle::Join(reason) => format!("--by: {reason}"),
+        })?;
         while !results.grade_next() {}
         if !results.unclear().is_empty() {
             return Err(order_question(&results).into());

@@ -5,7 +5,7 @@
 
 use leptos::prelude::*;
 use raft_library::levels;
-use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Homework, Latest, Part, Results};
+use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Homework, Latest, Obstacle, Part, Results};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
@@ -227,15 +227,21 @@ impl Grading {
         });
         let answers = self.answers.get();
 
-        self.error.set(listed.as_ref().err().cloned().unwrap_or_default());
         self.columns.set_if_new(listed.as_ref().map(|(_, list)| Columns::of(list)).unwrap_or_default());
         if listed.is_ok() {
             self.has_list.set_if_new(true);
         }
-        self.start(listed.ok().and_then(|(assignment, list)| {
+
+        let results = listed.and_then(|(assignment, list)| {
             let choices = answers.choices(&list);
-            Results::new(assignment, list, choices)
-        }));
+            Results::new(assignment, list, choices).map_err(|obstacle| match obstacle {
+                // Its checkboxes ask this question.
+                Obstacle::WhichLinks => Text::default(),
+                Obstacle::Join(reason) => common::error(reason),
+            })
+        });
+        self.error.set(results.as_ref().err().cloned().unwrap_or_default());
+        self.start(results.ok());
     }
 
     /// Returns the work and the rows to grade, or the message that takes the place of the results.

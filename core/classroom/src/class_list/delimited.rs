@@ -1,6 +1,10 @@
 //! Splits CSV and similar texts into rows and cells.
 //!
 //! A tab, a semicolon or a comma *fits* a text if it gives each row with a link at least two cells.
+//!
+//! It also fits with *short rows*, which have a link in their only cell, if another row has a link in a later column.
+//! The instructor is then asked for the column, whereas a text of lines would count a link in the feedback. A short row
+//! is nothing but a link, unless the file's name says that it is a table.
 
 use alloc::format;
 use alloc::string::String;
@@ -8,6 +12,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 use csv_core::{ReadRecordResult, ReaderBuilder};
+use raft_sim_engine::share_link::only_link;
 use raft_sim_scenario::text::Text;
 
 use super::Solution;
@@ -24,22 +29,23 @@ struct Record<'a> {
 /// The quality of a delimiter that fits. Field order matters: the derived ordering compares from the top.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Fit {
+    has_no_short_row: bool,
     /// Another delimiter than the file's own leaves its quotes in the middle of cells.
     has_regular_quotes: bool,
     /// The number of rows with this `width`.
     rows: usize,
-    /// The width of the first row with a link.
+    /// The width of the first row with a link that is not short.
     width: usize,
 }
 
 /// Returns the rows of a text, or the mistake in them; `None` if it is no table.
-pub fn rows(text: &str) -> Option<Result<Vec<Vec<String>>, Text>> {
+pub fn rows(text: &str, is_named_table: bool) -> Option<Result<Vec<Vec<String>>, Text>> {
     let records = match declared_delimiter(text) {
         Some((delimiter, start)) => split(text, start, delimiter),
         None => {
             let fitting = [b',', b';', b'\t'].into_iter().filter_map(|delimiter| {
                 let records = split(text, 0, delimiter);
-                Some((fit(&records)?, records))
+                Some((fit(&records, is_named_table)?, records))
             });
             // Of equal ones, the last wins: a comma is the most likely to be part of a name.
             fitting.max_by(|(one, _), (other, _)| one.cmp(other))?.1
@@ -63,28 +69,34 @@ fn declared_delimiter(text: &str) -> Option<(u8, usize)> {
 }
 
 /// Returns `None` if the delimiter of these rows does not fit.
-fn fit(records: &[Record]) -> Option<Fit> {
+fn fit(records: &[Record], is_named_table: bool) -> Option<Fit> {
     let mut with_attempt = Vec::new();
     let mut with_task = Vec::new();
     for record in records {
         let solutions: Vec<Solution> = record.cells.iter().flat_map(|cell| Solution::all_in(cell)).collect();
         if solutions.iter().any(|solution| !is_task_by_form(solution.as_str())) {
-            with_attempt.push(record.cells.len());
+            with_attempt.push(&record.cells);
         } else if !solutions.is_empty() {
-            with_task.push(record.cells.len());
+            with_task.push(&record.cells);
         }
     }
 
     // A title above the table can link to the task, and has no delimiter.
-    let widths = if with_attempt.is_empty() { with_task } else { with_attempt };
-    let width = *widths.first()?;
-    if widths.contains(&1) {
-        return None;
+    let with_link = if with_attempt.is_empty() { with_task } else { with_attempt };
+    let (short, wide): (Vec<&Vec<String>>, Vec<&Vec<String>>) = with_link.into_iter().partition(|row| row.len() == 1);
+    let width = wide.first()?.len();
+
+    if !short.is_empty() {
+        let can_be_rows = is_named_table || short.iter().all(|row| only_link(&row[0]).is_some());
+        let has_later_link = wide.iter().flat_map(|row| &row[1..]).any(|cell| !Solution::all_in(cell).is_empty());
+        if !can_be_rows || !has_later_link {
+            return None;
+        }
     }
 
     let is_regular = |record: &Record| record.cells.iter().all(|cell| !cell.contains('"') || record.quotes(cell));
     let rows = records.iter().filter(|record| record.cells.len() == width).count();
-    Some(Fit { has_regular_quotes: records.iter().all(is_regular), rows, width })
+    Some(Fit { has_no_short_row: short.is_empty(), has_regular_quotes: records.iter().all(is_regular), rows, width })
 }
 
 impl Record<'_> {

@@ -10,9 +10,10 @@ use raft_sim_engine::share_link::find_link;
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::text::Text;
 
+use super::folders::Nesting;
 use super::part::{Cell, Content};
 use super::table::Table;
-use super::{Assignment, Part, Solution, html};
+use super::{Assignment, Origin, Part, Solution, html};
 
 const MAX_ROWS: usize = 10_000;
 const MAX_COLUMNS: usize = 1_000;
@@ -24,6 +25,7 @@ pub(super) const NAME: &str = "name";
 const TEXT: &str = "text";
 const FILE: &str = "file";
 const FOLDER: &str = "folder";
+const TOP_FOLDER: &str = "top_folder";
 const WORKSHEET: &str = "worksheet";
 
 /// The rows of all inputs. A *column* is an index into [`ClassList::headings`].
@@ -31,6 +33,7 @@ const WORKSHEET: &str = "worksheet";
 pub struct ClassList {
     headings: Vec<String>,
     link_columns: Vec<usize>,
+    nesting: Option<Nesting>,
     pub(super) rows: Vec<ListRow>,
 }
 
@@ -83,13 +86,14 @@ impl ClassList {
         refuse_unreadable(parts)?;
         refuse_oversized(parts)?;
 
-        let added = added_headings(parts);
-        let mut list = ClassList::default();
+        let nesting = Nesting::of(parts);
+        let added = added_headings(parts, nesting.as_ref());
+        let mut list = ClassList { nesting, ..ClassList::default() };
         let mut tables = Vec::new();
         for part in parts {
             tables.push(match &part.content {
                 Content::Table(rows) => {
-                    let table = Table::new(rows, assignment);
+                    let table = Table::new(rows, assignment).map_err(|reason| refusal(&part.origin, reason))?;
                     let columns = list.add_headings(&table.headings, &added)?;
                     Some((table, columns))
                 }
@@ -136,7 +140,8 @@ impl ClassList {
     /// Adds the rows of a part, and fills their added columns.
     fn add_rows(&mut self, rows: Vec<ListRow>, part: &Part, added: &[&str]) {
         let path = &part.origin.path;
-        let folder = path.rsplit_once('/').map_or("", |(folder, _)| folder);
+        let folder = part.origin.folder();
+        let top_folder = self.nesting.as_ref().map_or("", |nesting| nesting.top_folder(folder));
         let first_added = self.headings.len() - added.len();
         let is_one_row = rows.len() == 1;
 
@@ -145,7 +150,8 @@ impl ClassList {
                 let text = match (*heading, &row.work) {
                     (TEXT, Work::InLine(line)) => &*line.text,
                     (FILE, _) => path,
-                    (FOLDER, _) if part.origin.is_in_folder => folder,
+                    (FOLDER, _) => folder,
+                    (TOP_FOLDER, _) => top_folder,
                     (WORKSHEET, _) => &part.worksheet,
                     _ => "",
                 };
@@ -176,14 +182,38 @@ impl ClassList {
         &self.link_columns
     }
 
-    /// Returns the rows that each row of the result consists of. Case and outer spaces make no difference, and empty
-    /// values join nothing.
+    /// Fails if a column cannot tell the students apart, or if it could give one student several rows.
+    pub(super) fn check_join(&self, by: usize) -> Result<(), Text> {
+        let heading = &self.headings[by];
+        if heading == FOLDER
+            && let Some(Nesting { example: [one, other], .. }) = &self.nesting
+        {
+            return Err(text!(
+                "if the folders \"{one}\" and \"{other}\" belong to one student, join by the column top_folder. If not, put the folders of all students side by side",
+                one = Text::verbatim(shown(one)),
+                other = Text::verbatim(shown(other))
+            ));
+        }
+
+        let values = Vec::from_iter(self.rows.iter().filter_map(|row| row.cells.get(&by)));
+        if values.len() > 1 && values.iter().all(|value| joining_key(value) == joining_key(values[0])) {
+            return Err(text!(
+                "the column \"{column}\" has no other value than \"{value}\", so {count} rows would get one mark: choose a column that tells the students apart",
+                column = Text::verbatim(shown(heading)),
+                value = Text::verbatim(shown(values[0])),
+                count = values.len()
+            ));
+        }
+        Ok(())
+    }
+
+    /// Returns the rows that each row of the result consists of. Empty values join nothing.
     pub(super) fn groups(&self, by: Option<usize>) -> Vec<Vec<usize>> {
         let mut groups: Vec<Vec<usize>> = Vec::new();
         let mut by_value: BTreeMap<String, usize> = BTreeMap::new();
         for (index, row) in self.rows.iter().enumerate() {
             let group = match by.and_then(|by| row.cells.get(&by)) {
-                Some(value) => *by_value.entry(value.trim().to_lowercase()).or_insert(groups.len()),
+                Some(value) => *by_value.entry(joining_key(value)).or_insert(groups.len()),
                 None => groups.len(),
             };
             match groups.get_mut(group) {
@@ -203,7 +233,7 @@ impl ClassList {
         let words = match &row.work {
             Work::InColumns(solutions) => {
                 let first_link = choices.links.iter().min().copied().unwrap_or_default();
-                let is_own = |column: usize| ![FILE, FOLDER, WORKSHEET].contains(&&*self.headings[column]);
+                let is_own = |column: usize| ![FILE, FOLDER, TOP_FOLDER, WORKSHEET].contains(&&*self.headings[column]);
                 let joined = |is_taken: &dyn Fn(usize) -> bool| {
                     let cells = row.cells.iter().filter(|(column, _)| is_own(**column) && is_taken(**column));
                     cells.map(|(_, text)| &**text).collect::<Vec<_>>().join(", ")
@@ -282,6 +312,11 @@ impl ListRow {
     }
 }
 
+/// Returns a value without what makes no difference in a join: its case and its outer spaces.
+fn joining_key(value: &str) -> String {
+    value.trim().to_lowercase()
+}
+
 /// Returns the words before the first link of a line, or else those after it, without the signs around them.
 fn words_beside_link(line: &str) -> &str {
     let Some(link) = find_link(line) else { return line };
@@ -292,12 +327,13 @@ fn words_beside_link(line: &str) -> &str {
 }
 
 /// Returns the headings of the columns that say where each row is from.
-fn added_headings(parts: &[Part]) -> Vec<&'static str> {
+fn added_headings(parts: &[Part], nesting: Option<&Nesting>) -> Vec<&'static str> {
     let has_folder = parts.iter().any(|part| part.origin.is_in_folder);
     let headings = [
         (TEXT, parts.iter().any(|part| matches!(part.content, Content::Lines(_)))),
         (FILE, has_folder || parts.iter().any(|part| part.origin != parts[0].origin)),
         (FOLDER, has_folder),
+        (TOP_FOLDER, nesting.is_some()),
         (WORKSHEET, parts.iter().filter(|part| !part.worksheet.is_empty()).count() > 1),
     ];
     headings.into_iter().filter_map(|(heading, is_needed)| is_needed.then_some(heading)).collect()
@@ -308,12 +344,16 @@ fn refuse_unreadable(parts: &[Part]) -> Result<(), Text> {
     match parts {
         [] => Err(text!("there is no file to grade")),
         [Part { origin, content: Content::Unreadable(reason), .. }] if !origin.is_in_folder => {
-            Err(match &*origin.path {
-                "" => text!("the input cannot be graded: {reason}", reason),
-                path => text!("\"{file}\" cannot be graded: {reason}", file = Text::verbatim(path), reason),
-            })
+            Err(refusal(origin, reason.clone()))
         }
         _ => Ok(()),
+    }
+}
+
+fn refusal(origin: &Origin, reason: Text) -> Text {
+    match &*origin.path {
+        "" => text!("the input cannot be graded: {reason}", reason),
+        path => text!("\"{file}\" cannot be graded: {reason}", file = Text::verbatim(path), reason),
     }
 }
 

@@ -4,7 +4,7 @@
 //!
 //! 1. Each row of the input is a row of the result, with all its cells.
 //! 2. Only the instructor joins rows, by naming a column.
-//! 3. If the input allows two marks, the instructor must choose: see [`Choices`].
+//! 3. If the input allows two marks, the instructor must choose, or change it: see [`Choices`] and [`Obstacle`].
 //!
 //! Each file or worksheet becomes a [`Part`]. A [`ClassList`] has the rows of all parts under common headings, and
 //! [`Results`] grades them. An *attempt* is any solution except a link to the unchanged task.
@@ -12,6 +12,7 @@
 mod assignment;
 mod delimited;
 mod files;
+mod folders;
 mod homework;
 mod html;
 mod list;
@@ -31,7 +32,7 @@ pub use files::{binary_format, is_system_file, is_workbook};
 pub use homework::{Homework, LevelMark};
 pub use list::{Choices, ClassList, Latest};
 pub use part::{Origin, Part};
-pub use results::{Count, Results, Row};
+pub use results::{Count, Obstacle, Results, Row};
 
 /// A solution that a student has handed in.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -107,6 +107,14 @@ impl Origin {
         if self.path.is_empty() { "the input" } else { &self.path }
     }
 
+    /// Returns the path without the file's name; empty for a file that the instructor has named.
+    pub(super) fn folder(&self) -> &str {
+        match self.path.rsplit_once('/') {
+            Some((folder, _)) if self.is_in_folder => folder,
+            _ => "",
+        }
+    }
+
     fn has_extension(&self, extension: &str) -> bool {
         self.path.rsplit_once('.').is_some_and(|(_, own)| own.eq_ignore_ascii_case(extension))
     }
@@ -132,22 +140,22 @@ impl Content {
             return Content::Single([Solution::Text(text.into())].into());
         }
 
-        let is_one_row = origin.is_in_folder && !origin.has_extension("csv") && !origin.has_extension("tsv");
-        if is_one_row {
+        let is_named_table = origin.has_extension("csv") || origin.has_extension("tsv");
+        if origin.is_in_folder && !is_named_table {
             let solutions = Solution::all_in(&text);
             return if solutions.is_empty() { Content::without_link() } else { Content::Single(solutions) };
         }
-        Content::of_list(&text).unwrap_or_else(Content::without_link)
+        Content::of_list(&text, is_named_table).unwrap_or_else(Content::without_link)
     }
 
     /// Reads a table, or else lines. Returns `None` if the text has no link.
-    fn of_list(text: &str) -> Option<Content> {
+    fn of_list(text: &str, is_named_table: bool) -> Option<Content> {
         if html::is_page(text) {
             let table = html::rows(text).and_then(|rows| Content::of_rows(&rows));
             return table.or_else(|| Content::of_lines(&html::text(text)));
         }
 
-        match delimited::rows(text) {
+        match delimited::rows(text, is_named_table) {
             Some(Ok(rows)) => Content::of_rows(&rows),
             Some(Err(reason)) => Some(Content::Unreadable(reason)),
             None => Content::of_lines(text),

@@ -8,6 +8,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_sim_scenario::text::Text;
+
 use super::{Assignment, Choices, ClassList, Latest};
 use crate::possible_logs::exam::Misconception;
 use row::Candidate;
@@ -32,6 +34,15 @@ pub struct Results {
     rows_by_run: BTreeMap<String, Vec<usize>>,
 }
 
+/// The reason why the instructor's choices allow no marks yet.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Obstacle {
+    /// Several columns have links, and none is chosen.
+    WhichLinks,
+    /// The chosen column cannot join the rows, for this reason.
+    Join(Text),
+}
+
 /// The frequency of a misconception in a class.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Count {
@@ -46,11 +57,14 @@ pub struct Count {
 }
 
 impl Results {
-    /// Prepares the grading. Returns `None` if the list has links in several columns, and `choices` names no column.
-    pub fn new(assignment: Assignment, list: ClassList, mut choices: Choices) -> Option<Results> {
+    /// Prepares the grading.
+    pub fn new(assignment: Assignment, list: ClassList, mut choices: Choices) -> Result<Results, Obstacle> {
+        if let Some(by) = choices.by {
+            list.check_join(by).map_err(Obstacle::Join)?;
+        }
         if choices.links.is_empty() {
             if list.link_columns().len() > 1 {
-                return None;
+                return Err(Obstacle::WhichLinks);
             }
             choices.links = list.link_columns().into();
         }
@@ -58,7 +72,7 @@ impl Results {
         let groups = list.groups(choices.by);
         let questions =
             if let Assignment::Exercise(exercise) = &assignment { exercise.questions() } else { Vec::new() };
-        Some(Results { assignment, list, choices, groups, rows: Vec::new(), questions, rows_by_run: BTreeMap::new() })
+        Ok(Results { assignment, list, choices, groups, rows: Vec::new(), questions, rows_by_run: BTreeMap::new() })
     }
 
     /// Grades the next row. Returns true at the end.

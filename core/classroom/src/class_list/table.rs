@@ -5,6 +5,9 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+use raft_sim_scenario::characters::shown;
+use raft_sim_scenario::text::Text;
+
 use super::part::Cell;
 use super::{Assignment, Solution};
 
@@ -20,9 +23,9 @@ pub struct Table<'a> {
 }
 
 impl<'a> Table<'a> {
-    /// The header is the first row that fills a link column and another cell, and the rows above it are dropped. If an
-    /// attempt is in or above that row, there is no header, so no work is dropped.
-    pub fn new(rows: &'a [Vec<Cell>], assignment: &Assignment) -> Table<'a> {
+    /// The header is the first row that fills a link column and another cell. If an attempt is in or above that row,
+    /// there is no header, so no work is dropped. Fails if more than a title is above the header.
+    pub fn new(rows: &'a [Vec<Cell>], assignment: &Assignment) -> Result<Table<'a>, Text> {
         let attempts = first_rows(rows, &|solution| assignment.is_attempt(solution));
         let has_attempts = !attempts.is_empty();
         let links = if has_attempts { attempts } else { first_rows(rows, &|_| true) };
@@ -34,13 +37,29 @@ impl<'a> Table<'a> {
         };
         let first_link = links.values().min().copied().unwrap_or_default();
         let (header, body) = match rows[..first_link].iter().position(can_be_header) {
-            Some(header) => (&*rows[header], &rows[header + 1..]),
+            Some(header) => {
+                refuse_rows_above(&rows[header], &rows[..header])?;
+                (&*rows[header], &rows[header + 1..])
+            }
             None => (&[][..], rows),
         };
 
         let width = body.iter().map(Vec::len).fold(header.len(), usize::max);
-        Table { headings: headings(header, width), body, link_columns: links.into_keys().collect(), has_attempts }
+        Ok(Table { headings: headings(header, width), body, link_columns: links.into_keys().collect(), has_attempts })
     }
+}
+
+/// Accepts one cell above a header, as its title. More could be students without a link, in a table that has no header.
+fn refuse_rows_above(header: &[Cell], above: &[Vec<Cell>]) -> Result<(), Text> {
+    if above.iter().flatten().filter(|cell| !cell.text.is_empty()).count() <= 1 {
+        return Ok(());
+    }
+
+    let cells = Vec::from_iter(header.iter().map(|cell| &*cell.text).filter(|text| !text.is_empty()));
+    Err(text!(
+        "if \"{row}\" is the header, delete the rows above it. If it is a student, add a header as the first row",
+        row = Text::verbatim(shown(&cells.join(", ")))
+    ))
 }
 
 /// Returns each column that has a solution which counts, with the first row of such a solution.

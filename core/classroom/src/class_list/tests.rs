@@ -27,7 +27,10 @@ fn graded(exercise: &str, parts: &[Part], by: Option<&str>) -> Result<Results, S
     let list = ClassList::new(parts, &assignment(exercise))?;
     let choices = Choices { by: by.map(|by| list.column(by).expect("a heading")), ..Choices::default() };
     let columns = Vec::from_iter(list.link_columns().iter().map(|column| list.headings()[*column].clone()));
-    let mut results = Results::new(assignment(exercise), list, choices).ok_or(format!("which of {columns:?}"))?;
+    let mut results = Results::new(assignment(exercise), list, choices).map_err(|obstacle| match obstacle {
+        Obstacle::WhichLinks => format!("which of {columns:?}"),
+        Obstacle::Join(reason) => String::from(reason),
+    })?;
     while !results.grade_next() {}
     Ok(results)
 }
@@ -81,6 +84,17 @@ const LISTS: &[(&str, &str, &str)] = &[
     ("line ends of an old Mac", "Ada: {win}\rBen: {loss}\r", ADA_AND_BEN),
     ("a text that starts like a mailbox", "From my run: {win}\n", "From my run: solved"),
     ("no header", "Eve,\nAda,{win}\n", "Eve: missing | Ada: solved"),
+    (
+        "no header, and words below students without a link",
+        "Eve,\nZoe,\nBen,I forgot it\nAda,{win}\n",
+        "the input cannot be graded: if \"Ben, I forgot it\" is the header",
+    ),
+    (
+        "no header, and words below a student with two cells",
+        "Eve,e1,\nBen,b2,sorry\nAda,a3,{win}\n",
+        "the input cannot be graded: if \"Ben, b2, sorry\" is the header",
+    ),
+    ("links without names", "{win}\n{loss} at last, really\nEve\n", ": solved | at last, really: not-reached | Eve: "),
     ("equal names", "Name,Link\nAda,{win}\nAda,{loss}\n", "Ada: solved | Ada: not-reached"),
     ("the links first", "Link;Name\n{win};Ada\n;Eve\n", ADA_AND_EVE),
     ("the heading of the names", "id,link,name\n1,{win},Ada\n2,-,Eve\n", ADA_AND_EVE),
@@ -118,6 +132,11 @@ const LISTS: &[(&str, &str, &str)] = &[
     ),
     ("a link below a table", "<table><tr><td>Ada<td>{win}</table><p>Ben: {loss}</p>", "which of [\"1\", \"2\"]"),
     ("a link in the feedback", "Name,Link,Feedback\nAda,{loss},{win}\n", "which of [\"Link\", \"Feedback\"]"),
+    (
+        "a row that is only a link",
+        "Name,Link,Feedback\nAda,{loss},{win}\n{loss}\n",
+        "which of [\"Name\", \"Link\", \"Feedback\"]",
+    ),
     ("equal headings", "Name,Link,Link\nAda,{loss},{win}\n", "which of [\"Link\", \"Link (3)\"]"),
     ("a quote inside a cell", "Name,Link,Note\nAda,{win},5\" disk\nEve,,\"a\nb\"\n", ADA_AND_EVE),
     (
@@ -132,8 +151,45 @@ const LISTS: &[(&str, &str, &str)] = &[
 
 #[test]
 fn only_equal_values_of_the_named_column_join_rows() {
-    let list = "Name,Login,Link\nAda,al,{win}\nBen,,{loss}\nAda L.,\" AL\",{loss}\nCem,,{win}\n";
-    assert_eq!(Links::new().summary(list, Some("Login")), "al: solved | Ben: not-reached | Cem: solved");
+    let list = "Name,Login,Link\nAda,al,{win}\nBen,,{loss}\nAda L.,\" AL\",{loss}\nCem,,{win}\nDan,d,\n";
+    let expected = "al: solved | Ben: not-reached | Cem: solved | d: missing";
+    assert_eq!(Links::new().summary(list, Some("Login")), expected);
+}
+
+#[test]
+fn a_column_with_one_value_for_everybody_is_refused() {
+    let list = "Name,Email,Link\nAda,anonymous,{win}\nBen,Anonymous,{loss}\nEve,,\n";
+    let message = Links::new().summary(list, Some("Email"));
+    assert!(message.starts_with("the column \"Email\" has no other value than \"anonymous\", so 2 rows"), "{message}");
+}
+
+#[test]
+fn a_short_row_leaves_a_csv_file_a_table() {
+    let text = Links::new().fill("Name,Link,Feedback\nAda,,{win}\nBen {loss}\n");
+    let parts = [Part::of_text(Origin { path: "class.csv".into(), is_in_folder: false }, &text, None)];
+    assert_eq!(graded(EXERCISE, &parts, None).expect_err("a question"), "which of [\"Name\", \"Feedback\"]");
+}
+
+#[test]
+fn only_the_instructor_says_whether_a_subfolder_is_another_student() {
+    let links = Links::new();
+    let joined = |paths: [&str; 3], by: &str| {
+        let file = |(path, text): (&str, &str)| {
+            Part::of_text(Origin { path: path.into(), is_in_folder: true }, &links.fill(text), None)
+        };
+        let parts = Vec::from_iter(paths.into_iter().zip(["{loss}", "{win}", "{loss}"]).map(file));
+        graded(EXERCISE, &parts, Some(by)).map_or_else(|message| message, |results| summary(&results))
+    };
+
+    for (paths, folders) in [
+        (["Ada/old.txt", "Ada/src/new.txt", "Ben/a.txt"], "\"Ada\" and \"Ada/src\""),
+        (["Ada/old/a.txt", "Ada/src/deep/a.txt", "Ben/a.txt"], "\"Ada/old\" and \"Ada/src/deep\""),
+    ] {
+        let message = joined(paths, "folder");
+        assert!(message.contains(folders) && message.contains("top_folder"), "{message}");
+        assert_eq!(joined(paths, "top_folder"), ADA_AND_BEN);
+    }
+    assert_eq!(joined(["Ada/src/a.txt", "Ada/src/b.txt", "Ben/a.txt"], "folder"), "Ada/src: solved | Ben: not-reached");
 }
 
 #[test]
@@ -145,16 +201,20 @@ fn a_file_in_a_folder_is_one_row_unless_it_is_a_table() {
     let parts = [
         file("Ada/both.txt", "Gr\u{FFFD}\u{FFFD}e,\nBen: {loss}\nEve: {win}", Some("malformed")),
         file("Ada/notes.txt", "No link.", None),
+        file("Ben/link.txt", "{loss}", None),
         file("late.CSV", "Name,file,Link\nCem,x,{loss}\nDan,y,", None),
         file("old.csv", "Name,Link\nZo\u{FFFD},{win}", Some("malformed")),
     ];
 
     let results = graded(EXERCISE, &parts, None).expect("results");
     let rest = "Cem, x: not-reached | Dan, y: missing | old.csv: unreadable";
-    assert_eq!(summary(&results), format!("Ada/both.txt: solved | Ada/notes.txt: unreadable | {rest}"));
-    assert_eq!(results.rows()[4].reason(), "cannot read old.csv: malformed");
+    assert_eq!(
+        summary(&results),
+        format!("Ada/both.txt: solved | Ada/notes.txt: unreadable | Ben/link.txt: not-reached | {rest}")
+    );
+    assert_eq!(results.rows()[5].reason(), "cannot read old.csv: malformed");
     assert_eq!(results.list().headings(), ["Name", "input_file", "Link", "file", "folder"]);
-    assert_eq!(summary(&graded(EXERCISE, &parts, Some("folder")).expect("results")), format!("Ada: solved | {rest}"));
+    assert_eq!(summary(&graded(EXERCISE, &parts, Some("folder")).expect("results")), format!("{ADA_AND_BEN} | {rest}"));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 //! A random table has arbitrary cells, and in each row an exam sheet with known points, or no link. It is saved as
 //! spreadsheets do: with some delimiter and Unicode encoding, and perhaps with a title and empty rows.
 
+use std::collections::BTreeSet;
 use std::fs;
 
 use raft_sim_classroom::possible_logs::exam::{Exam, Level, QuestionKind};
@@ -144,6 +145,11 @@ impl Table {
         (0..self.rows.len()).map(|index| self.expected(&[index])).collect()
     }
 
+    fn has_one_repeated_value(&self, column: usize) -> bool {
+        let values = self.rows.iter().map(|row| row[column].to_lowercase()).filter(|value| !value.is_empty());
+        values.clone().count() > 1 && BTreeSet::from_iter(values).len() == 1
+    }
+
     fn expected_groups(&self, column: usize) -> Vec<Value> {
         let value = |index: usize| self.rows[index][column].to_lowercase();
         let group_of = |own: usize| {
@@ -176,7 +182,12 @@ fn each_row_of_a_random_table_keeps_its_cells_and_its_points() {
 
         let by = below(chance, table.headings.len());
         let joined = grade(&["--by", table.headings[by], "--latest", "last"]);
-        assert_eq!(rows_of(&joined), table.expected_groups(by), "seed {seed}, by column {by}");
+        if table.has_one_repeated_value(by) {
+            let is_refused = joined.code == 2 && joined.out.is_empty() && joined.err.contains("no other value");
+            assert!(is_refused, "seed {seed}, by column {by}: {}", joined.err);
+        } else {
+            assert_eq!(rows_of(&joined), table.expected_groups(by), "seed {seed}, by column {by}");
+        }
 
         table.add_feedback(chance, &links);
         fs::write(&file, table.saved(chance)).expect("a file");
