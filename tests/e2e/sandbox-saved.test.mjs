@@ -1,6 +1,7 @@
 // The sandbox loses no typed work: it saves with the whiteboard's store and rules.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
@@ -75,6 +76,17 @@ test("captions that are all reworded in the Text tab are saved beside the old on
   assert.deepEqual(await savedNames(page), ["New last.", "Old last."]);
   await page.getByRole("tab", { name: "Events" }).press(";");
   await page.locator("#story-says", { hasText: "New" }).waitFor();
+});
+
+test("the file of the Text tab has a caption that was only typed", async (t) => {
+  const page = await openPage(t, SANDBOX);
+  const author = new Author(page);
+  await author.press("Make a story");
+  await author.type("Caption", "Only typed.");
+  await page.getByRole("tab", { name: "Text" }).click();
+
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download .raft").click()]);
+  assert.match(readFileSync(await download.path(), "utf8"), /stop Only typed\./);
 });
 
 test("drafts survive a closed editor and a reload, Share keeps them, and Undo brings a removed caption back", async (t) => {

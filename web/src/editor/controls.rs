@@ -36,7 +36,10 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
     let has_errors = move || editor.has_errors();
 
     let link = use_page().embed_options.links.then(|| {
-        let toggle = move |_| shows_link.update(|is_shown| *is_shown = !*is_shown);
+        let toggle = move |_| {
+            let is_opened = !shows_link.get_untracked() && editor.keep_typed_captions();
+            shows_link.set(is_opened);
+        };
         view! {
             <button
                 aria-expanded=move || shows_link.get().to_string()
@@ -49,7 +52,16 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
     });
 
     let go_to_line = move |_| editor.seek_line(field.cursor_line());
-    let copy_text = move |_| copy(field::ID, field.text(), message);
+    let copy_text = move |_| {
+        if editor.keep_typed_captions() {
+            copy(field::ID, field.text(), message);
+        }
+    };
+    let download_text = move |_| {
+        if editor.keep_typed_captions() {
+            download(&field.text());
+        }
+    };
     let copy_label = move || t(if message.get() == texts::COPIED { texts::COPIED } else { texts::COPY });
 
     view! {
@@ -63,7 +75,7 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
             <button on:click=move |_| editor.undo()>{t(texts::UNDO)}</button>
             <button on:click=copy_text>{copy_label}</button>
             {link}
-            <button on:click=move |_| download(&field.text())>{t(texts::DOWNLOAD)}</button>
+            <button on:click=download_text>{t(texts::DOWNLOAD)}</button>
             <label class="button">
                 // With `accept`, iOS greys out the files whose ending it does not know.
                 <input type="file" on:change=on_file(move |file| open_file(editor, file)) />

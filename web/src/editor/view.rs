@@ -283,6 +283,19 @@ impl Editor {
         self.field.mark_current_line(status.current_line);
     }
 
+    /// Writes the captions that the author has only typed into the run and its text, before the text leaves the page.
+    /// Returns false, with a notice, if one of them is refused.
+    pub(super) fn keep_typed_captions(self) -> bool {
+        let is_text_of_run = untrack(|| !self.has_errors() && !self.is_standalone() && !self.has_pending_edits.get());
+        if !is_text_of_run {
+            return true;
+        }
+
+        let is_kept = self.page.keep_typed_captions();
+        untrack(|| self.follow_run());
+        is_kept
+    }
+
     fn update_warnings(self) {
         self.warnings.set_if_new(editor_texts(self.page).with_draft(|draft| draft.warnings()).unwrap_or_default());
     }
