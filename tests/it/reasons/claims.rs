@@ -150,7 +150,7 @@ fn keeps_promise(fact: &Fact, server: ServerId, index: Index, world: &World) -> 
     }
 }
 
-/// Version 0.1.8 pointed to any message of the leader, even if that leader did not know of the commit itself.
+/// A leader that does not know of a commit has no message that brings the news.
 #[test]
 fn the_promise_of_a_useless_message_is_found_false() {
     let text = "servers 3\nset no-op off\nset latency 5ms\nstart S1 term 1 log 1\nstart S2 term 1 log 1\n\
