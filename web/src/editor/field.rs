@@ -23,6 +23,9 @@ use crate::text::language::t;
 /// The maximum number of replaced texts that undo can restore.
 const MAX_UNDO_STEPS: usize = 20;
 
+/// The most lines that [`Field::type_over`] removes and inserts. A browser lays out the field again for each of them.
+const MAX_TYPED_LINES: usize = 20;
+
 /// The id of the field.
 pub const ID: &str = "editor-text";
 
@@ -46,6 +49,11 @@ struct FieldState {
     current_line: u32,
     /// The texts that the page replaced. The browser cannot undo these changes.
     undo_stack: Vec<String>,
+    /// The text that the page wrote last.
+    written: String,
+    /// True if the browser can undo edits of that text. Its earlier edits belong to another text, and undoing them
+    /// would insert parts of it.
+    has_edits: bool,
 }
 
 /// The vertical position of the list of completions.
@@ -101,6 +109,10 @@ impl Field {
         let cursor = js::number(&area, "selectionStart") as u32;
         area.set_value(text);
         self.select(cursor, cursor);
+
+        let mut state = self.state.write_value();
+        state.written = text.to_owned();
+        state.has_edits = false;
     }
 
     /// Returns the position of the cursor in bytes.
@@ -147,10 +159,16 @@ impl Field {
         self.reveal(line);
     }
 
-    /// Replaces a range of bytes as if by typing, so that the browser can undo it. Returns false if the browser
-    /// refuses.
+    /// Replaces a range of bytes as if by typing, so that the browser can undo it. Returns false if that takes too
+    /// many lines, or if the browser refuses. The field gets the focus in any case.
     pub fn type_over(&self, range: Range<usize>, text: &str) -> bool {
-        self.focus_and_select(&self.text(), range);
+        let old_text = self.text();
+        let line_count = old_text[range.clone()].lines().count() + text.lines().count();
+        self.focus_and_select(&old_text, range);
+        if line_count > MAX_TYPED_LINES {
+            return false;
+        }
+
         if text.is_empty() { exec_command("delete", None) } else { exec_command("insertText", Some(text)) }
     }
 
@@ -159,7 +177,9 @@ impl Field {
     pub fn undo(&self) -> Option<String> {
         let old_text = self.text();
         let _ = self.area().focus();
-        exec_command("undo", None);
+        if self.has_edits() {
+            exec_command("undo", None);
+        }
         if self.text() != old_text {
             return None;
         }
@@ -167,6 +187,16 @@ impl Field {
         let restored = self.state.write_value().undo_stack.pop()?;
         self.write(&restored);
         Some(restored)
+    }
+
+    fn has_edits(&self) -> bool {
+        self.state.read_value().has_edits
+    }
+
+    /// Records that the browser has changed the text.
+    fn note_edit(&self, text: &str, is_undo: bool) {
+        let mut state = self.state.write_value();
+        state.has_edits = !is_undo || text != state.written;
     }
 
     /// Keeps the message about the text visible while the user types, and also the line with the cursor if the message
@@ -221,15 +251,15 @@ impl Field {
         let removed = prefix..lines.len() - suffix;
         let inserted = &new_lines[prefix..new_lines.len() - suffix];
 
-        let layer = self.lines();
-        for index in removed.clone().rev() {
-            if let Some(element) = layer.children().item(index as u32) {
-                element.remove();
-            }
+        // After each removal, an index would make the browser count the lines again.
+        let mut next = self.lines().children().item(prefix as u32);
+        for _ in removed.clone() {
+            let Some(element) = next else { break };
+            next = element.next_element_sibling();
+            element.remove();
         }
-        let first_of_suffix = layer.children().item(prefix as u32);
         for line in inserted {
-            self.insert_line(line, None, first_of_suffix.as_ref());
+            self.insert_line(line, None, next.as_ref());
         }
 
         lines.splice(removed, inserted.iter().map(|line| String::from(*line)));
@@ -373,6 +403,7 @@ pub fn EditorFrame(editor: Editor) -> impl IntoView {
                         aria-controls=move || list.with(Completions::has_offers).then_some(completion::ID)
                         aria-activedescendant=move || list.with(Completions::active_id)
                         node_ref=field.area
+                        on:beforeinput=move |event| before_input(editor, &event)
                         on:input=move |event| on_input(editor, list, &event)
                         on:keydown=move |event| completion::on_key(editor, list, &event)
                         on:click=move |_| completion::close(list)
@@ -385,13 +416,30 @@ pub fn EditorFrame(editor: Editor) -> impl IntoView {
     }
 }
 
+/// The `inputType` of the browser's own undo.
+const UNDO: &str = "historyUndo";
+
+fn input_type(event: &Event) -> String {
+    js::get(event, "inputType").as_string().unwrap_or_default()
+}
+
+/// Lets *Undo* in the browser's menus restore a text that the page has replaced.
+fn before_input(editor: Editor, event: &Event) {
+    if input_type(event) == UNDO && !editor.field.has_edits() {
+        event.prevent_default();
+        editor.undo();
+    }
+}
+
 fn on_input(editor: Editor, list: RwSignal<Completions>, event: &Event) {
     let text = editor.field.text();
+    let kind = input_type(event);
+    editor.field.note_edit(&text, kind == UNDO);
     editor.text_changed(text.clone());
 
     // Only keystrokes open the list. Pasting, undoing and the like close it.
-    match js::get(event, "inputType").as_string().as_deref() {
-        Some("insertText" | "deleteContentBackward" | "insertCompositionText") => {
+    match kind.as_str() {
+        "insertText" | "deleteContentBackward" | "insertCompositionText" => {
             completion::update(editor, list, &text, Cause::Typing);
         }
         _ => completion::close(list),

@@ -60,7 +60,8 @@ impl<'a> Sections<'a> {
     fn of(text: &'a str, document: &Document) -> Sections<'a> {
         let run = document.first_run();
         let triggers: Vec<u32> = (0..run.scenario.steps.len()).map(|step| run.lines.trigger(step)).collect();
-        Sections::split(text, &|number, _| triggers.iter().filter(|trigger| **trigger == number).count())
+        let steps_before = |number: u32| triggers.partition_point(|trigger| *trigger < number);
+        Sections::split(text, &|number, _| steps_before(number + 1) - steps_before(number))
     }
 
     fn of_canonical(text: &'a str) -> Sections<'a> {

@@ -360,16 +360,18 @@ impl Editor {
     }
 
     /// Replaces a range of bytes in a way that can be undone. This runs [`Editor::text_changed`] before it returns,
-    /// normally through the field's input event, so the draft must not be borrowed.
+    /// so the draft must not be borrowed.
     pub(super) fn replace(self, range: Range<usize>, replacement: &str) {
         if self.field.type_over(range.clone(), replacement) {
             return;
         }
 
-        // The browser has refused, so no input event reports the change either.
+        // No input event reports this change.
         let mut text = self.field.text();
+        let end = range.start + replacement.len();
         text.replace_range(range, replacement);
         self.field.show(&text);
+        self.field.set_cursor(end);
         self.text_changed(text);
     }
 
