@@ -1,5 +1,7 @@
 // The forms of the share dialog, as an instructor uses them.
 
+import { readFile } from "node:fs/promises";
+
 import { button } from "./play.mjs";
 
 /**
@@ -78,12 +80,17 @@ export const chooseFormat = (page, label) =>
   page.getByRole("combobox", { name: "Other formats" }).selectOption({ label });
 
 /**
- * Returns the text of one of the other formats.
+ * Returns the text of one of the other formats. If its field shows only the beginning, the text comes from its file.
  * @param {import("playwright-core").Page} page
  * @param {string} label
  * @returns {Promise<string>}
  */
 export async function exportedText(page, label) {
   await chooseFormat(page, label);
-  return label.endsWith("as SVG") ? shownPicture(page) : page.getByRole("textbox", { name: label }).inputValue();
+  if (label.endsWith("as SVG")) return shownPicture(page);
+
+  const shown = await page.getByRole("textbox", { name: label }).inputValue();
+  if (!shown.endsWith("…")) return shown;
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Save as a file" }).click()]);
+  return readFile(await file.path(), "utf8");
 }

@@ -3,7 +3,7 @@
 use leptos::html;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Clipboard, HtmlInputElement, HtmlTextAreaElement};
+use leptos::web_sys::{Clipboard, Event, File, HtmlInputElement, HtmlTextAreaElement, Url};
 use raft_sim_scenario::text::Text;
 
 use super::events::select_all;
@@ -18,6 +18,17 @@ pub fn save_file(name: &str, text: &str) {
 /// Returns a `data:` URL that contains a text.
 pub fn url_of(media_type: &str, text: &str) -> String {
     format!("data:{media_type};charset=utf-8,{}", js_sys::encode_uri_component(text))
+}
+
+/// Returns the URL of a file with a text, which lasts as long as the current owner. Unlike a `data:` URL, it is short,
+/// so a link to a long text costs the page nothing.
+pub fn file_url(text: &str) -> String {
+    let file = File::new_with_str_sequence(&js_sys::Array::of1(&text.into()), "");
+    let url = file.and_then(|file| Url::create_object_url_with_blob(&file)).unwrap_or_default();
+
+    let to_revoke = url.clone();
+    on_cleanup(move || _ = Url::revoke_object_url(&to_revoke));
+    url
 }
 
 /// Saves the content of a URL as a file.
@@ -94,6 +105,9 @@ pub fn CopyField(
     /// Without rows, it has one line and takes the focus.
     #[prop(optional)]
     rows: usize,
+    /// The part that a field with rows shows instead of a long text.
+    #[prop(optional_no_strip)]
+    beginning: Option<String>,
     #[prop(optional)] children: Option<Children>,
     /// The last part, below the text.
     #[prop(optional, into)]
@@ -105,8 +119,19 @@ pub fn CopyField(
     let field_id = id.clone();
     let copy_text = move |_| copy(&field_id, text.get_untracked(), feedback);
 
+    // Whoever selects all and copies it means the whole text, too.
+    let is_cut = beginning.is_some();
+    let copy_selection = move |event: &Event| {
+        let field = event_target::<HtmlTextAreaElement>(event);
+        let selected = js::number(&field, "selectionEnd") - js::number(&field, "selectionStart");
+        if is_cut && selected == js::number(&field, "textLength") {
+            js::call(&js::get(event, "clipboardData"), "setData", &["text/plain".into(), text.get_untracked().into()]);
+            event.prevent_default();
+        }
+    };
+
     let label_id = format!("{id}-label");
-    let value = move || text.get();
+    let value = move || beginning.clone().unwrap_or_else(|| text.get());
     let field = if rows == 0 {
         view! {
             <input
@@ -129,6 +154,7 @@ pub fn CopyField(
                 readonly
                 aria-labelledby=label_id.clone()
                 prop:value=value
+                on:copy=move |event| copy_selection(&event)
             />
         }
         .into_any()

@@ -3,7 +3,6 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, Until};
@@ -16,7 +15,7 @@ use std::sync::Arc;
 
 use super::raster_export::{GifMaker, PngMaker};
 use super::{subject_view, text as texts};
-use crate::dom::copy_and_save::{CopyField, url_of};
+use crate::dom::copy_and_save::{CopyField, file_url, url_of};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
 use crate::state::app_state::{Page, use_page};
@@ -29,6 +28,9 @@ pub const MAX_EVENTS: usize = MAX_STORY_EVENTS as usize;
 
 /// The factor by which an animation is slower than the run.
 pub const SLOWDOWN: u64 = 20;
+
+/// The most characters of an export in its field. A browser lays out all of them, however few it shows.
+const MAX_SHOWN: usize = 20_000;
 
 /// The kind of an export, with the function that renders it.
 enum Kind {
@@ -287,10 +289,14 @@ pub fn TooLong() -> impl IntoView {
 /// A text, with the buttons that copy and save it.
 #[component]
 fn SavedText(text: String, words: &'static str, file: String) -> impl IntoView {
-    let url = url_of("text/plain", &text);
+    let url = file_url(&text);
+    let beginning = text.char_indices().nth(MAX_SHOWN).map(|(end, _)| [&text[..end], "…"].concat());
+    let note = beginning.is_some().then(|| view! { <small>{t(texts::ONLY_BEGINNING)}</small> });
+
     view! {
         <div class="field">
-            <CopyField id="share-export" name=words rows=5 text=move || text.clone() />
+            <CopyField id="share-export" name=words rows=5 beginning text=move || text.clone() />
+            {note}
             <div class="with">
                 <a class="button" href=url download=file>
                     {t(texts::SAVE)}
@@ -303,9 +309,10 @@ fn SavedText(text: String, words: &'static str, file: String) -> impl IntoView {
 /// A picture, with the buttons that save it as SVG and as PNG. Both contain the link, if it has one.
 #[component]
 pub fn SavedPicture(svg: String, link: Option<String>, file: String) -> impl IntoView {
-    let svg = link.as_ref().map(|link| export::linked(&svg, link)).unwrap_or(svg);
+    let is_too_long = link.as_deref().is_some_and(link_base::is_too_long);
+    let svg = link.map(|link| export::linked(&svg, if is_too_long { "" } else { &link })).unwrap_or(svg);
     let url = url_of("image/svg+xml", &svg);
-    let warning = link.is_some_and(|link| link.len() > MAX_LINK).then(|| Text::from(texts::NO_LINK_IN_PICTURE));
+    let warning = is_too_long.then(|| Text::from(texts::NO_LINK_IN_PICTURE));
 
     view! {
         <Shortfall warning />

@@ -133,6 +133,8 @@ pub const TRACE: &str = "trace from the start, one change per line";
 pub const REPORT: &str = "report with pictures at each stop and mark, as a web page";
 /// The button that saves the export.
 pub const SAVE: &str = "Save as a file";
+/// The note below the field of a long export.
+pub const ONLY_BEGINNING: &str = "The field shows only the beginning. A copy and the file have the whole text.";
 /// The warning below a link that no page opens.
 pub const TOO_LONG_LINK: &str =
     "This link is too long to open. Shorten your texts, or save the text below as a file with the extension .raft.";

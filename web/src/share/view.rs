@@ -1,7 +1,6 @@
 //! The share dialog: the run as a link, a QR code, course material, one file, and an export.
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_scenario::text::Text;
 
 use super::export::ExportForm;
@@ -35,6 +34,8 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
         subject_view::link_to_screen(page, is_story.get())
     });
 
+    let is_too_long = Memo::new(move |_| link.with(|link| link_base::is_too_long(link)));
+
     let text = move || {
         page.title.track();
         page.text()
@@ -63,7 +64,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
     });
     let notice = move || {
         view! {
-            <When holds=move || !is_too_long(link)>
+            <When holds=move || !is_too_long.get()>
                 <LinkNotice file is_hand_in=is_solution />
             </When>
         }
@@ -77,12 +78,12 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
             <p>{move || t(description())}</p>
             {students_field}
             {verdict}
-            {link_with_preview(page, link_label, link, is_story, lacks)}
+            {link_with_preview(page, link_label, link, is_too_long, is_story, lacks)}
             <QrCodeField link>
                 <DialogButton dialog=Dialog::SavedWork words=texts::KEEP />
             </QrCodeField>
             <Forms slides is_story />
-            {one_file_field(page, link, file)}
+            {one_file_field(page, is_too_long, file)}
             <CopyField
                 id="share-text"
                 name=if page.has_lesson() { "The run of this stop, as text" } else { "The same as text" }
@@ -94,21 +95,18 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
     }
 }
 
-fn is_too_long(link: Memo<String>) -> bool {
-    link.with(String::len) > MAX_LINK
-}
-
 /// Returns the field with the link and its warnings, followed by what the recipient gets.
 fn link_with_preview(
     page: Page,
     name: &'static str,
     link: Memo<String>,
+    is_too_long: Memo<bool>,
     is_story: RwSignal<bool>,
     lacks: Option<&'static str>,
 ) -> impl IntoView {
     let notes = move || {
         view! {
-            <When holds=move || is_too_long(link)>
+            <When holds=move || is_too_long.get()>
                 <p class="warm" role="alert">
                     {t(texts::TOO_LONG_LINK)}
                 </p>
@@ -119,7 +117,7 @@ fn link_with_preview(
 
     // The preview has the picture and the words of a story or a sandbox, which a seek has yet to reach.
     let is_seeking = Memo::new(move |_| page.watch(Playback::is_seeking));
-    let has_preview = move || !is_too_long(link) && !page.has_lesson() && !is_seeking.get();
+    let has_preview = move || !is_too_long.get() && !page.has_lesson() && !is_seeking.get();
     let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
 
     view! {
@@ -129,9 +127,9 @@ fn link_with_preview(
 }
 
 /// Returns the button that saves the page with this run as one HTML file.
-fn one_file_field(page: Page, link: Memo<String>, file: Callback<(), OneFile>) -> impl IntoView {
+fn one_file_field(page: Page, is_too_long: Memo<bool>, file: Callback<(), OneFile>) -> impl IntoView {
     // The sandbox of an embed refuses downloads, and with local links the notice has the button.
-    let offers_file = move || !page.is_embed && !is_too_long(link) && !link_base::is_local();
+    let offers_file = move || !page.is_embed && !is_too_long.get() && !link_base::is_local();
 
     view! {
         <When holds=offers_file>

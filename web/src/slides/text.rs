@@ -16,6 +16,8 @@ pub const PRINT: &str = "Print as PDF";
 pub const EARLIER: &str = "Previous slide";
 /// The button that shows the slide after.
 pub const LATER: &str = "Next slide";
+/// The warning about slides that cannot reopen their run.
+pub const NO_LINKS: &str = "This story is too long for a link, so its slides cannot reopen it.";
 
 /// Returns the position of a slide, counted from 1.
 pub fn position(slide: usize, count: usize) -> Text {

@@ -16,7 +16,10 @@ use crate::text::language::{t, verbatim};
 #[component]
 pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
     let count = deck.slides().len();
-    let warning = Text::sentences(deck.failure().cloned().into_iter().chain(deck.is_cut().then(texts::cut)));
+    let lacks_links = deck.slides().iter().any(|slide| slide.link().is_empty());
+    let warnings =
+        [deck.failure().cloned(), deck.is_cut().then(texts::cut), lacks_links.then(|| Text::from(texts::NO_LINKS))];
+    let warning = Text::sentences(warnings.into_iter().flatten());
     let deck = StoredValue::new(deck);
     let saving = RwSignal::new(Saving::Idle);
     // Each request builds `PrintedSlides` again, which opens the browser's dialog.

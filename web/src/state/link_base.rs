@@ -5,6 +5,8 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::Url;
+use raft_sim_engine::share_link::LinkError;
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -34,6 +36,11 @@ pub fn track() {
 /// Returns true if links open only on this computer, and subscribes to that.
 pub fn is_local() -> bool {
     !is_public(&get())
+}
+
+/// Returns true if the page would refuse a link for its length, or for that of the text in it.
+pub fn is_too_long(link: &str) -> bool {
+    matches!(Route::parse(link), Err(LinkError::TooLong | LinkError::TooBig))
 }
 
 /// Returns true for a local page that is not inside another one.

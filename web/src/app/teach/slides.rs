@@ -148,5 +148,5 @@ fn add_open_run(page: Page, deck: &mut Deck, page_url: &str) {
     } else {
         page.link_at(View { at: Some(Time::ZERO), ..View::default() })
     };
-    deck.add_run(&run, page.now(), &link);
+    deck.add_run(&run, page.now(), if link_base::is_too_long(&link) { "" } else { &link });
 }
