@@ -27,7 +27,9 @@ use raft_sim_engine::share_link;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::value::Value;
 
-use super::{LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList, clean, raw_json, saved_branch};
+use super::{
+    LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList, checked_runs, clean, raw_json, saved_branch,
+};
 use crate::state::progress::Done;
 
 /// The end of the year 9999, in milliseconds since 1970. No real clock is past it.
@@ -81,7 +83,7 @@ impl SavedRunList {
         }
 
         for (index, item) in items.into_iter().enumerate() {
-            list.runs.push(read_run(item).map_err(|error| ReadError::Run(index + 1, error))?);
+            list.runs.push(checked_runs::read(item).map_err(|error| ReadError::Run(index + 1, error))?);
         }
         list.runs.extend(unread.into_iter().map(read_or_keep));
         Ok(list)
@@ -89,21 +91,33 @@ impl SavedRunList {
 
     /// Parses the text of the storage, and keeps the runs that do not open. Returns `None` if it is no list of runs.
     pub fn read_stored(text: &str) -> Option<SavedRunList> {
-        let mut list = read_without_runs(text).ok()?;
-        for field in ["runs", "unread"] {
-            for item in raw_json::items(raw_json::field(text, field)) {
-                // A release that could not read a story may have saved its own version under the same id.
-                let run = list.with_free_id(read_or_keep(item));
-                list.runs.push(run);
-            }
-        }
-        Some(list)
+        read_list(text, read_or_keep)
+    }
+
+    /// Like [`SavedRunList::read_stored`], but leaves each run unread that is no story. Their links are the slow ones.
+    pub fn read_stored_stories(text: &str) -> Option<SavedRunList> {
+        read_list(text, |item| if raw_json::field(item, "id").is_empty() { keep(item) } else { read_or_keep(item) })
     }
 
     /// Returns true if [`SavedRunList::read_stored`] accepts a text. It is faster, because it checks no link.
     pub fn is_list(text: &str) -> bool {
         read_without_runs(text).is_ok()
     }
+}
+
+fn read_list(text: &str, read_item: fn(&str) -> SavedRun) -> Option<SavedRunList> {
+    let mut list = read_without_runs(text).ok()?;
+    for item in run_texts(text) {
+        // A release that could not read a story may have saved its own version under the same id.
+        let run = list.with_free_id(read_item(item));
+        list.runs.push(run);
+    }
+    Some(list)
+}
+
+/// Returns the JSON of each run in a file or in the storage.
+pub(super) fn run_texts(text: &str) -> Vec<&str> {
+    ["runs", "unread"].into_iter().flat_map(|field| raw_json::items(raw_json::field(text, field))).collect()
 }
 
 fn read_without_runs(text: &str) -> Result<SavedRunList, ReadError> {
@@ -169,13 +183,15 @@ pub(super) fn write_string(out: &mut String, text: &str) {
     out.push('"');
 }
 
-/// Reads a run. Of one that does not open, it keeps the text, and takes the name and the time for the list.
 fn read_or_keep(text: &str) -> SavedRun {
-    read_run(text).unwrap_or_else(|_| {
-        let item = Value::read(text).unwrap_or(Value::Nothing);
-        let name = item.field("name").and_then(read_string).map(clean).unwrap_or_default();
-        SavedRun { name, at: read_time(&item).unwrap_or_default(), unread: Some(text.into()), ..SavedRun::default() }
-    })
+    checked_runs::read(text).unwrap_or_else(|_| keep(text))
+}
+
+/// Returns a run that keeps its text, with only the name and the time for the list.
+fn keep(text: &str) -> SavedRun {
+    let item = Value::read(text).unwrap_or(Value::Nothing);
+    let name = item.field("name").and_then(read_string).map(clean).unwrap_or_default();
+    SavedRun { name, at: read_time(&item).unwrap_or_default(), unread: Some(text.into()), ..SavedRun::default() }
 }
 
 fn read_time(item: &Value<'_>) -> Option<u64> {
@@ -183,7 +199,8 @@ fn read_time(item: &Value<'_>) -> Option<u64> {
     u64::try_from(*at).ok().filter(|at| *at < TIMESTAMP_LIMIT)
 }
 
-fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
+/// Parses a run, and checks its links.
+pub(super) fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
     let item = Value::read(text).unwrap_or(Value::Nothing);
     let string_field = |name: &str| item.field(name).and_then(read_string);
 

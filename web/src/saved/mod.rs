@@ -2,6 +2,7 @@
 //! `backup` adds all other work to the exported file.
 
 mod json;
+mod checked_runs;
 pub mod merge;
 #[cfg(target_arch = "wasm32")]
 mod backup;

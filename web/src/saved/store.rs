@@ -8,7 +8,7 @@ use raft_sim_engine::share_link::decode;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::{MAX_LIST_BYTES, SavedRun, SavedRunList, clean, text as texts};
+use super::{MAX_LIST_BYTES, SavedRun, SavedRunList, checked_runs, clean, text as texts};
 use crate::dom::browser;
 use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
@@ -75,24 +75,60 @@ fn move_runs(from: &str, text: &str, to: &str) -> bool {
     moved.is_ok() && rest.runs.is_empty()
 }
 
-/// The stored text as it was last seen, with its runs. Parsing checks every link, which takes seconds for a full list.
+/// The runs that a reader of the list needs. The others stay unread, and are written back as they are.
+#[derive(Clone, Copy, PartialEq, Default)]
+enum Scope {
+    #[default]
+    Stories,
+    All,
+}
+
+/// The stored text as it was last seen, with its runs.
 #[derive(Default)]
 struct Cache {
     name: String,
     text: String,
     list: SavedRunList,
+    scope: Scope,
 }
 
-/// Returns the runs that are saved at this moment.
-pub(super) fn load_list(page: Page) -> SavedRunList {
+impl Cache {
+    fn is_current(&self, scope: Scope) -> bool {
+        let has_runs = self.scope == Scope::All || scope == Scope::Stories;
+        has_runs && !self.text.is_empty() && storage::read(&self.name).text == self.text
+    }
+}
+
+fn load(page: Page, scope: Scope) -> SavedRunList {
     let mut cache = page.state::<RefCell<Cache>>().borrow_mut();
-    let is_current = !cache.text.is_empty() && storage::read(&cache.name).text == cache.text;
-    if !is_current {
+    if !cache.is_current(scope) {
         let name = list_name();
         let text = storage::read(&name).text;
-        *cache = Cache { name, list: parse(&text), text };
+        let list = match scope {
+            Scope::Stories => SavedRunList::read_stored_stories(&text).unwrap_or_default(),
+            Scope::All => parse(&text),
+        };
+        *cache = Cache { name, text, list, scope };
     }
     cache.list.clone()
+}
+
+/// Returns the runs that are saved at this moment. This takes long unless the [`unchecked_runs`] are few.
+pub(super) fn load_list(page: Page) -> SavedRunList {
+    load(page, Scope::All)
+}
+
+/// Returns the stories that are saved at this moment.
+pub(super) fn load_stories(page: Page) -> impl Iterator<Item = SavedRun> {
+    load(page, Scope::Stories).runs.into_iter().filter(|run| run.id.is_some())
+}
+
+/// Returns the JSON of the runs whose links [`load_list`] has yet to check.
+pub(super) fn unchecked_runs(page: Page) -> Vec<String> {
+    if page.state::<RefCell<Cache>>().borrow().is_current(Scope::All) {
+        return Vec::new();
+    }
+    checked_runs::missing_in(&storage::read(&list_name()).text)
 }
 
 /// Returns the reason why the runs last only as long as the page.
@@ -126,13 +162,13 @@ pub(super) fn change_list<T>(page: Page, change: impl Fn(&mut SavedRunList) -> T
         list.stored_text()
     });
 
-    cache.replace(Cache { name, text, list });
+    cache.replace(Cache { name, text, list, scope: Scope::All });
     Some(result)
 }
 
 /// Returns a saved story.
 pub fn load_story(page: Page, id: &str) -> Option<StoredStory> {
-    load_list(page).story(id)?.story()
+    load(page, Scope::Stories).story(id)?.story()
 }
 
 /// Saves a story, or says why not. It leaves no pending change in `storage`, because the whiteboard keeps a refused
@@ -150,19 +186,20 @@ pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Resu
     if has_several_lists() {
         recover();
     }
-    let mut list = load_list(page);
+    let mut list = load(page, Scope::Stories);
     list.save_story(run).map_err(|_| texts::full())?;
 
     let text = list.stored_text();
     if text.len() > MAX_LIST_BYTES {
         return Err(no_room());
     }
-    let name = page.state::<RefCell<Cache>>().borrow().name.clone();
-    storage::set(&name, Some(&text)).map_err(|why| match why {
+    let mut cache = page.state::<RefCell<Cache>>().borrow_mut();
+    storage::set(&cache.name, Some(&text)).map_err(|why| match why {
         Refusal::Full => no_room(),
         Refusal::Forbidden => text!("This browser does not let the page store data."),
     })?;
 
-    page.state::<RefCell<Cache>>().replace(Cache { name, text, list });
+    cache.text = text;
+    cache.list = list;
     Ok(())
 }

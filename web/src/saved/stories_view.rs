@@ -28,10 +28,7 @@ pub fn RecentStories() -> impl IntoView {
     let page = use_page();
     let stories = RwSignal::new(Vec::<SavedRun>::new());
 
-    let reload = move || {
-        let runs = store::load_list(page).runs;
-        stories.set_if_new(runs.into_iter().filter(|run| run.id.is_some()).take(MAX_LISTED).collect());
-    };
+    let reload = move || stories.set_if_new(store::load_stories(page).take(MAX_LISTED).collect());
     react(move || {
         page.dialog.track();
         page.visit.track();

@@ -64,6 +64,11 @@ pub const STAYS: &str = "The page then reopens this run or link.";
 /// The button that reloads the page.
 pub const RELOAD: &str = "Reload for the new version";
 
+/// Returns the progress of a long list or file.
+pub fn checking(left: usize) -> Text {
+    text!("Checking the runs: {n} left …", n = left)
+}
+
 /// Returns the message for a list that has its maximum length.
 pub fn full() -> Text {
     text!("There is room for {n} saved runs. Delete one first.", n = MAX_RUNS)

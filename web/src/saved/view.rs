@@ -17,19 +17,26 @@ use super::backup::Values;
 use super::store::{self, change_list, load_list, recover};
 use super::stories_view::time_of;
 use super::text as texts;
-use super::{Full, MAX_FILE_BYTES, ReadError, SavedBranch, SavedRun, SavedRunList, clean, fitting};
+use super::{Full, MAX_FILE_BYTES, ReadError, SavedBranch, SavedRun, SavedRunList, checked_runs, clean, fitting};
 use crate::components::modal::Modal;
+use crate::dom::copy_and_save::file_url;
 use crate::dom::fields::{Labelled, SubmitButton, on_file};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage::{self, Refusal};
-use crate::dom::{browser, loading, text_file};
+use crate::dom::{browser, loading, scheduler, text_file};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::progress::{self, Done};
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
+
+/// The number of runs that are checked at once. A short list thus appears together with its dialog.
+const SHORT_LIST: usize = 8;
+
+/// The time for which a longer list is checked between two frames, in microseconds.
+const SLICE_MICROS: u64 = 30_000;
 
 /// Returns the reason why saved runs last only as long as the page.
 fn storage_warning() -> Option<&'static str> {
@@ -78,6 +85,10 @@ impl Status {
 struct DialogState {
     page: Page,
     list: RwSignal<SavedRunList>,
+    /// False until `list` has the stored runs.
+    is_loaded: RwSignal<bool>,
+    /// The number of runs that [`DialogState::after_check`] has yet to check.
+    unchecked: RwSignal<usize>,
     /// The completed scenarios, which the exported file contains.
     done: RwSignal<Done>,
     /// All other work, which it contains too.
@@ -88,6 +99,36 @@ struct DialogState {
 }
 
 impl DialogState {
+    /// Checks the links of runs without blocking the page, and then calls a function, even if the dialog is closed.
+    fn after_check(self, runs: Vec<String>, then: Box<dyn FnOnce()>) {
+        if runs.len() <= SHORT_LIST {
+            return then();
+        }
+        self.check_later(runs, then);
+    }
+
+    fn check_later(self, mut runs: Vec<String>, then: Box<dyn FnOnce()>) {
+        self.unchecked.try_set(runs.len());
+        if runs.is_empty() {
+            return then();
+        }
+
+        scheduler::later(0, move || {
+            let mut has_time = scheduler::time(SLICE_MICROS);
+            while has_time()
+                && let Some(run) = runs.pop()
+            {
+                _ = checked_runs::read(&run);
+            }
+            self.check_later(runs, then);
+        });
+    }
+
+    fn show_stored_list(self) {
+        self.list.try_set(load_list(self.page));
+        self.is_loaded.set_if_new(true);
+    }
+
     /// Changes the runs that are saved at this moment, and shows the result.
     fn change(self, change: impl Fn(&mut SavedRunList) -> Status + 'static) {
         // The room of a deleted run is needed for its undo.
@@ -106,17 +147,25 @@ impl DialogState {
         // The dialog can be closed while a file is read. Like `try_set`, `set_if_new` ignores a disposed signal.
         self.renaming.try_set(None);
         self.status.try_set(status);
-        self.list.try_set(load_list(self.page));
+        self.show_stored_list();
         self.done.set_if_new(progress::done());
     }
 
-    /// Shows the changes of other tabs, unless this would remove the field for a new name.
+    /// Shows the changes of other tabs.
     fn reload(self) {
         self.done.set_if_new(progress::done());
         self.values.set_if_new(Values::of_browser());
 
+        // A check in progress ends with the list as it is then.
+        if self.unchecked.get_untracked() == 0 {
+            self.after_check(store::unchecked_runs(self.page), Box::new(move || self.follow_other_tabs()));
+        }
+    }
+
+    /// Shows the stored list, unless this would remove the field for a new name.
+    fn follow_other_tabs(self) {
         let list = load_list(self.page);
-        if self.renaming.get_untracked().is_none() && self.list.with_untracked(|shown| *shown != list) {
+        if self.renaming.try_get_untracked() == Some(None) && self.list.with_untracked(|shown| *shown != list) {
             self.list.set(list);
             self.status.update(|status| {
                 let deleted = status.undo.as_ref().map(|(_, run)| common::deleted(&run.name));
@@ -197,11 +246,16 @@ impl DialogState {
                 Ok(text) => text,
                 Err(reason) => return self.show_error(reason),
             };
-            match SavedRunList::read(&text).and_then(|list| Ok((list, Values::read(&text)?))) {
-                Ok((list, values)) => self.add_work(list, &values),
-                Err(error) => self.show_error(texts::refused(error.text())),
-            }
+            let runs = [checked_runs::missing_in(&text), store::unchecked_runs(self.page)].concat();
+            self.after_check(runs, Box::new(move || self.import_text(&text)));
         });
+    }
+
+    fn import_text(self, text: &str) {
+        match SavedRunList::read(text).and_then(|list| Ok((list, Values::read(text)?))) {
+            Ok((list, values)) => self.add_work(list, &values),
+            Err(error) => self.show_error(texts::refused(error.text())),
+        }
     }
 
     /// Adds the content of a file to the work in this browser.
@@ -242,12 +296,15 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
     let first_message = storage_warning().or(about_other_lists).unwrap_or_default();
     let state = DialogState {
         page,
-        list: RwSignal::new(load_list(page)),
+        list: RwSignal::default(),
+        is_loaded: RwSignal::new(false),
+        unchecked: RwSignal::new(0),
         values: RwSignal::new(Values::of_browser()),
         done: RwSignal::new(progress::done()),
         status: RwSignal::new(Status::of(first_message)),
         renaming: RwSignal::new(None),
     };
+    state.after_check(store::unchecked_runs(page), Box::new(move || state.show_stored_list()));
     storage::watch(move || state.reload());
     react(move || {
         let dropped = page.state::<Dropped>();
@@ -273,7 +330,9 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
         </When>
         <SavedWorkStatus state />
         <SavedRunItems state />
-        <SavedRunFiles state />
+        <When holds=move || state.is_loaded.get()>
+            <SavedRunFiles state />
+        </When>
     }
 }
 
@@ -332,6 +391,7 @@ fn SavedWorkStatus(state: DialogState) -> impl IntoView {
 /// The list of the saved runs.
 #[component]
 fn SavedRunItems(state: DialogState) -> impl IntoView {
+    let is_checking = move || state.unchecked.get() > 0;
     let items = move || {
         let renaming = state.renaming.get();
         let list = state.list.get();
@@ -353,9 +413,12 @@ fn SavedRunItems(state: DialogState) -> impl IntoView {
     };
 
     view! {
-        <div class="field">
+        <div class="field" aria-busy=move || is_checking().to_string()>
             <h3>{t(texts::LIST)}</h3>
-            <Anew view=items />
+            <When holds=is_checking>
+                <p>{move || t(texts::checking(state.unchecked.get()))}</p>
+            </When>
+            <Anew view=move || state.is_loaded.get().then(items) />
         </div>
     }
 }
@@ -499,7 +562,7 @@ fn SavedRunFiles(state: DialogState) -> impl IntoView {
         let mut list = SavedRunList { done: state.done.get(), ..state.list.get() };
         list.other_fields += &state.values.with(Values::field);
         (list != SavedRunList::default()).then(|| {
-            let url = format!("data:application/json,{}", js_sys::encode_uri_component(&list.text()));
+            let url = file_url(&list.text());
             view! {
                 <a class="button" href=url download="raft-playground-runs.json">
                     {t(texts::EXPORT)}
