@@ -9,7 +9,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { examples, manual } from "./lib/manual.mjs";
 import { settled } from "./lib/place.mjs";
-import { button, command, goTo, pause, raftlab, scenario, state, until } from "./lib/play.mjs";
+import { button, command, goTo, openSettings, pause, raftlab, scenario, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -115,6 +115,19 @@ test("more than an exercise allows is said at once", async (t) => {
   await page.keyboard.press("w");
   await page.getByText(/^The steps of the exercise come first/).first().waitFor();
   assert.match(await scenario(page), /\nat 1s crash leader\n$/);
+});
+
+test("an exercise with another seed does not count, and starts over with its own", async (t) => {
+  const page = await openPage(t, { stored: ["tools", "panel"], hash: "#demo=two-leaders&in=tools" });
+  const seed = async () => (await scenario(page)).match(/^seed .*/m)?.[0];
+  const given = await seed();
+  await openSettings(page);
+  await button(page, "New cluster").click();
+  await button(page, "Repeat this run with another seed").click();
+  await page.getByRole("main").getByText(/^This run does not count/).waitFor();
+  await button(page, "Start over").click();
+  await button(page, "Let time run").waitFor();
+  assert.equal(await seed(), given);
 });
 
 test("what a scenario says before anything happens waits for the reader", async (t) => {

@@ -104,6 +104,17 @@ fn typed_steps_are_a_solution_unless_the_user_writes_the_exercise() {
 }
 
 #[test]
+fn another_seed_is_another_run_unless_the_user_writes_the_exercise() {
+    let reseeded = Scenario { seed: 77, ..shipped("two-leaders") };
+    let mut playback = opened(shipped("two-leaders"));
+    let variant = Playback::new(playback.mark_variant(reseeded.clone()));
+    assert_eq!(attempt(&variant).verdict.word(), "other-run");
+
+    playback.note_typed(&reseeded);
+    assert_eq!(playback.mark_variant(reseeded.clone()), reseeded);
+}
+
+#[test]
 fn a_half_typed_answer_is_in_the_run_and_leaves_its_question_open() {
     let mut playback = opened(read("raft 1\ngoal no leader\nwhen leader ask text \"Why?\"\nbecause It was first."));
     playback.type_answer("Its");

@@ -117,8 +117,15 @@ impl Page {
     /// Opens the present run with another seed or setting. If it comes from pasted logs, it still stays out of the URL.
     pub fn load_variant(&self, scenario: Scenario, at: Time, playing: bool) {
         let is_of_logs = self.read(|playback| playback.is_recording) && !scenario.programs.are_needed();
-        self.load(without_stale_choices(scenario).with_look_of(&self.scenario()).into(), at, playing);
-        self.update(|model| model.playback.is_recording = is_of_logs);
+        let is_writing_exercise = self.read(|playback| playback.is_writing_exercise);
+        let variant = without_stale_choices(scenario).with_look_of(&self.scenario());
+        let variant = self.read(|playback| playback.mark_variant(variant));
+
+        self.load(variant.into(), at, playing);
+        self.update(|model| {
+            model.playback.is_recording = is_of_logs;
+            model.playback.is_writing_exercise = is_writing_exercise;
+        });
         self.mark_edited();
     }
 

@@ -101,7 +101,7 @@ pub struct Playback {
     /// The versions before and after the present one.
     pub undo: UndoHistory,
     /// True while the user writes the exercise, and does not solve it.
-    is_writing_exercise: bool,
+    pub is_writing_exercise: bool,
 
     drive: Drive,
     transport: Transport,

@@ -60,17 +60,26 @@ impl Playback {
 
     /// Records the exercise in the run if the change from `previous` is the reader's first.
     pub(super) fn begin_attempt(&mut self, previous: &Scenario) {
-        let run = self.scenario();
+        if self.begins_attempt(previous, self.scenario()) {
+            self.timeline.adopt(Scenario::clone(self.scenario()).into_attempt_at(previous));
+            self.version.update(self.timeline.scenario());
+        }
+    }
+
+    /// Records the open exercise in a variant of it, such as one with another seed. Without that record, the variant
+    /// would be an exercise of its own, whose solutions no teacher accepts.
+    pub fn mark_variant(&self, variant: Scenario) -> Scenario {
+        if self.begins_attempt(self.scenario(), &variant) { variant.into_attempt_at(self.scenario()) } else { variant }
+    }
+
+    fn begins_attempt(&self, previous: &Scenario, run: &Scenario) -> bool {
         let is_exercise_itself = |run: &Scenario| run.is_exercise() && !run.is_attempt();
         if self.is_writing_exercise || !is_exercise_itself(previous) || !is_exercise_itself(run) {
-            return;
+            return false;
         }
 
         let is_only_reworded =
             run.steps.len() == previous.steps.len() && run.rules == previous.rules && run.fits(previous.given_line());
-        if !is_only_reworded {
-            self.timeline.adopt(Scenario::clone(run).into_attempt_at(previous));
-            self.version.update(self.timeline.scenario());
-        }
+        !is_only_reworded
     }
 }
