@@ -82,6 +82,16 @@ for (const [way, replace] of Object.entries(REPLACEMENTS_OF_TEXT)) {
   });
 }
 
+test("a file that replaces a text with an error gets none of the actions that this text has missed", async (t) => {
+  const page = await typing(t, TYPED);
+  await field(page).fill(UNFINISHED);
+  await pressOnPage(page, "w");
+  await button(page, "Replace with the run’s text").waitFor();
+  await openFile(page, "raft 1\nservers 4\n");
+  await until(page, "the cluster of the file", ({ servers }) => servers.length === 4);
+  assert.equal(await field(page).inputValue(), "raft 1\nservers 4\n");
+});
+
 test("with a running program, Undo takes back a rule and then a write", LONG, async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"], paused: true, reducedMotion: "reduce" });
   await write(page, RAFT);

@@ -119,7 +119,8 @@ impl Draft {
             // Unfinished edits are never overwritten.
             if old_run.title != new_run.title {
                 self.before_missed = None;
-            } else if !self.errors().is_empty() {
+            } else if !self.outdated && !self.errors().is_empty() {
+                // The run of an outdated text can be another story, whose actions do not belong into this one.
                 self.before_missed.get_or_insert_with(|| old_run.clone());
             }
             self.outdated |= self.standalone_kind().is_none() && !old_run.eq_without_labels(new_run);
@@ -141,6 +142,11 @@ impl Draft {
         }
         self.write(text);
         true
+    }
+
+    /// Forgets the actions that the text has missed, because an unrelated text replaces it.
+    pub fn forget_missed_actions(&mut self) {
+        self.before_missed = None;
     }
 
     /// Appends the actions that the user has taken on the page while the text had errors, once it has none.

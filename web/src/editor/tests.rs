@@ -267,3 +267,14 @@ fn an_action_that_is_taken_while_the_text_has_an_error_joins_the_corrected_text(
         assert_eq!(draft.text.ends_with("crash S1\nat 1s write x=1\n"), missed == Missed::Added);
     }
 }
+
+#[test]
+fn the_actions_on_another_story_stay_out_of_the_corrected_text() {
+    let mut draft = Draft::of(&run_of("raft 1\ntitle Mine\n"), None);
+    draft.write("raft 1\ntitle Mine\nat 5ms crash".into());
+    draft.follow(&run_of("raft 1\ntitle Other\n"), None);
+    draft.follow(&run_of("raft 1\ntitle Other\nat 1s write x=1\n"), None);
+
+    draft.write("raft 1\ntitle Mine\nat 5ms crash S1".into());
+    assert_eq!(draft.add_missed_actions(), Missed::Nothing);
+}

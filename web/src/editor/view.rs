@@ -181,7 +181,7 @@ fn EditorPanel() -> impl IntoView {
     });
     editor.soon(|field| field.reveal_current_line());
 
-    let restore = move |text: &str| editor.replace_all(text);
+    let restore = move |text: &str| editor.replace_by_other(text);
 
     view! {
         <div class="editor">
@@ -382,6 +382,11 @@ impl Editor {
     /// Replaces the text by an unrelated one. The typed text stays among the stored versions.
     pub(super) fn begin_text(self, text: &str) {
         editor_texts(self.page).stored.add(text);
+        self.replace_by_other(text);
+    }
+
+    fn replace_by_other(self, text: &str) {
+        editor_texts(self.page).with_draft(Draft::forget_missed_actions);
         self.replace_all(text);
     }
 
