@@ -146,6 +146,18 @@ test("the logs of several servers show who led, and the same faults are played",
   await page.getByText("The leaders of a real cluster").first().waitFor();
 });
 
+test("a file that is refused leaves no verdict of the log before it", async (t) => {
+  const dialog = await openTraces(await openPage(t, { hash: "#demo=figure-7&in=tools" }));
+  const verdict = dialog.getByText("No violations of Raft's safety properties.");
+  await dialog.getByRole("button", { name: "Use this page's run" }).click();
+  await verdict.waitFor();
+
+  const buffer = Buffer.from(`${line("Zo\xeb", "leader", { term: 1 })}\n`, "latin1");
+  await dialog.getByLabel("Log file").setInputFiles({ name: "old.jsonl", mimeType: "text/plain", buffer });
+  await dialog.getByRole("alert").getByText("old.jsonl: Line 1 is not UTF-8").waitFor();
+  assert.equal(await verdict.count(), 0);
+});
+
 test("pasted logs show every leader with its end and its reason, also after Back from the simulator", async (t) => {
   const page = await openPage(t, { paused: true });
   const dialog = await openTraces(page);

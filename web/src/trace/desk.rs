@@ -104,7 +104,7 @@ impl TraceDesk {
 
         // A log in UTF-16 has twice as many bytes.
         if files.iter().map(|file| file.size()).sum::<f64>() > 2.0 * MOST_BYTES as f64 {
-            return self.refuse(&texts::too_large(MOST_BYTES));
+            return self.refuse_unread(texts::unreadable(texts::too_large(MOST_BYTES)));
         }
 
         leptos::task::spawn_local(async move {
@@ -112,22 +112,36 @@ impl TraceDesk {
             for file in files {
                 match text_file::read_log(&file).await {
                     Ok(text) => texts.push((file.name(), text.into())),
-                    Err(reason) => return self.refuse(&format!("{}: {reason}", file.name())),
+                    Err(reason) => return self.refuse_unread(texts::unreadable_file(&file.name(), reason)),
                 }
             }
             self.start_reading(texts);
         });
     }
 
-    /// Forgets the previous log, and begins to read these files, each with its name and its text.
-    fn start_reading(self, files: Vec<LogFile>) {
-        let Some(generation) = self.generation().map(|generation| generation.wrapping_add(1)) else { return };
+    /// Shows the reason why a log is not read, in place of the previous log and its verdict.
+    pub fn refuse_unread(self, why: Text) {
+        if self.forget_log().is_some() {
+            self.error.set(why);
+        }
+    }
+
+    /// Returns the number of the next log; `None` if the dialog has closed.
+    fn forget_log(self) -> Option<u32> {
+        let generation = self.generation()?.wrapping_add(1);
         self.generation.set_value(generation);
+        self.progress.set(None);
         self.error.set(Text::default());
         self.problems.set(Vec::new());
         self.is_playing.set(false);
         self.walk.set_value(None);
         self.log_changed.set(());
+        Some(generation)
+    }
+
+    /// Forgets the previous log, and begins to read these files, each with its name and its text.
+    fn start_reading(self, files: Vec<LogFile>) {
+        let Some(generation) = self.forget_log() else { return };
 
         if let [(_, text)] = &*files
             && let Some(played) = recording::read(text)
@@ -245,8 +259,7 @@ impl TraceDesk {
     }
 
     fn refuse(self, why: &str) {
-        self.progress.try_set(None);
-        self.error.try_set(Text::sentences([texts::UNREADABLE.into(), why.to_owned().into()]));
+        self.error.try_set(texts::unreadable(why.to_owned().into()));
     }
 
     /// Reads the log, and subscribes to the position in it.

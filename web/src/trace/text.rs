@@ -54,7 +54,7 @@ pub const NEXT_FINDING: &str = "Next violation";
 /// The message for a log without violations.
 pub const NOTHING: &str = "No violations of Raft's safety properties.";
 /// The heading of an error.
-pub const UNREADABLE: &str = "This log cannot be checked:";
+const UNREADABLE: &str = "This log cannot be checked:";
 
 /// Returns the behaviour of Raft where a program went wrong.
 pub fn raft(does: &str) -> Text {
@@ -106,7 +106,7 @@ pub fn cause(report: &Report, leader: &str, cause: &Odd) -> Text {
     text!("{leader} loses its leadership: {what} ({place}).", leader, what, place)
 }
 
-/// Returns the sentence above a table that has only the latest leaders.
+/// Returns the sentence under a table that has only the latest leaders.
 pub fn omitted_leaders(count: usize) -> Text {
     text!("Earlier leaders that are not listed: {n}. raftlab trace lists all of them.", n = count)
 }
@@ -150,4 +150,14 @@ pub fn finding(report: &Report, finding: &Finding) -> Text {
 /// Returns the error for a log that is too large.
 pub fn too_large(max_bytes: usize) -> Text {
     text!("This file is too large. An event log may have up to {n} MiB.", n = max_bytes / 1024 / 1024)
+}
+
+/// Returns the error for a log that cannot be checked.
+pub fn unreadable(why: Text) -> Text {
+    Text::sentences([UNREADABLE.into(), why])
+}
+
+/// Returns that error for one of its files.
+pub fn unreadable_file(file: &str, why: Text) -> Text {
+    unreadable(text!("{place}: {what}", place = Text::verbatim(file), what = why))
 }

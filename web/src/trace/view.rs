@@ -103,7 +103,7 @@ fn TraceSource(desk: TraceDesk) -> impl IntoView {
         let trace = foreign_traces::write(page.scenario(), Some(page.now()), states);
         // A verdict on a part of the run would look like one on all of it.
         match trace.warning() {
-            Some(warning) => desk.error.set(warning),
+            Some(warning) => desk.refuse_unread(warning),
             None => desk.open_text(trace.text),
         }
     };
