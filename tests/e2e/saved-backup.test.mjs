@@ -70,6 +70,10 @@ const PARTS = {
     await visit(page, "#level=anyone");
     await makeMoves(page, bestMoves().get("anyone"));
   },
+  async homework(page) {
+    await visit(page, "#grade");
+    await page.getByRole("textbox", { name: "Level numbers" }).fill("3-4");
+  },
   async practice(page) {
     await visit(page, "#practice");
     await page.getByRole("radio").first().check();
@@ -133,4 +137,18 @@ test("an import replaces no work of this browser, and changes no preference", as
   assert.deepEqual(others, { program: PROGRAM, "program.others": JSON.stringify(values.program) });
   await page.keyboard.press("Escape");
   await page.locator(".versions .with", { hasText: "// Theirs." }).waitFor();
+});
+
+test("a backup that is dropped on the library reports there, and its round replaces one without answers", async (t) => {
+  const page = await openPage(t, { hash: "#practice", reducedMotion: "reduce" });
+  await button(page, "Check answer").waitFor();
+  await visit(page, "#library=your-runs");
+  await page.getByLabel("Import a file").waitFor({ state: "attached" });
+  const values = { practice: ["#exam=2.mixed.easy.10.3 1 0"] };
+  await drop(page, "backup.json", JSON.stringify({ raftPlayground: 1, runs: [], values }));
+  await page.getByText(/was added to yours/).waitFor();
+  assert.equal(await page.getByRole("dialog").count(), 0);
+
+  await visit(page, "#practice");
+  await page.getByText("Question 2 of 15").waitFor();
 });

@@ -31,12 +31,15 @@ struct Practice {
 
 impl Default for Practice {
     fn default() -> Self {
-        let stored = browser::stored(&storage_key()).and_then(|text| Round::read(&text));
-        Practice { round: RwSignal::new(stored.unwrap_or_else(|| random_round(Level::Easy))) }
+        Practice { round: RwSignal::new(stored_round().unwrap_or_else(|| random_round(Level::Easy))) }
     }
 }
 
 impl Practice {
+    fn has_answers(&self) -> bool {
+        self.round.with_untracked(|round| round.answered().next().is_some())
+    }
+
     /// Changes the round, and stores it.
     fn change(&self, change: impl FnOnce(&mut Round)) {
         self.round.update(change);
@@ -54,6 +57,10 @@ fn storage_key() -> String {
     storage::usable_name("practice", |text| Round::read(text).is_some())
 }
 
+fn stored_round() -> Option<Round> {
+    Round::read(&browser::stored(&storage_key())?)
+}
+
 fn random_round(level: Level) -> Round {
     Round::new(level, getrandom::u32().unwrap_or_else(|_| scheduler::clock() as u32))
 }
@@ -65,6 +72,13 @@ pub fn PracticeDialog() -> impl IntoView {
     page.pause_behind_dialog();
     let practice = page.state::<Practice>();
     let round = practice.round;
+    // An import or another tab may have stored a round by now, which the first answer here would overwrite.
+    if !practice.has_answers()
+        && let Some(stored) = stored_round()
+    {
+        round.set(stored);
+    }
+
     let shown = Memo::new(move |_| {
         round.with(|round| round.question().map(|(position, question)| (position, question.clone())))
     });
@@ -85,7 +99,7 @@ pub fn PracticeDialog() -> impl IntoView {
     let level = move || round.with(|round| round.exam().level);
     let choose_level = move |index: usize| {
         let chosen = Level::ALL[index];
-        if round.with_untracked(|round| round.answered().next().is_none()) {
+        if !practice.has_answers() {
             practice.change(|round| *round = random_round(chosen));
         } else {
             wanted.set((chosen != untrack(level)).then_some(chosen));

@@ -3,7 +3,7 @@
 //!
 //! Other tabs share the storage, so each action changes the list that is stored at that moment, not the one on screen.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use js_sys::Date;
 use leptos::prelude::*;
@@ -22,7 +22,7 @@ use crate::components::modal::Modal;
 use crate::dom::copy_and_save::file_url;
 use crate::dom::fields::{Labelled, SubmitButton, on_file};
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::{SetIfNew as _, react};
+use crate::dom::signal::SetIfNew as _;
 use crate::dom::storage::{self, Refusal};
 use crate::dom::{browser, loading, scheduler, text_file};
 use crate::state::activity::Layout;
@@ -43,11 +43,13 @@ fn storage_warning() -> Option<&'static str> {
     store::refusal().map(|why| if why == Refusal::Full { texts::STORE_FULL } else { texts::REFUSED })
 }
 
-/// A backup that was dropped on the page, until the dialog takes it.
+/// The way of a dropped backup to the list that imports it.
 #[derive(Default)]
 struct Dropped {
+    /// The list that was shown last, in the dialog or in the library.
+    list: Cell<Option<DialogState>>,
+    /// The backup that waits for the dialog.
     file: RefCell<Option<File>>,
-    has_arrived: Trigger,
 }
 
 /// Returns true if a file begins like a backup. A log can be too large to read it all for that.
@@ -59,11 +61,13 @@ pub async fn is_backup(file: &File) -> bool {
     start.trim_start().starts_with('{') && start.contains("\"raftPlayground\"")
 }
 
-/// Opens the dialog, and imports a file there.
+/// Imports a file into the list on the screen, or else opens the dialog for it.
 pub fn open_backup(page: Page, file: File) {
     let dropped = page.state::<Dropped>();
+    if let Some(list) = dropped.list.get().filter(|list| !list.status.is_disposed()) {
+        return list.import(file);
+    }
     dropped.file.replace(Some(file));
-    dropped.has_arrived.notify();
     page.dialog.set_if_new(Some(Dialog::SavedWork));
 }
 
@@ -306,13 +310,12 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
     };
     state.after_check(store::unchecked_runs(page), Box::new(move || state.show_stored_list()));
     storage::watch(move || state.reload());
-    react(move || {
-        let dropped = page.state::<Dropped>();
-        dropped.has_arrived.track();
-        if let Some(file) = dropped.file.take() {
-            state.import(file);
-        }
-    });
+
+    let dropped = page.state::<Dropped>();
+    dropped.list.set(Some(state));
+    if let Some(file) = dropped.file.take() {
+        state.import(file);
+    }
 
     // A story on the whiteboard needs no form. The sandbox keeps it, because its autosave omits the other branches.
     let is_autosaved = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
