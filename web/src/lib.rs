@@ -20,7 +20,7 @@
 //!   that differ, and asks `raft-sim-picture` for the picture of the world. A `canvas` writes its differences directly
 //!   to the elements, without signals.
 //! - **Subscriptions.** `page.watch(…)` subscribes to the present moment, which also changes with the run. `with`,
-//!   `read`, `world`, `scenario`, `labelled` and `text` do not subscribe: a view that uses them must track a signal,
+//!   `read`, `world`, `scenario`, `labels` and `text` do not subscribe: a view that uses them must track a signal,
 //!   such as `page.moment` or `page.version`. Readers such as `write_label` say in their docs that they subscribe.
 //! - **Lists and versions.** The number of an event, a record or a message means something else in another branch, so a
 //!   list has no keys. `<Each>` keeps a view while its whole item is equal, and a debug build panics if the view

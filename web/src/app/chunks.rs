@@ -6,6 +6,8 @@
 //! An `open` function returns false if it has refused its route. A `command` function returns whether the key had an
 //! effect, or `None` to leave the key to `commands.rs`.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File};
 use raft_core::ServerId;
@@ -16,7 +18,6 @@ use raft_sim_engine::timeline::compare::Contrast;
 use raft_sim_explain::why::Question;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
-use std::sync::Arc;
 
 use crate::dom::loading::split_points;
 use crate::drawing::spacetime::Frame;

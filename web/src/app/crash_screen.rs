@@ -1,7 +1,6 @@
 //! The screen after a panic, which stops the module. It keeps the last picture visible and offers a link to the last
 //! moment before the panic.
 
-use raft_sim_scenario::Scenario;
 use std::cell::RefCell;
 use std::sync::Arc;
 
@@ -11,6 +10,7 @@ use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::Element;
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
+use raft_sim_scenario::Scenario;
 
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, js};

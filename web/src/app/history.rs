@@ -6,7 +6,6 @@
 //! A `Route` is a parsed URL fragment. Opening one can take several downloads, so `url.rs` brackets it with
 //! [`begin_opening`] and [`end_opening`], and nothing is written in between.
 
-use raft_sim_scenario::Scenario;
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
@@ -15,6 +14,7 @@ use leptos::wasm_bindgen::JsValue;
 use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_engine::timeline::Branch;
+use raft_sim_scenario::Scenario;
 
 use super::entry_state;
 use super::screen_route::{self, Occasion, dialog_of};

@@ -1,10 +1,11 @@
 //! The menu that starts another run: a new cluster, or the same one with another seed.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_sim_scenario::presets::{PRESETS, Preset};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_SERVERS, text};
-use std::sync::Arc;
 
 use super::groups::Group;
 use super::new_cluster::{self, Location};

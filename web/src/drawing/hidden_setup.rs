@@ -3,13 +3,14 @@
 //! A story is *drawn* if it comes from the whiteboard. Its *set-up* is a first step at time 0 that leads to the start
 //! that the author drew.
 
+use std::sync::Arc;
+
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::Divergence;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
 use raft_sim_explain::storyboard::hidden_steps;
 use raft_sim_scenario::Scenario;
-use std::sync::Arc;
 
 /// The text in place of a first difference that the reader cannot see.
 pub const IN_SETUP: &str = "The runs already differ in the hidden steps that set up the drawn start.";

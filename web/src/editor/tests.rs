@@ -1,11 +1,12 @@
 //! Tests of the text beside a run: comments, the current line, positions of characters.
 
+use std::sync::Arc;
+
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::{Action, Parsed, Scenario, Who, parse};
-use std::sync::Arc;
 
 use super::draft::text_of;
 use super::merge::merged;

@@ -6,13 +6,13 @@
 //!
 //! [`EditorTexts`] outlives the panel, whereas [`Editor`] has the signals of one open panel.
 
-use raft_sim_scenario::Scenario;
 use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_sim_explain::warnings::LineWarning;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{ParseError, text};

@@ -1,5 +1,7 @@
 //! The questions of "Test yourself" about part two of the course. Each is the first question of a library story.
 
+use std::sync::Arc;
+
 use raft_library::scenarios;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_explain::storyboard::{Reached, Walk, stops_in};
@@ -8,7 +10,6 @@ use raft_sim_picture::description::in_words;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Quiz, parse};
-use std::sync::Arc;
 
 use crate::drawing::ClusterState;
 use crate::drawing::partition::network;

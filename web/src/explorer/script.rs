@@ -36,7 +36,7 @@ struct SearchState {
     search: RwSignal<Search>,
     /// Kept for another attempt.
     parameters: RefCell<JsValue>,
-    /// The labels of the run from which the search began.
+    /// The run that the search continues, whose labels its result gets.
     labelled: RefCell<Option<Arc<Scenario>>>,
     /// The switched-off and the edited rules that the result is about.
     rules: RefCell<(Vec<Bug>, Vec<EditedRule>)>,

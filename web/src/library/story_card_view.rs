@@ -1,5 +1,7 @@
 //! The cards of stories in the library, each with the picture of its key stop.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_library::scenarios;
 use raft_library::stories::Story;
@@ -9,7 +11,6 @@ use raft_sim_explain::storyboard::{Reached, Walk};
 use raft_sim_picture::Picture;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::{parse, text};
-use std::sync::Arc;
 
 use super::card_picture;
 use super::text as texts;

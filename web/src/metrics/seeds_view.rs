@@ -1,6 +1,8 @@
 //! The same scenario with many seeds: a table and a histogram whose values open the runs. The runs continue in slices
 //! after each frame, even while another panel is open.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::metrics::seeds::{self, Plan, Sample, Samples};
@@ -9,7 +11,6 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
-use std::sync::Arc;
 
 use super::seeds::{BARS, Comparison, Metric, bars};
 use super::text as texts;

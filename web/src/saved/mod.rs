@@ -42,7 +42,7 @@ pub const MAX_LIST_BYTES: usize = 4 * 1024 * 1024;
 /// The maximum size of a file in bytes. A browser stores about five million characters, of up to three bytes each.
 pub const MAX_FILE_BYTES: usize = 16 * 1024 * 1024;
 
-const _: () = assert!((MAX_LINK + 1_000) * MAX_RUNS < MAX_LIST_BYTES, "all runs fit into the list");
+const _: () = assert!((MAX_LINK + 1_000) * MAX_RUNS < MAX_LIST_BYTES, "all runs fit, apart from named branches");
 
 /// A saved run. Its link contains the run, and its other branches are separate.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

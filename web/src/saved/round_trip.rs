@@ -2,6 +2,8 @@
 //!
 //! `tests/e2e/round-trip.test.mjs` does the same through the page's own buttons.
 
+use std::sync::Arc;
+
 use raft_core::Time;
 use raft_sim_classroom::slides::Deck;
 use raft_sim_classroom::whiteboard::{Cursor, Editor};
@@ -14,7 +16,6 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::parse;
 use raft_sim_scenario::pointer::caption_of;
-use std::sync::Arc;
 
 use super::{SavedBranch, SavedRun, SavedRunList};
 use crate::state::activity::{END, Layout};

@@ -1,13 +1,13 @@
 //! The other branches of a saved run.
 
-use raft_sim_scenario::text;
-use raft_sim_scenario::text::Text;
 use std::sync::Arc;
 
 use raft_core::Time;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{MAX_LINK, Source, View};
 use raft_sim_engine::timeline::{Branch, MOST_NAMED_BRANCHES, MOST_UNNAMED_BRANCHES};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 use raft_sim_traces::value::Value;
 
 use super::json::{read_string, write_string};

@@ -145,7 +145,7 @@ pub(super) fn change_list<T>(page: Page, change: impl Fn(&mut SavedRunList) -> T
     let mut list = load_list(page);
     let result = change(&mut list);
     let text = list.stored_text();
-    // Names and links are limited, but a story's draft is not.
+    // Names and links are limited, but a story's draft is not, and named branches can add many links.
     if text.len() > MAX_LIST_BYTES {
         return None;
     }

@@ -1,11 +1,12 @@
 //! The choices in the form that embeds a run, and what follows from them. Plain data: `forms_view.rs` shows it.
 
+use std::sync::Arc;
+
 use raft_core::Time;
 use raft_library::trials::{OPENING_TIME, Trial};
 use raft_sim_explain::export::Until;
 use raft_sim_explain::storyboard::stops_in;
 use raft_sim_scenario::Scenario;
-use std::sync::Arc;
 
 use super::embed_snippets::{Run, Theme};
 use super::inline_embed::InlineChoice;

@@ -1,6 +1,8 @@
 //! The exports in the share dialog. A text is created when its format is chosen. `film.js` creates pictures with pixels
 //! ([`super::raster_export`]).
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::Route;
@@ -11,7 +13,6 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::parse_time;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces as foreign_traces;
-use std::sync::Arc;
 
 use super::raster_export::{GifMaker, PngMaker};
 use super::{subject_view, text as texts};

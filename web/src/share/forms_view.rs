@@ -2,10 +2,11 @@
 //!
 //! The first two are embeds. They share their fields, which edit an [`EmbedForm`].
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export::Until;
-use std::sync::Arc;
 
 use super::embed_form::{EmbedForm, Opening, Source};
 use super::embed_snippets::{Run, Theme};

@@ -1,5 +1,7 @@
 //! The choices that *Share* makes for an inline embed: a height that suits its story, and the words of its links.
 
+use std::sync::Arc;
+
 use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_explain::export::stop_caption;
 use raft_sim_explain::storyboard::Walk;
@@ -9,7 +11,6 @@ use raft_sim_picture::{Arrangement, Seating};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
-use std::sync::Arc;
 
 use crate::state::embed_options::{DIAGRAM_ALONE_HEIGHT, INLINE_CAPTION_ON_PHONE, INLINE_CONTROLS};
 

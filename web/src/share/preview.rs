@@ -1,5 +1,7 @@
 //! The picture in the preview of an embed.
 
+use std::sync::Arc;
+
 use raft_sim_engine::world::World;
 use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_explain::storyboard::Walk;
@@ -7,7 +9,6 @@ use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
-use std::sync::Arc;
 
 use super::inline_embed::InlineEmbed;
 use crate::state::embed_options::INLINE_CONTROLS;

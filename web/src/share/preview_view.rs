@@ -1,12 +1,13 @@
 //! The preview of an embed. It is drawn here, because the page's content security policy allows no iframe.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_library::trials::Trial;
 use raft_sim_explain::export::Until;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::text;
-use std::sync::Arc;
 
 use super::embed_snippets::Run;
 use super::export::MAX_EVENTS;

@@ -44,14 +44,13 @@ fn chips(page: Page) -> Vec<Chip> {
     page.version.track();
     let steps_done = steps_done(page);
     let story = page.scenario();
-    let scenario = &story;
     let is_drawn = story.is_drawn();
-    let is_exercise = !scenario.goals.is_empty();
+    let is_exercise = !story.goals.is_empty();
 
     let mut chips = Vec::new();
     let mut move_count = 0;
     let mut stop_count = 0;
-    for (index, step) in scenario.steps.iter().enumerate().skip(Setup::steps_in(scenario)) {
+    for (index, step) in story.steps.iter().enumerate().skip(Setup::steps_in(&story)) {
         // A story that was made on the whiteboard lists all its moves. Any other run lists only those of the present
         // simulated time, and an exercise none.
         let is_by_hand = !is_exercise && (is_drawn || step.trigger == Trigger::At(page.now()));

@@ -76,7 +76,7 @@ pub(super) fn loses_captions(page: Page, editor: &Editor) -> bool {
     let missing = in_story.iter().filter(|caption| !is_in_run(caption)).count();
 
     // A rewording changes exactly one caption, keeps the number of steps, and leaves no branch behind.
-    let story = &editor.story();
+    let story = editor.story();
     let is_other_branch =
         page.read(|playback| playback.branches().iter().any(|branch| branch.scenario.eq_without_labels(story)));
     let is_reworded = missing == 1 && story.steps.len() == page.scenario().steps.len() && !is_other_branch;

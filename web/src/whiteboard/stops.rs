@@ -3,12 +3,13 @@
 //! Each caption is listed with the moment after its step. The session's editor knows that moment for a `stop`. For a
 //! note, this module replays the story itself.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::Thumbnail;
 use raft_sim_explain::storyboard::{Line, Walk};
 use raft_sim_scenario::Scenario;
-use std::sync::Arc;
 
 use super::caption::Caption;
 use super::{draft, session};

@@ -1,11 +1,12 @@
 //! The card of the Teach dialog that gives an instructor the HTML to embed a scenario of the library.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export::Until;
 use raft_sim_scenario::{self as scenario, Scenario};
-use std::sync::Arc;
 
 use super::slides::FIGURE_8;
 use super::{TaskCard, text as texts};

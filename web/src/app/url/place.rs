@@ -3,6 +3,8 @@
 //! A function that lacks a download returns [`Obstacle::Needs`], and `url.rs` calls [`show`] again when it has arrived.
 //! So each function asks for all its downloads before it changes the screen.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_sim_classroom::lesson::is_lesson;
 use raft_sim_classroom::level::is_level;
@@ -10,7 +12,6 @@ use raft_sim_engine::share_link::LinkError;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
-use std::sync::Arc;
 
 use super::refusal::Refusal;
 use super::request::{Download, Obstacle, Request, require_chunk, require_scenario, require_trial};

@@ -1,5 +1,7 @@
 //! The `&stop=` of a link to a story. Every embed opens there, with the viewer or with other controls.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::Route;
@@ -7,7 +9,6 @@ use raft_sim_explain::storyboard::{Walk, is_story, stops_in};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
-use std::sync::Arc;
 
 use crate::state::activity::{has_moment, stop_position};
 use crate::state::app_state::{Notice, Page};

@@ -1,8 +1,9 @@
 //! Tests that a snippet is valid in its page, whatever the title of the run.
 
+use std::sync::Arc;
+
 use raft_library::scenarios;
 use raft_sim_scenario::parse;
-use std::sync::Arc;
 
 use super::*;
 use crate::share::inline_embed::InlineChoice;

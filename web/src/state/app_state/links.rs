@@ -1,11 +1,12 @@
 //! The share links to the open run. `playback/links.rs` finds their moments.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Scenario;
-use std::sync::Arc;
 
 use super::Page;
 use crate::dom::browser;

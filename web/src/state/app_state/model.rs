@@ -1,9 +1,10 @@
 //! The part of the state that is not in signals: the run, and the data that one frame leaves for the next.
 
+use std::sync::Arc;
+
 use raft_core::{ServerId, Time};
 use raft_sim_picture::motion::Motion;
 use raft_sim_scenario::Scenario;
-use std::sync::Arc;
 
 use crate::drawing::emphasis::Emphasis;
 use crate::drawing::painter::Painter;

@@ -6,7 +6,6 @@
 //!
 //! A *step* of the scenario is one event, but can take several moves. A stop can therefore lie inside a step.
 
-use raft_sim_scenario::Scenario;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -16,6 +15,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::storyboard::{Ending, Move, Reached, Walk};
 use raft_sim_picture::extent::Extent;
+use raft_sim_scenario::Scenario;
 
 use super::changes::state_digest;
 use super::schedule::{Schedule, ScheduleBuilder};

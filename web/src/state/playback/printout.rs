@@ -1,5 +1,7 @@
 //! A story on paper, where nobody can press *Next*: one stop (a captioned moment) as a picture, and the captions.
 
+use std::sync::Arc;
+
 use raft_library::cover::stops_until_question;
 use raft_library::recognition::name_by_title;
 use raft_library::stories::Story;
@@ -9,7 +11,6 @@ use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Moment, View};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
-use std::sync::Arc;
 
 use super::reader::Reader;
 

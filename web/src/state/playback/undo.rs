@@ -2,11 +2,12 @@
 //!
 //! A timeline is too large to keep one for each change, so a checkpoint has only the scenario and the moment.
 
+use std::sync::Arc;
+
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::{Cursor, Drawing};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::Scenario;
-use std::sync::Arc;
 
 use super::long_seek::OnReturn;
 use super::{Playback, Seek};
@@ -93,12 +94,12 @@ impl Checkpoint {
 
     /// Returns true if the run has another scenario by now.
     pub fn is_outdated(&self, playback: &Playback) -> bool {
-        !std::sync::Arc::ptr_eq(&self.run, playback.scenario())
+        !Arc::ptr_eq(&self.run, playback.scenario())
     }
 
     /// Returns true if an action has since replaced the part of the run after this moment.
     pub fn has_become_branch(&self, playback: &Playback) -> bool {
-        let is_this = |branch: &Branch| std::sync::Arc::ptr_eq(&branch.scenario, &self.run);
+        let is_this = |branch: &Branch| Arc::ptr_eq(&branch.scenario, &self.run);
         playback.run().steps_done() > self.cursor.steps && playback.branches().last().is_some_and(is_this)
     }
 

@@ -1,5 +1,7 @@
 //! The sequence diagram, read from its marks and compared with its story.
 
+use std::sync::Arc;
+
 use raft_library::{scenarios, stories};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_explain::storyboard::{Stop, Storyboard};
@@ -8,7 +10,6 @@ use raft_sim_picture::marks::{Colour, Group, Mark, Outline, Subject};
 use raft_sim_picture::{Arrangement, Picture, View};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::parse;
-use std::sync::Arc;
 
 use super::*;
 use crate::state::playback::Playback;

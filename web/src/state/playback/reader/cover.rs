@@ -3,10 +3,11 @@
 //! The cover only replaces the picture of position 0. The reader's walk stays at the beginning, so links, events and
 //! the state that an embedding page reads know nothing of it.
 
+use std::sync::Arc;
+
 use raft_library::cover::Cover;
 use raft_sim_engine::world::World;
 use raft_sim_scenario::Scenario;
-use std::sync::Arc;
 
 use super::{Phase, Reader};
 use crate::state::playback::Playback;

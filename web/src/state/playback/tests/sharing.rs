@@ -1,6 +1,8 @@
 //! A law: after any operations of a user, the screen, the reopened link, the saved work and the exports agree on the
 //! moment, and a story's link on its diagram. `user.rs` has the operations, and checks each one on its own.
 
+use std::sync::Arc;
+
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::{Cursor, Editor};
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
@@ -9,7 +11,6 @@ use raft_sim_explain::export::Excerpt;
 use raft_sim_explain::storyboard::stops_in;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
-use std::sync::Arc;
 
 use super::user::{Shown, User, settle};
 use crate::saved::{SavedBranch, SavedRun, SavedRunList};

@@ -1,6 +1,5 @@
 //! Tests that a stop is about the same things wherever it appears.
 
-use raft_sim_scenario::Scenario;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -13,6 +12,7 @@ use raft_sim_explain::export::Until;
 use raft_sim_picture::marks::{Colour, Mark};
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Picture, picture};
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::parse;
 
 use crate::share::embed_form::EmbedForm;
