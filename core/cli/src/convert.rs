@@ -60,6 +60,7 @@ impl Link {
     /// Prints the link. With a time, the link has the digest of that state, and the page compares it.
     pub fn run(self, out: &mut Output) -> Outcome {
         let mut open = self.input.open()?;
+        open.remove_sample_solution()?;
         if let Some(at) = self.at {
             open.move_to(at)?;
         }

@@ -197,6 +197,22 @@ impl OpenDocument {
         Game::read(level.into(), self.moves.as_deref().unwrap_or_default()).map_err(|why| format!("link: {why}"))
     }
 
+    /// Removes the steps that an exercise's author has written after the given ones, before students get it. The attempt
+    /// of a student stays whole.
+    pub fn remove_sample_solution(&mut self) -> Result<(), String> {
+        let Some(mut scenario) = self.document.scenario().map(|parsed| parsed.scenario) else { return Ok(()) };
+        let given = scenario.given_steps();
+        if !scenario.is_exercise() || scenario.is_attempt() || scenario.steps.len() == given {
+            return Ok(());
+        }
+
+        scenario.steps.truncate(given);
+        self.source = raft_sim_scenario::format(&scenario);
+        self.document = parse_strictly(&self.source).map_err(|mistake| list_mistakes(&self.name, &[mistake]))?;
+        note(format!("{}: the sample solution is left out, because of the line \"given {given}\"", self.name));
+        Ok(())
+    }
+
     /// Lets its link open at a time.
     pub fn move_to(&mut self, at: Time) -> Result<(), String> {
         if self.document.kind() != DocumentKind::Scenario {

@@ -204,6 +204,7 @@ impl Export {
 
     /// Returns the page in one file. It opens at the time of an option, or else as the link of the run does.
     fn one_file(&self, mut open: OpenDocument) -> Result<String, String> {
+        open.remove_sample_solution()?;
         if let Some(at) = self.to.or(self.from.filter(|from| *from > Time::ZERO)) {
             open.move_to(at)?;
         }

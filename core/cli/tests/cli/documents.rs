@@ -98,3 +98,14 @@ fn a_refusal_says_what_to_do() {
         assert!(answer.code == code && said.contains(says), "{arguments:?}: {said}");
     }
 }
+
+#[test]
+fn the_link_to_an_exercise_has_no_sample_solution_but_an_attempt_keeps_its_steps() {
+    for (given, has_solution) in [("given 1", false), ("given 1 656484866", true)] {
+        let file =
+            format!("raft 1\nservers 3\ngoal no leader\n{given}\nwhen leader stop Go.\nafter 5ms crash leader\n");
+        let text = printed(&["text", printed(&["link", "-"], &file).trim()], "");
+        assert!(text.contains("stop Go."), "{text}");
+        assert_eq!(text.contains("crash leader"), has_solution, "{text}");
+    }
+}
