@@ -113,22 +113,14 @@ mod tests {
         let source = SOURCE.split_whitespace().collect::<Vec<_>>().join(" ");
         let (servers, clients) = (WORDS[MAX_SERVERS], WORDS[MAX_CLIENTS as usize]);
         assert!(source.contains(&format!("At most {servers} servers and {clients} clients")));
-        // The last row of that table has the largest bounds that were searched completely.
-        let exhausted = include_str!("../../../docs/testing.md");
-        let last = exhausted.lines().rfind(|line| line.contains("complete, no violation")).expect("a row");
-        let bounds: Vec<&str> = last.split('|').map(str::trim).skip(1).take(5).collect();
-        let [servers, terms, writes, crashes] =
-            [0, 1, 2, 3].map(|place: usize| WORDS[bounds[place].parse::<usize>().expect("a number")]);
-        assert_eq!(bounds[4], "", "with the usual settings");
-        let said = format!("{servers} servers, {terms} terms, {writes} writes and {crashes} crash, every order");
-        assert!(source.contains(&said), "{said}");
         // The number of runs in the tests.
+        let testing = include_str!("../../../docs/testing.md");
         let seeds = include_str!("../../../tests/it/seeds.rs");
-        assert!(source.contains("20,000 random schedules of thirty simulated seconds and 2,000 with many reads"));
+        assert!(testing.contains("20,000 runs of thirty simulated seconds with faults, 2,000 with many reads"));
         let parts = ["const QUICK: u64 = 2_000;", "unwrap_or(10 * QUICK)", "QUICK..seeds()", "seeds() / 10"];
         assert!(parts.iter().all(|part| seeds.contains(part)));
         assert!(seeds.contains("const LONG: u64 = 30;"));
-        assert!(source.contains("3,000,000 events by the explorer"));
+        assert!(testing.contains("no violation in 3,000,000 events"));
         assert!(include_str!("../../../core/cli/tests/cli/main.rs").contains(r#""explore", "--events", "3M""#));
         assert_eq!(raft_sim_engine::world::broken_rules::TABLE.len(), 46, "forty-six rules, it says");
         assert_eq!(

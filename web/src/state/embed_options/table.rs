@@ -9,7 +9,7 @@ pub const OPTIONS: &[Row] = &[
     &[
         "controls",
         "`step`, `play`, `clock`, `scrub`, `speed`, `next`, `faults`, [`sandbox`](embed.md#a-sandbox), `all`, or `0` for none; several with commas",
-        "visible controls",
+        "visible controls. With `faults`, readers can also add servers and change the settings, and the logs always mark the leader's `nextIndex` and `matchIndex`",
         "those of the viewer, or `step,play,clock,scrub`",
     ],
     &["charts", "`1`, `0`", "live charts of the writes per second and the write latency", "only in a trial with load"],
