@@ -300,7 +300,7 @@ settings! {
         default: ("entry" = Backtrack::Entry),
         title: "Log repair by",
         draws: ["entry", "term"],
-        does: "How far a leader goes back after a follower rejects entries: by one entry or by one term.",
+        does: "How far a leader goes back after a follower rejects entries: by one entry or by one term, or to the end of a shorter log.",
         section: "§5.3",
         own: true,
         config: |config, set| config.backtrack = set.backtrack,
