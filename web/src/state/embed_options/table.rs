@@ -113,7 +113,7 @@ pub const COMMANDS: &[Row] = &[
     &[
         "go-to-stop",
         "`stop`: a number, or `end`",
-        "starts playing to that stop, and at once returns it as `stop`, with the number of stops as `stops`",
+        "starts playing to that stop, or skips there if it is on the way already, and at once returns it as `stop`, with the number of stops as `stops`",
         "`goToStop(stop)`",
     ],
     &[

@@ -331,11 +331,21 @@ impl Reader {
     /// Starts the animation to any position, from the one before it.
     pub(super) fn animate_to(&mut self, position: usize) {
         // `END` lies beyond the last station, and `depart` would jump there.
-        let position = if self.is_outlined() { position.min(self.outline.stations.len() - 1) } else { position };
+        let position = self.within_story(position);
 
         // The author of a story that opens at its first stop has hidden the way there.
         let animates = position > usize::from(self.walk.story().opens_at_first_stop());
         self.head_for(position, Phase::Pending { animates });
+    }
+
+    /// Returns true while the picture moves to a position.
+    pub(super) fn is_on_way_to(&self, position: usize) -> bool {
+        !self.has_arrived() && self.position == self.within_story(position)
+    }
+
+    /// Returns the last position in place of a later one, once it is known.
+    fn within_story(&self, position: usize) -> usize {
+        if self.is_outlined() { position.min(self.outline.stations.len() - 1) } else { position }
     }
 
     /// Starts the animation to the next position.

@@ -34,7 +34,7 @@ pub enum StoryCommand {
     Back,
     /// Go to a position.
     To(usize),
-    /// Go to a position, and show the way from the stop before it, if there is one.
+    /// Go to a position, and show the way from the stop before it, if there is one. On that way, skip the rest.
     PlayTo(usize),
     /// Show the way to the present position again.
     Replay,
@@ -218,6 +218,8 @@ impl Playback {
             StoryCommand::Back if reader.bookmark().is_first => return false,
             // Until the story is fully simulated, the position can be `END`, far beyond the last stop.
             StoryCommand::Back => reader.jump_to((reader.position() - 1).min(reader.walk().stops().len())),
+            // A second click on a link skips the animation.
+            StoryCommand::PlayTo(position) if reader.is_on_way_to(position) => reader.jump_to(position),
             // The way to the first stop only prepares the story, and would first take its picture away.
             StoryCommand::PlayTo(position @ 2..) if *animates => reader.animate_to(position),
             StoryCommand::To(position) | StoryCommand::PlayTo(position) => reader.jump_to(position),

@@ -75,6 +75,21 @@ fn the_way_to_any_stop_begins_at_the_stop_before_it() {
 }
 
 #[test]
+fn a_second_request_for_a_stop_finishes_the_way_there() {
+    let mut playback = told(find("leader-crash").expect("a story").text);
+    rest(&mut playback);
+
+    for position in [4, END] {
+        playback.turn(StoryCommand::PlayTo(3));
+        playback.turn(StoryCommand::PlayTo(position));
+        assert!(!bookmark(&playback).has_arrived, "the way to another stop is not skipped");
+
+        playback.turn(StoryCommand::PlayTo(position));
+        assert_eq!((bookmark(&playback).position, bookmark(&playback).has_arrived), (position, true));
+    }
+}
+
+#[test]
 fn each_stop_of_the_library_has_the_viewers_world_and_text_under_other_controls() {
     for shipped in [SHIPPED, BROKEN, FIXES].into_iter().flatten() {
         let mut viewer = told(shipped.text);
