@@ -83,3 +83,16 @@ fn an_election_does_not_hide_the_rejection_after_it() {
         assert!(caption.contains("S1 rejects the AppendEntries of S2"), "{caption}");
     }
 }
+
+#[test]
+fn a_proposal_tells_of_an_overwrite_after_the_rejections() {
+    // Figure 8 (d).
+    let start = "servers 5\nset network manual\nset no-op off\nstart S1 term 4 log 1 2 4\nstart S2 term 4 log 1 2\n\
+                 start S3 term 4 log 1 2\nstart S4 term 4 log 1\nstart S5 term 4 log 1 3";
+    let (scenario, records) = played(start, "crash S1; timeout S5; settle");
+    assert_eq!(
+        proposed_caption(&scenario, &records),
+        "S5 becomes the leader of term 5. S2, S3 and S4 reject the AppendEntries of S5. \
+         S2 and S3 remove their entries from index 2 on."
+    );
+}

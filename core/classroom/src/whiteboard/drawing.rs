@@ -194,13 +194,13 @@ impl Drawing {
         self.update_captions(Strip::of(&self.story), translate)
     }
 
-    /// Does the same for a story that has just been opened. That is no edit, so a proposal of release 0.1.5 stays.
+    /// Does the same for a story that has just been opened. That is no edit, so an earlier release's proposal stays.
     pub(super) fn first_replay(&mut self, translate: fn(Text) -> String) -> Strip {
         let strip = Strip::of(&self.story);
         for stop in &strip.stops {
             if let Some(state) = self.state_mut(stop.step)
                 && state.is_proposed
-                && state.written_for == Digest::of(&stop.proposals.without_rounds.as_str())
+                && stop.proposals.earlier.iter().any(|proposal| state.written_for == Digest::of(&proposal.as_str()))
             {
                 state.mark_up_to_date(stop);
             }

@@ -21,12 +21,18 @@ const MAX_SENTENCES: usize = 2;
 /// Returns the most important changes since the previous stop. `records` are those of the scenario's run so far.
 pub fn proposed_caption(scenario: &Scenario, records: &[Record]) -> Text {
     let moves = since_previous_stop(scenario, records);
-    caption(moves, &Round::all_in(moves), scenario.protocol)
+    caption(moves, &Round::all_in(moves), main_changes_with_overwrite, scenario.protocol)
+}
+
+/// Returns the proposal of releases 0.1.6 to 0.1.13, which can lack an overwrite.
+pub(super) fn proposal_without_overwrite(scenario: &Scenario, records: &[Record]) -> Text {
+    let moves = since_previous_stop(scenario, records);
+    caption(moves, &Round::all_in(moves), main_changes, scenario.protocol)
 }
 
 /// Returns the proposal of release 0.1.5, which sums up no round.
 pub(super) fn proposal_without_rounds(scenario: &Scenario, records: &[Record]) -> Text {
-    caption(since_previous_stop(scenario, records), &[], scenario.protocol)
+    caption(since_previous_stop(scenario, records), &[], main_changes, scenario.protocol)
 }
 
 /// Returns the records from the previous stop to the last move; none before the first move.
@@ -45,7 +51,10 @@ fn since_previous_stop<'r>(scenario: &Scenario, records: &'r [Record]) -> &'r [R
     &records[first..=last]
 }
 
-fn caption(records: &[Record], rounds: &[Round], protocol: Protocol) -> Text {
+/// A choice of the records for a number of sentences.
+type Choice = for<'r> fn(&[&'r Record], usize) -> Vec<&'r Record>;
+
+fn caption(records: &[Record], rounds: &[Round], choose: Choice, protocol: Protocol) -> Text {
     let Some(last) = records.last() else { return text!("This is the start.") };
 
     // The first record of a round stands for all of them.
@@ -59,27 +68,44 @@ fn caption(records: &[Record], rounds: &[Round], protocol: Protocol) -> Text {
         let round = rounds.iter().find(|round| core::ptr::eq(&records[round.positions[0]], record));
         round.map_or_else(|| headline(record, protocol), Round::sentence)
     };
-    match main_changes(&distinct) {
+    match choose(&distinct, MAX_SENTENCES) {
         chosen if chosen.is_empty() => sentence(last),
         chosen => Text::sentences(chosen.into_iter().map(sentence)),
     }
 }
 
+/// Returns the main changes, of which one is an overwrite if there is any: the logs no longer show the removed entries.
+fn main_changes_with_overwrite<'r>(records: &[&'r Record], sentences: usize) -> Vec<&'r Record> {
+    let is_overwrite = |record: &&Record| matches!(record.what, What::Decided(_, Note::Truncates { .. }));
+    let chosen = main_changes(records, sentences);
+    match records.iter().copied().rfind(is_overwrite) {
+        Some(overwrite) if !chosen.iter().any(is_overwrite) => {
+            let mut chosen = main_changes(records, sentences - 1);
+            chosen.push(overwrite);
+            in_order(records, &chosen)
+        }
+        _ => chosen,
+    }
+}
+
 /// Returns the headlines, and also the last rejected AppendEntries, because the logs do not show a rejection. The
 /// election before a rejection is left out to make room for it.
-fn main_changes<'r>(records: &[&'r Record]) -> Vec<&'r Record> {
+fn main_changes<'r>(records: &[&'r Record], sentences: usize) -> Vec<&'r Record> {
     let is_rejection = |record: &Record| matches!(record.what, What::Decided(_, Note::RefusesAppend { .. }));
     let Some(rejection) = records.iter().copied().rposition(is_rejection) else {
-        return headlines(records.iter().copied(), MAX_SENTENCES);
+        return headlines(records.iter().copied(), sentences);
     };
 
     let is_vote =
         |record: &Record| matches!(record.what, What::Decided(_, Note::GrantsVote { .. } | Note::Campaigns { .. }));
     let earlier = records[..rejection].iter().filter(|record| !is_vote(record));
-    let mut chosen = headlines(earlier.chain(&records[rejection..]).copied(), MAX_SENTENCES);
+    let mut chosen = headlines(earlier.chain(&records[rejection..]).copied(), sentences);
     chosen.push(records[rejection]);
+    in_order(records, &chosen)
+}
 
-    // This restores the order of the events, and lists the rejection only once.
+/// Returns the chosen records in the order of the events, and each only once.
+fn in_order<'r>(records: &[&'r Record], chosen: &[&Record]) -> Vec<&'r Record> {
     records.iter().copied().filter(|record| chosen.iter().any(|other| core::ptr::eq(*other, *record))).collect()
 }
 

@@ -16,7 +16,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Trigger};
 
 use super::moves::move_in_words;
-use super::proposal::{proposal_without_rounds, proposals_of_last_move, proposed_caption};
+use super::proposal::{proposal_without_overwrite, proposal_without_rounds, proposals_of_last_move, proposed_caption};
 use super::writes::StuckWrite;
 
 /// The number of indexes in a thumbnail.
@@ -67,8 +67,8 @@ impl StripStop {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Proposals {
     pub current: Text,
-    /// The proposal of release 0.1.5.
-    pub without_rounds: Text,
+    /// The proposals of releases 0.1.5 to 0.1.13.
+    pub earlier: [Text; 2],
     /// Release 0.1.4 proposed one of these.
     of_last_move: Vec<Text>,
 }
@@ -78,13 +78,13 @@ impl Proposals {
         let named = |text| story.labels.named(text);
         Proposals {
             current: named(proposed_caption(story, records)),
-            without_rounds: named(proposal_without_rounds(story, records)),
+            earlier: [proposal_without_rounds(story, records), proposal_without_overwrite(story, records)].map(named),
             of_last_move: proposals_of_last_move(records).map(named).collect(),
         }
     }
 
     pub fn all(&self) -> impl Iterator<Item = &Text> {
-        [&self.current, &self.without_rounds].into_iter().chain(&self.of_last_move)
+        [&self.current].into_iter().chain(&self.earlier).chain(&self.of_last_move)
     }
 }
 
