@@ -7,6 +7,8 @@
 use raft_library::trials::Trial;
 use raft_sim_engine::share_link::route::Route;
 
+use super::is_stop_of_story;
+
 /// The way in which the user moves through the run of a sandbox.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Mode {
@@ -70,6 +72,11 @@ impl Sandbox {
     /// Returns true in [`Mode::Viewer`].
     pub fn is_in_viewer(&self) -> bool {
         self.mode == Mode::Viewer
+    }
+
+    /// Returns true for an experiment that began in the viewer. It asks "what if", so it does not keep the old ending.
+    pub fn is_what_if(&self) -> bool {
+        self.back.as_deref().is_some_and(is_stop_of_story)
     }
 
     /// Switches to the whiteboard, and remembers whether Auto showed the tools.
