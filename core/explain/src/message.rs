@@ -213,7 +213,7 @@ fn entry_in_words(world: &World, index: Index, entry: &Entry) -> Text {
 }
 
 /// Returns the content of an entry. It is empty if an author has only drawn the entry, as in the picture.
-pub(crate) fn value_of(world: &World, entry: &Entry) -> Text {
+pub fn value_of(world: &World, entry: &Entry) -> Text {
     let is_drawn = entry.payload == Payload::Noop && Term(0) < entry.term && entry.term <= world.given_term();
     if is_drawn { Text::default() } else { caption_under(entry, Some(&world.in_force().rules)) }
 }

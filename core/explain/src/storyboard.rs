@@ -42,7 +42,7 @@ pub use raft_sim_engine::world::run::by_move::Line;
 pub use aftermath::has_aftermath;
 pub use cause::{point_at_flights, unmet_choices, without_stale_choices};
 pub use raft_sim_picture::setup::prelude_of;
-pub use script::{StopText, followed_in, hidden_steps, keep_stops_apart, stops_in};
+pub use script::{StopText, first_shown_event, followed_in, hidden_steps, keep_stops_apart, stops_in, without_setup};
 pub use walk::{Ending, MAX_STORY_EVENTS, Move, Reached, Walk};
 
 /// Returns the first stop of a story that no reader reaches, because the viewer ends after [`MAX_STORY_EVENTS`].

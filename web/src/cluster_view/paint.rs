@@ -235,7 +235,9 @@ fn choose_details(view: &mut View<'_>, page: Page, playback: &Playback, moment: 
         Layout::Present => !playback.is_lesson(),
         _ => false,
     };
-    let wants_progress = layout_has_progress || playback.is_by_hand();
+    // At a stop, the author must not count on marks that the reader will not get.
+    let is_at_drawn_stop = playback.caption_here().is_some() && playback.scenario().is_drawn();
+    let wants_progress = layout_has_progress || (playback.is_by_hand() && !is_at_drawn_stop);
     view.has_progress = wants_progress && observer.is_none_or(|id| playback.world().leader() == Some(id));
 }
 

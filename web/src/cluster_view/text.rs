@@ -5,6 +5,7 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::caption;
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::message::value_of;
 use raft_sim_explain::narration::{members, vote_content};
 use raft_sim_picture::description::{listed, log_bar_in_words};
 use raft_sim_picture::marks::Columns;
@@ -127,11 +128,16 @@ pub fn entry_on(world: &World, at: Position) -> Option<Text> {
     let Position { index, term } = at;
     let holders =
         world.servers().iter().filter(|server| server.log().entry(index).is_some_and(|entry| entry.term == term));
-    let payload = &holders.clone().next()?.log().entry(index)?.payload;
+    let stored = holders.clone().next()?.log().entry(index)?;
+    let payload = &stored.payload;
     let who = common::list(&holders.map(|server| server.id).collect::<Vec<_>>());
 
-    let entry = common::said(&caption(payload));
-    let entry = text!("Entry {index} of term {term}, {entry}, on {who}", index, term, entry, who);
+    let entry = if value_of(world, stored).is_empty() {
+        text!("Entry {index} of term {term}, on {who}", index, term, who)
+    } else {
+        let entry = common::said(&caption(payload));
+        text!("Entry {index} of term {term}, {entry}, on {who}", index, term, entry, who)
+    };
     Some(match payload {
         Payload::Membership(membership) => text!("{entry}. Members: {members}", entry, members = members(membership)),
         _ => entry,

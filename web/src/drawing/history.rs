@@ -98,6 +98,8 @@ pub enum Sign {
 pub struct History {
     /// The number of records read so far.
     records_read: usize,
+    /// The first event after the hidden set-up of a drawn story. The earlier ones count as details.
+    pub first_shown_event: u64,
     /// The records that the event list shows.
     pub listed: Vec<ListedRecord>,
     /// The leaders over time.
@@ -135,7 +137,9 @@ impl History {
                 continue;
             }
             self.track(record);
-            self.listed.push(ListedRecord { place: number, weight: line(record).weight, record: record.clone() });
+            let is_hidden = record.event < self.first_shown_event && !matches!(record.what, What::Violates(_));
+            let weight = if is_hidden { Weight::Detail } else { line(record).weight };
+            self.listed.push(ListedRecord { place: number, weight, record: record.clone() });
         }
         self.records_read += new_records.len();
 

@@ -1,10 +1,11 @@
 //! The words at the top of a card. They have only state, so they also appear during an open question.
 
-use raft_core::{Position, RoleName};
+use raft_core::{Entry, Position, RoleName};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::caption;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::inspect::holders;
+use raft_sim_explain::message::value_of;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -26,6 +27,10 @@ pub fn of_entry(world: &World, entry: Position) -> Text {
     let logs = world.servers().iter().map(|server| server.log());
     let stored = logs.filter_map(|log| log.entry(entry.index)).find(|stored| stored.term == entry.term);
     let payload = stored.map(|stored| &stored.payload).or_else(|| world.checker().created_payload(entry));
+    let payload = payload.filter(|payload| {
+        // An author may have given only the term.
+        !value_of(world, &Entry { term: entry.term, payload: (*payload).clone() }).is_empty()
+    });
     let content = payload.map(|payload| common::said(&caption(payload))).unwrap_or_default();
 
     let holders = holders(world, entry);

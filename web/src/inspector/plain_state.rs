@@ -101,7 +101,7 @@ fn of_entry(at: Position, world: &World, moment: &Moment<'_>) -> PlainState {
     let label = if has_commits { text!("counted as committed by") } else { text!("counted as saved by") };
     fields.push((label, common::list(&servers)));
 
-    let detail = find_entry(at, world).map(|entry| drawn::caption_under(&entry, moment.rules)).unwrap_or_default();
+    let detail = find_entry(at, world).map(|entry| moment.caption_of(&entry)).unwrap_or_default();
     PlainState { name: text!("Entry {index}", index = at.index), detail, fields }
 }
 

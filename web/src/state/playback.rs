@@ -59,6 +59,7 @@ use raft_sim_engine::timeline::go_to::Search;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::run::Run;
+use raft_sim_explain::storyboard::first_shown_event;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labels;
 
@@ -262,6 +263,7 @@ impl Playback {
         if let Some(divergence) = self.timeline.take_divergence() {
             self.history.cut(divergence.records, divergence.time);
         }
+        self.history.first_shown_event = first_shown_event(self.scenario());
         self.history.read(self.timeline.first_record(), self.timeline.all_records());
     }
 }

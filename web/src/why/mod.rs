@@ -21,6 +21,7 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::inspect::{self, Subject};
 use raft_sim_explain::narration::answer::{self, AnswerLine};
 use raft_sim_explain::narration::why::{Said, premise};
+use raft_sim_explain::storyboard::without_setup;
 use raft_sim_explain::why::{Answer, Goal, Question};
 
 use self::text as texts;
@@ -52,7 +53,7 @@ impl Reply {
     /// Returns the answer for the current moment, on the card of `subject`.
     pub fn to(question: Question, subject: Subject, playback: &Playback) -> Reply {
         let world = playback.world();
-        let answer = Answer::to(question, world, playback.records());
+        let answer = Answer::to(question, world, without_setup(playback.scenario(), playback.records()));
         let mut lines = answer::lines(&answer);
 
         // The answer opens with the main reason, unless the card already shows that above it.

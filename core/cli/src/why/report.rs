@@ -10,6 +10,7 @@ use raft_sim_explain::export::millis;
 use raft_sim_explain::inspect::{self, Explanation, Subject};
 use raft_sim_explain::narration::answer::{AnswerLine, lines};
 use raft_sim_explain::narration::why as words;
+use raft_sim_explain::storyboard::without_setup;
 use raft_sim_explain::why::{Answer, Asked, Found, Goal, PastEvent, Question, Search, Step};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{format_action, text};
@@ -47,7 +48,7 @@ impl<'a> Report<'a> {
     /// Answers a question such as "why is entry 4 not committed?".
     pub fn why_not(question: Question, timeline: &'a Timeline) -> Report<'a> {
         let world = timeline.world();
-        let facts = Answer::to(question, world, timeline.records());
+        let facts = Answer::to(question, world, without_setup(timeline.scenario(), timeline.records()));
         let subject = Subject::of(question, world);
         let mut explanation = inspect::explain(subject, timeline);
         explanation.reason = inspect::answer(question, timeline);
@@ -90,7 +91,8 @@ impl<'a> Report<'a> {
         // The facts come from the opposite question, which names an entry only by its index, and so can mean another
         // one. They are then left out, unless there is no reason to show instead.
         let has_facts = explanation.reason.is_none() || Subject::of(opposite, world) == subject;
-        let facts = has_facts.then(|| Answer::to(opposite, world, timeline.records()));
+        let facts =
+            has_facts.then(|| Answer::to(opposite, world, without_setup(timeline.scenario(), timeline.records())));
         Report { timeline, subject, question, premise_holds, explanation, facts, goal: None }
     }
 

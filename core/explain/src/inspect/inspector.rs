@@ -3,6 +3,7 @@
 //! A record is identified by its index in [`Inspector::records`]. Searches take `&dyn Fn`, so that the page downloads
 //! each of them once.
 
+use alloc::borrow::Cow;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
@@ -11,6 +12,7 @@ use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, Trip, What};
 use raft_sim_engine::world::network::{Flight, Place};
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::run::by_move::{Line, RunByMove};
 use raft_sim_scenario::budget::Fault;
 use raft_sim_scenario::text::Text;
@@ -21,15 +23,16 @@ use super::{Reason, Subject};
 use crate::exchange::Followed;
 use crate::facts;
 use crate::facts::links::loss_in_flight;
+use crate::storyboard::{first_shown_event, without_setup};
 
-/// A moment of a run with its past.
+/// A moment of a run with its past. For a drawn story, that past begins after the hidden set-up.
 pub(super) struct Inspector<'a> {
     pub world: &'a World,
     pub records: &'a [Record],
     /// True if the records begin at the start of the run.
     pub has_all_records: bool,
     /// The disks at the start.
-    pub starts: &'a [Start],
+    pub starts: Cow<'a, [Start]>,
     /// The servers that run from the start without being members.
     pub spares: &'a [ServerId],
     /// The steps until now. The last one may have only begun.
@@ -50,10 +53,10 @@ impl<'a> Inspector<'a> {
         let Past { records, next_line } = past_of(world, timeline);
         Inspector {
             world,
-            records,
+            records: without_setup(run.scenario(), records),
             next_line,
             has_all_records: timeline.first_record() == 0,
-            starts: &run.scenario().starts,
+            starts: starts_of(timeline),
             spares: &run.scenario().spares,
             steps: run.scenario().steps.get(..run.steps_done()).unwrap_or(&run.scenario().steps),
             flights: world.flights(),
@@ -185,6 +188,27 @@ impl<'a> Inspector<'a> {
         let trip = record.what.ended_trip().map(|(trip, _)| trip).or_else(|| self.trigger(record_index))?;
         Some(Followed::new(trip.id, record.event.saturating_sub(1)))
     }
+}
+
+/// Returns the disks at the start of a run, or after its hidden set-up. Of the latter's entries, it has only the terms.
+fn starts_of(timeline: &Timeline) -> Cow<'_, [Start]> {
+    let story = timeline.run().scenario();
+    let Some(setup) = first_shown_event(story).checked_sub(1) else { return Cow::Borrowed(&story.starts) };
+
+    let start_of = |server: &Server| {
+        let terms = (1..=server.log().last_index().0).map(|index| server.log().term(Index(index)).unwrap_or_default());
+        // A server that the set-up has crashed no longer knows its commit index.
+        let given = story.starts.iter().find(|start| start.server == server.id).map(|start| start.commit);
+        Start {
+            server: server.id,
+            term: server.term(),
+            vote: server.voted_for(),
+            log: terms.map(|term| (term, None)).collect(),
+            commit: server.commit().max(given.unwrap_or_default()),
+        }
+    };
+    let run = timeline.run_at(setup.min(timeline.events()));
+    run.world().servers().iter().map(start_of).collect()
 }
 
 /// The part of a run that precedes a world.

@@ -3,6 +3,7 @@
 //! The event list reaches further back, but has no arrivals of messages. So its lines open no message, and leave out
 //! what only an arrival shows, such as the cause of a retry.
 
+use alloc::borrow::Cow;
 use alloc::vec::Vec;
 
 use raft_core::Position;
@@ -14,6 +15,10 @@ use super::history::MAX_LINES;
 use super::{Explanation, Inspector, Subject};
 
 impl Inspector<'_> {
+    fn with_records<'r>(&'r self, records: &'r [Record]) -> Inspector<'r> {
+        Inspector { records, starts: Cow::Borrowed(&*self.starts), flights: Vec::new(), ..*self }
+    }
+
     /// Fills a history up from older records, which come the latest first.
     pub(super) fn add_older(
         &self,
@@ -24,7 +29,7 @@ impl Inspector<'_> {
         if let Subject::Entry(entry) = subject {
             // An entry is followed from log to log, so its history is built again from the start.
             if let Some(records) = self.joined_records(entry, older) {
-                let longer = Inspector { records: &records, flights: Vec::new(), ..*self };
+                let longer = self.with_records(&records);
                 (explanation.history, explanation.gap) = longer.history(subject);
             }
             return;
@@ -33,7 +38,7 @@ impl Inspector<'_> {
         while explanation.history.len() < MAX_LINES
             && let Some(record) = older.next()
         {
-            let alone = Inspector { records: core::slice::from_ref(record), flights: Vec::new(), ..*self };
+            let alone = self.with_records(core::slice::from_ref(record));
             if alone.concerns(0, subject) {
                 explanation.history.insert(0, alone.line(&[0], subject, None));
             }

@@ -9,6 +9,7 @@ use core::cmp::Ordering;
 use raft_sim_scenario::Scenario;
 
 use raft_core::Time;
+use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_picture::setup::prelude_of;
@@ -194,4 +195,16 @@ pub fn hidden_steps(story: &Scenario) -> usize {
     let is_filler =
         |action: &Action| matches!(action, Action::Request { operation, .. } if *operation == Operation::filler());
     usize::from(story.is_drawn() || prelude.actions.iter().any(is_filler))
+}
+
+/// Returns the number of the first event after the hidden set-up, or 0 if a story has none.
+pub fn first_shown_event(story: &Scenario) -> u64 {
+    // Event 0 creates the world, and the set-up is event 1.
+    if hidden_steps(story) == 0 { 0 } else { 2 }
+}
+
+/// Returns the records of a story's run without those of its hidden set-up.
+pub fn without_setup<'r>(story: &Scenario, records: &'r [Record]) -> &'r [Record] {
+    let first = first_shown_event(story);
+    &records[records.partition_point(|record| record.event < first)..]
 }

@@ -358,7 +358,8 @@ impl Walk {
     pub fn moment_in_motion(&self) -> Moment<'_> {
         let mut moment = Moment::of(self.world(), &self.recent);
         moment.read_scenario(&self.story);
-        moment.show_mechanisms(self.world(), &self.recent, self.mechanisms);
+        let caption = self.present_stop().map(StopText::caption).unwrap_or_default();
+        moment.show_mechanisms(self.world(), &self.recent, self.mechanisms.at_stop(&caption));
         moment.pointed = self.pointed;
         moment
     }

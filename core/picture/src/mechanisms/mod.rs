@@ -67,6 +67,8 @@ impl Mechanisms {
         }
         if set.has(Mechanism::Votes) {
             mechanisms.election = votes::read(world, records, remarks);
+        } else if set.is_drawn {
+            votes::add_waiting_refusals(world, remarks);
         }
         leadership::add_remarks(world, records, set, remarks);
         if set.has(Mechanism::Sessions) {

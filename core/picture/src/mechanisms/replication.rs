@@ -129,7 +129,7 @@ pub fn next_indexes(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>)
 
         // Skip a follower that has not heard from the new leader yet, so that its row can still show its vote.
         let own_view = world.server(follower.server).and_then(Server::view);
-        if own_view.is_some_and(|own| own.term == leader.term() && own.leader.is_none()) {
+        if !set.is_drawn && own_view.is_some_and(|own| own.term == leader.term() && own.leader.is_none()) {
             continue;
         }
 

@@ -18,6 +18,8 @@ pub struct MechanismSet {
     shown: u16,
     /// Those that the run is about. They also appear while nothing unusual happens.
     subjects: u16,
+    /// True for a drawn story, whose picture has no votes.
+    pub(super) is_drawn: bool,
 }
 
 impl MechanismSet {
@@ -34,7 +36,7 @@ impl MechanismSet {
 
     /// Returns the mechanisms that a scenario uses. Its world, at any time, has the settings of its preset.
     pub fn used_by(scenario: &Scenario, is_drawn: bool, world: &World) -> MechanismSet {
-        let mut set = MechanismSet::default();
+        let mut set = MechanismSet { is_drawn, ..MechanismSet::default() };
 
         // A drawn story gets only the fixed mechanisms below, so that adding a move does not change its earlier stops.
         if !is_drawn {
@@ -59,6 +61,19 @@ impl MechanismSet {
         set.add(Mechanism::NextIndex);
         set.add(Mechanism::Snapshots);
         set
+    }
+
+    /// Returns the set for the stop with a caption. A drawn story labels the indexes that this caption names, and only
+    /// here, so that a new caption does not change the other stops.
+    #[must_use]
+    pub fn at_stop(mut self, caption: &str) -> MechanismSet {
+        for mechanism in mechanisms_named_in(caption) {
+            // The other mechanisms need room, which a drawn story does not reserve.
+            if self.is_drawn && matches!(mechanism, Mechanism::NextIndex | Mechanism::CommitIndex) {
+                self.add_subject(mechanism);
+            }
+        }
+        self
     }
 
     /// Returns the mechanisms that the settings, bugs, steps and captions of a scenario ask for.
@@ -153,7 +168,7 @@ impl MechanismSet {
             return self;
         }
         let observable = bit(Mechanism::Violations) | bit(Mechanism::Waiting);
-        MechanismSet { shown: self.shown & observable, subjects: self.subjects & observable }
+        MechanismSet { shown: self.shown & observable, subjects: self.subjects & observable, is_drawn: false }
     }
 
     /// Returns true if the set has a mechanism.

@@ -5,11 +5,11 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Note, RoleName, RuleSet, ServerId, StepDown, Tally, Term, View, VoteRefusal};
+use raft_core::{Envelope, Message, Note, RoleName, RuleSet, ServerId, StepDown, Tally, Term, View, VoteRefusal};
 use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
@@ -147,6 +147,29 @@ pub fn read(world: &World, records: &[Record], remarks: &mut Vec<Remark>) -> Ele
         remarks.extend(remark);
     }
     election
+}
+
+/// Adds the reason of each refusal that is still on its way. Unlike [`read`], this depends only on the present moment.
+pub fn add_waiting_refusals(world: &World, remarks: &mut Vec<Remark>) {
+    let waiting: Vec<_> =
+        world.flights().into_iter().filter(|flight| flight.lost.is_none()).filter_map(refusal_in).collect();
+    for voter in world.servers().iter().filter_map(Server::view) {
+        let own = waiting.iter().filter(|(envelope, _)| envelope.from == voter.id);
+        let answers: Vec<_> =
+            own.map(|(envelope, note)| Answer { voter: voter.id, candidate: envelope.to, note }).collect();
+        remarks.extend(refusal(world, &voter, &Vec::from_iter(&answers)));
+    }
+}
+
+/// Returns a reply that refuses a vote or a pre-vote, with the decision behind it.
+fn refusal_in(flight: &Flight) -> Option<(&Envelope, Note)> {
+    let Parcel::Raft(envelope) = &flight.parcel else { return None };
+    let to = envelope.to;
+    match envelope.message {
+        Message::RequestVoteReply { refused } => Some((envelope, Note::RefusesVote { to, reason: refused? })),
+        Message::PreVoteReply { refused, .. } => Some((envelope, Note::WouldNotVote { to, reason: refused? })),
+        _ => None,
+    }
 }
 
 /// Returns a voter's first reason to refuse, with all candidates that it has refused for this reason.

@@ -279,7 +279,9 @@ struct Space<'s> {
 impl<'s> Space<'s> {
     fn of(sheet: &'s Sheet<'s>) -> Space<'s> {
         let Sheet { moment, view, seating, .. } = sheet;
-        let has_end_signs = view.has_progress || view.first_column.is_some();
+        // The whiteboard hides the progress at a stop, which must not move its columns.
+        let is_edited_by_hand = view.is_board && view.is_whiteboard;
+        let has_end_signs = view.has_progress || is_edited_by_hand || view.first_column.is_some();
         let room = seating.logs.1 - seating.logs.0 - if has_end_signs { END_MARGIN } else { 0.0 };
 
         // An entry with a ring around it needs a column, also outside the range that the author has chosen.

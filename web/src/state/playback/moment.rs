@@ -1,6 +1,7 @@
 //! Builds the [`Moment`] of a playback: the servers, clients and messages that the picture draws. The viewer, a lesson
 //! and a level each choose for themselves which details appear.
 
+use raft_sim_explain::storyboard::without_setup;
 use raft_sim_picture::Moment;
 use raft_sim_picture::mechanisms::MechanismSet;
 
@@ -40,17 +41,19 @@ impl Playback {
     }
 
     fn sandbox_moment(&self) -> Moment<'_> {
-        let mut moment = Moment::of(self.world(), self.records());
-        // The look of a whiteboard story hides the timers, which must be visible once they run.
         let scenario = self.scenario();
+        let records = without_setup(scenario, self.records());
+        let mut moment = Moment::of(self.world(), records);
+        // The look of a whiteboard story hides the timers, which must be visible once they run.
         let is_drawn = if self.is_drawn_story_live() { scenario.looks_drawn() } else { scenario.is_drawn() };
         moment.read_scenario_as(scenario, is_drawn);
 
-        let mechanisms = MechanismSet::used_by(scenario, is_drawn, self.world());
-        moment.show_mechanisms(self.world(), self.records(), mechanisms);
-        // The hidden set-up of a drawn story drops its leftover messages, which its reader has never seen.
+        let caption = self.caption_here().map_or("", |(_, caption)| caption);
+        let mechanisms = MechanismSet::used_by(scenario, is_drawn, self.world()).at_stop(caption);
+        moment.show_mechanisms(self.world(), records, mechanisms);
+        // No time passes in a drawn story, so a dropped message would never disappear.
         if !scenario.is_drawn() {
-            moment.show_dropped(self.world(), self.records());
+            moment.show_dropped(self.world(), records);
         }
         self.show_followed(&mut moment);
         moment

@@ -1,6 +1,7 @@
 //! Tests of frames, versions and halts.
 
 mod calm;
+mod drawn;
 mod sandbox;
 mod sharing;
 mod stops;

@@ -233,7 +233,8 @@ fn with_content(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], from: &Text) 
         (MessageKind::Vote | MessageKind::PreVote, _) => {
             text!("{from}: last entry {index}, of term {term}", from, index, term)
         }
-        _ if exchange.iter().any(|message| message.is_repeat) => {
+        // In a drawn story, the first sending can be part of the hidden set-up.
+        _ if !sheet.view.is_whiteboard && exchange.iter().any(|message| message.is_repeat) => {
             text!("{from}: {entries}, repeated by a heartbeat", from, entries = entries?)
         }
         (_, Index(0)) => text!("{from}: {entries}", from, entries = entries?),
