@@ -356,3 +356,14 @@ fn a_proposal_of_release_0_1_5_stays_until_its_moves_change() {
         assert_eq!(editor.strip().stops[0].caption, "S1 starts an election for term 1, and asks for votes.");
     }
 }
+
+#[test]
+fn a_proposal_of_release_0_1_13_stays_without_its_overwrite() {
+    let link = "#s1.dY5BboNQEEP3_xS-QFGBdtNdFj1BTjAFU9Ly_0fzJ4ly-wwgImWR3diyPU9lMNShUC_UgtYvQ6Jds_4jSjrLtFn5Lc_IwxCKiRqONYwa8YEp_6JGs_vNC7999tvQq1xTEMN7LCjm64dddSpl9Be7tlNkPi8jjzzNJj61nWjtsVTLtx92OdK7IzFReqrTbwyf1YKp_GNnW-Awz0z9dzI9ecVzx_YLdHlDs8oGoxRIyp7WdaUKdw&at=0ms&event=5&in=board";
+    let draft = ["cursor 5", "stop 0 typed 13935675716450860066", "stop 4 proposed 5034346032540287097"];
+    let stored = StoredStory::new(link.into(), draft.map(String::from).into());
+
+    let editor = Editor::reopen(&stored, String::from).unwrap();
+    let caption = &editor.strip().stops[1].caption;
+    assert!(caption.starts_with("S1 crashes. S3 becomes the leader of term 5. S2 rejects"), "{caption}");
+}
