@@ -631,7 +631,7 @@ fn grade_takes_a_class_from_a_file_and_writes_a_table() {
     assert!(lines[1].starts_with("1,Ada Example,solved,463895,at 463.895ms"), "{}", lines[1]);
     assert!(lines[2].starts_with("2,\"'=HYPERLINK(\"\"x\"\")\",solved,"), "{}", lines[2]);
     assert!(lines[3].starts_with("3,,other-run,,"), "{}", lines[3]);
-    assert!(lines[4].starts_with("4,\u{1b}[31m nonsense,,,"), "{}", lines[4]);
+    assert!(lines[4].starts_with("4,\"[31m nonsense\",,,") && !answer.out.contains('\u{1b}'), "{}", lines[4]);
     assert_eq!((answer.code, lines.len()), (1, 5));
 
     let text = raftlab(&["grade", EXERCISE, "-"], &class).out;

@@ -126,7 +126,8 @@ fn cell(text: &str) -> String {
     // cell after any delimiter: in some countries, `;` separates cells.
     let mut out = String::new();
     let mut may_start_cell = true;
-    for c in text.chars() {
+    // The table can go to a terminal, which a student's text must not control.
+    for c in text.chars().filter(|c| !c.is_control() || c.is_whitespace()) {
         if may_start_cell && "=+-@＝＋－＠".contains(c) {
             out.push('\'');
         }
