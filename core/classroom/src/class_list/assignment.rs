@@ -57,5 +57,7 @@ pub(super) fn is_task_by_form(link: &str) -> bool {
 /// A student adds steps, answers the question of a step, or edits a rule.
 fn is_unchanged(exercise: &Exercise, run: &Scenario) -> bool {
     let task = exercise.scenario();
-    run.goals == task.goals && run.steps == task.steps && run.rules == task.rules
+    // A link of 0.1.13 lacks the demands that the exercise has got.
+    let goals = run.clone().with_implied_demands().goals;
+    goals == task.goals && run.steps == task.steps && run.rules == task.rules
 }

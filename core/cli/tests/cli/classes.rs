@@ -309,3 +309,14 @@ fn a_copied_exercise_keeps_its_demands_under_a_new_title() {
         assert!(graded.starts_with("not-reached") && graded.contains(demand), "{graded}");
     }
 }
+
+#[test]
+fn an_old_link_to_an_exercise_with_demands_is_no_attempt() {
+    let text = include_str!("../../../library/scenarios/exercises/lost-write.raft");
+    let task = raftlab(&["link", "-"], &text.replace(" with lost-write", "")).out;
+    let solution = include_str!("../../../../tests/exercises/lost-write.txt").lines().next().expect("a link");
+    let list = format!("Name,Solve {}\nAda,{solution}\nEve,\n", task.trim());
+
+    let Answer { out, err, .. } = raftlab(&["grade", "#demo=lost-write", "-"], &list);
+    assert!(out.starts_with("solved      1: Ada") && out.contains("1 of 2 solved"), "{out}{err}");
+}
