@@ -7,6 +7,8 @@ use std::path::Path;
 
 use raft_sim::scenario::exercise::{Exercise, Verdict};
 use raft_sim::scenario::parse;
+use raft_sim::world::free_client::free_client;
+use raft_sim::world::run::Run;
 
 use crate::tidy::files_in;
 
@@ -274,6 +276,16 @@ fn a_copy_with_another_title_and_seed_still_needs_the_crash() {
     let word =
         |action| exercise.grade_text(&format!("{copy}after 1ms write x=1\nwhen C1 got ok {action}")).verdict.word();
     assert_eq!([word("crash leader"), word("timeout follower")], ["solved", "not-reached"]);
+}
+
+/// A solution with one more client would be another run.
+#[test]
+fn a_write_beside_a_waiting_one_adds_a_client_only_outside_an_exercise() {
+    for (goal, adds_client) in [("", true), ("goal leader", false), ("goal rule majority", false)] {
+        let scenario = parse(&format!("raft 1\n{goal}\nat 0ms write x=1\n")).expect("a scenario").scenario;
+        let (run, _) = Run::played(scenario.clone(), 100);
+        assert_eq!(free_client(&scenario, run.world()).is_some(), adds_client, "{goal}");
+    }
 }
 
 /// A rule can be written in many ways.

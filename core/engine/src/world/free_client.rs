@@ -10,7 +10,7 @@ use super::kv_store::ClientId;
 /// the request waits in line if necessary.
 pub fn free_client(scenario: &Scenario, world: &World) -> Option<ClientId> {
     // A solution must keep its exercise's number of clients, and a program knows the clients from its start.
-    let can_add_client = scenario.goals.is_empty() && !scenario.programs.are_needed() && scenario.clients < MAX_CLIENTS;
+    let can_add_client = !scenario.is_exercise() && !scenario.programs.are_needed() && scenario.clients < MAX_CLIENTS;
 
     let client = match idle_client(world) {
         Some(idle) => idle.id,
