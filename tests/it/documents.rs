@@ -1,9 +1,10 @@
 //! Scenarios, lessons and levels have one parser, one formatter, and the same help for their authors.
 
+use std::sync::Arc;
+
 use raft_sim::formats::share_link::route::{Place, Route};
 use raft_sim::scenario::document::{Document, DocumentKind, PICTURE_PARTS, formatted};
 use raft_sim::scenario::{self, Action, Class, tokens};
-use std::sync::Arc;
 
 use crate::language::{Chance, any_scenario, any_text, mangled};
 use crate::tidy::files;
@@ -187,7 +188,7 @@ fn a_damaged_document_is_refused_or_reads_back() {
     for seed in 0..effort::runs(2_000) {
         let chance = &mut Chance::new(seed);
         let text = mangled(chance, [LESSON, LEVEL][seed as usize % 2]);
-        assert!(text.get(Document::complete(&text, chance.below(text.len())).word).is_some());
+        assert!(text.get(scenario::complete(&text, chance.below(text.len())).word).is_some());
         assert!(text.lines().all(|line| tokens(line).into_iter().all(|token| line.get(token.at).is_some())));
         match Document::repaired(&text) {
             Ok(repaired) => {
@@ -257,7 +258,7 @@ fn the_editor_completes_and_colours_every_statement() {
         (LEVEL, "guide timeout l", &["leader"]),
         ("raft 1\n", "hi", &[]),
     ] {
-        let help = Document::complete(&[text, typed].concat(), usize::MAX);
+        let help = scenario::complete(&[text, typed].concat(), usize::MAX);
         assert_eq!(help.offers.iter().map(|offer| &*offer.word).collect::<Vec<_>>(), offers, "{typed}");
     }
     use Class::{Comment, Name, Number, Server, Sign, Statement, Text};

@@ -96,7 +96,6 @@ const NOT_IN_RUNS: &[(&str, &[&str])] = &[
     ),
     ("in a scenario, joint consensus ends by itself", &["the cluster is not in joint"]),
     ("the search names each server, and is judged at its end", &["a follower", "the leader", "Searching for"]),
-    ("no answer has the released fact `VotedFor`", &["{voter} voted for {candidate} in"]),
 ];
 
 /// Returns true if a sentence of the story holds at a moment.

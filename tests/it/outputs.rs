@@ -17,7 +17,7 @@ use raft_sim::explore::Chance;
 use raft_sim::formats::{exam_files, share_link, slides};
 use raft_sim::possible_logs::exam::Exam;
 use raft_sim::scenario::document::Document;
-use raft_sim::scenario::{Scenario, highlighting};
+use raft_sim::scenario::{Scenario, complete, highlighting};
 use raft_sim::timeline::Timeline;
 use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_picture::stop::Surface;
@@ -92,7 +92,7 @@ fn write_typos(text: &str, out: &mut Output) {
         let mut mistyped = text.to_owned();
         mistyped.remove(offset);
         out.value("errors", Document::read(&mistyped).err());
-        out.value("completion", Document::complete(text, offset));
+        out.value("completion", complete(text, offset));
     }
     out.value("tokens", Vec::from_iter(text.lines().map(highlighting::tokens)));
 }

@@ -1,5 +1,7 @@
 //! The storyboard tells the run that the engine plays: its stops, the moves between them, its beginning and its end.
 
+use std::sync::Arc;
+
 use raft_core::{Index, ServerId, Time};
 use raft_library::scenarios::{BROKEN, EXERCISES, FIXES, RULES, SHIPPED, find};
 use raft_sim::explain::storyboard::{Ending, Move, Reached, Storyboard, Walk, stops_in};
@@ -10,7 +12,6 @@ use raft_sim::scenario::{Action, Scenario};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::event_log::{Record, Trace, What};
 use raft_sim::world::run::Run;
-use std::sync::Arc;
 
 use crate::chaos;
 
@@ -163,7 +164,7 @@ fn a_drawn_story_begins_after_its_set_up_and_delivers_one_message_at_a_time() {
     let moves = || one.moves.iter().chain(&all.moves).filter(|step| !step.is_remark);
     assert_eq!(moves().map(|step| arrivals(step).len()).collect::<Vec<_>>(), [0, 1, 1, 1, 1]);
     assert!(moves().flat_map(arrivals).eq(moves().flat_map(|step| step.sent.clone())));
-    assert!(board.last_moves.is_empty() && board.opening().event() == start.at.event());
+    assert_eq!((board.opening().event(), board.end.event()), (start.at.event(), all.at.event()));
 }
 
 #[test]

@@ -3,7 +3,6 @@
 //! A link can have parameters besides its document. `&stop`, `&try` (a detour of a lesson) and the moves of a level
 //! choose a moment. `&seed` and `&servers` change the run, and are applied to the document as it is read.
 
-use raft_sim_scenario::Scenario;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -21,7 +20,7 @@ use raft_sim_engine::share_link::{LinkError, MAX_LINK, View, only_link};
 use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
 use raft_sim_explain::storyboard::{Walk, without_stale_choices};
 use raft_sim_scenario::document::{Document, DocumentKind};
-use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, ParseError};
+use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, ParseError, Scenario};
 
 use crate::output::note;
 use crate::source::{extension, read_bytes, read_text};

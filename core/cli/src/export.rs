@@ -1,6 +1,5 @@
 //! `raftlab export`: a part of a run in the formats of other tools.
 
-use raft_sim_scenario::Scenario;
 use std::error::Error;
 use std::io::Write;
 use std::ops::RangeInclusive;
@@ -14,7 +13,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel, Until};
 use raft_sim_explain::storyboard::Storyboard;
-use raft_sim_scenario::Protocol;
+use raft_sim_scenario::{Protocol, Scenario};
 use raft_sim_traces as foreign_traces;
 
 use crate::arguments::{count, time};

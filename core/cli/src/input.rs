@@ -3,6 +3,8 @@
 //! A time on the command line, such as `--at`, comes first. Next is the moment in a link, which is a stop, a time, or
 //! the number of an event with or without its time. Without any of these, the run goes to its last step.
 
+use std::sync::Arc;
+
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_sim_classroom::lesson::LessonScript;
@@ -12,7 +14,6 @@ use raft_sim_explain::export::Until;
 use raft_sim_explain::storyboard::Walk;
 use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::{Lines, Parsed, Scenario};
-use std::sync::Arc;
 
 use crate::check::MAX_EVENTS;
 use crate::document::OpenDocument;

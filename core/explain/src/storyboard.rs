@@ -35,6 +35,7 @@ mod picture;
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+
 use raft_sim_scenario::Scenario;
 
 pub use raft_sim_engine::world::run::by_move::Line;
@@ -58,9 +59,7 @@ pub fn late_stop(story: &Arc<Scenario>) -> Option<Line> {
 
 /// Returns true if the viewer can tell a run: it has stops, no task, and needs no program.
 pub fn is_story(run: &Scenario) -> bool {
-    let scenario = &run;
-    let has_task = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
-    !has_task && !scenario.programs.are_needed() && !stops_in(run).is_empty()
+    !run.is_exercise() && !run.programs.are_needed() && !stops_in(run).is_empty()
 }
 
 /// A story from its beginning to its end.
@@ -70,8 +69,6 @@ pub struct Storyboard {
     pub beginning: Walk,
     /// The stops that the run reaches.
     pub stops: Vec<Stop>,
-    /// The moves after the last stop.
-    pub last_moves: Vec<Move>,
     /// The position after all moves.
     pub end: Walk,
     /// The reason why the story ends there.
@@ -103,7 +100,7 @@ impl Storyboard {
                     let text = walk.stops()[index].clone();
                     stops.push(Stop { text, moves: core::mem::take(&mut moves), at: walk.clone() });
                 }
-                Reached::End(ending) => return Storyboard { beginning, stops, last_moves: moves, end: walk, ending },
+                Reached::End(ending) => return Storyboard { beginning, stops, end: walk, ending },
                 Reached::Budget => {}
             }
         }

@@ -16,8 +16,8 @@
 //! This is a second core and no setting, because Raft deletes the entries after a conflict, which Paxos must never do.
 //! It takes the log, `Storage`, `Progress` and the contract with the host from `raft-core`.
 //!
-//! A vote travels as Raft's reply, with its entries in `Flight::vote`, and a decision that both protocols make is a `Note`
-//! of Raft. So the engine, the story and the pictures need code only for the differences.
+//! A vote travels as Raft's reply, with its entries in `Flight::vote`, and a decision that both protocols make is a
+//! `Note` of Raft. So the engine, the story and the pictures need code only for the differences.
 //!
 //! ```
 //! use raft_core::{Config, Durable, Index, Membership, ServerId, Term, Timer};

@@ -1,9 +1,9 @@
 //! The room that a whole story needs, so that its servers keep their shape and size from the beginning to the end.
 
 use alloc::vec::Vec;
-use raft_sim_scenario::Scenario;
 
 use raft_sim_engine::world::World;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::operation::FILLER;
 
 use crate::mentions::Mention;

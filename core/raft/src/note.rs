@@ -3,8 +3,8 @@
 //! They feed the event list, the tests and the explorer's coverage, and have no influence on the protocol. A *broken
 //! rule* is one of the [`Rules`](crate::Rules) that a host has replaced to show a bug.
 //!
-//! A new decision needs a fitting `Note` or a new `#[non_exhaustive]` type, a sentence in the event list, the meaning
-//! of that sentence in `tests/it/judge`, and a golden script.
+//! A new decision needs a variant of `Note`, a sentence in the event list, the meaning of that sentence in
+//! `tests/it/judge`, and a golden script.
 
 use alloc::sync::Arc;
 

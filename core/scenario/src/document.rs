@@ -28,8 +28,8 @@ pub use self::comments::{formatted, has_comments};
 pub use self::parse::lines_of_runs;
 use self::statements::STATEMENTS;
 use crate::operation::{ClientId, Operation};
-use crate::parse::{Statement, complete_in};
-use crate::{Action, Help, Lines, ParseError, Parsed, Scenario, repair};
+use crate::parse::Statement;
+use crate::{Action, Lines, ParseError, Parsed, Scenario, repair};
 
 /// The words for the parts of the picture that a lesson can show.
 #[rustfmt::skip]
@@ -194,11 +194,6 @@ impl Document {
     /// Returns the repaired text that [`Document::parse`] accepts, with its comments.
     pub fn repaired(text: &str) -> Result<String, Vec<ParseError>> {
         Ok(repair::document(text, None)?.1)
-    }
-
-    /// Returns the possible continuations at the cursor, `at` in bytes.
-    pub fn complete(text: &str, at: usize) -> Help {
-        complete_in(DocumentKind::of(text), text, at)
     }
 
     /// Returns the canonical text, for which [`Document::parse`] returns an equal document.

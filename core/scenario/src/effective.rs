@@ -95,11 +95,6 @@ impl Scoped {
         self.of_link(from, to).loss_percent
     }
 
-    /// Returns the share of messages from one server to another that are duplicated.
-    pub fn duplicate_percent(&self, from: ServerId, to: ServerId) -> u32 {
-        self.of_link(from, to).duplicate_percent
-    }
-
     /// Returns the bandwidth from one server to another in bytes per second; 0 is unlimited.
     pub fn bandwidth(&self, from: ServerId, to: ServerId) -> u32 {
         self.of_link(from, to).bandwidth

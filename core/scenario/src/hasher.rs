@@ -81,7 +81,7 @@ impl Hasher for Digest {
     }
 }
 
-/// FNV-1a. Unlike a [`Digest`] it is stored, so it must never change.
+/// FNV-1a. Links and the wordings of the library store it, so it must never change.
 pub const fn stable_hash(mut text: &[u8]) -> u32 {
     let mut hash: u32 = 0x811c_9dc5;
     while let [byte, rest @ ..] = text {

@@ -101,7 +101,6 @@ pub(crate) fn statements() -> impl Iterator<Item = (&'static str, &'static str)>
 
 pub(crate) use action::Parse as ParseAction;
 pub(crate) use action::{ACTIONS, select};
-pub(crate) use complete::complete_in;
 pub use complete::{Help, Offer, complete};
 pub(crate) use header::{HEADER, names as names_in, names_of};
 pub(crate) use predicate::PREDICATES;

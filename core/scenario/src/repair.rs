@@ -1,9 +1,9 @@
 //! Reads scenario text as people save, type and paste it.
 //!
-//! [`read`] accepts text that [`parse`](crate::parse()) refuses if its meaning is clear: a text in a Markdown fence or a quoted mail,
-//! typographic signs, decimal commas, capital letters, a semicolon after each line. A line that `parse` accepts keeps
-//! its meaning, and a repair counts only if `parse` can then continue. Share links contain canonical text and are
-//! read by `parse` alone.
+//! [`read`] accepts text that [`parse`](crate::parse()) refuses if its meaning is clear: a text in a Markdown fence or
+//! a quoted mail, typographic signs, decimal commas, capital letters, a semicolon after each line. A line that `parse`
+//! accepts keeps its meaning, and a repair counts only if `parse` can then continue. Share links contain canonical text
+//! and are read by `parse` alone.
 //!
 //! - `frame`: finds the lines of the scenario in the surrounding text
 //! - `line`: tries repairs in one line, and stores the origin of each character for the position of an error

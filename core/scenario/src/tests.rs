@@ -591,7 +591,7 @@ fn settings_in_force() {
     assert_eq!(scoped.latency(s1, s2), scoped.latency(s2, s1));
     assert_eq!(scoped.latency(s1, s3), Time::millis_range(10, 20));
     assert_eq!((scoped.heartbeat(s3), scoped.heartbeat(s1)), (Time::millis(9), Time::millis(50)));
-    assert_eq!((scoped.fsync(s3), scoped.duplicate_percent(s1, s2)), (Time::millis(1), 0));
+    assert_eq!((scoped.fsync(s3), scoped.of_link(s1, s2).duplicate_percent), (Time::millis(1), 0));
     assert_eq!(scoped.election_timeout(s3), Time::seconds(1)..Time(1_000_001));
     assert_eq!(scoped.election_timeout(s1), defaults.election_timeout);
     assert_eq!(*scoped.all(), Settings { loss_percent: 1, fsync: Time::millis(1), ..defaults });

@@ -179,8 +179,8 @@ impl Text {
     }
 }
 
-/// Returns the text with a capital letter at its start; `None` if it already has one. It knows only the letters of ASCII,
-/// which is enough for our own sentences, and keeps the table of all others out of the page's first download.
+/// Returns the text with a capital letter at its start; `None` if it already has one. It knows only the letters of
+/// ASCII, which is enough for our own sentences, and keeps the table of all others out of the page's first download.
 pub fn capital(text: &str) -> Option<String> {
     let first = text.chars().next().filter(char::is_ascii_lowercase)?;
     let mut capital = String::from(first.to_ascii_uppercase());

@@ -1,11 +1,12 @@
 //! Each caption of the library is whole, and visible for long enough, in the animated SVG and in the GIF.
 
+use std::sync::Arc;
+
 use raft_library::{scenarios, stories};
 use raft_sim::explain::export::{self, Excerpt, FRAME, MOST_FRAMES, Reel, Until};
 use raft_sim::explain::storyboard::stops_in;
 use raft_sim::scenario::Scenario;
 use raft_sim::scenario::document::Document;
-use std::sync::Arc;
 
 use super::{Faults, between, texts};
 

@@ -1,13 +1,13 @@
 //! The covers of stories show their subject, and give nothing away.
 
+use std::sync::Arc;
+
 use raft_library::cover::Cover;
 use raft_library::{scenarios, stories};
 use raft_sim::explain::storyboard::{Storyboard, Walk};
-use raft_sim::scenario::Scenario;
-use raft_sim::scenario::parse;
+use raft_sim::scenario::{Scenario, parse};
 use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, Picture};
-use std::sync::Arc;
 
 fn story_of(text: &str) -> Arc<Scenario> {
     Arc::new(parse(text).unwrap().scenario)

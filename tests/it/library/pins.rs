@@ -1,12 +1,11 @@
 //! The parts of a story that a change of its text must not move, because links, embeds and stored answers rely on it.
 
-use raft_sim::scenario::Scenario;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use raft_library::scenarios::{self, BROKEN, FIXES, SHIPPED};
 use raft_sim::explain::storyboard::{Stop, Storyboard, stops_in};
-use raft_sim::scenario::parse;
+use raft_sim::scenario::{Scenario, parse};
 use raft_sim_picture::stop::Surface;
 
 fn story(text: &str) -> Arc<Scenario> {

@@ -1,5 +1,7 @@
 //! A stop shows the messages that caused it.
 
+use std::sync::Arc;
+
 use raft_sim::explain::export::figure;
 use raft_sim::explain::storyboard::Storyboard;
 use raft_sim::scenario::document::Document;
@@ -10,7 +12,6 @@ use raft_sim_picture::Moment;
 use raft_sim_picture::description::in_words;
 use raft_sim_picture::marks::Colour;
 use raft_sim_picture::moment::MessageState;
-use std::sync::Arc;
 
 use super::Findings;
 use super::stops::{visit_chapter, visit_stops, visit_story};

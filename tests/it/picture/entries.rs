@@ -1,5 +1,7 @@
 //! The logs at a stop: entries can be read, the count is about the caption, and removed entries stay in their columns.
 
+use std::sync::Arc;
+
 use raft_core::{Position, Time};
 use raft_sim::explain::export::figure;
 use raft_sim::explain::storyboard::Storyboard;
@@ -7,7 +9,6 @@ use raft_sim::scenario::parse;
 use raft_sim_picture::marks::{EntryState, Group, Mark, Subject};
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::{Arrangement, Picture, View, picture, text};
-use std::sync::Arc;
 
 use super::runs::Played;
 use super::stops::{ShownStop, visit_stops};

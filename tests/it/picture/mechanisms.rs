@@ -1,5 +1,7 @@
 //! The mechanisms in the library's stories and in random runs: they are true, cover nothing, and move nothing.
 
+use std::sync::Arc;
+
 use raft_core::{RoleName, ServerId, Term};
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED, find};
 use raft_sim::explain::storyboard::Walk;
@@ -14,7 +16,6 @@ use raft_sim_picture::description::in_words;
 use raft_sim_picture::marks::{Group, Mark, Subject};
 use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture};
-use std::sync::Arc;
 
 use super::{Findings, layout, reading, runs, truth, views};
 

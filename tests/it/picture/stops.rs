@@ -1,5 +1,7 @@
 //! Every stop of the library and the course, as the page shows it.
 
+use std::sync::Arc;
+
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED};
 use raft_sim::explain::storyboard::{Storyboard, Walk};
 use raft_sim::scenario::labels::NO_LABELS;
@@ -11,7 +13,6 @@ use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::stop::{StopPicture, Surface};
 use raft_sim_picture::{Arrangement, Moment, View};
-use std::sync::Arc;
 
 use crate::tidy::files;
 

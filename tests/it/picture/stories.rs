@@ -1,11 +1,12 @@
 //! A story has one layout, with room for its messages.
 
+use std::sync::Arc;
+
 use raft_library::scenarios::{BROKEN, SHIPPED, find};
 use raft_sim::explain::storyboard::{Storyboard, Walk};
 use raft_sim::scenario::parse;
 use raft_sim_picture::geometry::Rect;
 use raft_sim_picture::{Arrangement, Seating, View};
-use std::sync::Arc;
 
 use super::Findings;
 use super::layout::check_layout;

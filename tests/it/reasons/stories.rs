@@ -1,11 +1,12 @@
 //! The two entries at index 2 of Figure 8, at each stop of its stories.
 
+use std::sync::Arc;
+
 use raft_library::scenarios::find;
 use raft_sim::explain::inspect::explain_in;
 use raft_sim::explain::storyboard::Walk;
 use raft_sim::scenario::parse;
 use raft_sim::timeline::Timeline;
-use std::sync::Arc;
 
 use super::entry;
 

@@ -1,6 +1,7 @@
 //! A drawing means what it says: a reachable start is safe, and a write appends an entry.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use raft_core::{Index, ServerId, Term};
 use raft_sim::explore::Chance;
@@ -11,7 +12,6 @@ use raft_sim::world::event_log::Trace;
 use raft_sim::world::free_client::free_client;
 use raft_sim_classroom::possible_logs::PastedQuestion;
 use raft_sim_classroom::whiteboard::{Cursor, Editor, Setup, SetupRole, read_write};
-use std::sync::Arc;
 
 use super::editor::{Author, read};
 

@@ -1,12 +1,13 @@
 //! Drawn starts, and the stops of stories.
 
+use std::sync::Arc;
+
 use raft_core::{Index, Term};
 use raft_sim::explore::Chance;
 use raft_sim::possible_logs::{LogTable, PastedQuestion};
 use raft_sim::scenario::{Scenario, format, parse};
 use raft_sim::world::run::Run;
 use raft_sim_classroom::whiteboard::{Setup, SetupRole, Strip, TEMPLATES};
-use std::sync::Arc;
 
 fn empty() -> Scenario {
     Setup::template("").expect("the empty board").1

@@ -73,7 +73,7 @@ pub fn close(list: RwSignal<Completions>) {
 /// Shows the completions at the cursor, or closes the list if they would not help.
 pub fn update(editor: Editor, list: RwSignal<Completions>, text: &str, cause: Cause) {
     let cursor = editor.field.cursor();
-    let mut help = Document::complete(text, cursor);
+    let mut help = raft_sim_scenario::complete(text, cursor);
     let typed = text.get(help.word.start..cursor).unwrap_or_default().to_owned();
     let is_word_complete = help.offers.first().is_some_and(|offer| offer.word == typed);
 

@@ -21,10 +21,8 @@ pub fn steps_before_moves(scenario: &Scenario) -> usize {
 
 /// Returns true if a story has drawn entries, and none has a value. A further entry then needs none either.
 pub fn has_bare_terms(story: &Scenario) -> bool {
-    let scenario = &story;
-    let has_entries =
-        scenario.starts.iter().any(|start| !start.log.is_empty()) || scenario.operations().next().is_some();
-    story.is_drawn() && has_entries && scenario.operations().all(|operation| *operation == Operation::filler())
+    let has_entries = story.starts.iter().any(|start| !start.log.is_empty()) || story.operations().next().is_some();
+    story.is_drawn() && has_entries && story.operations().all(|operation| *operation == Operation::filler())
 }
 
 /// Returns the short name of a move. A rare one appears as its statement.

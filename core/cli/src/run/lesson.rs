@@ -3,11 +3,12 @@
 //! The lesson's own runs are numbered from 1, and so are those of each detour. A false claim is no error here, because
 //! the author runs the lesson to find out why the claim is false.
 
+use std::sync::Arc;
+
 use clap::Args;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::document::{DocumentKind, DocumentRun};
-use std::sync::Arc;
 
 use crate::arguments::count;
 use crate::check::MAX_EVENTS;

@@ -5,7 +5,6 @@
 //!
 //! A `Sample` has the metrics of one run, and a `Spread` is the distribution of one metric over all runs.
 
-use raft_sim_scenario::Scenario;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{IsTerminal, Write, stderr};
 use std::ops::Range;
@@ -19,6 +18,7 @@ use raft_library::variant::ignore_story_expectations;
 use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Sample, Spread, Summary, WRITE_LATENCIES, csv};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, decode};
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::units::length;
 use serde::Serialize;

@@ -13,11 +13,10 @@ use alloc::boxed::Box;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use core::fmt;
-use raft_sim_scenario::Scenario;
 
 use raft_core::Time;
 use raft_sim_scenario::document::DocumentKind;
-use raft_sim_scenario::{characters, parse_time};
+use raft_sim_scenario::{Scenario, characters, parse_time};
 
 use super::exam::{EXAM_LINK, SHEET_LINK, from_hex, to_hex};
 use super::{LinkError, LinkForm, MAX_LINK, SOLVED_LINK, Source, View, short};

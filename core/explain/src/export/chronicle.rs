@@ -10,7 +10,6 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;
-use raft_sim_scenario::Scenario;
 
 use raft_core::{Time, compact};
 use raft_sim_engine::world::World;
@@ -20,6 +19,7 @@ use raft_sim_picture::arrow_labels::Rank;
 use raft_sim_picture::cause::Cause;
 use raft_sim_picture::sequence::{AxisPosition, Bar, Message, Partition, Progress, Sequence};
 use raft_sim_picture::stroke::Stroke;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::Excerpt;

@@ -3,10 +3,9 @@
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use raft_sim_scenario::Scenario;
 
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Answers, Quiz};
+use raft_sim_scenario::{Answers, Quiz, Scenario};
 
 use crate::storyboard::{StopText, Walk};
 

@@ -5,10 +5,9 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use alloc::{format, vec};
-use raft_sim_scenario::Scenario;
 
 use raft_core::Time;
-use raft_sim_scenario::parse;
+use raft_sim_scenario::{Scenario, parse};
 
 use super::*;
 

@@ -80,9 +80,6 @@ pub fn fact(fact: &Fact) -> Said {
             let reason = newer_log(*voter, *ours, *theirs);
             (text!("{voter} would reject {candidate}'s vote request: {reason}.", voter, candidate, reason), "§5.4.1")
         }
-        Fact::VotedFor { voter, to, term } => {
-            (text!("{voter} voted for {candidate} in term {term}.", voter, candidate = to, term), "§5.2")
-        }
 
         // Messages.
         Fact::UnderWay { trip, left } => {

@@ -6,7 +6,6 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
-use raft_sim_scenario::Scenario;
 
 use raft_core::Time;
 use raft_sim_engine::world::event_log::Record;
@@ -15,7 +14,7 @@ use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_picture::setup::prelude_of;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, MessageChoice, Predicate, Quiz, Step, Trigger};
+use raft_sim_scenario::{Action, Answers, MessageChoice, Predicate, Quiz, Scenario, Step, Trigger};
 
 /// The words of a stop.
 #[derive(Clone, PartialEq, Debug)]

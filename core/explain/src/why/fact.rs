@@ -82,8 +82,6 @@ pub enum Fact {
     Ignored { voter: ServerId, candidate: ServerId },
     /// The voter would reject a vote request, because its log is newer.
     WouldRefuse { voter: ServerId, candidate: ServerId, ours: Position, theirs: Position },
-    /// The voter has already voted in this term.
-    VotedFor { voter: ServerId, to: ServerId, term: Term },
     /// A disk write is not complete.
     DiskPending { server: ServerId, left: Time },
     /// A message is in flight.

@@ -49,11 +49,7 @@ pub struct Offer {
 
 /// Returns the possible continuations at the cursor, `at` in bytes. Other lines may have errors.
 pub fn complete(text: &str, at: usize) -> Help {
-    complete_in(DocumentKind::Scenario, text, at)
-}
-
-/// Does the same for a document of a kind.
-pub(crate) fn complete_in(kind: DocumentKind, text: &str, at: usize) -> Help {
+    let kind = DocumentKind::of(text);
     let cursor = (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
     let line_start = text[..cursor].rfind('\n').map_or(0, |newline| newline + 1);
     let line_end = cursor + text[cursor..].find('\n').unwrap_or(text.len() - cursor);

@@ -2,17 +2,17 @@
 //!
 //! The expected values come from all records so far, and from the [`Past`] that the test notes after each move.
 
+use std::sync::Arc;
+
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED};
 use raft_sim::explain::export::Chronicle;
 use raft_sim::explain::storyboard::{Move, Walk};
 use raft_sim::explore::Chance;
-use raft_sim::scenario::Scenario;
-use raft_sim::scenario::{Action, Protocol, format_action, parse};
+use raft_sim::scenario::{Action, Protocol, Scenario, format_action, parse};
 use raft_sim::world::event_log::{Record, Trip, What};
 use raft_sim_picture::description::in_words;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, picture};
-use std::sync::Arc;
 
 use super::past::Past;
 use super::{Case, diagrams, fates, logs, mechanisms, messages, servers};

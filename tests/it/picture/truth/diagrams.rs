@@ -2,6 +2,7 @@
 //! keep the servers' names apart.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use raft_core::{Position, RoleName, ServerId, Term};
 use raft_sim::explain::export::Chronicle;
@@ -16,7 +17,6 @@ use raft_sim_picture::marks::{Colour, Group, Shape, Subject};
 use raft_sim_picture::moment::request_of;
 use raft_sim_picture::roles::{ExtraBoxes, Layout, Roles, Transitions};
 use raft_sim_picture::{Arrangement, Picture, View};
-use std::sync::Arc;
 
 use super::past::Past;
 use super::{Findings, hue};

@@ -3,7 +3,6 @@
 use core::fmt;
 
 use raft_core::{ServerId, Timer};
-use raft_sim_scenario::programs::contract::Feature;
 use raft_sim_scenario::text::Text;
 
 use crate::world::kv_store::ClientId;
@@ -55,8 +54,6 @@ pub enum ActError {
     NothingToKeep(ServerId),
     /// The server's program has not set this timer.
     NotSet(ServerId, Timer),
-    /// The server's program does not handle this input.
-    NotHandled(ServerId, Feature),
     /// The protocol of the servers has no such action, for this reason.
     OtherProtocol(&'static str),
 }
@@ -88,11 +85,6 @@ impl ActError {
                 "{server}'s program has not set the timer \"{timer}\"",
                 server,
                 timer = Text::verbatim(if timer == Timer::Heartbeat { "heartbeat" } else { "election" })
-            ),
-            ActError::NotHandled(server, feature) => text!(
-                "{server}'s program does not support \"{feature}\"",
-                server,
-                feature = Text::verbatim(feature.name())
             ),
             ActError::NothingToLose(server) => {
                 text!("{server}'s log on disk is empty, and entries in a snapshot cannot be lost", server)
