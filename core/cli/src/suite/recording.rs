@@ -27,8 +27,8 @@ struct Recording {
     down: BTreeMap<ServerId, u64>,
     /// The command of each entry that a leader appended.
     commands: BTreeMap<(Index, Term), String>,
-    /// The latest known term of each index, for snapshots.
-    terms: BTreeMap<Index, Term>,
+    /// The term of each applied entry. A snapshot ends at such an entry, and a report lacks its term.
+    applied_terms: BTreeMap<Index, Term>,
 }
 
 /// Returns the run as lines of JSON, with the problem at its end.
@@ -87,6 +87,7 @@ impl Recording {
         if end_before_crash.is_some() {
             self.write(at, server, "restart", json!({}));
         }
+        self.remember_applied_terms(server, answer);
         self.write_state(at, server, input, &answer.report);
 
         // A restart loses the entries whose write was not finished.
@@ -99,6 +100,18 @@ impl Recording {
         for effect in &answer.effects {
             if let Effect::Apply { index, .. } = effect {
                 self.write(at, server, "apply", json!({"index": index.0}));
+            }
+        }
+    }
+
+    fn remember_applied_terms(&mut self, server: ServerId, answer: &Answer) {
+        // The answer can omit its log, or have a snapshot in place of the entry already.
+        let logs = [answer.report.log.as_ref(), self.reports.get(&server).and_then(|before| before.log.as_ref())];
+        for effect in &answer.effects {
+            if let Effect::Apply { index, .. } = effect
+                && let Some(term) = logs.iter().flatten().find_map(|log| log.term(*index))
+            {
+                self.applied_terms.insert(*index, term);
             }
         }
     }
@@ -158,7 +171,7 @@ impl Recording {
     fn write_log(&mut self, at: Time, server: ServerId, before: Option<&Terms>, log: &Terms) {
         let was_compacted = before.map_or(FIRST_INDEX, |before| before.first.0) < log.first.0;
         let snapshot_index = log.first.previous();
-        if was_compacted && let Some(term) = self.terms.get(&snapshot_index).copied() {
+        if was_compacted && let Some(term) = self.applied_terms.get(&snapshot_index).copied() {
             self.write(at, server, "snapshot", json!({"index": snapshot_index.0, "term": term.0}));
         }
 
@@ -174,8 +187,32 @@ impl Recording {
         for index in first_changed..end(log) {
             let Some(term) = log.term(Index(index)) else { continue };
             let value = self.commands.get(&(Index(index), term)).map_or(NO_COMMAND, String::as_str).to_owned();
-            self.terms.insert(Index(index), term);
             self.write(at, server, "append", json!({"index": index, "term": term.0, "value": value}));
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_sim_suite::protocol;
+
+    use super::*;
+
+    #[test]
+    fn a_snapshot_has_the_term_of_the_applied_entry_and_not_that_of_a_later_one_at_its_index() {
+        let mut trace = Recording::default();
+        for (server, line) in [
+            (2, r#"{"effects":[],"term":2,"log":[2],"log_first":1}"#),
+            (2, r#"{"effects":[{"type":"apply","index":1,"command":"C1#1 x=1"}]}"#),
+            // An outdated leader appends another entry.
+            (1, r#"{"effects":[],"term":1,"log":[1],"log_first":1}"#),
+            (2, r#"{"effects":[],"log":[],"log_first":2}"#),
+        ] {
+            let answer = protocol::answer(line, false).expect(line);
+            trace.write_answer(Time::ZERO, ServerId(server), &Input::Timer("heartbeat".into()), &answer);
+        }
+
+        let last: Value = serde_json::from_str(trace.lines.last().expect("a line")).expect("JSON");
+        assert_eq!(json!([last["event"], last["index"], last["term"]]), json!(["snapshot", 1, 2]));
     }
 }
