@@ -27,6 +27,7 @@ macro_rules! assumptions {
     };
 }
 
+mod kind;
 mod plan;
 mod question;
 mod marks;
@@ -53,10 +54,11 @@ use alloc::vec::Vec;
 use raft_core::{Position, Term};
 use raft_sim_scenario::text::Text;
 
+pub use self::kind::{Level, QuestionKind};
 pub use self::marks::Marks;
 pub use self::misconception::Misconception;
 pub use self::own::OwnQuestion;
-pub use self::plan::{Edition, Exam, Level, QuestionKind, Sheet};
+pub use self::plan::{Edition, Exam, Sheet};
 pub use self::question::{AnswerField, Proof, Question, ShownLog};
 use super::Logs;
 pub use raft_sim_engine::share_link::exam::{EXAM_LINK, MOST_OWN_QUESTIONS, MOST_QUESTIONS, MOST_STUDENTS, SHEET_LINK};

@@ -1,16 +1,15 @@
 //! An exam, and the sheet of each student.
 //!
-//! The numbers of the variants of [`Edition`], [`QuestionKind`] and [`Level`] go into the seed of each sheet, so they
-//! must not change. [`QuestionKind`] has the order of `KINDS_OF_EDITION_2`.
+//! The number of an [`Edition`] goes into the seed of each sheet, so it must not change.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
-use raft_sim_engine::share_link::exam::{KINDS_OF_EDITION_2, LEVELS, MOST_OWN_QUESTIONS};
+use raft_sim_engine::share_link::exam::MOST_OWN_QUESTIONS;
 use raft_sim_engine::world::rng::Chance;
 
-use super::{MOST_QUESTIONS, OwnQuestion, Question, changed_rule, edition_1, edition_2};
+use super::{Level, MOST_QUESTIONS, OwnQuestion, Question, QuestionKind, changed_rule, edition_1, edition_2};
 
 /// A way to draw questions from a seed. The questions of an edition never change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -21,66 +20,11 @@ pub enum Edition {
     Second = 2,
 }
 
-/// The kind of a question.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum QuestionKind {
-    /// The other kinds of the edition in turn.
-    Mixed,
-    /// Can these logs exist?
-    Possible,
-    /// The servers that can win the next election.
-    Winner,
-    /// The entries that are safe.
-    Safe,
-    /// The reactions of servers to a request.
-    Reply,
-    /// This rule is changed: what can break? Edition 1 does not have it.
-    Rule,
-}
-
 impl QuestionKind {
-    /// All kinds.
-    pub const ALL: &[QuestionKind] = &[Self::Mixed, Self::Possible, Self::Winner, Self::Safe, Self::Reply, Self::Rule];
-
-    /// Returns its word in links and options.
-    pub fn name(self) -> &'static str {
-        KINDS_OF_EDITION_2[self as usize]
-    }
-
-    /// Returns its question in a few words.
-    pub fn title(self) -> &'static str {
-        match self {
-            QuestionKind::Mixed => "All kinds",
-            QuestionKind::Possible => "Could these logs exist?",
-            QuestionKind::Winner => "Who can win?",
-            QuestionKind::Safe => "Which entries are safe?",
-            QuestionKind::Reply => "What does a request cause?",
-            QuestionKind::Rule => "A rule is changed: what can break?",
-        }
-    }
-
     /// Returns the most questions of this kind that one sheet can have.
     pub fn most(self) -> u32 {
         if self == QuestionKind::Rule { changed_rule::COUNT as u32 } else { MOST_QUESTIONS }
     }
-}
-
-/// The level of a question: the size of its logs, and the misconceptions that it tests.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Level {
-    /// Three servers, and the basic rules.
-    Easy,
-    /// Up to five servers, and conflicting entries.
-    Medium,
-    /// Up to seven servers, crashes, and the case of Figure 8.
-    Hard,
-}
-
-impl Level {
-    /// All levels.
-    pub const ALL: [Level; 3] = [Level::Easy, Level::Medium, Level::Hard];
-    /// Their words in links and options.
-    pub const NAMES: [&str; 3] = LEVELS;
 }
 
 /// The choices of an instructor. They determine all sheets.
