@@ -117,7 +117,7 @@ test("is it linearizable? yes, with a moment for each", async (t) => {
   await page.getByRole("button", { name: "Is this linearizable?" }).click();
   await page.getByText(/^Yes, until 680\.0 ms: in one order of the operations, every response is correct/).waitFor();
   const proof = page.getByRole("list", { name: "Is this linearizable?" });
-  await proof.getByText(/done · 100\.0 ms – .* takes effect at 100\.0 ms/).waitFor();
+  await proof.getByText(/done · 100\.0 ms – .* takes effect at 13\d\.\d ms/).waitFor();
   await proof.getByText(/may have had no effect/).waitFor();
   assert.equal(await drawn(page, "call-moments"), 1);
   await axe(page);

@@ -3,11 +3,12 @@
 //!
 //! Keys do not depend on each other, so each key has its own order. `history.rs` collects the operations of a world,
 //! and `search.rs` searches for the order of one key. If there is none, this file shrinks the key's history to a short
-//! counterexample.
+//! counterexample. Most histories have many orders, and `log_order.rs` finds the one that the servers have used.
 
 mod asked;
 mod given;
 mod history;
+mod log_order;
 mod observed;
 mod search;
 
@@ -20,8 +21,9 @@ use raft_core::Time;
 use raft_core::compact::{self, SortedMap};
 use raft_sim_scenario::text::Text;
 
-pub use self::asked::Asked;
+pub use self::asked::{Asked, Commit};
 pub(crate) use self::given::GivenCommands;
+pub use self::log_order::log_order;
 use self::observed::Observed;
 use self::search::{OrderSearch, SearchResult};
 use crate::world::World;

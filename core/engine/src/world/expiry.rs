@@ -17,6 +17,7 @@ use super::event_queue::{Event, Expiry};
 use super::kv_store::{Applied, Limit, Operation, Outcome, Request, Sessions};
 use super::node_host::{Host, Server};
 use super::server_summary::ServerSummary;
+use crate::checks::linearizability::Commit;
 use crate::world::World;
 
 /// The removal of a key, for the check of the clients' answers.
@@ -27,8 +28,8 @@ pub(crate) struct Removal {
     pub(crate) written: Index,
     /// The time at which a leader first proposed it.
     pub(crate) proposed: Time,
-    /// The time at which a server first applied it.
-    pub(crate) applied: Option<Time>,
+    /// Its commit, once a server has applied it.
+    pub(crate) applied: Option<Commit>,
 }
 
 impl World {
@@ -36,7 +37,7 @@ impl World {
     #[inline]
     pub(super) fn track_expiry(&mut self, id: ServerId, index: Index, operation: &Operation, applied: &Applied) {
         if let Operation::Expire { written, .. } = operation {
-            self.record_removal(*written, &applied.outcome);
+            self.record_removal(*written, index, &applied.outcome);
         }
         if applied.done && operation.ttl().is_some() {
             self.measure_ttl(id, index);
@@ -107,14 +108,14 @@ impl World {
         }
     }
 
-    /// Records that a server applied the removal of a key.
-    fn record_removal(&mut self, written: Index, outcome: &Outcome) {
-        let now = self.now;
+    /// Records that a server applied the removal of a key, which is the entry at `index`.
+    fn record_removal(&mut self, written: Index, index: Index, outcome: &Outcome) {
+        let commit = Commit { index, at: self.now };
         let removals = Arc::make_mut(&mut self.removals);
         match outcome {
             Outcome::Done => {
                 if let Some(removal) = removals.iter_mut().find(|removal| removal.written == written) {
-                    removal.applied.get_or_insert(now);
+                    removal.applied.get_or_insert(commit);
                 }
             }
             // The key was written again before, so it stays.

@@ -237,10 +237,16 @@ pub(crate) fn request_of(serial: u64) -> Request {
     Request { client: None, serial: 0, sessions: Sessions::All, operation }
 }
 
+/// Returns true for a write of the load.
+#[inline]
+pub(super) fn is_write(request: &Request) -> bool {
+    request.client.is_none() && matches!(&request.operation, Operation::Set { key, .. } if &**key == KEY)
+}
+
 /// Returns the serial number of a write of the load, or `None` for another request.
 fn serial_of(request: &Request) -> Option<u64> {
     match &request.operation {
-        Operation::Set { key, value } if request.client.is_none() && &**key == KEY => value.parse().ok(),
+        Operation::Set { value, .. } if is_write(request) => value.parse().ok(),
         _ => None,
     }
 }

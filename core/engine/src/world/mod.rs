@@ -66,7 +66,7 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Membership, ServerId, Term, Time, clone_by_field};
+use raft_core::{Chunked, Membership, Position, ServerId, Term, Time, clone_by_field};
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{Protocol, Scoped};
 
@@ -129,6 +129,9 @@ pub struct World {
     pub(crate) joins: Vec<Join>,
     /// The keys that expired.
     pub(crate) removals: Arc<Vec<Removal>>,
+    /// The committed entries whose commands have taken effect, with the times of their commits. The writes of the load
+    /// are left out, because there can be millions.
+    pub(crate) commits: Chunked<(Position, Time)>,
     /// The state that only programs need; `None` with the built-in Raft or Multi-Paxos.
     pub(crate) outside: Option<Box<Outside>>,
 }
@@ -151,6 +154,7 @@ clone_by_field!(World {
     load,
     joins,
     removals,
+    commits,
     outside
 });
 

@@ -4,11 +4,11 @@
 //! The ID of a proposal shows its origin. It is 0 for the operator, and otherwise its top byte decides: 0 for the
 //! removal of an expired key, `0xff` for a write of the load, and else the number of a client.
 
-use raft_core::{Answer, Entry, Index, Input, Payload, ProposalId, ServerId, Term};
+use raft_core::{Answer, Entry, Index, Input, Payload, Position, ProposalId, ServerId, Term};
 use raft_sim_scenario::Protocol;
 
 use super::event_log::{Recorder, Trace, What};
-use super::kv_store::{ClientId, Request};
+use super::kv_store::{ClientId, Outcome, Request};
 use super::network::{Parcel, Place, Reply};
 use super::node_host::Waiting;
 use crate::world::{World, load};
@@ -99,6 +99,7 @@ impl World {
             let applied = request.as_ref().map(|request| process.store.apply(index, request));
             process.applied = index;
             let waiting = process.waiting.remove(&index).filter(|waiting| self.is_awaited(&entry, waiting));
+            let is_first_to_apply = index > self.checker.committed();
             self.report_applied(id, server_term, index, &entry, request.as_ref());
 
             // No-ops and configurations do not concern the store or a client.
@@ -108,6 +109,9 @@ impl World {
             if applied.done {
                 self.checker.record_execution(self.now, id, index, &request);
                 self.checker.fresh().applied(&request, index, &applied.outcome);
+                if is_first_to_apply && applied.outcome != Outcome::OldToken && !load::is_write(&request) {
+                    self.commits.push((Position { term: entry.term, index }, self.now));
+                }
             }
 
             if let Some(waiting) = waiting {

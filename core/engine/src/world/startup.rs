@@ -6,7 +6,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::compact::SortedMap;
-use raft_core::{Config, Durable, Entry, Index, Membership, Node, Payload, ServerId, Time, compact};
+use raft_core::{Chunked, Config, Durable, Entry, Index, Membership, Node, Payload, ServerId, Time, compact};
 use raft_sim_scenario::{Protocol, Scenario, Scoped, Start};
 
 use super::client::Client;
@@ -64,6 +64,7 @@ impl World {
             load: Load::default(),
             joins: Vec::new(),
             removals: Arc::default(),
+            commits: Chunked::default(),
             outside: scenario.programs.are_needed().then(|| Box::new(Outside::new(scenario))),
         };
 

@@ -1,10 +1,11 @@
 //! Turns the verdict of the linearizability check (§8) into a *proof* that a reader can follow.
 //!
-//! If the history is linearizable, the proof gives each operation a time at which it takes effect. Otherwise it lists
-//! the *conflict*, the operations that no order explains, and blames the one that was answered last.
+//! If the history is linearizable, the proof gives each operation a time at which it takes effect. It prefers the
+//! order of the log, because the reader sees the logs beside it. If there is no order, the proof lists the *conflict*, the
+//! operations that no order explains, and blames the one that was answered last.
 
 use raft_core::{Time, compact};
-use raft_sim_engine::checks::linearizability::{Asked, Check, Verdict, known_at};
+use raft_sim_engine::checks::linearizability::{Asked, Check, Verdict, known_at, log_order};
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
 
 /// The maximum amount of work for the check.
@@ -99,7 +100,8 @@ pub fn prove(check: &Check, verdict: &Verdict, until: Time) -> Proof {
         Verdict::GaveUp => {}
         Verdict::Linearizable(order) => {
             proof.answer = Answer::Yes;
-            proof.steps = linearized_steps(history, order);
+            let effects = log_order(history).unwrap_or_else(|| earliest_effects(history, order));
+            proof.steps = linearized_steps(history, &effects);
             proof.effect_times = proof.steps.iter().filter_map(|step| Some((step.client?, step.at()?))).collect();
         }
         Verdict::Broken(conflict) => {
@@ -114,15 +116,13 @@ pub fn prove(check: &Check, verdict: &Verdict, until: Time) -> Proof {
 }
 
 fn step(asked: &Asked, placement: Placement) -> Step {
-    let Asked { client, operation, invoked, told } = asked;
+    let Asked { client, operation, invoked, told, .. } = asked;
     Step { client: *client, operation: operation.to_string(), from: *invoked, response: told.clone(), placement }
 }
 
-/// Returns the operations by the time of their effect, followed by those that `order` does not contain. `order` has
+/// Returns the earliest time for each operation of an order that the search has found, sorted by these times. `order` has
 /// indexes into `history`, one key after another.
-fn linearized_steps(history: &[Asked], order: &[usize]) -> Vec<Step> {
-    let mut steps: Vec<Step> = history.iter().map(|asked| step(asked, Placement::Never)).collect();
-
+fn earliest_effects(history: &[Asked], order: &[usize]) -> Vec<(Time, usize)> {
     // An operation takes effect at its request, but not before the previous one on its key.
     let mut effects: Vec<(Time, usize)> = Vec::new();
     for &index in order {
@@ -133,13 +133,22 @@ fn linearized_steps(history: &[Asked], order: &[usize]) -> Vec<Step> {
         {
             at = at.max(previous_at);
         }
-        steps[index].placement = Placement::At(at);
         effects.push((at, index));
     }
 
     // The operations of one key are already in order, and a stable sort keeps it.
     compact::sort_by_key(&mut effects, |(at, _)| *at);
-    let mut sorted: Vec<Step> = effects.into_iter().map(|(_, index)| steps[index].clone()).collect();
+    effects
+}
+
+/// Returns the operations in the order of their effects, followed by those that have none.
+fn linearized_steps(history: &[Asked], effects: &[(Time, usize)]) -> Vec<Step> {
+    let mut steps: Vec<Step> = history.iter().map(|asked| step(asked, Placement::Never)).collect();
+    let mut sorted = Vec::new();
+    for &(at, index) in effects {
+        steps[index].placement = Placement::At(at);
+        sorted.push(steps[index].clone());
+    }
 
     // An entry of the initial logs has no client, and is irrelevant if it has no effect.
     sorted.extend(steps.into_iter().filter(|step| step.placement == Placement::Never && step.client.is_some()));

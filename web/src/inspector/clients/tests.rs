@@ -74,9 +74,43 @@ fn each_operation_takes_effect_between_request_and_answer() {
     let playback = at(SCENARIO, 800);
     let proof = proof(playback.world());
     assert_eq!((proof.answer, proof.operation_count), (Answer::Yes, 2));
-    assert_eq!(proof.steps[0].placement, Placement::At(Time::millis(100)));
+    // The request, AppendEntries and its reply take 10 ms each, and the answer 10 ms more.
+    let (answered_at, _) = proof.steps[0].response.clone().expect("x=1 is saved");
+    let committed_at = answered_at.since(Time::millis(10));
+    assert!(committed_at >= Time::millis(130));
+    assert_eq!(proof.steps[0].placement, Placement::At(committed_at));
     assert_eq!(proof.steps[1].placement, Placement::Never, "x=2 was never told of");
-    assert_eq!(proof.effect_times, [(ClientId(1), Time::millis(100))]);
+    assert_eq!(proof.effect_times, [(ClientId(1), committed_at)]);
+}
+
+/// Returns each operation of a proof, with the time at which it takes effect.
+fn effects(text: &str, millis: u64) -> Vec<(String, Option<Time>)> {
+    let playback = at(&format!("raft 1\nservers 3\nclients 2\nset latency 10ms\n{text}\n"), millis);
+    proof(playback.world()).steps.iter().map(|step| (step.operation.clone(), step.at())).collect()
+}
+
+#[test]
+fn writes_that_nobody_reads_have_the_order_of_the_log() {
+    // The first request reaches the leader last.
+    let text = "at 0ms timeout S1\nat 100ms hold C1->S1 all\nwrite x=1 to S1 by C1\nat 110ms write x=2 to S1 by C2\n\
+                at 200ms release C1->S1 all";
+    let [(first, _), (second, second_at)] = &effects(text, 400)[..] else { panic!("two writes") };
+    assert_eq!([first, second], ["x=2", "x=1"]);
+    assert!(*second_at > Some(Time::millis(200)));
+}
+
+#[test]
+fn a_committed_write_takes_effect_although_its_client_never_hears_of_it() {
+    let text = "at 0ms timeout S1\nat 100ms hold S1->C1 all\nwrite x=1 to S1 by C1";
+    assert!(effects(text, 200)[0].1 >= Some(Time::millis(130)));
+    assert_eq!(effects(text, 115)[0].1, None);
+}
+
+#[test]
+fn an_entry_of_the_initial_logs_takes_effect_when_it_is_committed() {
+    let text = "start S1 term 2 log 2:x=2\nstart S2 term 1 log 1:x=1\nat 50ms timeout S1";
+    let [(write, at)] = &effects(text, 200)[..] else { panic!("x=1 is overwritten") };
+    assert!(write == "x=2" && *at > Some(Time::millis(50)));
 }
 
 #[test]
@@ -96,6 +130,37 @@ fn the_moments_of_every_shipped_run_are_in_order() {
         }
         assert!(proof.steps.len() <= history.len());
     }
+}
+
+#[test]
+fn the_writes_of_a_proof_are_the_applied_entries_with_the_times_of_their_commits() {
+    let mut writes = 0;
+    for seed in 1..=12 {
+        let text = format!(
+            "raft 1\nclients 3\nseed {seed}\nwhen leader within 2s\nat 600ms partition S1 S2 | S3 S4 S5\n\
+             write x=1 to S1 by C1\nat 620ms write x=2 to S3 by C2\nread x by C3\nat 700ms write y=3 by C2\n\
+             at 2s heal\nread x by C3\nread y by C1\nat 4s mark end\n"
+        );
+        let mut playback = at(&text, 600);
+
+        // The expected list comes from watching the servers' stores.
+        let mut applied: Vec<(String, Option<Time>)> = Vec::new();
+        while playback.world().now() < Time::seconds(4) && playback.step(1) > 0 {
+            let world = playback.world();
+            for (key, value) in world.servers().iter().filter_map(|server| server.store()).flat_map(|it| it.iter()) {
+                let write = format!("{key}={value}");
+                if applied.iter().all(|(known, _)| *known != write) {
+                    applied.push((write, Some(world.now())));
+                }
+            }
+        }
+
+        let steps = proof(playback.world()).steps;
+        let shown = steps.iter().filter(|step| step.at().is_some() && !step.operation.starts_with("read"));
+        assert_eq!(shown.map(|step| (step.operation.clone(), step.at())).collect::<Vec<_>>(), applied, "seed {seed}");
+        writes += applied.len();
+    }
+    assert!(writes >= 24);
 }
 
 #[test]

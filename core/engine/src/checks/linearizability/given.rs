@@ -6,8 +6,8 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::Time;
 use raft_core::compact::SortedMap;
+use raft_core::{Index, Position, Time};
 use raft_sim_scenario::Start;
 
 use super::Asked;
@@ -16,8 +16,10 @@ use crate::world::kv_store::{Operation, Outcome};
 /// The commands with which a run starts.
 #[derive(PartialEq, Eq, Hash, Debug)]
 pub(crate) struct GivenCommands {
-    /// One answered write for each key, with the value that the committed commands leave. The others follow.
-    pub(super) operations: Vec<Asked>,
+    /// One answered write for each key, with the value that the committed commands leave.
+    pub(super) initial_values: Vec<Asked>,
+    /// The other commands, with their entries.
+    pub(super) uncommitted: Vec<(Position, Operation)>,
 }
 
 impl GivenCommands {
@@ -31,22 +33,28 @@ impl GivenCommands {
             *value = operation.on(value.as_ref()).0;
         }
 
+        let mut initial_values = Vec::new();
+        for (key, value) in values.iter() {
+            let Some(value) = value.clone() else { continue };
+            let operation = Operation::Set { key: key.clone(), value };
+            let told = Some((Time::ZERO, Outcome::Done));
+            initial_values.push(Asked { client: None, operation, invoked: Time::ZERO, told, commit: None });
+        }
+
         // An entry that several servers have counts once.
-        let mut uncommitted = SortedMap::new();
+        let mut entries = SortedMap::new();
         for (offset, entry) in starts.iter().flat_map(|start| start.log.iter().enumerate()) {
             if committed.get(offset) != Some(entry) {
-                uncommitted.insert((offset, entry.0), &entry.1);
+                entries.insert((offset, entry.0), &entry.1);
             }
         }
 
-        let given = |operation, told| Asked { client: None, operation, invoked: Time::ZERO, told };
-        let mut operations = Vec::new();
-        for (key, value) in values.iter() {
-            let write = value.clone().map(|value| Operation::Set { key: key.clone(), value });
-            operations.extend(write.map(|write| given(write, Some((Time::ZERO, Outcome::Done)))));
+        let mut uncommitted = Vec::new();
+        for ((offset, term), command) in entries.iter() {
+            let position = Position { term: *term, index: Index(*offset as u64 + 1) };
+            uncommitted.extend(command.as_ref().map(|operation| (position, operation.clone())));
         }
-        operations.extend(uncommitted.into_values().flatten().map(|operation| given(operation.clone(), None)));
-        GivenCommands { operations }
+        GivenCommands { initial_values, uncommitted }
     }
 }
 

@@ -6,10 +6,10 @@
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-use raft_core::{Payload, Time};
+use raft_core::{Index, Payload, Position, Time};
 
-use super::Asked;
 use super::observed::Observed;
+use super::{Asked, Commit};
 use crate::world::client::{Call, Verdict};
 use crate::world::expiry::Removal;
 use crate::world::kv_store::{ClientId, Operation, Outcome, Request, Sessions};
@@ -19,14 +19,26 @@ impl World {
     /// Returns the requests of the clients and their answers, one entry for each request. Requests that certainly had
     /// no effect are left out, and so are the writes of the load that no client has seen.
     pub fn history(&self) -> Vec<Asked> {
-        let mut history = self.setup.given.operations.clone();
+        let commits: Vec<(Position, Time)> = self.commits.iter().copied().collect();
+        let commit_at = |index: Index| {
+            let found = commits.binary_search_by_key(&index, |(entry, _)| entry.index).ok()?;
+            let (entry, at) = commits[found];
+            Some((entry, Commit { index, at }))
+        };
+
+        let mut history = self.setup.given.initial_values.clone();
+        for (position, operation) in &self.setup.given.uncommitted {
+            let commit = commit_at(position.index).filter(|(entry, _)| entry == position).map(|(_, commit)| commit);
+            history.push(Asked { commit, ..without_client(operation.clone()) });
+        }
 
         for Removal { key, written, proposed, applied } in self.removals.iter() {
             history.push(Asked {
                 client: None,
                 operation: Operation::Expire { key: key.clone(), written: *written },
                 invoked: *proposed,
-                told: applied.map(|at| (at, Outcome::Done)),
+                told: applied.map(|commit| (commit.at, Outcome::Done)),
+                commit: *applied,
             });
         }
 
@@ -34,11 +46,13 @@ impl World {
             let calls: Vec<&Call> = client.history().collect();
             for request in calls.chunk_by(|a, b| a.serial == b.serial) {
                 let Call { operation, serial, .. } = request[0];
-                if operation.is_read() && self.checker.first_applied(client.id, *serial).is_none() {
+                let index = self.checker.first_applied(client.id, *serial);
+                if operation.is_read() && index.is_none() {
                     // A read that bypasses the log is answered anew for each call.
-                    request.chunks(1).for_each(|call| add_request(&mut history, client.id, call, false));
+                    request.chunks(1).for_each(|call| add_request(&mut history, client.id, call, None, false));
                 } else {
-                    add_request(&mut history, client.id, request, self.may_have_session(client.id, *serial));
+                    let commit = index.and_then(commit_at).map(|(_, commit)| commit);
+                    add_request(&mut history, client.id, request, commit, self.may_have_session(client.id, *serial));
                 }
             }
         }
@@ -73,17 +87,18 @@ impl World {
 }
 
 fn without_client(operation: Operation) -> Asked {
-    Asked { client: None, operation, invoked: Time::ZERO, told: None }
+    Asked { client: None, operation, invoked: Time::ZERO, told: None, commit: None }
 }
 
 /// Adds a request, which lasts from its first call to its first answer.
-fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call], has_session: bool) {
+fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call], commit: Option<Commit>, has_session: bool) {
     let first_call = calls[0];
     let entry = |call: &Call, told| Asked {
         client: Some(client),
         operation: call.operation.clone(),
         invoked: call.invoked,
         told,
+        commit,
     };
 
     let mut answers = calls.iter().filter_map(|call| Some((*call, answer_to(call)?)));
@@ -109,7 +124,7 @@ fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call], has_
     let mut earlier_outcomes = Vec::from([first_outcome]);
     for (retry, (answered_at, outcome)) in answers {
         if !earlier_outcomes.contains(&outcome) {
-            history.push(entry(retry, Some((answered_at, outcome.clone()))));
+            history.push(Asked { commit: None, ..entry(retry, Some((answered_at, outcome.clone()))) });
             if has_session {
                 earlier_outcomes.push(outcome);
             }

@@ -39,6 +39,7 @@ fn asked(line: &str) -> Asked {
         operation,
         invoked: time(rest[0]),
         told: (rest[1] != "-").then(|| (time(rest[1]), outcome)),
+        commit: None,
     }
 }
 
