@@ -233,6 +233,7 @@ impl Node {
             members: &self.members,
             members_index: Index(0),
             snapshot: self.storage.snapshot().last,
+            incoming_snapshot: None,
             joining: None,
             reads: if let Role::Leader(leader) = &self.role { leader.reads.len() } else { 0 },
             read_lease: None,

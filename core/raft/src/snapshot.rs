@@ -246,6 +246,13 @@ impl Node {
         self.storage.send_when_durable(reply, out);
     }
 
+    /// Returns the last entry of the snapshot that the leader of this term is sending, and the bytes received so far.
+    #[inline]
+    pub(crate) fn incoming_snapshot(&self) -> Option<(Position, usize)> {
+        let partial = self.partial_snapshot.as_ref().filter(|partial| partial.term == self.term())?;
+        Some((partial.last, partial.bytes.len()))
+    }
+
     /// Frees the chunks of a snapshot whose last entry the server has just committed. A leader has sent entries
     /// instead, so the remaining chunks will never arrive.
     #[inline]

@@ -67,6 +67,8 @@ pub struct View<'a> {
     pub members_index: Index,
     /// The last entry that its snapshot includes (§7).
     pub snapshot: Position,
+    /// The last entry of the snapshot that it is receiving in chunks, and the number of bytes that it has so far.
+    pub incoming_snapshot: Option<(Position, usize)>,
     /// The server that a leader is adding (thesis §4.2.1).
     pub joining: Option<ServerId>,
     /// The number of reads that wait for a leader's answer (thesis §6.4). A follower also counts those whose request
@@ -164,6 +166,7 @@ impl Node {
             members: self.members(),
             members_index: self.storage.memberships().latest_index(),
             snapshot: self.storage.snapshot().last,
+            incoming_snapshot: self.incoming_snapshot(),
             joining: match &self.role {
                 Role::Leader { joining, .. } => joining.map(|joining| joining.server),
                 _ => None,

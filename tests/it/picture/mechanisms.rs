@@ -180,6 +180,20 @@ fn an_open_question_hides_each_verdict() {
 }
 
 #[test]
+fn the_progress_of_a_snapshot_is_what_the_follower_has() {
+    let mut walk = walk(find("snapshot-chunks").unwrap().text);
+    let mut shown = Vec::new();
+    while walk.next().is_some() {
+        let sentences = in_words(&walk.moment());
+        let progress = sentences.iter().find_map(|sentence| sentence.split_once("% received"));
+        shown.extend(progress.map(|(before, _)| before.rsplit(' ').next().unwrap().to_owned()));
+    }
+    shown.dedup();
+    // The chunks have 8, 8 and 3 bytes, and S3 restarts after the second one.
+    assert_eq!(shown, ["0", "42", "84", "0", "42", "84"]);
+}
+
+#[test]
 fn a_healthy_cluster_shows_no_mechanism() {
     let mut walk = walk("raft 1\nat 0ms timeout S1\nat 200ms write x=1 to S1\nat 600ms mark end");
     walk.by_ref().for_each(drop);

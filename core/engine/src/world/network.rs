@@ -102,7 +102,9 @@ impl Parcel {
 
         match message {
             Message::RequestVoteReply { refused } | Message::PreVoteReply { refused, .. } => Some(refused.is_none()),
-            Message::AppendAccepted { .. } | Message::StreamAck { .. } | Message::PieceAccepted { .. } => Some(true),
+            Message::AppendAccepted { .. } | Message::StreamAck { .. } => Some(true),
+            // A follower that lacks earlier chunks, for example after a restart, has not taken this one.
+            Message::PieceAccepted { offset, received, .. } => Some(received > offset),
             Message::AppendRefused { .. } | Message::StreamReset { .. } => Some(false),
             Message::ReadIndexReply { index, .. } => Some(index.is_some()),
             _ => None,

@@ -314,6 +314,7 @@ impl Program {
             members: &self.members,
             members_index: Index(0),
             snapshot: Position { term: self.log.term(self.saved).unwrap_or_default(), index: self.saved },
+            incoming_snapshot: None,
             joining: None,
             reads: 0,
             read_lease: None,

@@ -127,17 +127,20 @@ pub fn snapshots(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) ->
 
 /// Returns the progress of a snapshot that a follower needs and can receive.
 fn transfer(world: &World, leader: ServerId, follower: &Progress) -> Option<Remark> {
-    let State::Snapshot { snapshot, offset, .. } = &follower.state else { return None };
+    let State::Snapshot { snapshot, .. } = &follower.state else { return None };
     let receiver = world.server(follower.server)?;
     if world.is_cut(leader, receiver.id) || !receiver.is_up() || receiver.commit() >= snapshot.last.index {
         return None;
     }
 
+    // The leader's offset is only its belief: a follower that restarts has lost its chunks.
+    let incoming = receiver.view()?.incoming_snapshot.filter(|(last, _)| *last == snapshot.last);
+    let received = incoming.map_or(0, |(_, bytes)| bytes);
     let size = snapshot.image.len().max(1);
-    let arrived = text!("{percent}% confirmed", percent = offset * 100 / size);
+    let arrived = text!("{percent}% received", percent = received * 100 / size);
     let mut remark = Remark::new(receiver.id, Topic::Snapshot, text!("gets a snapshot"), arrived);
     remark.head.long = text!("gets snapshot 1–{last}", last = snapshot.last.index);
-    remark.progress = Some(*offset as f64 / size as f64);
+    remark.progress = Some(received as f64 / size as f64);
     Some(remark)
 }
 

@@ -85,6 +85,7 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
         }
         Message::AppendRefused { .. } | Message::StreamReset { .. } => ("rejected|no", Some(false)),
         Message::InstallSnapshot { .. } => ("InstallSnapshot", None),
+        Message::PieceAccepted { offset, received, .. } if received <= offset => ("rejected|no", Some(false)),
         Message::PieceAccepted { .. } | Message::ReadIndexReply { index: Some(_), .. } => ("reply|yes", Some(true)),
         Message::ReadIndexReply { .. } => ("not the leader|no", Some(false)),
         Message::HeartbeatReply { .. } => ("reply", None),

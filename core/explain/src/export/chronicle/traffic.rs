@@ -99,7 +99,19 @@ fn is_periodic(kind: MessageKind) -> bool {
 
 /// Returns true if the loss of a message is news.
 fn is_worth_losing(trip: &Trip, earlier: &[Sent]) -> bool {
-    matches!(Stroke::of(trip.kind), Stroke::Vote | Stroke::Client) || has_new_entries(trip, earlier)
+    if is_periodic(trip.kind) {
+        return has_new_entries(trip, earlier);
+    }
+    matches!(Stroke::of(trip.kind), Stroke::Vote | Stroke::Client) || !repeats_loss(trip, earlier)
+}
+
+/// Returns true if the previous message of this kind on this link was equal, and was lost too. A leader repeats a
+/// snapshot for as long as its follower is away.
+fn repeats_loss(trip: &Trip, earlier: &[Sent]) -> bool {
+    let is_alike =
+        |Sent { trip: other, .. }: &&Sent| (other.from, other.to, other.kind) == (trip.from, trip.to, trip.kind);
+    let previous = earlier.iter().rev().take(MAX_LOOK_BACK).find(is_alike);
+    previous.is_some_and(|sent| sent.trip.gist == trip.gist && sent.end.is_some_and(|end| end.is_lost))
 }
 
 /// Returns true if a message has entries, and is not a repetition of an earlier one.
@@ -137,9 +149,9 @@ pub(super) fn reason_for_refusing(reply: &Sent, request: &Sent, moves: &[Move]) 
 }
 
 /// Returns the words for what a message carries: its only entry, an operation, a result, or the reason for refusing a
-/// vote. They can be empty.
+/// vote or a chunk. They can be empty.
 pub(super) fn load(world: &World, flight: &Flight) -> Text {
-    use raft_core::Message::{AppendEntries, PreVoteReply, RequestVoteReply, StreamEntries};
+    use raft_core::Message::{AppendEntries, PieceAccepted, PreVoteReply, RequestVoteReply, StreamEntries};
     match &flight.parcel {
         Parcel::Raft(envelope) => match &envelope.message {
             AppendEntries { entries, .. } | StreamEntries { entries, .. } if entries.len() == 1 => {
@@ -151,6 +163,9 @@ pub(super) fn load(world: &World, flight: &Flight) -> Text {
                 VoteRefusal::LogBehind { .. } => text!("log is behind"),
                 VoteRefusal::HearsLeader { .. } | VoteRefusal::Removed { .. } => Text::default(),
             },
+            PieceAccepted { received, .. } if flight.parcel.agrees() == Some(false) => {
+                text!("has {n} bytes", n = *received)
+            }
             _ => Text::default(),
         },
         Parcel::Request { operation, .. } => Text::verbatim(operation),

@@ -247,6 +247,29 @@ fn a_refusal_differs_from_a_success_unless_it_would_answer_a_question() {
 }
 
 #[test]
+fn a_lost_chunk_of_a_snapshot_is_drawn_and_the_reply_to_a_chunk_out_of_place_is_a_refusal() {
+    let stops = at_stops(library("snapshot-chunks"));
+    stops[2].check(&["lost"], &["✕ has 0 bytes"]);
+    stops[3].check(&["✕ has 0 bytes"], &[]);
+}
+
+#[test]
+fn a_snapshot_that_is_lost_again_and_again_is_drawn_once() {
+    let text = "raft 1\nservers 3\nset latency 10ms\nset snapshot-every 2\nat 0ms timeout S1\nat 100ms crash S3\n\
+                write x=1\nat 200ms write x=2\nat 300ms write x=3\nat 1s note Lost.\n";
+    let story = story(text);
+    let board = Storyboard::of(&story);
+    let is_snapshot = |trip: &Trip| trip.kind == raft_sim_scenario::MessageKind::Snapshot;
+
+    let records = board.stops[0].moves.iter().flat_map(|step| &step.records);
+    let ended = records.filter_map(|record| record.what.ended_trip());
+    assert!(ended.filter(|(trip, is_lost)| *is_lost && is_snapshot(trip)).count() > 1);
+
+    let sequence = at_stop(&Chronicle::of(&story).expect("a short story"), &board.stops[0]);
+    assert_eq!(sequence.messages.iter().filter(|message| is_snapshot(&message.trip)).count(), 1);
+}
+
+#[test]
 fn each_election_of_a_server_has_a_bar_with_its_term() {
     let text = "raft 1\nservers 3\nat 0ms crash S1\ncrash S3\ntimeout S2\nwhen S2 term = 3 within 3s\nnote Three.\n";
     let stops = at_stops(text);
