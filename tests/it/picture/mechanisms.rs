@@ -180,6 +180,24 @@ fn an_open_question_hides_each_verdict() {
 }
 
 #[test]
+fn the_sides_of_a_partition_say_which_is_a_majority_only_after_the_question() {
+    let own = "raft 1\nat 0ms partition S1 | S2 S3 S4 S5\nask \"Can S1 win?\" Yes (No)\n";
+    for text in [find("minority-leader-and-heal").unwrap().text, own] {
+        let mut walk = walk(text);
+        while walk.next().unwrap().stop.is_none() {}
+        let verdicts = |moment: &Moment<'_>| {
+            let all = words(moment, &View::new(1_280.0, 640.0, Arrangement::Rows));
+            all.iter().filter(|label| label.contains("majority")).count()
+        };
+
+        let mut moment = walk.moment();
+        assert_eq!(verdicts(&moment), 2);
+        moment.hide_verdicts();
+        assert_eq!(verdicts(&moment), 0);
+    }
+}
+
+#[test]
 fn the_progress_of_a_snapshot_is_what_the_follower_has() {
     let mut walk = walk(find("snapshot-chunks").unwrap().text);
     let mut shown = Vec::new();

@@ -141,9 +141,8 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
         return;
     }
 
-    // Two sides that both say "majority" would give away the answer to an open question.
-    let has_majority = |island: &&Island| running_voters(moment, island).is_some_and(|count| count.agreed);
-    if moment.mechanisms.is_asked && seating.islands.iter().filter(has_majority).count() > 1 {
+    // A question at a partition is mostly about the side that can decide.
+    if moment.mechanisms.is_asked {
         return;
     }
 
