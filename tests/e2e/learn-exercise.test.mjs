@@ -223,11 +223,11 @@ test("a solution without a given line continues the built-in exercise, and is st
 
 test("the link to a right rule shows that rule and its verdict", async (t) => {
   const page = await openPage(t, { hash: "#demo=majority", reducedMotion: "reduce" });
-  await page.locator("#rule-answer").fill("voters/2+1");
+  await page.locator("#rule-answer").fill("1+voters/2");
   await page.locator("#rule-answer").press("Enter");
   await page.locator("#rule-step").getByRole("button", { name: /^Share/ }).click();
   const recipient = await openPage(t, { hash: hashOf(await takeLink(page, /^Your solution/)) });
-  await result(recipient, /majority = voters ?\/ ?2 ?\+ ?1” gives the paper's answers/);
+  await result(recipient, /majority = 1 ?\+ ?voters ?\/ ?2” gives the paper's answers/);
   assert.equal(await recipient.getByText(/guarantees may not hold/).count(), 0);
 });
 

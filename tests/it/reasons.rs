@@ -164,6 +164,24 @@ fn a_changed_rule_or_a_damaged_disk_voids_all_promises() {
 }
 
 #[test]
+fn only_a_rule_that_is_known_to_be_unsafe_is_said_to_void_the_guarantees() {
+    let other_words = "rule majority = 1 + voters / 2";
+    let with_wrong_rule = format!("{other_words}\nrule up-to-date = true");
+    for (rules, blamed) in [
+        (other_words, None),
+        ("rule majority = voters / 2 + 1", None),
+        ("rule majority = min(voters, voters / 2 + 2)", None),
+        ("rule majority = voters / 2", Some("the rule majority is changed")),
+        (with_wrong_rule.as_str(), Some("the rule up-to-date is changed")),
+    ] {
+        let timeline = at(&format!("{rules}\nat 0ms timeout S1\nat 100ms write x=1"), 400);
+        let said = explain(entry(2, 1), &timeline).reason.unwrap().text();
+        assert_eq!(said.contains("guarantees may not hold"), blamed.is_some(), "{rules}: {said}");
+        assert!(said.contains(blamed.unwrap_or("is committed")), "{rules}: {said}");
+    }
+}
+
+#[test]
 fn retries_and_joint_consensus_are_counted_as_raft_does() {
     let start = "servers 3\nset latency 10ms\nat 0ms timeout S1\nat 100ms";
     check(&format!("{start} write x=1\nat 200ms retry C1"), 300, entry(3, 1), "sessions skip it as a duplicate");

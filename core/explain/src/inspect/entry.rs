@@ -74,14 +74,16 @@ impl Inspector<'_> {
     fn committed(&self, entry: Position) -> Reason {
         let index = entry.index;
         let reason = self.counted(entry).unwrap_or_else(|| {
-            let cause = match self.deviation() {
-                _ if self.is_given_as_committed(index) => text!("the scenario starts that way"),
-                Some(_) => text!("a server has applied it"),
-                None => text!("a majority stored it, or a later entry, in the leader's own term"),
+            let cause = if self.is_given_as_committed(index) {
+                text!("the scenario starts that way")
+            } else if self.may_deviate() {
+                text!("a server has applied it")
+            } else {
+                text!("a majority stored it, or a later entry, in the leader's own term")
             };
             Reason::new(Claim::State, text!("Entry {index} is committed", index), cause).see("§5.4")
         });
-        if self.deviation().is_some() {
+        if self.may_deviate() {
             return self.without_guarantee(reason, entry);
         }
 
@@ -184,7 +186,7 @@ impl Inspector<'_> {
 
         let Position { index, term } = entry;
         let has_applied = |server: &Server| server.commit() >= index && server.log().holds(entry);
-        let (claim, state) = if self.deviation().is_none() {
+        let (claim, state) = if !self.may_deviate() {
             (Claim::Lost, text!("Entry {index} of term {term} will never be committed", index, term))
         } else if self.world.servers().iter().any(has_applied) {
             (
@@ -359,7 +361,7 @@ impl Inspector<'_> {
                     server
                 )
             }
-            true if self.deviation().is_none() => {
+            true if !self.may_deviate() => {
                 text!("It repeats entry {index} of term {term}, so sessions skip it as a duplicate.", index, term)
             }
             _ => text!("It repeats the request in entry {index} of term {term}.", index, term),

@@ -83,11 +83,13 @@ impl<'a> Inspector<'a> {
         }
 
         let reason = reason?;
-        Some(match self.deviation() {
-            Some(cause) if reason.section.is_some() => Reason { section: None, ..reason }
-                .and(text!("Raft's guarantees may not hold here, because {cause}.", cause)),
-            _ => reason,
-        })
+        if reason.section.is_none() || !self.may_deviate() {
+            return Some(reason);
+        }
+
+        let caveat =
+            self.deviation().map(|cause| text!("Raft's guarantees may not hold here, because {cause}.", cause));
+        Some(Reason { section: None, ..reason }.and(caveat.unwrap_or_default()))
     }
 
     /// Shortens the reason of a server or client to its most important sentences, which come first.
@@ -96,17 +98,29 @@ impl<'a> Inspector<'a> {
 
         // A section would bring the caveat of `qualified`. These reasons rely on the rules, but not on intact disks.
         let keeps_rules = self.world.edited_rules().is_empty() && self.world.bugs().is_empty();
-        let has_needless_caveat = reason.is_full() && keeps_rules && self.deviation().is_some();
+        let has_needless_caveat = reason.is_full() && keeps_rules && self.may_deviate();
         if has_needless_caveat { Reason { section: None, ..reason } } else { reason }
     }
 
-    /// Returns the way in which this run leaves the assumptions of the paper, as a clause.
-    pub fn deviation(&self) -> Option<Text> {
+    /// Returns false if the run certainly keeps the assumptions of the paper, so that a reason may make its promises.
+    pub fn may_deviate(&self) -> bool {
         // The solution of an exercise can write out the paper's own rule.
         let mut edited_rules = self.world.edited_rules().iter();
-        if let Some(edited) = edited_rules.find(|it| it.expression.shown(it.rule).to_string() != it.rule.row().paper) {
-            return Some(text!("the rule {rule} is changed", rule = Text::verbatim(edited.rule.name())));
+        edited_rules.any(|it| it.expression.shown(it.rule).to_string() != it.rule.row().paper)
+            || self.other_deviation().is_some()
+    }
+
+    /// Returns the way in which this run is known to leave the assumptions of the paper, as a clause. A rule in other
+    /// words is none, and neither is a stricter rule.
+    fn deviation(&self) -> Option<Text> {
+        match self.world.edited_rules().iter().find(|edited| edited.is_unsafe_for_small_inputs()) {
+            Some(edited) => Some(text!("the rule {rule} is changed", rule = Text::verbatim(edited.rule.name()))),
+            None => self.other_deviation(),
         }
+    }
+
+    /// Returns a deviation that is no edited rule.
+    fn other_deviation(&self) -> Option<Text> {
         if let Some(bug) = self.world.bugs().first() {
             return Some(text!("the bug {bug} changes a rule", bug = Text::verbatim(bug.name())));
         }

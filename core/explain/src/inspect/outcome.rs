@@ -62,7 +62,7 @@ impl Inspector<'_> {
         let later_leader = self.world.leading().filter(|leader| leader.term() > entry.term);
         let is_missing = holders(self.world, entry).is_empty()
             || later_leader.is_some_and(|leader| !holds(self.world, leader, entry));
-        is_missing && self.deviation().is_some()
+        is_missing && self.may_deviate()
     }
 
     /// Returns the index of the record with which a call has ended at a time.

@@ -16,7 +16,7 @@ impl Inspector<'_> {
     pub(super) fn is_safe(&self, entry: Position) -> bool {
         // A given log does not say in which term its server got the entry.
         let is_given = !self.initial_holders(entry).is_empty();
-        if is_given || self.deviation().is_some() || !self.rivals(entry).is_empty() {
+        if is_given || self.may_deviate() || !self.rivals(entry).is_empty() {
             return false;
         }
 

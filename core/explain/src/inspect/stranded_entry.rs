@@ -17,7 +17,7 @@ impl Inspector<'_> {
 
         // With a deviation, such an entry may have been committed.
         if (reason.claim == Claim::Lost || (is_open && is_left_out))
-            && self.deviation().is_none()
+            && !self.may_deviate()
             && let Some(cause) = self.failed_replication(entry)
         {
             return reason.after(cause);

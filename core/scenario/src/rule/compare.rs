@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 
 use raft_core::Position;
 
-use super::probes::for_each_probe;
+use super::probes::{for_each_probe, for_each_small_probe};
 use super::table::{Named, Row, Safe};
 use super::value::{Type, Value};
 use super::{EditedRule, Rule};
@@ -115,7 +115,17 @@ impl EditedRule {
     /// Compares the rule with the paper's: for all small inputs, around each number of its expression, far beyond
     /// these numbers, and for a sweep up to 1,000. Inputs that no server can have are left out.
     pub fn compare(&self) -> Comparison {
-        let Differences { first, first_usual, has_lower, has_higher } = self.differences();
+        self.compare_on(Probes::All)
+    }
+
+    /// Returns true if small inputs show an answer that may violate safety. Unlike [`compare`](Self::compare), it is
+    /// quick enough for each frame.
+    pub fn is_unsafe_for_small_inputs(&self) -> bool {
+        !self.compare_on(Probes::Small).is_safe()
+    }
+
+    fn compare_on(&self, probes: Probes) -> Comparison {
+        let Differences { first, first_usual, has_lower, has_higher } = self.differences(probes);
         let Some(example) = first_usual.or(first) else { return Comparison::Same };
 
         // `Lower` means that answers below the paper's are safe, where `false` is below `true`.
@@ -129,21 +139,32 @@ impl EditedRule {
         }
     }
 
-    fn differences(&self) -> Differences {
+    fn differences(&self, probes: Probes) -> Differences {
         let Row { inputs, possible, .. } = self.rule.row();
         let paper_expression = self.rule.paper().expression;
         let possible = super::parse::condition(self.rule, possible).expect("the table has valid expressions");
 
         let mut found = Differences::default();
-        for_each_probe(inputs, &self.expression, &mut |inputs| {
+        let mut try_probe = |inputs: &[Value]| {
             let paper = paper_expression.result(inputs);
             let edited = self.expression.result(inputs);
             if paper != edited && possible.result(inputs).as_truth() {
                 found.add(inputs, paper, edited);
             }
-        });
+        };
+        match probes {
+            Probes::Small => for_each_small_probe(inputs, &mut try_probe),
+            Probes::All => for_each_probe(inputs, &self.expression, &mut try_probe),
+        }
         found
     }
+}
+
+/// The inputs on which two rules are compared.
+#[derive(Clone, Copy)]
+enum Probes {
+    Small,
+    All,
 }
 
 /// A summary of the answers of an edited rule that differ from the paper's.

@@ -36,8 +36,8 @@ const MAX_COMBINATIONS: u64 = 500_000;
 /// A prime above the number of values of any input, so that steps of this length repeat no combination.
 const STRIDE: u64 = 2_654_435_761;
 
-/// Calls a function with each probe of an expression with these inputs.
-pub(super) fn for_each_probe(inputs: &[Named], expression: &Expression, call: &mut dyn FnMut(&[Value])) {
+/// Calls a function with each small probe. There are only some thousands, whatever the expression is.
+pub(super) fn for_each_small_probe(inputs: &[Named], call: &mut dyn FnMut(&[Value])) {
     // More inputs have more combinations, so each gets fewer numbers.
     let max_small = match inputs.len() {
         0 | 1 => 20,
@@ -46,25 +46,31 @@ pub(super) fn for_each_probe(inputs: &[Named], expression: &Expression, call: &m
     };
     let small: Vec<u64> = (0..=max_small).collect();
     let first_few: Vec<u64> = FIRST_FEW.collect();
-    let mut try_all = |numbers: &[u64], in_positions: &[u64]| {
-        let values: Vec<Vec<Value>> = inputs.iter().map(|input| values_of(input.kind, numbers, in_positions)).collect();
-        for_each_combination(&values, call);
-    };
-    try_all(&small, &first_few);
+    try_all(inputs, &small, &first_few, call);
+}
+
+/// Calls a function with each probe of an expression with these inputs.
+pub(super) fn for_each_probe(inputs: &[Named], expression: &Expression, call: &mut dyn FnMut(&[Value])) {
+    for_each_small_probe(inputs, call);
 
     let mut constants = Vec::new();
     collect_constants(expression, &mut constants);
     let wide = wide_numbers(&constants);
     // A 0 occurs only in the position before the first entry.
-    try_all(&wide, &wide[1..]);
+    try_all(inputs, &wide, &wide[1..], call);
 
     // Most rules have no constant, and so no number that is special to them.
     if !constants.is_empty() {
         for number in *FIRST_FEW.end()..=SWEEP_END {
             let numbers = [1, number, number + 1];
-            try_all(&numbers, &numbers);
+            try_all(inputs, &numbers, &numbers, call);
         }
     }
+}
+
+fn try_all(inputs: &[Named], numbers: &[u64], in_positions: &[u64], call: &mut dyn FnMut(&[Value])) {
+    let values: Vec<Vec<Value>> = inputs.iter().map(|input| values_of(input.kind, numbers, in_positions)).collect();
+    for_each_combination(&values, call);
 }
 
 /// Returns the wide numbers in ascending order, from 0.
