@@ -91,7 +91,12 @@ pub fn answers() -> Vec<Answer> {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
     use raft_sim_engine::timeline::Timeline;
+    use raft_sim_engine::world::World;
+    use raft_sim_engine::world::node_host::Server;
+    use raft_sim_explain::storyboard::Storyboard;
     use raft_sim_scenario::{parse, read_condition};
 
     use super::*;
@@ -116,6 +121,32 @@ mod tests {
                         Ok(_) => wrong.push(format!("{name}: `{claim}` does not hold")),
                         Err(error) => wrong.push(format!("{name}: `{claim}`: {error}")),
                     }
+                }
+            }
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
+
+    /// A link to a time shows all events of this time, including the steps that follow a caption at once.
+    #[test]
+    fn an_answer_at_the_time_of_a_stop_shows_the_faults_of_this_stop() {
+        let faults = |world: &World| {
+            let running: Vec<bool> = world.servers().iter().map(Server::is_up).collect();
+            (world.network().cuts.clone(), running)
+        };
+
+        let mut wrong = Vec::new();
+        for answer in answers() {
+            for moment in [&answer.moment, &answer.refuted] {
+                let Some(shipped) = scenarios::find(moment.scenario) else { continue };
+                let scenario = parse(shipped.text).expect("a shipped scenario reads").scenario;
+                let board = Storyboard::of(&Arc::new(scenario.clone()));
+                let Some(stop) = board.stops.iter().rfind(|stop| stop.at.world().now() == moment.at) else { continue };
+
+                let mut run = Timeline::new(scenario);
+                run.seek(moment.at);
+                if faults(run.world()) != faults(stop.at.world()) {
+                    wrong.push(format!("{}: {} at {}", answer.name, moment.scenario, moment.at));
                 }
             }
         }
