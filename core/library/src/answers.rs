@@ -12,6 +12,8 @@ pub struct Answer {
     pub name: &'static str,
     /// The question.
     pub question: &'static str,
+    /// Other wordings of the question, for the search.
+    pub wordings: Vec<&'static str>,
     /// The answer in up to six sentences, which begin with its verdict.
     pub text: &'static str,
     /// The moment that shows it.
@@ -72,6 +74,7 @@ pub fn answers() -> Vec<Answer> {
         let moment = if answer.belief.is_empty() { &mut answer.moment } else { &mut answer.refuted };
         match word {
             "ask" => answer.question = value,
+            "also" => answer.wordings = value.split(", ").collect(),
             "say" => answer.text = value,
             "many" => answer.belief = value,
             "but" => answer.correction = value,

@@ -201,13 +201,15 @@ impl Index {
         // A name alone, such as `nextIndex` or `next index`, asks what it means.
         let is_one_word = question.is_ascii() && !question.contains(' ');
         let is_name = is_one_word || query.terms.len() == 1 || query.terms.iter().any(|term| term.is_joined);
-        is_name || overlap.shared_words() >= CONCLUSIVE_WORDS || self.asks_the_same(query, answer)
+        let is_same = |own: &&str| self.asks_the_same(query, own);
+        let has_own_words = is_same(&answer.question) || answer.wordings.iter().any(is_same);
+        is_name || overlap.shared_words() >= CONCLUSIVE_WORDS || has_own_words
     }
 
     /// Returns true if a query has enough of an answer's own question.
-    fn asks_the_same(&self, query: &Query, answer: &Answer) -> bool {
+    fn asks_the_same(&self, query: &Query, own_question: &str) -> bool {
         let vocabulary = &self.vocabulary;
-        let own: Vec<WordId> = words(answer.question).iter().filter_map(|word| vocabulary.id(word)).collect();
+        let own: Vec<WordId> = words(own_question).iter().filter_map(|word| vocabulary.id(word)).collect();
         let is_asked = |word: &WordId| query.terms.iter().any(|term| term.words.contains(word));
         let asked = own.iter().copied().filter(is_asked).collect();
         vocabulary.total_rarity(asked) >= MIN_SHARE_OF_OWN_QUESTION * vocabulary.total_rarity(own)
@@ -258,6 +260,9 @@ impl LineReader<'_> {
 
     fn add_answer(&mut self, source: Source, answer: &Answer) {
         self.add_text(source, TITLE_WEIGHT, answer.question);
+        for wording in &answer.wordings {
+            self.add_text(source, TITLE_WEIGHT, wording);
+        }
         for sentence in answer.text.split(". ") {
             self.add_text(source, ABOUT_WEIGHT, sentence);
         }

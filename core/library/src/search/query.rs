@@ -58,6 +58,10 @@ impl Query {
             return Query::new("what is consensus", vocabulary, raft_words);
         }
 
+        if is_about_one_server(question, &typed) {
+            return Query::new("single server", vocabulary, raft_words);
+        }
+
         let value = |term: &QueryTerm| term.value;
         let typed_value = terms.iter().map(value).sum::<f32>() + UNKNOWN_WORD_VALUE * unknown_count as f32;
         let products_value: f32 = terms.iter().filter(|term| term.is_product).map(value).sum();
@@ -79,6 +83,15 @@ impl Query {
             denies: denies(question),
         }
     }
+}
+
+/// Returns true for "does Raft work with one server". "One" is a stop word, because it mostly picks a server of many, as
+/// in "one server is down". It gives the size of the cluster only if the question has no other subject.
+fn is_about_one_server(question: &str, typed: &[String]) -> bool {
+    let is_one = |word: &str| word == "1" || word.eq_ignore_ascii_case("one") || word.contains("一个");
+    let subject = words("server cluster run");
+    let has_no_other_subject = !typed.is_empty() && typed.iter().all(|word| subject.contains(word));
+    has_no_other_subject && question.split(|c: char| !c.is_alphanumeric()).any(is_one)
 }
 
 /// Returns the terms of some words, and the number of unknown words. Repetitions count once.

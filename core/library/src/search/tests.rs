@@ -148,6 +148,13 @@ fn a_few_shared_words_bring_no_answer_to_another_question() {
 }
 
 #[test]
+fn one_server_of_many_is_no_cluster_of_one() {
+    for question in ["one node is down", "what if I lose one server", "single-server change", "add one node"] {
+        assert_ne!(found(question)[0], "cluster-of-one", "{question}");
+    }
+}
+
+#[test]
 fn the_name_of_a_topic_finds_a_scenario_of_this_topic() {
     let library = Library::new();
     assert_eq!(ABOUT.map(|topic| library.ask(topic)[0].entry.topic), ABOUT);
