@@ -198,6 +198,23 @@ test("the URL never has the seed, and a reload opens the exam again", async (t) 
   }
 });
 
+test("after a reload, each of two tabs saves the key of its own sheet", async (t) => {
+  const first = await openPage(t, { hash: EXAM });
+  const key = await saved(first, "Save the key");
+  await first.waitForURL((url) => url.hash.endsWith("make-exam"));
+
+  const second = await first.context().newPage();
+  await second.goto(openPage.server.url("#make-exam"));
+  await type(second, "Seed", "8");
+  const otherKey = await saved(second, "Save the key");
+  assert.notEqual(otherKey, key);
+
+  await first.reload();
+  assert.equal(await saved(first, "Save the key"), key);
+  await second.reload();
+  assert.equal(await saved(second, "Save the key"), otherKey);
+});
+
 test("no file is saved while a field has an error", async (t) => {
   const page = await openPage(t, { hash: EXAM });
   const files = [];

@@ -192,6 +192,22 @@ pub fn stored(name: &str) -> Option<String> {
     storage()?.get_item(&storage_key(name)).ok().flatten()
 }
 
+/// Notes a value for this tab alone. It survives a reload, and the browser deletes it with the tab.
+pub fn store_in_tab(name: &str, value: &str) {
+    if let Some(storage) = tab_storage() {
+        let _ = storage.set_item(&storage_key(name), value);
+    }
+}
+
+/// Returns a value that this tab has noted.
+pub fn stored_in_tab(name: &str) -> Option<String> {
+    tab_storage()?.get_item(&storage_key(name)).ok().flatten()
+}
+
+fn tab_storage() -> Option<Storage> {
+    if is_embed() { None } else { window().session_storage().ok().flatten() }
+}
+
 /// Returns the key of a value in the storage, which other pages of the same site share.
 pub(super) fn storage_key(name: &str) -> String {
     if stored_values::find(name).is_none() {

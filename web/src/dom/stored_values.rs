@@ -54,6 +54,7 @@ const VALUES: &[(&str, Kind)] = &[
     ("homework", Work(Merge::FillIn)),
     ("last.watched", Local),
     ("exam.draft", Local),
+    ("exam.open", Local),
     ("public-url", Preference),
     ("theme", Preference),
     ("language", Preference),

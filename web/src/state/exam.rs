@@ -14,6 +14,9 @@ use crate::dom::{browser, storage};
 /// The name under which the browser stores the link of the draft.
 const DRAFT: &str = "exam.draft";
 
+/// The name under which a tab notes the link of its exam. The URL cannot, because it must not show the seed.
+const OPEN: &str = "exam.open";
+
 const MAX_RANDOM_SEED: u32 = 999_999;
 const DEFAULT_QUESTION_COUNT: u32 = 10;
 
@@ -24,15 +27,18 @@ pub struct ChosenExam {
     pub stored: Versions,
 }
 
-/// The exam of the last visit, or one with a random seed: with a fixed one, each student would see its key. An
-/// exam of an earlier edition stays among the stored ones.
+/// The exam that this tab had before a reload, so that a sheet and a key from this tab belong together. A new tab has
+/// that of the last visit, or one with a random seed: with a fixed one, each student would see its key. There, an exam
+/// of an earlier edition stays among the stored ones.
 impl Default for ChosenExam {
     fn default() -> Self {
         let stored = Versions::new("exam");
-        let link = stored.latest().unwrap_or_default();
+        let own = browser::stored_in_tab(OPEN).filter(|link| stored.has(link));
+        let is_own = own.is_some();
+        let link = own.or_else(|| stored.latest()).unwrap_or_default();
 
         let exam = match Exam::read(&link) {
-            Ok(exam) if exam.edition != Edition::First => {
+            Ok(exam) if is_own || exam.edition != Edition::First => {
                 stored.edit(&link);
                 exam
             }
@@ -61,7 +67,9 @@ impl ChosenExam {
 
     /// Takes the exam of a link. The exam before it stays stored.
     pub fn open(&self, new: Exam) {
-        self.stored.add(&new.link());
+        let link = new.link();
+        self.stored.add(&link);
+        browser::store_in_tab(OPEN, &link);
         self.exam.set_if_new(new);
     }
 
@@ -78,6 +86,7 @@ impl ChosenExam {
             self.stored.add(&link);
         }
         browser::store(DRAFT, &link);
+        browser::store_in_tab(OPEN, &link);
         self.exam.set_if_new(new);
     }
 
