@@ -87,7 +87,9 @@ fn any_document_reads_back() {
         let (name, first) = (any_text(chance), 2 + chance.below(20));
         let labelled = text.replacen(
             '\n',
-            &format!("\nname S1 {name}\ndrawn\nstarts-at-stop\nends-at-stop\nfirst-index {first}\n"),
+            &format!(
+                "\nname S1 {name}\ndrawn\nstarts-at-stop\nends-at-stop\nfirst-index {first}\nsupplied {seed:016x}\n"
+            ),
             1,
         );
         let labels = check_reads_back(&labelled).scenario().unwrap().scenario.labels;

@@ -274,6 +274,7 @@ impl View {
     /// missing.
     pub fn apply(&self, mut scenario: Scenario) -> Result<Scenario, ParseError> {
         scenario.seed = self.seed.unwrap_or(scenario.seed);
+        scenario.hide_outdated_texts();
         let Some(count) = self.servers else { return Ok(scenario) };
         scenario.servers = Scenario::first_servers(count);
         scenario.checked()

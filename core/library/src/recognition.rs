@@ -7,7 +7,7 @@ mod captions;
 mod titles;
 
 use raft_sim_scenario::hasher::stable_hash as hash;
-use raft_sim_scenario::{Scenario, format, format_action, parse};
+use raft_sim_scenario::{Action, Scenario, format, format_action, parse};
 
 use crate::scenarios::{self, Shipped};
 pub use captions::has_library_captions;
@@ -80,7 +80,7 @@ pub fn wording(scenario: &Scenario) -> Vec<u32> {
     let Scenario { seed, servers, clients, steps, .. } = Scenario::default();
     let header = format(&Scenario { seed, servers, clients, steps, ..scenario.without_labels() });
 
-    let actions = scenario.actions();
+    let actions = scenario.actions().map(Action::revealed);
     let remarks = actions.filter(|action| action.is_remark() && !action.chooses_messages()).map(format_action);
     [scenario.title.clone(), header].into_iter().chain(remarks).map(|text| hash(text.as_bytes())).collect()
 }

@@ -245,6 +245,8 @@ pub enum Action {
     },
     /// `new-stop`: the texts after it are a stop of their own, even at the moment of the previous one.
     NewStop,
+    /// A remark that does nothing, because it was [supplied](crate::supplied) for another run.
+    Hidden(Box<Action>),
 }
 
 /// A change of the configuration.

@@ -166,6 +166,10 @@ pub(crate) fn trigger(trigger: &Trigger) -> String {
 
 /// Returns the statements of a step below its trigger.
 pub(crate) fn step_lines(step: &Step, sites: &[Site]) -> Vec<String> {
+    if step.actions.iter().any(Action::is_hidden) {
+        return step_lines(&step.revealed(), sites);
+    }
+
     let mut lines = sites::actions(&step.actions, sites);
     lines.extend(step.pointer().map(ToString::to_string));
     lines
@@ -265,6 +269,7 @@ pub fn format_action(action: &Action) -> String {
         Action::Mark(name) => f!("mark {}", clean_text(name, MAX_TITLE)),
         Action::PointMessages(choice) => f!("{choice}"),
         Action::Expect { predicate, within } => f!("expect {}", awaited(predicate, within)),
+        Action::Hidden(action) => format_action(action),
     }
 }
 

@@ -1,5 +1,5 @@
-//! The labels of a run: the names of its servers, the first index that its picture shows, its look, its start and its
-//! ending. They change no event, so statements and JSON keep `S1`.
+//! The labels of a run: the names of its servers, the first index that its picture shows, its look, its start, its
+//! ending, and the origin of its texts. They change no event, so statements and JSON keep `S1`.
 //!
 //! `==` and [`format`](crate::format()) see the labels, and the pointers of the stops. A mark, a stored key or a
 //! recording must not depend on either, so it starts from [`Scenario::without_labels`].
@@ -11,6 +11,7 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Time};
 
 use crate::pointer::caption_of;
+use crate::supplied::Fingerprint;
 use crate::text::Text;
 use crate::{Action, Change, Network, Scenario, Trigger, units, whole_clean_text};
 
@@ -18,10 +19,16 @@ use crate::{Action, Change, Network, Scenario, Trigger, units, whole_clean_text}
 pub const MAX_NAME: usize = 20;
 
 /// The labels of a run without any.
-pub static NO_LABELS: Labels =
-    Labels { names: Vec::new(), hidden_entries: 0, says_drawn: false, starts_at_stop: false, ends_at_stop: false };
+pub static NO_LABELS: Labels = Labels {
+    names: Vec::new(),
+    hidden_entries: 0,
+    says_drawn: false,
+    starts_at_stop: false,
+    ends_at_stop: false,
+    supplied: Vec::new(),
+};
 
-/// The statements `drawn`, `starts-at-stop`, `ends-at-stop`, `name` and `first-index`.
+/// The statements `drawn`, `starts-at-stop`, `ends-at-stop`, `name`, `first-index` and `supplied`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Labels {
     /// In the order of the servers. No two names are equal.
@@ -34,6 +41,8 @@ pub struct Labels {
     pub starts_at_stop: bool,
     /// True if the text has the line `ends-at-stop`.
     pub ends_at_stop: bool,
+    /// The texts that the library or a search has supplied. Related runs share all labels but this one.
+    pub supplied: Vec<Fingerprint>,
 }
 
 impl Labels {
@@ -46,7 +55,7 @@ impl Labels {
     /// limits at its first and last stop.
     #[must_use]
     pub fn without_look(&self) -> Labels {
-        Labels { says_drawn: false, starts_at_stop: false, ends_at_stop: false, ..self.clone() }
+        Labels { says_drawn: false, starts_at_stop: false, ends_at_stop: false, supplied: Vec::new(), ..self.clone() }
     }
 
     /// Returns the name that the author gave to a server.
@@ -110,7 +119,9 @@ impl Labels {
         let drawn = self.says_drawn.then(|| "drawn".into());
         let start = self.starts_at_stop.then(|| "starts-at-stop".into());
         let ending = self.ends_at_stop.then(|| "ends-at-stop".into());
-        drawn.into_iter().chain(start).chain(ending).chain(names).chain(first_index).collect()
+        let fingerprints = Vec::from_iter(self.supplied.iter().map(Fingerprint::to_string));
+        let supplied = (!fingerprints.is_empty()).then(|| format!("supplied {}", fingerprints.join(" ")));
+        drawn.into_iter().chain(start).chain(ending).chain(names).chain(first_index).chain(supplied).collect()
     }
 }
 
@@ -164,7 +175,8 @@ impl Scenario {
     /// second stop with a caption gets the pointer of the other run's second stop with that caption.
     #[must_use]
     pub fn with_labels_of(mut self, other: &Scenario) -> Scenario {
-        self.labels.clone_from(&other.labels);
+        let supplied = core::mem::take(&mut self.labels.supplied);
+        self.labels = Labels { supplied, ..other.labels.clone() };
 
         for (index, step) in other.steps.iter().enumerate() {
             let Some(pointer) = step.pointer() else { continue };
@@ -177,5 +189,11 @@ impl Scenario {
 
         self.drop_stale_pointers();
         self
+    }
+
+    /// Like [`Scenario::with_labels_of`], but none of its own pointers stays.
+    #[must_use]
+    pub fn relabelled(&self, other: &Scenario) -> Scenario {
+        Scenario { labels: self.labels.clone(), ..self.without_labels() }.with_labels_of(other)
     }
 }

@@ -69,6 +69,7 @@ pub mod exercise;
 pub mod pointer;
 pub mod message_choice;
 mod remark;
+pub mod supplied;
 pub mod repair;
 pub mod format;
 pub mod highlighting;

@@ -15,6 +15,7 @@ impl Action {
                     | Action::PointMessages(_)
                     | Action::Expect { .. }
                     | Action::NewStop
+                    | Action::Hidden(_)
             )
     }
 
@@ -71,7 +72,7 @@ impl Scenario {
     }
 
     /// Returns true if the wait of a step can decide when the next one happens.
-    fn can_delay_next(&self, step: usize) -> bool {
+    pub(crate) fn can_delay_next(&self, step: usize) -> bool {
         match (&self.steps[step].trigger, self.steps.get(step + 1).map(|next| &next.trigger)) {
             (_, None) => false,
             (Trigger::At(own), Some(Trigger::At(next))) => own > next,

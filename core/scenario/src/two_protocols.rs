@@ -77,6 +77,7 @@ impl Scenario {
         self.about.clear();
         self.goals.clear();
         self.given = None;
+        self.labels.supplied.clear();
         for step in &mut self.steps {
             step.actions.retain(|action| !action.is_remark());
         }

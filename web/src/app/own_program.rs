@@ -35,6 +35,7 @@ use crate::state::app_state::{Notice, Page};
 use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
 use crate::state::scenarios::is_default_title;
+use crate::state::supplied_texts;
 use crate::text::common::moment;
 
 /// The time that the program plays ahead of the user.
@@ -191,7 +192,8 @@ pub fn show_recording(page: Page, text: &str) {
 }
 
 fn begin(page: Page, played: Played) {
-    open(page, played.scenario.with_labels_of(&page.scenario()).into(), Time::ZERO);
+    let before = page.scenario();
+    open(page, supplied_texts::after_change(&before, played.scenario.with_labels_of(&before)).into(), Time::ZERO);
     state(page).is_of_test.set(false);
 }
 

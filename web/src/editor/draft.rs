@@ -9,7 +9,7 @@ use raft_sim_explain::warnings::{self, LineWarning};
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::{ParseError, Parsed, Scenario};
 
-use super::merge::{added_steps, describes, merged};
+use super::merge::{added_steps, completed_by, describes, merged};
 use crate::state::scenarios;
 
 /// The number of events that are played to find warnings. The page waits for them after each edit.
@@ -103,8 +103,8 @@ impl Draft {
         }
 
         let old_run = std::mem::replace(&mut self.run, new_run.clone());
-        // The parsed scenario has the `programs` of the old run (see `parse_for`), so it could never equal the new one.
-        if old_run.programs != new_run.programs {
+        // The parsed scenario has these facts of the old run (see `parse_for`), so it could never equal the new one.
+        if old_run.programs != new_run.programs || old_run.labels.supplied != new_run.labels.supplied {
             self.content = parse_for(new_run, &self.text);
         }
 
@@ -181,7 +181,7 @@ pub enum Missed {
     DoNotFit,
 }
 
-/// Parses the text of a run. A text cannot express `Scenario::programs`, so that field is copied from the run.
+/// Parses the text of a run, which supplies the facts that the text lacks.
 fn parse_for(run: &Scenario, text: &str) -> Content {
     let document = match Document::read(text) {
         Ok(document) => document,
@@ -189,7 +189,7 @@ fn parse_for(run: &Scenario, text: &str) -> Content {
     };
     let Some(mut parsed) = document.scenario() else { return Content::Standalone(document.kind()) };
 
-    parsed.scenario.programs.clone_from(&run.programs);
+    parsed.scenario = completed_by(run, parsed.scenario);
     Content::Run(Box::new(parsed))
 }
 

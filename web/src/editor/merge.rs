@@ -3,9 +3,18 @@
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::{Class, Scenario, format, read, tokens};
 
-/// Returns true if a text means this run. A text cannot express `Scenario::programs`.
+/// Returns true if a text means this run. Its line `supplied` does not count.
 pub(super) fn describes(text: &str, run: &Scenario) -> bool {
-    read(text).is_ok_and(|parsed| Scenario { programs: run.programs.clone(), ..parsed.scenario } == *run)
+    let Ok(parsed) = read(text) else { return false };
+    let mut typed = completed_by(run, parsed.scenario);
+    typed.labels.supplied.clone_from(&run.labels.supplied);
+    typed == *run
+}
+
+/// Gives a typed scenario the facts of the run that its text lacks: no text can express `Scenario::programs`, and the
+/// page does not write the line `supplied` while the user types.
+pub(super) fn completed_by(run: &Scenario, typed: Scenario) -> Scenario {
+    Scenario { programs: run.programs.clone(), ..typed }.with_supplied(&run.labels.supplied)
 }
 
 /// Returns a text for `new`. It keeps the header of `typed` apart from the statements that differ, and its steps up to
@@ -44,7 +53,7 @@ pub(super) fn merged(typed: &str, new: &Scenario, earlier: Option<&str>) -> Stri
 
 /// Returns the lines of the steps that `new` has beyond those that it shares with `old`.
 pub(super) fn added_steps(old: &Scenario, new: &Scenario) -> String {
-    let common_steps = old.steps.iter().zip(&new.steps).take_while(|(old, new)| old == new).count();
+    let common_steps = old.common_steps(new);
     let text = format(new);
     Sections::of_canonical(&text).steps.iter().skip(common_steps).flatten().flat_map(|line| [line, "\n"]).collect()
 }

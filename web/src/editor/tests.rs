@@ -279,3 +279,19 @@ fn the_actions_on_another_story_stay_out_of_the_corrected_text() {
     draft.write("raft 1\ntitle Mine\nat 5ms crash S1".into());
     assert_eq!(draft.add_missed_actions(), Missed::Nothing);
 }
+
+#[test]
+fn typing_another_seed_hides_the_texts_of_the_library_and_leaves_the_text_as_typed() {
+    let text = crate::state::scenarios::find("double-vote").expect("a story").text;
+    let mut playback = Playback::new(read(text).scenario);
+    let mut draft = super::draft::Draft::of(playback.scenario(), None);
+
+    for (typed, hides) in [(text.replace("servers 3", "servers 3\nseed 2"), true), (text.to_owned(), false)] {
+        draft.write(typed.clone());
+        playback.replace(draft.pending_scenario().expect("an edit").clone());
+        assert!(!draft.follow(playback.scenario(), None));
+
+        assert_eq!((&draft.text, draft.outdated, draft.pending_scenario()), (&typed, false, None));
+        assert_eq!(playback.scenario().actions().any(Action::makes_stop), !hides);
+    }
+}

@@ -21,6 +21,7 @@ use super::{Finding, Search, Stage, Tally, Target};
 use crate::dom::signal::react;
 use crate::dom::{browser, js, lazy_script};
 use crate::state::app_state::Page;
+use crate::state::supplied_texts;
 
 const SCRIPT: &str = "search/search.js";
 
@@ -137,17 +138,20 @@ pub fn reset_when_run_changes(page: Page) {
 /// Returns true if a scenario is the result of a search.
 fn has_found(search: &Search, scenario: &Scenario) -> bool {
     let Stage::Found(found) = &search.stage else { return false };
-    scenario::parse(&found.scenario).is_ok_and(|parsed| parsed.scenario.eq_without_labels(scenario))
+    let text = scenario::format(&scenario.without_labels());
+    scenario::parse(&found.scenario).is_ok_and(|parsed| scenario::format(&parsed.scenario) == text)
 }
 
-/// Returns the found scenario with the labels of the run from which the search began.
+/// Returns the found scenario with the labels of the run from which the search began. The texts of its new steps count
+/// as supplied.
 pub fn labelled_text(page: Page, found: &Finding) -> String {
-    let (Some(run), Ok(parsed)) = (&*state(page).labelled.borrow(), scenario::parse(&found.scenario)) else {
-        return found.scenario.clone();
-    };
+    let Ok(parsed) = scenario::parse(&found.scenario) else { return found.scenario.clone() };
+    let labelled = state(page).labelled.borrow().clone();
+    let Some(run) = labelled else { return scenario::format(&parsed.scenario.supplied_from(0)) };
 
-    let scenario = Scenario { labels: run.labels.without_look(), ..parsed.scenario.with_labels_of(run) };
-    scenario::format(&scenario)
+    let earlier_steps = run.without_labels().common_steps(&parsed.scenario);
+    let continued = Scenario { labels: run.labels.without_look(), ..parsed.scenario.with_labels_of(&run) };
+    scenario::format(&supplied_texts::after_change(&run, continued).supplied_from(earlier_steps))
 }
 
 fn start(page: Page, target: Target, parameters: JsValue) {

@@ -55,7 +55,7 @@ pub fn for_program(scenario: &Scenario, setting: Setting) -> Scenario {
     let mut scenario = scenario.clone();
     if setting.is_shipped && !scenario.programs.are_needed() {
         for step in &mut scenario.steps {
-            step.actions.retain(|action| !matches!(action, Action::Expect { .. }));
+            step.actions.retain(|action| !matches!(action.revealed(), Action::Expect { .. }));
         }
     }
     scenario

@@ -220,7 +220,7 @@ fn show_failure(page: Page, rules: Vec<EditedRule>, status: RwSignal<Text>) {
         status.try_set(text.into());
         page.announcement.set(text.into());
         if let Some((run, view)) = run {
-            page.dispatch(Task::OpenText(scenario::format(&run), view));
+            page.dispatch(Task::OpenText(scenario::format(&run.supplied_from(0)), view));
         }
     });
 }

@@ -27,6 +27,7 @@ pub mod quiz_text;
 pub mod reveal;
 pub mod server_fields;
 pub mod story_keys;
+pub mod supplied_texts;
 pub mod tuning;
 pub mod workspace;
 

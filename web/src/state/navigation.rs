@@ -118,6 +118,7 @@ impl Page {
     pub fn load_variant(&self, scenario: Scenario, at: Time, playing: bool) {
         let is_of_logs = self.read(|playback| playback.is_recording) && !scenario.programs.are_needed();
         let is_writing_exercise = self.read(|playback| playback.is_writing_exercise);
+        let scenario = super::supplied_texts::after_change(&self.scenario(), scenario);
         let variant = without_stale_choices(scenario).with_look_of(&self.scenario());
         let variant = self.read(|playback| playback.mark_variant(variant));
 
@@ -153,7 +154,13 @@ impl Page {
     }
 
     fn enter_tools(&self) {
-        self.enter(self.activity.with_untracked(Activity::with_tools));
+        let is_chapter = self.lesson.with_untracked(|lesson| lesson.as_ref().is_some_and(|open| open.number.is_some()));
+        self.enter_with(self.activity.with_untracked(Activity::with_tools), &|playback| {
+            playback.release_to_clock();
+            if is_chapter {
+                playback.take_texts_as_supplied();
+            }
+        });
         self.refresh();
     }
 

@@ -5,13 +5,14 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_library::recognition::name_by_title;
+use raft_library::recognition::{name_by_title, recognise_as};
 use raft_library::variant::Variant;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::Scenario;
 
 use super::app_state::Page;
+use super::supplied_texts;
 
 /// A variant that a link has opened.
 #[derive(Clone)]
@@ -46,6 +47,12 @@ impl Page {
         if name_by_title(&scenario).is_none() || scenario.programs.are_needed() {
             return self.load_variant(Scenario { seed, ..scenario }, at.unwrap_or_default(), at.is_none());
         }
+
+        // A copy with texts of the user has no variant, so the link must say which texts to hide.
+        let story = name_by_title(&scenario).and_then(|name| self.shipped(name));
+        let has_variant = story.is_some_and(|story| recognise_as(&scenario, story).is_some());
+        let supplied = if has_variant { Vec::new() } else { supplied_texts::of(&scenario) };
+        let scenario = scenario.with_supplied(&supplied);
 
         let place = Place::Scenario(scenario.with_look_of(&self.scenario()).into());
         let view = View { seed: Some(seed), at, ..View::default() };

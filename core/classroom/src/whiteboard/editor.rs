@@ -211,6 +211,7 @@ impl Editor {
     /// Inserts a move at the cursor. `moved` is the scenario that ends with it, and `cursor` the moment after it.
     pub fn insert_move(&mut self, moved: &Scenario, cursor: Cursor) -> Result<(), Text> {
         let story = followed_by(moved, self.later_steps(), self.cursor.now)?.with_look_of(self.story());
+        let story = story.with_supplied(&self.story().labels.supplied);
         let step = self.cursor.steps;
         self.edit_run(cursor, |drawing| drawing.set_story(story, Some(step)));
         Ok(())
@@ -440,8 +441,10 @@ impl Editor {
         let keeps_strip = self.drawing.stops == before.stops && only_adds_unplayed_steps(&before.story, self.story());
         if !keeps_strip {
             if *self.story() != before.story {
+                let mut scenario = Scenario::clone(self.story());
+                scenario.hide_outdated_texts();
                 // The `in-flight` and `followed` lines of a stop can name messages that the edit has taken away.
-                let scenario = without_stale_choices(Scenario::clone(self.story()));
+                let scenario = without_stale_choices(scenario);
                 if scenario != **self.story() {
                     self.drawing.story = scenario.into();
                 }

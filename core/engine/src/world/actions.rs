@@ -111,6 +111,7 @@ impl World {
             Action::Because(_) | Action::PointMessages(_) | Action::NewStop => {}
             // The run checks it, because the run knows the scenario's expectations.
             Action::Expect { .. } => {}
+            Action::Hidden(_) => {}
         }
 
         Ok(self.end_action(action))

@@ -235,6 +235,7 @@ fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> OrMistakes<DocumentRun> 
         Ok(Parsed { mut scenario, lines }) => {
             scenario.labels = own.labels;
             attach_pointers(own.points, &mut scenario)?;
+            scenario.hide_outdated_texts();
             Ok(DocumentRun { scenario, lines, lesson: own.lesson, level: own.level })
         }
         Err(mistakes) => {
@@ -253,6 +254,7 @@ fn wrong_kind(row: &Statement<ParseOwn>) -> Option<Problem> {
         _ if row.word == "point" => {
             Problem::Expected("no \"point\" other than \"point messages\" in a lesson or a level")
         }
+        _ if row.word == "supplied" => Problem::Expected("no \"supplied\" in a lesson or a level"),
         [DocumentKind::Scenario] => Problem::Expected(
             "no \"drawn\", \"starts-at-stop\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson or a level",
         ),

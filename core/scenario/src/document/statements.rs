@@ -16,6 +16,7 @@ use crate::lex::{Line, Result};
 use crate::operation::ClientId;
 use crate::parse::{ACTIONS, Statement, select};
 use crate::pointer::Pointer;
+use crate::supplied::Fingerprint;
 use crate::{Action, MAX_LOG, MAX_NUMBER, MAX_TEXT, Problem, Which, clean_text};
 
 /// The values of these statements, while the parser collects those of a run.
@@ -102,6 +103,13 @@ pub(crate) const STATEMENTS: &[Statement<ParseOwn>] = &[
             own.labels.set_first_index(index);
             Ok(())
         }),
+    },
+    Statement {
+        word: "supplied",
+        takes: "HASH …",
+        does: "The page writes this line for the texts and expectations that come from the library or a search. Each of them is hidden while the run differs from the one that it describes.",
+        example: "supplied 5c1d07a29be4f310",
+        parse: of_scenario(supplied),
     },
     Statement {
         word: "point",
@@ -318,6 +326,18 @@ fn sentence(line: &mut Line<'_>) -> Result<String> {
 fn text(line: &mut Line<'_>, what: &'static str) -> Result<String> {
     let text = clean_text(&line.take_text_or_empty(MAX_TEXT)?, MAX_TEXT);
     if text.is_empty() { Err(line.error_here(Problem::Expected(what))) } else { Ok(text) }
+}
+
+fn supplied(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+    const WHAT: &str = "a hash of 16 hexadecimal digits";
+
+    once(line, !own.labels.supplied.is_empty())?;
+    while own.labels.supplied.is_empty() || line.peek().is_some() {
+        let word = line.want(WHAT)?;
+        let fingerprint = Fingerprint::parse(word.text).ok_or_else(|| line.error(word, Problem::Expected(WHAT)))?;
+        own.labels.supplied.push(fingerprint);
+    }
+    Ok(())
 }
 
 fn name(own: &mut OwnLines, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {

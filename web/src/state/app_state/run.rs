@@ -64,7 +64,7 @@ impl Page {
     /// change no event.
     pub fn relabel(&self, version: &Scenario) {
         let shown = self.scenario();
-        if shown.without_labels().with_labels_of(version) == *shown {
+        if shown.relabelled(version) == *shown {
             return;
         }
 

@@ -11,6 +11,7 @@ use raft_sim_scenario::{Action, MAX_TEXT, Scenario, Step, whole_clean_text};
 
 use super::long_seek::OnReturn;
 use super::{Playback, Seek};
+use crate::state::supplied_texts;
 
 impl Playback {
     /// Returns the text of each `note` and `stop`, in the order of the script.
@@ -98,14 +99,21 @@ impl Playback {
 
     /// Gives the run the labels and the pointers of another version of it. Nothing else changes.
     pub fn relabel(&mut self, version: &Scenario) {
-        self.timeline.adopt(self.scenario().without_labels().with_labels_of(version));
+        self.timeline.adopt(self.scenario().relabelled(version));
         // `sync_history` would take this for a move on the whiteboard, and keep the old look.
+        self.version.update(self.timeline.scenario());
+    }
+
+    /// Records that all texts describe this very run, as those of a chapter do. Nothing else changes.
+    pub fn take_texts_as_supplied(&mut self) {
+        self.timeline.adopt(Scenario::clone(self.scenario()).supplied_from(0));
         self.version.update(self.timeline.scenario());
     }
 
     /// Gives the run another title. Nothing else changes.
     pub fn set_title(&mut self, title: String) {
-        self.timeline.adopt(Scenario { title, ..Scenario::clone(self.scenario()) });
+        let titled = Scenario { title, ..Scenario::clone(self.scenario()) };
+        self.timeline.adopt(supplied_texts::after_change(self.scenario(), titled));
         self.sync_history();
     }
 

@@ -10,8 +10,9 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
-use super::Playback;
+use super::{MAX_EVENTS_PER_SEEK, Playback};
 use crate::state::quiz::Halt;
+use crate::state::supplied_texts;
 
 impl Playback {
     /// Executes actions now, as one step. In the past this starts a new branch, and the old one is kept.
@@ -25,7 +26,9 @@ impl Playback {
         if self.is_before_readers_turn() {
             return Err(text!("the steps of the exercise come first, so let time run until they are over"));
         }
+        let before = self.scenario().clone();
         add(self).map_err(|refused| refused.text())?;
+        self.hide_texts_about_old_future(&before);
         self.is_writing_exercise = false;
 
         // The upcoming halts belong to the old run. The shown one stays while the user acts on it.
@@ -34,9 +37,24 @@ impl Playback {
         Ok(())
     }
 
+    /// Hides the supplied questions and expectations about the future that an action has replaced. The moment stays.
+    fn hide_texts_about_old_future(&mut self, before: &Scenario) {
+        if supplied_texts::of(before).is_empty() {
+            return;
+        }
+
+        let now = self.now();
+        let event = self.timeline.events();
+        self.timeline.adopt(supplied_texts::after_change(before, Scenario::clone(self.scenario())));
+        if self.timeline.events() < event {
+            while !self.timeline.approach_moment(now, event, MAX_EVENTS_PER_SEEK) {}
+        }
+    }
+
     /// Replaces the run and goes to the same time. If only texts differ, the moment and the end stay. A run
     /// that plays goes on.
     pub fn replace(&mut self, scenario: Scenario) {
+        let scenario = supplied_texts::after_change(self.scenario(), scenario);
         if is_reworded(self.scenario(), &scenario) {
             let was_playing = self.is_playing();
             self.show_version(scenario, self.cursor());
@@ -65,7 +83,8 @@ impl Playback {
     }
 
     fn replace_to_violation(&mut self, scenario: Scenario) {
-        let scenario = without_stale_choices(scenario);
+        // A hidden choice of messages must not be removed as stale, because it returns with its caption.
+        let scenario = without_stale_choices(supplied_texts::after_change(self.scenario(), scenario));
         // On the whiteboard, many steps have the same time, so their number identifies the moment.
         if self.is_by_hand() {
             return self.show_steps(scenario, self.run().steps_done());

@@ -16,6 +16,7 @@ use raft_sim_scenario::{Action, Answers, MAX_TEXT, Quiz, Scenario, Step, clean_t
 
 use super::Playback;
 use crate::state::quiz::{Asked, Halt};
+use crate::state::supplied_texts;
 
 impl Playback {
     /// Writes the user's answer to the current question into the scenario.
@@ -75,6 +76,7 @@ impl Playback {
         }
         let before = self.scenario().clone();
         let end = self.timeline.annotate_here(Action::stop(caption)).map_err(|error| error.text())?;
+        self.timeline.adopt(supplied_texts::after_new_stop(&before, Scenario::clone(self.scenario())));
 
         // Nobody reads a solution as a story.
         if !is_exercise {
