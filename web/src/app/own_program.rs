@@ -19,27 +19,26 @@ use raft_sim_engine::timeline::compare::Pair;
 use raft_sim_explain::narration::line;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, format};
+use raft_sim_suite::recording;
 use raft_sim_suite::run::Played;
-use raft_sim_suite::{recording, refused};
 
 use self::requests::{play, watch_files};
 use self::servers::{ServerChoice, choose_servers, setting, switch_to_built_in, switch_to_program};
 use super::screen_route::{self, Occasion};
 use super::url;
 use crate::dom::{browser, scheduler};
-use crate::program::for_program;
 use crate::program::script as editor;
 use crate::program::text as texts;
+use crate::program::{for_program, refusal};
 use crate::rules::text::first_difference;
+use crate::state::activity::RunKind;
 use crate::state::app_state::{Notice, Page};
-use crate::state::playback::Playback;
+use crate::state::first_run;
+use crate::state::playback::{LOOKAHEAD, Playback};
 use crate::state::quiz::Halt;
 use crate::state::scenarios::is_default_title;
 use crate::state::supplied_texts;
 use crate::text::common::moment;
-
-/// The time that the program plays ahead of the user.
-const LOOKAHEAD: Time = Time::seconds(5);
 
 /// The part of a failed run that plays when it opens.
 const LEAD_IN: Time = Time::millis(50);
@@ -164,11 +163,13 @@ pub fn run(page: Page) {
     }
     editor::say(page, texts::STARTS);
 
-    // `refused` says why no program can play a scenario. Such a run is replaced by a new cluster, too.
+    // A run that no program can play is replaced by a new cluster, too.
     let current = for_program(&page.scenario(), setting(page));
     let is_of_test = state(page).is_of_test.get() && current.programs.are_needed();
-    let refusal = if is_of_test { None } else { refused(&current) };
-    let scenario = if is_of_test || refusal.is_some() {
+    let reason = if is_of_test { None } else { refusal(&current) };
+    // The user has not chosen the cluster of the home page, and will not miss it.
+    let is_of_home_page = first_run::kind_of(&current) == RunKind::Home;
+    let scenario = if is_of_test || reason.is_some() {
         Scenario { servers: Scenario::first_servers(NEW_CLUSTER_SIZE), ..Scenario::default() }
     } else {
         current
@@ -176,10 +177,20 @@ pub fn run(page: Page) {
     let has_own_title = !scenario.title.is_empty() && !is_default_title(&scenario.title);
     let scenario = if has_own_title { scenario } else { Scenario { title: texts::FIRST_RUN.into(), ..scenario } };
 
-    play(page, text_for_program(&scenario), LOOKAHEAD, move |page, played| match refusal {
-        Some(refusal) => begin_instead(page, played, &refusal.reason),
-        None => begin(page, played),
+    play(page, text_for_program(&scenario), LOOKAHEAD, move |page, played| match reason {
+        Some(reason) if !is_of_home_page => begin_instead(page, played, reason),
+        _ => begin(page, played),
     });
+}
+
+/// Lets the stored program play the open run again after a reload, up to the moment of its URL.
+pub fn resume(page: Page) {
+    if !editor::use_stored_code(page) {
+        return page.inform(texts::MISSING, texts::NOT_IN_LINK);
+    }
+
+    state(page).has_program.set(true);
+    switch_to_program(page);
 }
 
 /// Opens a recording of the editor's program a little before its end.
@@ -198,7 +209,7 @@ fn begin(page: Page, played: Played) {
 }
 
 /// Opens a new cluster in place of a run that no program can play, with the reason and a link back to that run.
-fn begin_instead(page: Page, played: Played, reason: &str) {
+fn begin_instead(page: Page, played: Played, reason: Text) {
     let mut replaced = untrack(|| screen_route::route(page, None, Occasion::Leaving));
     replaced.view.at.get_or_insert(page.now());
     replaced.back = None;
@@ -243,20 +254,28 @@ pub fn request_answers(page: Page) {
 
     let asked = page.scenario();
     let start = start_time(page);
-    play(page, text_for_program(&asked), start.unwrap_or(page.now()) + LOOKAHEAD, move |page, played| {
+    let until = page.read(Playback::time_to_ask_for).max(start.unwrap_or_default() + LOOKAHEAD);
+    play(page, text_for_program(&asked), until, move |page, played| {
         // The user may have done something while the program played. Then it is asked again.
         if !page.read(|playback| playback.has_live_program && Arc::ptr_eq(playback.scenario(), &asked)) {
             return;
         }
 
-        replace_answers(page, played.scenario);
+        // `Page::change` would cancel the move that waits for these answers.
+        let is_moving = page.read(Playback::has_unfinished_move);
+        page.update(|model| model.playback.take_answers(played.scenario));
+        page.refresh();
         if state(page).pending_start.take().is_some() {
             editor::say(page, texts::PLAYS);
         }
-        match start {
-            Some(Time::ZERO) => page.change(Playback::halt_at_start),
-            Some(start) => page.seek(start),
-            None => {}
+
+        if let Some(start) = start
+            && !is_moving
+        {
+            page.seek(start);
+            if start == Time::ZERO {
+                page.change(Playback::halt_at_start);
+            }
         }
     });
 }
@@ -269,12 +288,12 @@ pub fn rewrite(page: Page, scenario: Scenario) {
         return page.rewrite(scenario);
     }
 
-    let why = match refused(&scenario) {
+    let why = match refusal(&scenario) {
         None if has_live_program(page) => {
             return play_edited(page, scenario, state(page).edits.get());
         }
         None => Text::from(texts::ONLY_RECORDED),
-        Some(refusal) => texts::cannot_play(&refusal.reason),
+        Some(reason) => texts::cannot_play(reason),
     };
     switch_to_built_in(page, scenario);
     page.inform(texts::BUILT_IN, why);
@@ -298,7 +317,7 @@ fn play_edited(page: Page, edited: Scenario, edit: u32) {
     });
 }
 
-/// Takes the new answers. The steps after a mistake of the program stay: the corrected program needs them.
+/// Takes the answers of another program. The steps after a mistake of the program stay: the corrected program needs them.
 fn replace_answers(page: Page, scenario: Scenario) {
     page.change(|playback| playback.replace(scenario.with_labels_of(playback.scenario())));
 }

@@ -11,7 +11,6 @@ use leptos::wasm_bindgen::JsCast;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Frame, Route};
 use raft_sim_engine::timeline::go_to::{Goal, Stop};
-use raft_sim_engine::world::World;
 use raft_sim_scenario::Action;
 use wasm_bindgen_futures::JsFuture;
 
@@ -21,7 +20,7 @@ use crate::dom::{browser, js, scheduler};
 use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::{Page, use_page};
 use crate::state::fixed_times::sections_ahead;
-use crate::state::playback::Playback;
+use crate::state::playback::{InVain, Playback};
 use crate::state::quiz::Halt;
 use crate::text::language::t;
 use crate::timeline::go_to::{Find, start_search};
@@ -73,22 +72,24 @@ pub fn go_to_section(page: Page, direction: Direction) -> bool {
     }
 
     let goal = if forward { Goal::Next(Stop::Section) } else { Goal::Previous(Stop::Section) };
-    // A search that finds nothing ahead returns to this event.
-    let back = forward.then(|| page.world(World::events));
+    let in_vain = if forward { InVain::Return } else { InVain::Stay };
     let what = timeline_text::kind(Stop::Section);
     let failing = timeline_text::none_after(what.into(), timeline_text::limit(MAX_SECTION_DISTANCE.0 / 1_000_000));
-    start_search(page, goal, MAX_SECTION_DISTANCE, Find::Looks { what: what.into(), failing, back });
+    start_search(page, goal, MAX_SECTION_DISTANCE, in_vain, Find::Looks { what: what.into(), failing });
     true
 }
 
 /// Goes to the next or previous turning point. After the last one the run plays on, and before the first is the start.
 fn go_to_turning_point(page: Page, direction: Direction) {
-    let find =
-        if direction == Direction::Forward { Playback::next_turning_point } else { Playback::previous_turning_point };
-    match (page.read(find), direction) {
-        (Some(event), _) => page.seek_event(event),
-        (None, Direction::Forward) => page.play(),
-        (None, Direction::Back) => {
+    if direction == Direction::Forward {
+        page.unfold_story();
+        page.is_menu_open.set(false);
+        return page.change(Playback::go_to_next_turning_point);
+    }
+
+    match page.read(Playback::previous_turning_point) {
+        Some(event) => page.seek_event(event),
+        None => {
             page.pause();
             page.seek(Time::ZERO);
         }

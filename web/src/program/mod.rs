@@ -61,10 +61,19 @@ pub fn for_program(scenario: &Scenario, setting: Setting) -> Scenario {
     scenario
 }
 
+/// Returns the reason why no program can play a scenario.
+pub fn refusal(scenario: &Scenario) -> Option<Text> {
+    // The home page and the whiteboard write the `start` lines for the user, so the reason does not quote them.
+    match refused(&Scenario { starts: Vec::new(), ..scenario.clone() }) {
+        Some(refusal) => Some(Text::verbatim(refusal.reason)),
+        None => (!scenario.starts.is_empty()).then(|| text::HAS_LOGS.into()),
+    }
+}
+
 impl Servers {
     /// Returns the servers that a run must have.
     pub fn of(scenario: &Scenario, setting: Setting) -> Servers {
-        let refusal = refused(&for_program(scenario, setting));
+        let reason = refusal(&for_program(scenario, setting));
         let has_programs = scenario.programs.are_needed();
         let is_exercise = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
         let is_written_for_built_in = setting.is_explained || is_exercise;
@@ -73,8 +82,8 @@ impl Servers {
             Servers::Recording
         } else if !has_programs && is_written_for_built_in {
             Servers::BuiltIn(text::EXPLAINED.into())
-        } else if let Some(refusal) = refusal {
-            Servers::BuiltIn(text::cannot_play(&refusal.reason))
+        } else if let Some(reason) = reason {
+            Servers::BuiltIn(text::cannot_play(reason))
         } else if has_programs || setting.is_played {
             Servers::Program
         } else {
@@ -112,6 +121,13 @@ pub fn stage_result(tests: &[Test]) -> &'static str {
     }
 }
 
+/// Returns the result of all tests, of which none has failed.
+pub fn result_without_failure(tests: &[Test]) -> Text {
+    let is_skipped = |stage: &&str| !tests.iter().any(|test| test.stage == *stage && test.passed.is_some());
+    let skipped: Vec<&str> = STAGES.iter().map(|(name, _)| *name).filter(is_skipped).collect();
+    if skipped.is_empty() { text::PASSED.into() } else { text::skipped(&skipped) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -121,7 +137,8 @@ mod tests {
         let editor = Setting { is_played: false, is_recording: false, is_explained: false, is_shipped: false };
         let played = Setting { is_played: true, ..editor };
         let built_in = |why: &'static str| Servers::BuiltIn(why.into());
-        let has_bug = text::cannot_play("`bug double-vote` changes only the simulated servers: remove this line");
+        let has_bug =
+            text::cannot_play(Text::verbatim("`bug double-vote` changes only the simulated servers: remove this line"));
         let cases = [
             ("servers 3", false, played, Servers::Program),
             ("servers 3", false, editor, built_in(text::NOT_STARTED)),
@@ -140,6 +157,24 @@ mod tests {
             }
             assert_eq!(Servers::of(&scenario, setting), servers, "{line}, {has_programs}, {setting:?}");
         }
+    }
+
+    #[test]
+    fn the_reason_against_given_logs_quotes_no_line() {
+        let reason = refusal(&crate::state::first_run::with_value()).expect("the servers have x=1");
+        assert_eq!(reason.as_str(), text::HAS_LOGS);
+    }
+
+    #[test]
+    fn all_stages_have_passed_only_if_none_was_skipped() {
+        let passed = |(name, _): (&str, &str)| Test { stage: name.into(), passed: Some(true), ..Test::default() };
+        let mut tests = STAGES.map(passed);
+        assert_eq!(result_without_failure(&tests).as_str(), "All stages passed.");
+
+        tests[2].passed = None;
+        tests[4].passed = None;
+        let expected = format!("No test failed. Skipped stages: {}, {}.", STAGES[2].0, STAGES[4].0);
+        assert_eq!(result_without_failure(&tests).as_str(), expected);
     }
 
     #[test]

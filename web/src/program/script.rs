@@ -18,7 +18,7 @@ use raft_core::Time;
 use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
-use super::{Servers, Test, stored, text as texts};
+use super::{Servers, Test, result_without_failure, stored, text as texts};
 use crate::dom::copy_and_save::save_file;
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js, lazy_script, scheduler, text_file};
@@ -147,6 +147,13 @@ fn update_missing_file(page: Page, message: &JsValue, request: Request) {
 /// Returns the code of the editor, for the script.
 fn code(page: Page) -> JsValue {
     state(page).code.borrow().as_str().into()
+}
+
+/// Takes the stored code as the program, even if the editor is closed. Returns false if there is none.
+pub fn use_stored_code(page: Page) -> bool {
+    let Some(code) = stored::initial_code(page) else { return false };
+    state(page).code.replace(code);
+    true
 }
 
 /// Calls a function of the script, which loads first. `then` gets its return value.
@@ -303,7 +310,7 @@ fn receive_test_message(page: Page, message: &JsValue) {
         // A missing file and a failed test are already shown.
         Some("missing") => {}
         Some("done") if has_failed => {}
-        Some("done") => say(page, texts::PASSED),
+        Some("done") => say(page, program.tests.with_untracked(|tests| result_without_failure(tests))),
         _ => say(page, Text::verbatim(string_field(message, "what").unwrap_or_default())),
     }
 }

@@ -81,6 +81,10 @@ pub const EXPLAINED: &str = "Chapters, answers and exercises are written for the
 pub const NOT_STARTED: &str = "Your program plays this run after “Run on the servers” in the Code tab.";
 /// The notice if a link leads to the run of a program.
 pub const MISSING: &str = "The program is missing.";
+/// Its reason.
+pub const NOT_IN_LINK: &str = "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.";
+/// The reason why no program can play a run with given logs.
+pub const HAS_LOGS: &str = "its servers start with given logs, and only the program knows its disk";
 /// The notice if the program comes back.
 pub const BACK: &str = "The servers run your program again.";
 /// The notice if the run comes from a file with answers.
@@ -94,18 +98,23 @@ pub const CANNOT_CONTINUE: &str = "Your program cannot continue.";
 pub const FIRST_RUN: &str = "Your Raft";
 
 /// Returns the reason why a scenario needs the Raft of the page.
-pub fn cannot_play(why: &str) -> Text {
-    text!("A program cannot play this scenario: {why}", why = Text::verbatim(why))
+pub fn cannot_play(why: Text) -> Text {
+    text!("A program cannot play this scenario: {why}", why)
 }
 
 /// Returns the reason why a new cluster has replaced the open run.
-pub fn new_cluster(why: &str) -> Text {
-    text!("This cluster is new, because a program cannot play the original run: {why}.", why = Text::verbatim(why))
+pub fn new_cluster(why: Text) -> Text {
+    text!("This cluster is new, because a program cannot play the original run: {why}.", why)
 }
 
 /// Returns the state after a failure.
 pub fn failed(stage: &str) -> Text {
     text!("Your next task is the stage “{stage}”.", stage = Text::verbatim(stage))
+}
+
+/// Returns the result if no test failed, and the stages with these names were not tested.
+pub fn skipped(stages: &[&str]) -> Text {
+    text!("No test failed. Skipped stages: {stages}.", stages = Text::verbatim(stages.join(", ")))
 }
 
 /// Returns the number of passed tests of a stage.

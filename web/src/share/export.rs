@@ -19,9 +19,10 @@ use super::{subject_view, text as texts};
 use crate::dom::copy_and_save::{CopyField, file_url, url_of};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
+use crate::dom::scheduler;
 use crate::state::app_state::{Page, use_page};
 use crate::state::link_base;
-use crate::state::playback::Playback;
+use crate::state::playback::{LOOKAHEAD, Playback};
 use crate::text::language::{self, t};
 
 /// The maximum number of events for an export on the page, which is that of the viewer. `raftlab` has no such limit.
@@ -129,7 +130,11 @@ pub fn ExportForm() -> impl IntoView {
         let from = if format.has_start { from.get() } else { Ok(None) };
         Some(match (from, to.get()) {
             (Ok(from), Ok(to)) if from.zip(to).is_none_or(|(from, to)| from < to) => {
-                view! { <ExportResult format from to /> }.into_any()
+                if waits_for_program(page, to) {
+                    view! { <p role="status">{t(texts::WAITS_FOR_PROGRAM)}</p> }.into_any()
+                } else {
+                    view! { <ExportResult format from to /> }.into_any()
+                }
             }
             _ => view! {
                 <p class="warm" role="status">
@@ -156,6 +161,18 @@ pub fn ExportForm() -> impl IntoView {
             <Anew view=result />
         </div>
     }
+}
+
+/// Returns true if the user's program must first play up to the end of an export, and then subscribes to its answers.
+fn waits_for_program(page: Page, to: Option<Time>) -> bool {
+    // The end of a story comes a little after its last step.
+    let to = to.unwrap_or(page.read(Playback::end) + LOOKAHEAD);
+    let waits = page.update(|model| model.playback.asks_program_until(to, MAX_EVENTS));
+    if waits {
+        page.version.track();
+        scheduler::wake();
+    }
+    waits
 }
 
 /// Returns the time at which an export ends at first; `None` for the end of the story.

@@ -138,6 +138,8 @@ pub const ONLY_BEGINNING: &str = "The field shows only the beginning. A copy and
 /// The warning below a link that no page opens.
 pub const TOO_LONG_LINK: &str =
     "This link is too long to open. Shorten your texts, or save the text below as a file with the extension .raft.";
+/// The message in place of an export while the user's program plays its part of the run.
+pub const WAITS_FOR_PROGRAM: &str = "Waiting for your program …";
 /// The warning above a picture that cannot reopen its run.
 pub const NO_LINK_IN_PICTURE: &str = "This story is too long for a link, so its picture cannot reopen it.";
 /// The button that creates a PNG.

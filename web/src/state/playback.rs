@@ -18,6 +18,8 @@ mod load;
 mod reading;
 mod seeking;
 mod long_seek;
+mod search;
+mod program;
 mod links;
 mod changes;
 mod glide;
@@ -55,7 +57,6 @@ use std::sync::Arc;
 
 use raft_core::Time;
 use raft_sim_engine::timeline::Timeline;
-use raft_sim_engine::timeline::go_to::Search;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::run::Run;
@@ -74,9 +75,13 @@ pub use long_seek::Seek;
 use pace::FixedClock;
 pub use pace::Pace;
 pub use printout::Printout;
+pub use program::LOOKAHEAD;
+use program::ProgramWait;
 pub use reader::{Bookmark, CoverPhase, Reader};
 use reading::Reading;
 use script_end::AtScriptEnd;
+use search::OpenSearch;
+pub use search::{InVain, SearchEnd};
 pub use story::{Autoplay, OpenStep, StoryCommand, is_story};
 use transport::Transport;
 use undo::UndoHistory;
@@ -118,7 +123,8 @@ pub struct Playback {
     /// A seek to a far moment, which continues in the next frame.
     seek: Option<Seek>,
     /// A search for a moment of the run, which continues in the next frame.
-    search: Option<Search>,
+    search: Option<OpenSearch>,
+    program: ProgramWait,
     following: Option<Following>,
 
     halts: Halts,
@@ -162,6 +168,7 @@ impl Playback {
             reading: None,
             seek: None,
             search: None,
+            program: ProgramWait::default(),
             following: None,
             halts: Halts::default(),
             has_live_program: false,
@@ -239,11 +246,6 @@ impl Playback {
         self.timeline.first_record()
     }
 
-    /// Returns true if the run waits for the user's program.
-    pub fn needs_program(&self) -> bool {
-        self.has_live_program && self.world().question().is_some()
-    }
-
     /// Updates the history and the version. Call it after each move of the timeline and each change of its scenario.
     fn sync_history(&mut self) {
         if let Some(previous) = self.version.update(self.timeline.scenario()) {
@@ -258,6 +260,7 @@ impl Playback {
                 self.undo = UndoHistory::default();
             }
             self.cancel_glide();
+            self.program = ProgramWait::default();
         }
 
         if let Some(divergence) = self.timeline.take_divergence() {

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use raft_core::ServerId;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::Route;
-use raft_sim_engine::timeline::go_to::Progress;
 use raft_sim_explain::why::Question;
 use raft_sim_scenario::Scenario;
 
 use super::app_state::{Notice, Page};
 use super::comparison::GivenRuns;
 use super::keymap::Command;
+use super::playback::SearchEnd;
 
 /// Something that another part of the page does.
 #[derive(Debug)]
@@ -53,6 +53,8 @@ pub enum Task {
     AskProgram,
     /// Lets the servers run the program in the editor, from the start.
     RunProgram,
+    /// Lets the stored program play the open run again after a reload.
+    ResumeProgram,
     /// Plays the same run again, because the program in the editor has changed.
     ProgramChanged,
     /// Replaces the run by that of an edited text.
@@ -72,7 +74,7 @@ pub enum Task {
     /// Announces the text of the highlight to screen readers.
     AnnounceHighlight,
     /// Shows the result of a search in the run.
-    SearchEnded(Progress),
+    SearchEnded(SearchEnd),
     /// Sends an error to an embedding page.
     ReportError(Notice),
 }

@@ -8,11 +8,10 @@
 
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::timeline::go_to::Progress;
 use raft_sim_engine::world::World;
 
 use super::app_state::{Model, Page};
-use super::playback::{MAX_EVENTS_PER_SEEK, Pace, Playback, Seek};
+use super::playback::{MAX_EVENTS_PER_SEEK, Pace, Playback, SearchEnd, Seek};
 use super::tasks::Task;
 use crate::dom::scheduler;
 
@@ -66,7 +65,7 @@ struct FrameOutcome {
     /// The view of the link whose moment a seek has just reached.
     reached_link: Option<View>,
     /// The result of a search that has just ended.
-    search_result: Option<Progress>,
+    search_result: Option<SearchEnd>,
 }
 
 impl Model {
@@ -206,10 +205,11 @@ impl Model {
         has_moved
     }
 
-    /// Cancels a seek and a search.
+    /// Cancels a seek, a search, and a move that waits for a program.
     pub(crate) fn cancel_seek(&mut self) {
         self.playback.swap_seek(None);
         self.playback.cancel_search();
+        self.playback.cancel_retry();
     }
 }
 

@@ -7,8 +7,7 @@ use std::cell::{Cell, RefCell};
 use leptos::html;
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::timeline::go_to::{Goal, Progress, Stop};
-use raft_sim_engine::world::World;
+use raft_sim_engine::timeline::go_to::{Goal, Stop};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{parse_time, read_condition};
 
@@ -22,7 +21,7 @@ use crate::dom::flow::When;
 use crate::state::app_state::{Model, Page, use_page};
 use crate::state::keymap;
 use crate::state::keymap::Command;
-use crate::state::playback::Playback;
+use crate::state::playback::{InVain, Playback, SearchEnd};
 use crate::state::popover::Popover;
 use crate::state::tasks::Task;
 use crate::text::common;
@@ -30,6 +29,9 @@ use crate::text::language::t;
 
 /// The simulated time that a search for an event covers.
 const EVENT_LIMIT_SECONDS: u64 = 600;
+
+/// The same for the user's program, which plays much more slowly than the built-in Raft.
+const PROGRAM_LIMIT_SECONDS: u64 = 60;
 
 /// The time limits to choose from for a condition.
 const LIMITS_SECONDS: [u64; 4] = [10, 60, 600, 3_600];
@@ -47,8 +49,6 @@ pub enum Find {
         what: Text,
         /// The message for a search without a result.
         failing: Text,
-        /// The event to return to if the search finds nothing; `None` to stay where the search ends.
-        back: Option<u64>,
     },
     /// The result.
     Said(Text),
@@ -77,25 +77,20 @@ fn show_status(page: Page, find: Find) {
 }
 
 /// Shows the result of a search.
-pub fn ended(page: Page, progress: Progress) {
-    let Find::Looks { what, failing, back } = page.state::<GoToState>().find.take() else { return };
-    let message = match progress {
-        Progress::Open => return,
-        Progress::Found => texts::found(what, common::moment(page.now())),
-        Progress::Nowhere => {
-            if let Some(event) = back {
-                page.seek_event(event);
-            }
-            failing
-        }
+pub fn ended(page: Page, result: SearchEnd) {
+    let Find::Looks { what, failing } = page.state::<GoToState>().find.take() else { return };
+    let message = match result {
+        SearchEnd::Found => texts::found(what, common::moment(page.now())),
+        SearchEnd::Nowhere => failing,
+        SearchEnd::Unanswered(at) => texts::unanswered(what, common::moment(at)),
     };
     show_status(page, Find::Said(message));
 }
 
 /// Starts a search that covers at most this simulated time.
-pub fn start_search(page: Page, goal: Goal, within: Time, find: Find) {
+pub fn start_search(page: Page, goal: Goal, within: Time, in_vain: InVain, find: Find) {
     page.poster.set(false);
-    page.change(|playback| playback.start_search(goal, within));
+    page.change(|playback| playback.start_search(goal, within, in_vain));
     show_status(page, find);
 }
 
@@ -104,14 +99,12 @@ pub fn go(page: Page, forward: bool) {
     let kind = page.state::<GoToState>().kind.get();
     let goal = if forward { Goal::Next(kind) } else { Goal::Previous(kind) };
     let what = Text::from(texts::kind(kind));
-    let failing = if forward {
-        texts::none_after(what.clone(), texts::limit(EVENT_LIMIT_SECONDS))
-    } else {
-        texts::none_before(what.clone())
-    };
+    let has_program = page.read(|playback| playback.has_live_program);
+    let seconds = if has_program { PROGRAM_LIMIT_SECONDS } else { EVENT_LIMIT_SECONDS };
+    let failing =
+        if forward { texts::none_after(what.clone(), texts::limit(seconds)) } else { texts::none_before(what.clone()) };
 
-    let back = Some(page.world(World::events));
-    start_search(page, goal, Time::seconds(EVENT_LIMIT_SECONDS), Find::Looks { what, failing, back });
+    start_search(page, goal, Time::seconds(seconds), InVain::Return, Find::Looks { what, failing });
 }
 
 /// The card that starts a search.
@@ -252,8 +245,8 @@ fn ConditionForm() -> impl IntoView {
             Ok((predicate, typed_limit)) => {
                 let limit = typed_limit.unwrap_or(Time::seconds(limit_seconds.get_untracked()));
                 let failing = texts::nowhere(&condition, common::length(limit));
-                let status = Find::Looks { what: Text::verbatim(condition), failing, back: None };
-                start_search(page, Goal::Holds(predicate), limit, status);
+                let status = Find::Looks { what: Text::verbatim(condition), failing };
+                start_search(page, Goal::Holds(predicate), limit, InVain::Stay, status);
             }
             Err(mistake) => {
                 // The wrong word is selected, so the error needs no line or column.

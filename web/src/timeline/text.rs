@@ -75,6 +75,11 @@ pub fn none_before(what: Text) -> Text {
     text!("Not before this time: {what}.", what)
 }
 
+/// Returns the message if the answers of the user's program end before a search has a result.
+pub fn unanswered(what: Text, at: String) -> Text {
+    text!("Not up to {at}, where the answers of the program end: {what}.", at, what)
+}
+
 /// Returns a limit of simulated time.
 pub fn limit(seconds: u64) -> Text {
     match seconds {

@@ -26,13 +26,22 @@ pub fn shortfall(scenario: Arc<Scenario>, until: Until, budget: usize) -> Option
         };
 
         if is_reached || position.next_due().is_none() || !run.failures().is_empty() {
-            return failure_warning(run.failures()).map(|warning| scenario.labels.named(warning));
+            let warning = failure_warning(run.failures()).or_else(|| unanswered_warning(run, until));
+            return warning.map(|warning| scenario.labels.named(warning));
         }
         if events >= budget as u64 {
             return Some(text!("The run is too long, so the export ends before it does."));
         }
         position.advance(&mut trace);
     }
+}
+
+/// Returns a warning if the answers of a program end before the time at which the export should.
+fn unanswered_warning(run: &Run, until: Until) -> Option<Text> {
+    let now = run.world().now();
+    let ends_early = run.world().question().is_some() && until.time().is_some_and(|end| end > now);
+    ends_early
+        .then(|| text!("The answers of the program end at {time}, and so does the export.", time = Text::verbatim(now)))
 }
 
 /// Returns the warning about the first failure of a story.

@@ -12,7 +12,7 @@ use super::{PendingStart, has_live_program, replace_answers, runs_in_page, state
 use crate::program::script as editor;
 use crate::program::text as texts;
 use crate::program::{Servers, Setting, for_program};
-use crate::state::app_state::Page;
+use crate::state::app_state::{Model, Page};
 use crate::state::undo;
 
 /// The inputs from which the servers of a run were chosen.
@@ -76,6 +76,9 @@ pub(super) fn switch_to_program(page: Page) {
         model.playback.is_recording = false;
     });
     replace_answers(page, scenario);
+    // `PendingStart` keeps the moment, also if the user pauses meanwhile.
+    page.update(Model::cancel_seek);
+    page.refresh();
 
     state(page).pending_start.replace(Some(PendingStart { scenario: page.scenario(), opens_at: at }));
     state(page).is_of_test.set(false);

@@ -28,6 +28,7 @@ use crate::state::activity::{Activity, Layout, Mode, RunKind, Sandbox, asks_for_
 use crate::state::app_state::{Model, Page, Selection};
 use crate::state::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
+use crate::state::tasks::Task;
 use crate::state::variant::OpenVariant;
 use crate::state::{first_run, scenarios, side_panel};
 use crate::text::language::{authored, in_language};
@@ -130,6 +131,8 @@ fn show_run(page: Page, mut route: Route, run: Arc<Scenario>, left: Option<&Left
 
     page.notice.set(None);
     let lacks_program = route.needs_program && !run.programs.are_needed() && program::script::key().is_none();
+    // Only the tab that has written a URL opens it with both a program and a layout: see `place::find_run`.
+    let is_own_run = route.frame.is_some() && !page.is_embed;
     let has_trial = sandbox.trial.is_some();
     enter(page, route, sandbox, run, left);
 
@@ -151,8 +154,10 @@ fn show_run(page: Page, mut route: Route, run: Arc<Scenario>, left: Option<&Left
 
     if let Err(unknown) = linked_stop {
         unknown.show_as_ignored(page);
+    } else if lacks_program && is_own_run {
+        page.dispatch(Task::ResumeProgram);
     } else if lacks_program {
-        page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");
+        page.inform(program::text::MISSING, program::text::NOT_IN_LINK);
     } else if !page.with(Model::is_seeking) {
         page.compare_with_link(&view);
     }
@@ -287,7 +292,10 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Arc<Scenario>, left: O
     if opening == Opening::Trial {
         // Seek at once. A pause, as by a dialog, would cancel a seek over several frames, and the trial would lack its
         // measurements from before the user's change.
-        page.change(|playback| while !playback.seek(trials::OPENING_TIME) {});
+        page.change(|playback| {
+            playback.seek(trials::OPENING_TIME);
+            playback.hurry_seek(u64::MAX);
+        });
     }
 
     page.during_seek(|| {

@@ -3,9 +3,10 @@
 //! Most questions list their right answers. A *prediction* (`Answers::Run`) asks whether something will happen, so the
 //! run plays on until that is decided, and then shows the question again with its outcome.
 
-use raft_sim_classroom::prediction::predict;
+use raft_sim_classroom::prediction::{Prediction, predict};
 use raft_sim_scenario::Answers;
 
+use super::program::Retry;
 use super::{Drive, Playback};
 use crate::state::quiz::Halt;
 
@@ -42,7 +43,7 @@ impl Playback {
         }
     }
 
-    fn continue_after_answer(&mut self) {
+    pub(super) fn continue_after_answer(&mut self) {
         let current_event = self.timeline.events();
         let Some(Halt::Asked(asked)) = &mut self.halts.shown else { return };
         // A question with several answers stays open after a pick.
@@ -56,14 +57,31 @@ impl Playback {
             return;
         }
 
-        if let Answers::Run(predicate) = &asked.quiz.answers {
-            asked.prediction = predict(self.timeline.run(), predicate, MAX_EVENTS_AHEAD);
-            // A prediction that is already decided stays on the screen, and shows its outcome at once.
-            if asked.prediction.is_some_and(|prediction| prediction.event > current_event) {
-                let asked = asked.clone();
-                self.play();
-                self.halts.await_outcome(asked);
+        let Answers::Run(predicate) = &asked.quiz.answers else { return };
+        let Some(prediction) = predict(self.timeline.run(), predicate, MAX_EVENTS_AHEAD) else { return };
+
+        // A run that ends at an input without an answer has decided nothing.
+        if self.scenario().programs.are_needed() {
+            let last = self.timeline.run_at(prediction.event);
+            if let Err(gap) = self.check_answered(&last) {
+                return self.wait_for(gap, Retry::Outcome);
             }
+            if last.world().question().is_some() {
+                return;
+            }
+        }
+        self.play_to_outcome(prediction);
+    }
+
+    fn play_to_outcome(&mut self, prediction: Prediction) {
+        let Some(Halt::Asked(asked)) = &mut self.halts.shown else { return };
+        asked.prediction = Some(prediction);
+
+        // A prediction that is already decided stays on the screen, and shows its outcome at once.
+        if prediction.event > asked.event {
+            let asked = asked.clone();
+            self.play();
+            self.halts.await_outcome(asked);
         }
     }
 }

@@ -3,14 +3,18 @@
 //! A change is an event after which a server has another role, term, log, commit index or value, a client has asked or
 //! has its answer, or a link is cut or healed. A text of the scenario and a violation count as changes, too.
 
-use raft_core::{Index, Note, ServerId};
+use raft_core::{Index, Note, ServerId, Time};
 use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, Trip, What};
 use raft_sim_explain::situation::{Caption, Situation, without_notes};
 use raft_sim_scenario::hasher::Digest;
 
+use super::program::{Gap, Retry};
 use super::{MAX_EVENTS_PER_FRAME, Playback};
+
+/// The simulated time for which the user's program is asked whether anything changes.
+const PROGRAM_SIGHT: Time = Time::seconds(5);
 
 /// The number of events that a step back replays, in a first attempt and in a second one.
 const LOOKBACK_EVENTS: [u64; 2] = [200, MAX_EVENTS_PER_FRAME as u64];
@@ -22,8 +26,11 @@ impl Playback {
     /// Goes to the next change and pauses. If no change is in sight, it goes to the next event.
     pub fn next_change(&mut self) {
         // The rest of an open step is the next change.
-        let events = if self.timeline.open_step().is_some() { None } else { self.events_until_change() };
-        self.step(events.unwrap_or(1));
+        let events = if self.timeline.open_step().is_some() { Ok(None) } else { self.events_until_change() };
+        match events {
+            Ok(events) => _ = self.step(events.unwrap_or(1)),
+            Err(gap) => self.wait_for(gap, Retry::NextChange),
+        }
     }
 
     /// Returns the arrived message that belongs to the caption. It is usually that of the present event: a step ends
@@ -74,21 +81,25 @@ impl Playback {
         })
     }
 
-    fn events_until_change(&self) -> Option<i64> {
+    fn events_until_change(&self) -> Result<Option<i64>, Gap> {
         // The search runs on a copy, so that the event list does not show a future that the user has not reached.
         let mut run = self.run().clone();
         let mut trace = Trace::new();
         let before = state_digest(run.world());
 
         for events in 1..=MAX_EVENTS_PER_FRAME as i64 {
-            if !run.step(&mut trace) {
+            let has_moved = run.step(&mut trace);
+            if run.world().now() <= self.now() + PROGRAM_SIGHT {
+                self.check_answered(&run)?;
+            }
+            if !has_moved {
                 break;
             }
             if trace.drain().any(|record| needs_attention(&record)) || state_digest(run.world()) != before {
-                return Some(events);
+                return Ok(Some(events));
             }
         }
-        None
+        Ok(None)
     }
 
     /// Undoes the latest change, goes back to the change before it, and pauses.

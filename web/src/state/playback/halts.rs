@@ -127,7 +127,9 @@ impl Playback {
         let records = self.timeline.records_from(first_new_record);
         let recorded = self.first_halts(records);
         let Some(due) = self.halts.merge_outcome(recorded, self.timeline.events()) else {
-            self.halt_if_recording_ends();
+            if self.is_playing() {
+                self.halt_if_answers_end();
+            }
             return;
         };
 
@@ -142,16 +144,6 @@ impl Playback {
 
         self.stand_still();
         self.halts.show_in_order(due.halts);
-    }
-
-    /// Halts if a server needs an answer of the user's program, and no program runs that could give it.
-    fn halt_if_recording_ends(&mut self) {
-        if !self.is_playing() || self.has_live_program {
-            return;
-        }
-        if let Some(question) = self.run().world().question() {
-            self.halt_with(Halt::Program(ProgramHalt::Unanswered(question.clone())));
-        }
     }
 
     /// Returns the halts of the first event that has any.

@@ -101,15 +101,24 @@ impl Playback {
         self.cancel_glide();
         self.halts.clear();
         self.seek = Some(seek);
-        self.continue_seek();
+        // The page tells a run that has just been opened only afterwards whether its program is live.
+        self.seek_on(true);
     }
 
     /// Does the next part of an unfinished seek.
     pub fn continue_seek(&mut self) {
+        self.seek_on(self.can_ask_program());
+    }
+
+    /// With `awaits_answers`, the seek stays unfinished at an input that the program has not answered.
+    fn seek_on(&mut self, awaits_answers: bool) {
         let Some(seek) = self.seek.take() else { return };
         for _ in 0..MAX_EVENTS_PER_SEEK / EVENTS_PER_READ {
             let has_arrived = seek.approach(&mut self.timeline, EVENTS_PER_READ);
             self.sync_history();
+            if has_arrived && awaits_answers && self.run().world().question().is_some() {
+                break;
+            }
             if has_arrived {
                 return self.arrive(seek);
             }
@@ -117,9 +126,9 @@ impl Playback {
         self.seek = Some(seek);
     }
 
-    /// Continues an unfinished seek in one piece, unless it leads beyond this number of events.
+    /// Continues an unfinished seek in one piece, unless it leads beyond this number of events or waits for a program.
     pub fn hurry_seek(&mut self, max_events: u64) {
-        while self.is_seeking() && self.timeline.events() <= max_events {
+        while self.is_seeking() && !self.waits_here() && self.timeline.events() <= max_events {
             self.continue_seek();
         }
     }
@@ -132,7 +141,19 @@ impl Playback {
         self.sync_history();
     }
 
+    /// Goes to a moment in one piece. The run has passed it.
+    pub(super) fn jump_to_moment(&mut self, moment: Cursor) {
+        while !self.timeline.approach_moment(moment.now, moment.event, EVENTS_PER_READ) {
+            self.sync_history();
+        }
+        self.sync_history();
+    }
+
     fn arrive(&mut self, seek: Seek) {
+        if seek.view().at.is_some_and(|goal| goal > self.now()) && self.run().world().question().is_some() {
+            return self.halt_if_answers_end();
+        }
+
         match seek {
             Seek::Link(view @ View { at: Some(_), event: Some(event), .. }) => {
                 // A link that was written by hand can name an event after its time. The event decides then.
@@ -170,6 +191,7 @@ impl Playback {
     pub fn keep_end(&mut self, end: Time) {
         self.timeline.extend_end(end);
         self.sync_history();
+        self.asks_program_until(end, usize::MAX);
         if !self.is_seeking() {
             self.extend_history(MAX_EVENTS_PER_SEEK);
         }

@@ -1,7 +1,5 @@
-//! Moves through the run without playing it: to a time, by a number of events, or in search of a condition.
-//!
-//! A long search would freeze the page, so each call does a part, and `state/time.rs` calls again in the next frame.
-//! `long_seek.rs` does the same for a seek.
+//! Moves through the run without playing it: to a time, or by a number of events. `long_seek.rs` spreads a far move over
+//! several frames, and `program.rs` lets a move wait for the user's program.
 //!
 //! A *halt* pauses the run to show the user something, such as a question. A move has up to four phases:
 //!
@@ -13,11 +11,11 @@
 //! 4. After a step forward, call `halt_if_due`. It shows the first halt on the way, and rewinds to it if necessary.
 
 use raft_core::Time;
-use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::is_routine;
-use raft_sim_engine::world::event_log::Record;
+use raft_sim_engine::world::event_log::{Record, Trace};
 use raft_sim_explain::narration::{Weight, line};
 
+use super::program::{Gap, Retry};
 use super::{MAX_EVENTS_PER_FRAME, Playback, Seek};
 
 /// The simulated time after which the step to the next listed event gives up. An idle cluster has no such event.
@@ -60,60 +58,45 @@ impl Playback {
         if events > 0 {
             self.halt_if_due(first_new_record);
         }
+
+        let events_left = events.min(MAX_EVENTS_PER_FRAME as i64) - done as i64;
+        if events_left > 0
+            && self.halt().is_none()
+            && let Err(gap) = self.check_answered(self.run())
+        {
+            self.wait_for(gap, Retry::Steps(events_left));
+        }
         done
     }
 
-    /// Goes to the next event that the event list shows, and pauses. Returns false if it gives up before one.
-    pub fn next_listed_event(&mut self) -> bool {
-        self.stand_still();
-        self.halts.shown = None;
+    /// Goes to the next event that the event list shows, and pauses. Without one, it goes as far as it has looked.
+    pub fn next_listed_event(&mut self) {
+        match self.events_until_listed() {
+            Ok(events) => _ = self.step(events),
+            Err(gap) => self.wait_for(gap, Retry::NextListedEvent),
+        }
+    }
 
+    fn events_until_listed(&self) -> Result<i64, Gap> {
+        // The rest of an open step comes first, and counts as an event.
+        let mut events = i64::from(self.timeline.open_step().is_some());
+        let unseen = &self.all_records()[self.records().len()..];
+        if unseen.iter().take_while(|record| record.event == self.timeline.events()).any(is_listed) {
+            return Ok(events);
+        }
+
+        let mut run = self.run().clone();
+        let mut trace = Trace::new();
         let deadline = self.now() + Time::seconds(MAX_SKIPPED_SECONDS);
-        for _ in 0..MAX_EVENTS_PER_FRAME {
-            let first_new_record = self.record_count();
-            if self.now() >= deadline || !self.timeline.step() {
+        while events < MAX_EVENTS_PER_FRAME as i64 && run.world().now() < deadline && run.step(&mut trace) {
+            events += 1;
+            if trace.drain().any(|record| is_listed(&record)) {
                 break;
             }
-
-            let new_records = self.timeline.records_from(first_new_record);
-            if new_records.iter().any(is_listed) {
-                self.sync_history();
-                self.halt_if_due(first_new_record);
-                return true;
-            }
         }
 
-        self.sync_history();
-        false
-    }
-
-    /// Starts a search in the run. [`Playback::continue_search`] continues it.
-    pub fn start_search(&mut self, goal: Goal, within: Time) {
-        self.pause();
-        self.halts.clear();
-        self.search = Some(Search::new(&self.timeline, goal, within));
-    }
-
-    /// Returns true while a search runs.
-    pub fn is_searching(&self) -> bool {
-        self.search.is_some()
-    }
-
-    /// Continues the search. Returns its result when it has ended.
-    pub fn continue_search(&mut self) -> Option<Progress> {
-        let progress = self.search.as_mut()?.go_on(&mut self.timeline, MAX_EVENTS_PER_FRAME);
-        self.sync_history();
-        if progress == Progress::Open {
-            return None;
-        }
-
-        self.search = None;
-        Some(progress)
-    }
-
-    /// Cancels the search, and leaves the run at the moment that the search has reached.
-    pub fn cancel_search(&mut self) {
-        self.search = None;
+        self.check_answered(&run)?;
+        Ok(events)
     }
 }
 

@@ -1,0 +1,188 @@
+//! Waiting for the user's program, whose *answers* to the inputs of the servers are known only up to some time.
+//!
+//! The run stands still at the first input without an answer, which is not its end. The page then asks the program, and
+//! passes the reply to [`Playback::take_answers`]. Meanwhile:
+//!
+//! - play, a seek and a search stay unfinished, and go on with the new answers;
+//! - a move that looks ahead on a copy of the run does not happen, and is tried again as a [`Retry`].
+//!
+//! A recording has no program to ask, and the run of a program ends at a failed step. There the move ends with a halt.
+
+#[cfg(test)]
+mod tests;
+
+use raft_core::Time;
+use raft_sim_classroom::whiteboard::Cursor;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::Scenario;
+
+use super::Playback;
+use crate::state::quiz::{Halt, ProgramHalt};
+
+/// The time that the program plays ahead of the user.
+pub const LOOKAHEAD: Time = Time::seconds(5);
+
+/// The state of the answers for one version of the run.
+#[derive(Default)]
+pub(super) struct ProgramWait {
+    /// The answers that are missing later than the present moment.
+    gap: Option<Gap>,
+    retry: Option<Retry>,
+    /// True if the program was asked, and its run went no further.
+    is_exhausted: bool,
+}
+
+/// A part of the run for which the program must be asked.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Gap {
+    /// The time of the first input without an answer.
+    from: Time,
+    to: Time,
+}
+
+/// A move that is tried again with the next answers.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Retry {
+    /// This many events forward.
+    Steps(i64),
+    NextChange,
+    NextListedEvent,
+    NextTurningPoint,
+    /// To the outcome of the prediction that the user has made.
+    Outcome,
+}
+
+impl Playback {
+    /// Returns true if the run, or a look at its future, waits for the user's program.
+    pub fn needs_program(&self) -> bool {
+        self.waits_here() || (self.can_ask_program() && self.program.gap.is_some())
+    }
+
+    /// Returns true if a move of the user goes on with the next answers.
+    pub fn has_unfinished_move(&self) -> bool {
+        self.is_seeking() || self.is_searching() || self.program.retry.is_some()
+    }
+
+    /// Returns the time up to which the program should play. It plays from the start for each request, so a far goal is
+    /// approached by doubling: a search can end early, and the user can cancel it.
+    pub fn time_to_ask_for(&self) -> Time {
+        let first_missing = self.first_missing_answer();
+        let goals = [self.seek_goal(), self.search_limit(), self.program.gap.map(|gap| gap.to)];
+        let goal = goals.into_iter().flatten().fold(first_missing, Time::max);
+
+        goal.min(first_missing + first_missing).max(self.end()) + LOOKAHEAD
+    }
+
+    /// Replaces the scenario by the same one with more answers, and goes on with the move that has waited for them. The
+    /// moment, the end and the halts stay.
+    pub fn take_answers(&mut self, answered: Scenario) {
+        let first_missing = self.first_missing_answer();
+        let retry = self.program.retry.take();
+        let moment = Cursor::of(self.run());
+        let end = self.end();
+        let first_new_record = self.record_count();
+
+        self.timeline.begin_anew(answered.with_labels_of(self.scenario()));
+        self.jump_to_moment(moment);
+        self.program.is_exhausted = self.gap_until(first_missing, usize::MAX).is_some();
+        self.keep_end(end);
+
+        if self.is_searching() {
+            return self.resume_search();
+        }
+        if self.is_seeking() {
+            return;
+        }
+
+        // The event that has waited is complete now, and can have ended with a halt.
+        let had_halt = self.halt().is_some();
+        if !had_halt {
+            self.halt_if_due(first_new_record);
+        }
+        if let Some(retry) = retry
+            && (had_halt || self.halt().is_none())
+        {
+            self.try_again(retry);
+        }
+    }
+
+    /// Returns true if the answers end before a time, and then lets the program play up to there. The version of the
+    /// run changes when it has answered. A run that needs more than `budget` events is not asked for.
+    pub fn asks_program_until(&mut self, time: Time, budget: usize) -> bool {
+        let Some(gap) = self.gap_until(time, budget) else { return false };
+        self.program.gap = Some(gap);
+        true
+    }
+
+    /// Forgets the move that waits for answers.
+    pub fn cancel_retry(&mut self) {
+        self.program.retry = None;
+    }
+
+    /// Returns true if the present event is unfinished, and the program will finish it.
+    pub(super) fn waits_here(&self) -> bool {
+        self.check_answered(self.run()).is_err()
+    }
+
+    /// Fails if a copy of the run has stopped at an input that the program can still answer.
+    pub(super) fn check_answered(&self, run: &Run) -> Result<(), Gap> {
+        if self.can_ask_program() && run.world().question().is_some() {
+            let at = run.world().now();
+            return Err(Gap { from: at, to: at });
+        }
+        Ok(())
+    }
+
+    /// Pauses until the program has filled a gap.
+    pub(super) fn wait_for(&mut self, gap: Gap, retry: Retry) {
+        self.stand_still();
+        self.program.gap = Some(gap);
+        self.program.retry = Some(retry);
+    }
+
+    /// Halts with the reason if a server needs an answer that no program will give.
+    pub(super) fn halt_if_answers_end(&mut self) {
+        if self.can_ask_program() {
+            return;
+        }
+        let Some(question) = self.run().world().question() else { return };
+
+        let reason = match self.run().failures().first() {
+            Some(failure) if self.has_live_program => ProgramHalt::Failed(Box::new(failure.clone())),
+            _ => ProgramHalt::Unanswered(question.clone()),
+        };
+        self.halt_with(Halt::Program(reason));
+    }
+
+    pub(super) fn can_ask_program(&self) -> bool {
+        self.has_live_program && !self.program.is_exhausted
+    }
+
+    fn first_missing_answer(&self) -> Time {
+        self.program.gap.map_or(self.now(), |gap| gap.from)
+    }
+
+    fn gap_until(&self, time: Time, budget: usize) -> Option<Gap> {
+        if !self.can_ask_program() {
+            return None;
+        }
+
+        let mut run = self.timeline.furthest().clone();
+        let events_left = budget.saturating_sub(run.world().events() as usize);
+        run.advance(time, events_left, &mut Trace::silent());
+
+        let Gap { from, .. } = self.check_answered(&run).err()?;
+        (from <= time).then_some(Gap { from, to: time })
+    }
+
+    fn try_again(&mut self, retry: Retry) {
+        match retry {
+            Retry::Steps(events) => _ = self.step(events),
+            Retry::NextChange => self.next_change(),
+            Retry::NextListedEvent => self.next_listed_event(),
+            Retry::NextTurningPoint => self.go_to_next_turning_point(),
+            Retry::Outcome => self.continue_after_answer(),
+        }
+    }
+}
