@@ -15,7 +15,7 @@ use raft_sim_picture::stop::StopPicture;
 use raft_sim_picture::{Arrangement, Moment};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Quiz, text};
+use raft_sim_scenario::{Answers, Quiz, text};
 use std::sync::Arc;
 
 pub use self::cover::CoverPhase;
@@ -71,6 +71,8 @@ pub struct Reader {
     is_inline: bool,
     /// Only the latest guess is kept, because the run decides each question before it asks the next.
     guess: Option<Guess>,
+    /// The questions that the user has answered or given up, each with its position.
+    answered: Vec<(usize, Asked)>,
     /// Sentences about the latest events of the animation, oldest first.
     news: Vec<Text>,
     cover: CoverState,
@@ -111,6 +113,7 @@ impl Reader {
             passed: 0,
             is_inline: false,
             guess: None,
+            answered: Vec::new(),
             news: Vec::new(),
             cover: CoverState::default(),
         };
@@ -265,7 +268,17 @@ impl Reader {
             return None;
         }
         let quiz = self.reached_stop()?.question.as_ref()?;
-        Some(self.asked(quiz))
+        let Some((_, answered)) = self.answered.iter().find(|(position, _)| *position == self.position) else {
+            return Some(self.asked(quiz));
+        };
+
+        // A prediction shows its outcome only if the user has been there.
+        let mut seen_outcomes =
+            self.outline.stations.iter().take(self.passed.saturating_add(2)).filter_map(|station| station.outcome);
+        let outcome = seen_outcomes.find(|outcome| outcome.asked_at == self.position);
+        let mut asked = answered.clone();
+        asked.prediction = outcome.map(|outcome| outcome.prediction);
+        Some(asked)
     }
 
     fn question_at(&self, position: usize) -> Option<Asked> {
@@ -280,11 +293,15 @@ impl Reader {
         self.jump_to(self.position);
     }
 
-    /// Counts the present question as done. `guess` is the answer to one that the run decides.
-    pub(super) fn pass(&mut self, guess: Option<usize>) {
+    /// Counts the present question as done, and keeps the answer for a user who comes back to it.
+    pub(super) fn pass(&mut self, asked: &Asked) {
         self.passed = self.passed.max(self.position);
-        if let Some(answer) = guess {
+        if let (Answers::Run(_), Some(&answer)) = (&asked.quiz.answers, asked.picked.first()) {
             self.guess = Some(Guess { position: self.position, answer });
+        }
+        // A written answer is part of the story.
+        if asked.given && asked.written().is_none() {
+            self.answered.push((self.position, asked.clone()));
         }
     }
 

@@ -297,11 +297,10 @@ impl Playback {
         let Drive::Viewer(viewer) = &mut self.drive else { return };
         let Some(Halt::Asked(asked)) = &self.halts.shown else { return };
 
+        viewer.reader.pass(asked);
         if matches!(asked.quiz.answers, Answers::Run(_)) {
-            viewer.reader.pass(asked.picked.first().copied());
             self.turn(StoryCommand::Next);
         } else {
-            viewer.reader.pass(None);
             viewer.reading_time = reading_time(asked.reason().unwrap_or_default().len());
             let continues = viewer.autoplay != Autoplay::Off;
             self.drive_on(continues);

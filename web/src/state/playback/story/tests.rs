@@ -333,6 +333,21 @@ fn the_run_answers_a_guess_even_after_its_last_step() {
 }
 
 #[test]
+fn a_question_is_still_answered_after_a_step_back() {
+    for (question, verdict) in [("\"Who?\" (S1) S2", "Wrong."), ("\"A leader?\" = leader", "Wrong. It happened at")] {
+        let mut playback = told(&format!("raft 1\nat 5ms ask {question}\nat 900ms note So.\n"));
+        playback.turn(StoryCommand::To(1));
+        playback.answer(1);
+        playback.turn(StoryCommand::To(2));
+        playback.turn(StoryCommand::Back);
+
+        let Some(Halt::Asked(asked)) = playback.halt() else { panic!("the question") };
+        assert_eq!(asked.picked, [1]);
+        assert!(asked.verdict().is_some_and(|said| said.starts_with(verdict)), "{asked:?}");
+    }
+}
+
+#[test]
 fn a_written_answer_stays_in_the_story() {
     let mut playback = told("raft 1\nat 5ms ask text \"Why?\"\nat 9ms note So.\n");
     playback.turn(StoryCommand::To(1));
