@@ -234,6 +234,11 @@ impl RunSlides<'_> {
 
     /// Appends the names of the marks since the last slide to a label.
     fn with_marks(&self, label: String) -> String {
+        // A question hides the title. A mark can give the answer away too, and "c" says nothing without "Figure 8".
+        if label.is_empty() && !self.walk.story().title.is_empty() {
+            return label;
+        }
+
         let marks = self.records.iter().filter_map(|record| match &record.what {
             What::Marks(name) => Some(self.deck.localise(name.clone())),
             _ => None,

@@ -41,6 +41,13 @@ fn each_text_and_mark_has_a_slide_whose_notes_give_the_reasons() {
 }
 
 #[test]
+fn a_question_hides_the_marks_with_the_title() {
+    let deck = slides("title Mine\nat 0ms timeout S1\nmark c\nask \"Who wins?\" (S1) S2\nat 90ms mark d\nnote So.\n");
+    let labels: Vec<&str> = deck.slides().iter().map(|slide| &*slide.label).collect();
+    assert_eq!(labels[..2], ["", "Mine · d"]);
+}
+
+#[test]
 fn each_stop_of_one_step_has_its_own_link_unless_the_run_is_an_exercise() {
     let steps = "at 0ms crash S1\nnote One.\ncrash S2\nnote Two.\n";
     assert!(slides(steps).slides()[..2].iter().map(Slide::link).eq(["#run&stop=1", "#run&stop=2"]));
