@@ -145,3 +145,16 @@ test("an iframe of the default height shows the controls of a trial above its wh
       document.querySelector(".stage").getBoundingClientRect().bottom + 1,
   );
 });
+
+test("on a phone, the iframe of Share shows a trial with all its charts", async (t) => {
+  const page = await openPage(t, { hash: "#library", reducedMotion: "reduce" });
+  await chooseSection(page, "Try this");
+  await button(page, "Embed: Batch size").click();
+  const height = Number(/height="(\d+)"/.exec(await page.locator("#share-embed").inputValue())[1]);
+
+  for (const name of ["batch", "far-leader"]) {
+    const embed = await openPage(t, { query: "?embed=1", hash: `#trial=${name}`, viewport: { width: 343, height } });
+    await embed.locator(".load-value").first().waitFor();
+    assert.equal(await embed.locator(".dashboard").evaluate((it) => it.scrollHeight - it.clientHeight), 0, name);
+  }
+});

@@ -7,10 +7,10 @@ use raft_sim_scenario::text::Text;
 
 use super::query::{MAX_QUOTED, names_in, suggestion};
 
-/// The heights in pixels at the width of a snippet, where `styles/trials.css` has two columns.
-const CHARTS_HEIGHT: i32 = 200;
-const TRIAL_HEIGHT: i32 = 270;
-const SETTINGS_ROW_HEIGHT: i32 = 70;
+/// The heights in pixels on a phone, where the dashboard is highest. An iframe has the same height at every width.
+const CHARTS_HEIGHT: i32 = 250;
+const TRIAL_HEIGHT: i32 = 440;
+const SETTING_HEIGHT: i32 = 55;
 
 /// The content of the dashboard in a snippet.
 #[derive(Clone, Debug, Default)]
@@ -41,7 +41,7 @@ impl Dashboard {
     pub fn height(&self) -> i32 {
         let charts = if self.has_charts { CHARTS_HEIGHT } else { 0 };
         let trial = if self.trial.is_some() { TRIAL_HEIGHT } else { 0 };
-        charts + trial + SETTINGS_ROW_HEIGHT * self.settings.len().div_ceil(2) as i32
+        charts + trial + SETTING_HEIGHT * self.settings.len() as i32
     }
 }
 
