@@ -92,7 +92,22 @@ addEventListener("fetch", (event) => {
   if (file) event.respondWith(newest(file, request));
   // A tab of an earlier version asks for files that the host no longer has.
   else if (request.mode !== "navigate") event.respondWith(kept(at(path), request));
+  else if (ONLINE_PAGES.test(path)) event.respondWith(fetch(request).catch(needsNetwork));
 });
+
+/** The pages of stories, answers and the course. The playground links to them, but they are not in the copy. */
+const ONLINE_PAGES = /^(s|a|course)\//;
+
+/**
+ * Returns the page that stands in for one of these without a network.
+ * @returns {Response}
+ */
+function needsNetwork() {
+  const page = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
+<meta name="color-scheme" content="light dark"><title>Offline – Raft Playground</title>
+<p>This page needs a network. The stories, answers and chapters also open offline in <a href="${scope.pathname}#library">the library</a>.`;
+  return new Response(page, { status: 503, headers: { "Content-Type": "text/html" } });
+}
 
 /** Returns the file at an address. Some hosts leave out `.html` and `index.html`. */
 function fileAt(path) {

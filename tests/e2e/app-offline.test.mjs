@@ -56,6 +56,20 @@ describe("without a network", { skip: DRAFT }, () => {
     assert.deepEqual(await problems(), []);
   });
 
+  test("the example lecture notes open, and a page outside the copy leads to the library", async (t) => {
+    const { page, close } = await open(browser, server, { ...ALLOW, stored: ["tools"] });
+    t.after(close);
+    await page.keyboard.press("Escape");
+    await controlled(page);
+    await page.context().setOffline(true);
+    await page.goto(server.url("embed/notes.html"));
+    await page.locator("#election iframe").contentFrame().locator(".viewer .picture .server").first().waitFor();
+
+    await page.goto(server.url("a/"));
+    await page.getByRole("link", { name: "the library" }).click();
+    await page.locator(".library").waitFor();
+  });
+
   test("the first move on the whiteboard is enough to open the drawing again", async (t) => {
     const { page, problems, close } = await open(browser, server, { ...ALLOW, hash: "#board" });
     t.after(close);
