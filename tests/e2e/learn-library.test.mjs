@@ -131,3 +131,30 @@ for (const [colorScheme, width] of [["light", 1280], ["dark", 320]]) {
     await check();
   });
 }
+
+test("Back from a frequent question returns to its link, or to the search that found it", async (t) => {
+  const page = await openPage(t, { hash: "#library", reducedMotion: "reduce" });
+  await chooseSection(page, "Elections");
+  const question = page.getByRole("region", { name: "Frequent questions" }).getByRole("link").nth(2);
+  const scrolled = () => page.evaluate(() => Math.round(scrollY));
+  const leaveAndReturn = async (leave) => {
+    await leave();
+    await page.locator(".library").waitFor({ state: "detached" });
+    await settled(page);
+    await page.goBack();
+  };
+
+  await question.scrollIntoViewIfNeeded();
+  const top = await scrolled();
+  assert.ok(top > 0);
+  await leaveAndReturn(() => question.click());
+  await question.and(page.locator(":focus")).waitFor();
+  assert.equal(await scrolled(), top);
+
+  const search = page.getByRole("combobox", { name: /^Ask a question/ });
+  await search.fill("split vote");
+  const found = await page.getByRole("option").first().innerText();
+  await leaveAndReturn(() => page.getByRole("option").first().click());
+  await eventually(() => page.getByRole("option").first().innerText(), found);
+  assert.equal(await search.inputValue(), "split vote");
+});

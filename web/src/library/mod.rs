@@ -7,6 +7,8 @@ pub mod text;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod chunks;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod left_place;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod related_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod search_view;

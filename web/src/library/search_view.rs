@@ -10,12 +10,13 @@ use raft_library::search::Library;
 use raft_sim_engine::share_link::route::Place;
 
 use super::chunks::TOOLS;
+use super::left_place::{self, Exit};
 use super::search::{Offer, Opens, offers, speed_offer};
 use super::search_text as texts;
 use crate::dom::flow::{Anew, When};
 use crate::dom::log_advice::LogAdvice;
 use crate::dom::signal::react;
-use crate::dom::{browser, js};
+use crate::dom::{browser, js, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::side_panel::PROGRAM;
@@ -39,12 +40,20 @@ pub fn SearchField(
     id: &'static str,
     /// The text in the empty field without the focus.
     resting: &'static str,
+    /// The text with which the field starts.
+    #[prop(optional)]
+    query: String,
 ) -> impl IntoView {
     let page = use_page();
     let inquiry = RwSignal::new(Inquiry::default());
     let input = NodeRef::<html::Input>::new();
     let has_rows = move || inquiry.with(|inquiry| inquiry.is_open && !inquiry.offers.is_empty());
     let has_query = move || inquiry.with(|inquiry| inquiry.is_open && !inquiry.text.is_empty());
+
+    if !query.is_empty() {
+        // The field takes a text only once it exists.
+        scheduler::soon(move || search(page, inquiry, query));
+    }
 
     react(move || {
         // Setting the same value again would disturb an input method.
@@ -202,8 +211,13 @@ pub(super) fn SearchResults(inquiry: RwSignal<Inquiry>, id: &'static str) -> imp
 }
 
 pub(super) fn open(page: Page, inquiry: RwSignal<Inquiry>, opens: Opens) {
+    let text = inquiry.with_untracked(|inquiry| inquiry.text.clone());
+    if page.layout.get_untracked() == Layout::Library {
+        left_place::remember(page, Exit::Search(text.clone()));
+    }
+
     // A pasted log can contain the numbers of the reader's cluster, with which the form "Your cluster" then starts.
-    own_cluster::read_log(page, &inquiry.with_untracked(|inquiry| inquiry.text.clone()));
+    own_cluster::read_log(page, &text);
     inquiry.set(Inquiry::default());
 
     // Without the focus in the field, keyboard shortcuts reach the run.

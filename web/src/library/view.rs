@@ -1,12 +1,14 @@
 //! The library as a page: its sections, the search, and the content of one section.
 
 use leptos::prelude::*;
+use leptos::web_sys::MouseEvent;
 use raft_library::stories::{OPERATION, Related, Story, TOPICS, Topic};
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use super::left_place::{self, Exit, LeftPlace};
 use super::next_story::LastSection;
 use super::search_view::SearchField;
 use super::story_card_view::StoryCards;
@@ -94,16 +96,31 @@ pub fn LibraryPage(
         }
     };
 
-    scheduler::soon(move || set_initial_focus(page));
+    let left = left_place::take(page, open_section.get_untracked());
+    let query = match &left {
+        Some(LeftPlace { exit: Exit::Search(query), .. }) => query.clone(),
+        _ => String::new(),
+    };
+    let remember_link = move |event: MouseEvent| {
+        let link = browser::target(&event).and_then(|target| browser::closest(&target, "a"));
+        if let Some(href) = link.and_then(|link| link.get_attribute("href")) {
+            left_place::remember(page, Exit::Link(href));
+        }
+    };
+
+    scheduler::soon(move || match left {
+        Some(left) => return_to(&left),
+        None => set_initial_focus(page),
+    });
     on_cleanup(scroll_to_top);
 
     view! {
         <div class="library">
-            <SearchField id=SEARCH resting=search_text::IN_LIBRARY />
+            <SearchField id=SEARCH resting=search_text::IN_LIBRARY query />
             <nav class="topics" aria-label=t("Topics")>
                 {Section::all().map(section_link).collect_view()}
             </nav>
-            <main aria-labelledby="library-section">
+            <main aria-labelledby="library-section" on:click=remember_link>
                 <Anew view=content />
             </main>
         </div>
@@ -112,6 +129,19 @@ pub fn LibraryPage(
 
 fn scroll_to_top() {
     browser::root().set_scroll_top(0);
+}
+
+/// Shows the part of the page that the reader has left, with the focus on the link or the search.
+fn return_to(left: &LeftPlace) {
+    match &left.exit {
+        Exit::Search(_) => browser::focus(SEARCH),
+        Exit::Link(href) => {
+            if let Some(link) = browser::find(&format!(".library main a[href=\"{href}\"]")) {
+                browser::focus_on(&link);
+            }
+        }
+    }
+    browser::root().set_scroll_top(left.scroll_top);
 }
 
 /// Focuses the story or the chapter that the reader has left, or else the search.

@@ -19,7 +19,7 @@ use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
 use crate::app::entry_state;
 use crate::app::history::Arrival;
-use crate::library::Section;
+use crate::library::{Section, left_place};
 use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::Page;
 use crate::{editor, program, saved};
@@ -171,6 +171,9 @@ fn show_library(page: Page, name: &str, arrival: Arrival) -> Result<(), Obstacle
     // left.
     if arrival == Arrival::Url && page.layout.get_untracked() != Layout::Library {
         run::show_paused(page, default_place(page, None));
+    }
+    if arrival == Arrival::Action {
+        left_place::forget(page);
     }
     page.open_library(section.name(), last_story);
     Ok(())
