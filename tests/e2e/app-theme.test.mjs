@@ -113,3 +113,18 @@ test("on a projector, the sandbox's header keeps its buttons and the story's tit
     assert.ok(title.width > 80, `the title has ${title.width} of ${width} px`);
   }
 });
+
+test("a chosen language and theme outlast a reload, although the URL names others", async (t) => {
+  const page = await openPage(t, { query: "?lang=zh&theme=dark", hash: "#tools", fresh: true, paused: true });
+  const shown = () => page.evaluate(() => [document.documentElement.lang, document.documentElement.dataset.theme]);
+  await page.keyboard.press("?");
+  await page.locator("#theme").selectOption("light");
+  await page.locator("#language").selectOption("en");
+  await page.locator("html[lang=en]").waitFor({ state: "attached" });
+  await page.reload();
+  assert.deepEqual(await shown(), ["en", "light"]);
+
+  await page.goto("about:blank");
+  await page.goto(openPage.server.url("?lang=zh&theme=dark#tools"));
+  assert.deepEqual(await shown(), ["zh-Hans", "dark"]);
+});

@@ -39,7 +39,9 @@ fn LanguageChoice() -> impl IntoView {
     });
 
     let pick = move |event| {
-        switch_language(page, event_target_value(&event));
+        let tag = event_target_value(&event);
+        overrule_url("language", &tag);
+        switch_language(page, tag);
         // Another language rebuilds all views, so this field loses the focus.
         scheduler::later(REFOCUS_MILLIS, || browser::focus("language"));
     };
@@ -51,6 +53,11 @@ fn LanguageChoice() -> impl IntoView {
             </select>
         </Labelled>
     }
+}
+
+/// Lets a choice outlast a reload, although the URL's query names another one. `boot.js` reads it.
+fn overrule_url(preference: &str, value: &str) {
+    browser::store_in_tab(preference, value);
 }
 
 /// Changes the language of the page. The typed text and the run stay.
@@ -110,6 +117,7 @@ fn ThemeChoice() -> impl IntoView {
         let name = event_target_value(&event);
         browser::set_or_remove(&browser::root(), "data-theme", (name != SYSTEM).then_some(&name));
         browser::store("theme", &name);
+        overrule_url("theme", &name);
         presentation::keep_theme(page);
         page.measure_window();
         scheduler::soon(move || page.repaint());
