@@ -84,3 +84,22 @@ test("until a condition holds; a slip is shown at its word; what does not happen
   await card.getByRole("button", { name: "Cancel" }).click();
   await staysTheSame(page, async () => (await state(page)).t, "the search has ended");
 });
+
+test("a search that finds nothing leaves the timeline as it was, so the next action makes no branch", async (t) => {
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent("raft 1\nservers 3\n")}&at=1s&in=tools` });
+  const timeline = page.getByRole("slider").first();
+  await until(page, "the moment of the link", (now) => now.t === 1_000_000);
+  const length = await timeline.getAttribute("aria-valuemax");
+  await button(page, "Go to …").click();
+  const card = page.getByRole("dialog", { name: "Go to an event" });
+  await button(card, "Next ›").click();
+  await card.getByText("Not in the next 10 minutes: a leader is elected.").waitFor();
+  await button(card, "Close").click();
+  assert.equal((await state(page)).t, 1_000_000);
+  assert.ok(length);
+  assert.equal(await timeline.getAttribute("aria-valuemax"), length);
+
+  await button(page, /^Crash leader/).click();
+  await button(page, /^Restart S/).waitFor();
+  assert.equal(await button(page, /other branch/).count(), 0);
+});
