@@ -29,7 +29,7 @@ use raft_sim_scenario::text::Text;
 pub use chronicle::Chronicle;
 pub use clocks::{PATTERN, shiviz};
 pub use excerpt::Until;
-pub use excerpt::{Excerpt, MOST_RECORDS};
+pub use excerpt::{Excerpt, ExcerptReplay, MOST_RECORDS};
 pub use figure::{figure, stop_caption, withholds_answer};
 #[cfg(feature = "serde")]
 pub use json::{json, to_json};
@@ -39,7 +39,7 @@ pub use raft_sim_picture::link::{MOST_PICTURE_BYTES, is_exported, link_in, linke
 pub use reel::{FRAME, MOST_FRAMES, Reel};
 pub use report::report;
 pub use sequence::{mermaid, plantuml};
-pub use shortfall::{failure_warning, shortfall};
+pub use shortfall::{ShortfallCheck, failure_warning, shortfall};
 pub use svg::escaped;
 pub use svg::{COLOURS, history, log, metrics, moving, moving_rows, ring, rows, space_time};
 pub use transcript::{millis, transcript, transcript_line};

@@ -81,7 +81,7 @@ pub use report::Report;
 pub use server::{Change, Server};
 pub use sightings::Sighting;
 pub use time_stamps::Moment;
-pub use write::{WrittenTrace, write};
+pub use write::{TraceWriter, WrittenTrace, write};
 
 use clocks::Clock;
 use facts::{Basis, Event, Fact};

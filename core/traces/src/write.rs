@@ -57,7 +57,7 @@ impl WrittenTrace {
 }
 
 /// The last written state of a server.
-#[derive(Default)]
+#[derive(Debug, Default)]
 struct WrittenState {
     is_down: bool,
     /// True until the lines after a restart have said which term and vote the disk has kept.
@@ -73,47 +73,82 @@ struct WrittenState {
 
 /// Returns the trace of a scenario up to a time; without a time, up to its last step. `budget` limits the events.
 pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> WrittenTrace {
-    let mut trace = Trace::silent();
-    let mut position = RunByMove::new(Run::new(scenario, &mut trace));
-    let mut out = WrittenTrace::default();
-    let mut written: BTreeMap<ServerId, WrittenState> = BTreeMap::new();
+    TraceWriter::new(scenario, until, budget).finish()
+}
 
-    // The start of the run counts as an event.
-    let mut remaining = budget;
-    while remaining > 0 {
-        let world = position.run().world();
-        let ended = trace.ended_flights.replace(Vec::new()).unwrap_or_default();
+/// The work of [`write()`], one move at a time, for a caller that must not block.
+#[derive(Debug)]
+pub struct TraceWriter {
+    position: RunByMove,
+    trace: Trace,
+    until: Option<Time>,
+    /// The events that may still be written; 0 at the end. The start of the run counts as an event.
+    remaining: usize,
+    written: BTreeMap<ServerId, WrittenState>,
+    out: WrittenTrace,
+}
+
+impl TraceWriter {
+    /// Begins a trace, with the arguments of [`write()`].
+    pub fn new(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> TraceWriter {
+        let mut trace = Trace::silent();
+        let position = RunByMove::new(Run::new(scenario, &mut trace));
+        let out = WrittenTrace::default();
+        TraceWriter { position, trace, until, remaining: budget, written: BTreeMap::new(), out }
+    }
+
+    /// Writes the last move and makes the next one. Returns its time, or `None` at the end.
+    pub fn step(&mut self) -> Option<Time> {
+        let goes_on = self.remaining > 0 && self.write_last_move() && self.make_next_move();
+        if !goes_on {
+            self.remaining = 0;
+        }
+        goes_on.then(|| self.position.run().world().now())
+    }
+
+    /// Makes the remaining steps, and returns the trace.
+    pub fn finish(mut self) -> WrittenTrace {
+        while self.step().is_some() {}
+
+        // Servers that lose their state look like those of a new cluster, which would explain the violation away.
+        let world = self.position.run().world();
+        if !world.checker().violations().is_empty()
+            && let Some(first) = world.servers().first()
+        {
+            self.out.text += &line(world.now(), first.id, "one-cluster", "");
+        }
+        self.out
+    }
+
+    /// Returns false if the trace has no room for the move.
+    fn write_last_move(&mut self) -> bool {
+        let world = self.position.run().world();
+        let ended = self.trace.ended_flights.replace(Vec::new()).unwrap_or_default();
         let mut lines = String::new();
         for server in world.servers() {
             let received = ended.iter().rfind(|flight| flight.to == Place::Server(server.id));
-            let state = written.entry(server.id).or_default();
-            state.mark_lost_votes(world, server, &mut out.text);
+            let state = self.written.entry(server.id).or_default();
+            state.mark_lost_votes(world, server, &mut self.out.text);
             state.write_changes(world, server, received.map(Arc::as_ref), &mut lines);
         }
-        if !out.add(&lines) {
-            out.cut_at = Some(world.now());
-            break;
-        }
 
-        if !position.is_inside_step() {
-            remaining -= 1;
-            if position.run().has_reached(until) {
-                break;
+        let fits = self.out.add(&lines);
+        if !fits {
+            self.out.cut_at = Some(world.now());
+        }
+        fits
+    }
+
+    /// Returns false if the run has reached the end of the trace.
+    fn make_next_move(&mut self) -> bool {
+        if !self.position.is_inside_step() {
+            self.remaining -= 1;
+            if self.position.run().has_reached(self.until) {
+                return false;
             }
         }
-        if position.advance(&mut trace).is_none() {
-            break;
-        }
+        self.position.advance(&mut self.trace).is_some()
     }
-
-    // Servers that lose their state look like those of a new cluster, which would explain the violation away.
-    let world = position.run().world();
-    if !world.checker().violations().is_empty()
-        && let Some(first) = world.servers().first()
-    {
-        out.text += &line(world.now(), first.id, "one-cluster", "");
-    }
-    out
 }
 
 /// Returns a line of the trace. Each of the `fields` starts with a comma.

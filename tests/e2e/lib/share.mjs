@@ -45,8 +45,12 @@ export async function stopLink(page, stop) {
  * @param {import("playwright-core").Page} page
  * @returns {Promise<string>}
  */
-export function shownPicture(page) {
-  return page.getByRole("img", { name: "Preview", exact: true }).evaluate(async (image) => {
+export async function shownPicture(page) {
+  const preview = page.getByRole("img", { name: "Preview", exact: true });
+  const show = button(page, "Show the preview of this large picture");
+  await preview.or(show).waitFor();
+  if (await show.isVisible()) await show.click();
+  return preview.evaluate(async (image) => {
     await image.decode();
     return decodeURIComponent(image.src.slice(image.src.indexOf(",") + 1));
   });

@@ -105,6 +105,9 @@ impl Job {
 /// The share of a frame that [`work`] may use.
 const SLICE_MICROS: u64 = 6_000;
 
+/// The time between two frames for work that the user waits for, while nothing else moves.
+pub const AWAITED_SLICE_MICROS: u64 = 40_000;
+
 /// Repeats a piece of work until its result is final, or until the share of the frame is used up. Returns the last
 /// result.
 pub fn work<T>(mut piece: impl FnMut() -> T, is_unfinished: impl Fn(&T) -> bool) -> T {

@@ -35,9 +35,6 @@ use crate::text::language::t;
 /// The number of runs that are checked at once. A short list thus appears together with its dialog.
 const SHORT_LIST: usize = 8;
 
-/// The time for which a longer list is checked between two frames, in microseconds.
-const SLICE_MICROS: u64 = 30_000;
-
 /// Returns the reason why saved runs last only as long as the page.
 fn storage_warning() -> Option<&'static str> {
     store::refusal().map(|why| if why == Refusal::Full { texts::STORE_FULL } else { texts::REFUSED })
@@ -118,7 +115,7 @@ impl DialogState {
         }
 
         scheduler::later(0, move || {
-            let mut has_time = scheduler::time(SLICE_MICROS);
+            let mut has_time = scheduler::time(scheduler::AWAITED_SLICE_MICROS);
             while has_time()
                 && let Some(run) = runs.pop()
             {

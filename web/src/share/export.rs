@@ -7,14 +7,15 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
-use raft_sim_explain::export::{Excerpt, Until};
+use raft_sim_explain::export::{Excerpt, ExcerptReplay, ShortfallCheck, Until};
 use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, stops_in};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::parse_time;
 use raft_sim_scenario::text::Text;
-use raft_sim_traces as foreign_traces;
+use raft_sim_traces::TraceWriter;
 
 use super::raster_export::{GifMaker, PngMaker};
+use super::replay_view::{ExportWork, ReplayedExport};
 use super::{subject_view, text as texts};
 use crate::dom::copy_and_save::{CopyField, file_url, url_of};
 use crate::dom::fields::{Choice, Labelled};
@@ -33,6 +34,9 @@ pub const SLOWDOWN: u64 = 20;
 
 /// The most characters of an export in its field. A browser lays out all of them, however few it shows.
 const MAX_SHOWN: usize = 20_000;
+
+/// The most bytes of a picture whose preview appears at once. A browser draws an SVG in one task.
+const MAX_PREVIEWED: usize = 600_000;
 
 /// The kind of an export, with the function that renders it.
 enum Kind {
@@ -246,44 +250,81 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
     let present = page.read(Playback::goal_or_now);
     let to = to.map(|to| if to == present { page.read(Playback::until_present) } else { Until::Time(to) });
     let end = to.unwrap_or(Until::End);
-    let story_excerpt = || Some(Excerpt::of_story(&story, from, end, MAX_EVENTS)?.translated(translated));
-    let saved_text = |text| view! { <SavedText text words=format.label file=file.clone() /> }.into_any();
+    let of_story = || ExcerptReplay::of_story(&story, from, end, MAX_EVENTS);
 
-    // There is no excerpt if the run has too many events.
-    let result = match &format.kind {
-        Kind::Gif => story_excerpt().map(|excerpt| view! { <GifMaker excerpt file /> }.into_any()),
-        Kind::Picture(render) => story_excerpt().map(|excerpt| {
-            view! { <SavedPicture svg=render(&excerpt) link=Some(picture_link(page, excerpt.route())) file /> }
-                .into_any()
-        }),
-        Kind::Text(render) => story_excerpt().as_ref().map(render).map(saved_text),
-        Kind::Data(render) => {
+    let source = match &format.kind {
+        Kind::Picture(_) | Kind::Text(_) | Kind::Gif => Source::Excerpt(Box::new(of_story())),
+        Kind::Data(_) => {
             let until = to.unwrap_or(Until::LastStep);
-            let excerpt = Excerpt::for_programs(&story, from.unwrap_or_default(), until, MAX_EVENTS);
-            excerpt.as_ref().map(render).map(saved_text)
+            Source::Excerpt(Box::new(ExcerptReplay::for_programs(&story, from.unwrap_or_default(), until, MAX_EVENTS)))
         }
         Kind::Trace => {
-            let trace = foreign_traces::write(story.clone(), end.time(), end.states_within(MAX_EVENTS));
-            let warning = trace.warning();
-            let text = saved_text(trace.text);
-            Some(
+            Source::Trace(Box::new(TraceWriter::new(story.clone(), end.time(), end.states_within(MAX_EVENTS))))
+        }
+        Kind::Whole(_) => Source::Story(story.clone(), end),
+    };
+
+    let work: Box<dyn ExportWork> = Box::new(PendingExport { page, format, file, source });
+    let check = ShortfallCheck::new(story, end, MAX_EVENTS);
+    view! { <ReplayedExport work check /> }
+}
+
+/// An export whose run is being replayed.
+struct PendingExport {
+    page: Page,
+    format: &'static Format,
+    file: String,
+    source: Source,
+}
+
+/// The input of a format.
+enum Source {
+    Excerpt(Box<ExcerptReplay>),
+    Trace(Box<TraceWriter>),
+    Story(Arc<Scenario>, Until),
+}
+
+impl ExportWork for PendingExport {
+    fn step(&mut self) -> Option<Time> {
+        match &mut self.source {
+            Source::Excerpt(replay) => replay.step(),
+            Source::Trace(writer) => writer.step(),
+            Source::Story(..) => None,
+        }
+    }
+
+    fn finish(self: Box<Self>) -> Option<AnyView> {
+        let PendingExport { page, format, file, source } = *self;
+        let saved_text = |text| view! { <SavedText text words=format.label file=file.clone() /> }.into_any();
+
+        Some(match (source, &format.kind) {
+            (Source::Excerpt(replay), Kind::Gif) => {
+                let excerpt = replay.finish()?.translated(translated);
+                view! { <GifMaker excerpt file /> }.into_any()
+            }
+            (Source::Excerpt(replay), Kind::Picture(render)) => {
+                let excerpt = replay.finish()?.translated(translated);
+                let link = Some(picture_link(page, excerpt.route()));
+                view! { <SavedPicture svg=render(&excerpt) link file /> }.into_any()
+            }
+            (Source::Excerpt(replay), Kind::Text(render)) => {
+                saved_text(render(&replay.finish()?.translated(translated)))
+            }
+            (Source::Excerpt(replay), Kind::Data(render)) => saved_text(render(&replay.finish()?)),
+            (Source::Trace(writer), _) => {
+                let trace = writer.finish();
+                let warning = trace.warning();
+                let text = saved_text(trace.text);
                 view! {
                     <Shortfall warning />
                     {text}
                 }
-                .into_any(),
-            )
-        }
-        Kind::Whole(render) => Some(saved_text(render(&story, end, MAX_EVENTS))),
-    };
-    let Some(result) = result else { return view! { <TooLong /> }.into_any() };
-
-    let warning = export::shortfall(story.clone(), end, MAX_EVENTS);
-    view! {
-        <Shortfall warning />
-        {result}
+                .into_any()
+            }
+            (Source::Story(story, end), Kind::Whole(render)) => saved_text(render(&story, end, MAX_EVENTS)),
+            _ => unreachable!("`ExportResult` chooses the source for the kind"),
+        })
     }
-    .into_any()
 }
 
 /// The warning above an export that does not have the whole story.
@@ -329,14 +370,12 @@ fn SavedText(text: String, words: &'static str, file: String) -> impl IntoView {
 pub fn SavedPicture(svg: String, link: Option<String>, file: String) -> impl IntoView {
     let is_too_long = link.as_deref().is_some_and(link_base::is_too_long);
     let svg = link.map(|link| export::linked(&svg, if is_too_long { "" } else { &link })).unwrap_or(svg);
-    let url = url_of("image/svg+xml", &svg);
+    let url = file_url(&svg);
     let warning = is_too_long.then(|| Text::from(texts::NO_LINK_IN_PICTURE));
 
     view! {
         <Shortfall warning />
-        <div class="form-preview">
-            <img src=url.clone() alt=t(texts::PREVIEW) />
-        </div>
+        <PicturePreview svg=svg.clone() />
         <div class="with">
             <a class="button" href=url download=file.clone()>
                 {t(texts::SAVE_SVG)}
@@ -344,6 +383,32 @@ pub fn SavedPicture(svg: String, link: Option<String>, file: String) -> impl Int
             <PngMaker svg file />
         </div>
     }
+}
+
+/// The preview of a picture. A large one waits for a click.
+#[component]
+fn PicturePreview(svg: String) -> impl IntoView {
+    let is_shown = RwSignal::new(svg.len() <= MAX_PREVIEWED);
+    let preview = move || {
+        if !is_shown.get() {
+            return view! {
+                <div class="with">
+                    <button on:click=move |_| is_shown.set(true)>{t(texts::SHOW_PREVIEW)}</button>
+                </div>
+            }
+            .into_any();
+        }
+
+        // A strict policy for images allows only `data:` URLs.
+        let url = url_of("image/svg+xml", &svg);
+        view! {
+            <div class="form-preview">
+                <img src=url alt=t(texts::PREVIEW) />
+            </div>
+        }
+        .into_any()
+    };
+    view! { <Anew view=preview /> }
 }
 
 /// Returns the link inside a picture, for a route to the open run.

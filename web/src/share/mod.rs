@@ -23,6 +23,8 @@ pub(crate) mod preview_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod raster_export;
 #[cfg(target_arch = "wasm32")]
+mod replay_view;
+#[cfg(target_arch = "wasm32")]
 mod subject_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;

@@ -133,6 +133,8 @@ pub const TRACE: &str = "trace from the start, one change per line";
 pub const REPORT: &str = "report with pictures at each stop and mark, as a web page";
 /// The button that saves the export.
 pub const SAVE: &str = "Save as a file";
+/// The button that shows a picture whose drawing takes long.
+pub const SHOW_PREVIEW: &str = "Show the preview of this large picture";
 /// The note below the field of a long export.
 pub const ONLY_BEGINNING: &str = "The field shows only the beginning. A copy and the file have the whole text.";
 /// The warning below a link that no page opens.
@@ -194,4 +196,9 @@ pub fn stop(number: usize, caption: Text) -> Text {
 /// Returns a mark of the run, at which a figure can start.
 pub fn mark(name: &str, at: Time) -> Text {
     text!("{mark} ({moment})", mark = Text::verbatim(name), moment = moment(at))
+}
+
+/// Returns the progress of the replay for an export.
+pub fn replaying(reached: Time) -> Text {
+    text!("Replaying the run: {time} …", time = Text::verbatim(moment(reached)))
 }

@@ -6,6 +6,8 @@
 //! A story that is drawn on the whiteboard can begin with a hidden *set-up*, in which clients write *fillers*: the
 //! entries that the author has only drawn. The excerpt of a story leaves these requests out.
 
+mod replay;
+
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -14,7 +16,7 @@ use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{self, Route};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::run::Failure;
@@ -27,6 +29,8 @@ use super::messages::MessageLog;
 use super::pace::Pace;
 use crate::intervals::{Intervals, TermStart};
 use crate::storyboard::{Ending, Line, Move, Walk, hidden_steps};
+
+pub use replay::ExcerptReplay;
 
 /// The maximum number of stored records. The export names the number of the others.
 pub const MOST_RECORDS: usize = 100_000;
@@ -126,39 +130,18 @@ impl Excerpt {
     /// Runs a scenario and returns the part between two times; `None` for `to` means the last step. Returns `None` if
     /// the run exceeds the budget of events.
     pub fn of(scenario: Arc<Scenario>, from: Time, to: Option<Time>, budget: usize) -> Option<Excerpt> {
-        Excerpt::from_start(&scenario, from, to.map_or(Until::LastStep, Until::Time), budget)
+        ExcerptReplay::from_start(&scenario, from, to.map_or(Until::LastStep, Until::Time), budget).finish()
     }
 
     /// Returns a part of a run as programs read it: with its whole set-up, and with `S1` whatever its name is.
     pub fn for_programs(scenario: &Scenario, from: Time, until: Until, budget: usize) -> Option<Excerpt> {
-        Excerpt::from_start(&Arc::new(scenario.without_labels()), from, until, budget)
-    }
-
-    fn from_start(scenario: &Arc<Scenario>, from: Time, until: Until, budget: usize) -> Option<Excerpt> {
-        let walk = until.prepare(Walk::from_start(scenario), budget);
-        let mut excerpt = Excerpt::at(walk).play(from, until)?;
-
-        // The first move also returns the records of the world's creation. Without a move, a new world supplies them.
-        if excerpt.moves == 0 && from == Time::ZERO {
-            let mut trace = Trace::new();
-            World::new(scenario, &mut trace);
-            excerpt.records.extend(trace.drain());
-        }
-        Some(excerpt)
+        ExcerptReplay::for_programs(scenario, from, until, budget).finish()
     }
 
     /// Returns a part of a story as people read it: with its names, and without its hidden set-up. Without `from`, a
     /// drawn story starts at its first stop. Returns `None` if the run exceeds the budget of events.
     pub fn of_story(story: &Arc<Scenario>, from: Option<Time>, until: Until, budget: usize) -> Option<Excerpt> {
-        let mut walk = until.prepare(Walk::new(story), budget);
-        if from.is_none() && story.is_drawn() {
-            let skipped = moves_before_first_stop(walk.clone(), until);
-            walk.by_ref().take(skipped).for_each(drop);
-        }
-
-        let from = from.unwrap_or(walk.world().now());
-        let hides_set_up = has_set_up(story);
-        Excerpt { hides_set_up, ..Excerpt::at(walk) }.play(from, until)
+        ExcerptReplay::of_story(story, from, until, budget).finish()
     }
 
     /// Returns the part with a function that translates the texts of its exports.
@@ -207,33 +190,6 @@ impl Excerpt {
             messages: MessageLog::default(),
             translate: String::from,
             hides_set_up: false,
-        }
-    }
-
-    /// Fills an empty excerpt. Returns `None` if the budget of events runs out before `until`.
-    fn play(mut self, from: Time, until: Until) -> Option<Excerpt> {
-        self.skip_to(from, until);
-        self.start = self.end.clone();
-
-        while let Some(step) = self.advance(until) {
-            self.store(step);
-        }
-
-        let is_over_budget = self.end.ending() == Some(Ending::TooLong);
-        if is_over_budget && !until.is_reached(&self.end) {
-            return None;
-        }
-
-        self.set_time_range(from, until);
-        self.pace.finish(self.from..self.to, self.moves);
-        Some(self)
-    }
-
-    fn skip_to(&mut self, from: Time, until: Until) {
-        while self.end.next_due().is_some_and(|due| due < from) {
-            if self.advance(until).is_none() {
-                break;
-            }
         }
     }
 
