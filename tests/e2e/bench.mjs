@@ -1,12 +1,13 @@
 // Measures the page in Chromium and prints the figures beside what is promised; see docs/benchmarks.md. The part
 // `browsers` also measures Firefox and WebKit.
-// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [sandbox] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [why] [cards] [search] [rules] [logs]
+// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [--seed=N] [--only=VISITS] [start] [loads] [frames] [sandbox] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [why] [cards] [search] [rules] [logs] [actions]
 
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
+import { measureActions } from "./bench/actions.mjs";
 import { launch, open } from "./lib/browser.mjs";
 import { BROWSERS, launch as launchOne } from "./lib/drivers.mjs";
 import { bigTrace, logFile, openTraces, processor } from "./lib/logs.mjs";
@@ -115,7 +116,7 @@ const FIRST = { name: "first visit", text: null, stored: [] };
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
 const against = option("against");
-const PARTS = { start: firstVisit, loads, frames: frameCost, sandbox, browsers, tasks: longTasks, seeks, heap, writes, sliders, why, cards, search, rules, logs };
+const PARTS = { start: firstVisit, loads, frames: frameCost, sandbox, browsers, tasks: longTasks, seeks, heap, writes, sliders, why, cards, search, rules, logs, actions };
 if (against) Object.assign(PARTS, { frames: frameRatio, seeks: seekRatio });
 const seconds = Number(option("seconds", 10));
 const minutes = Number(option("minutes", 10));
@@ -160,6 +161,13 @@ async function played(page, length) {
   const events = await traced(page, () => new Promise((done) => setTimeout(done, length * 1_000)));
   await command(page, "pause");
   return events;
+}
+
+/** The longest task of each action. */
+async function actions() {
+  const other = against && (await servePage({ root: resolve(against) }));
+  await measureActions({ server, other, seed: Number(option("seed", 1)), only: option("only") });
+  if (other) await other.close();
 }
 
 /** The real time of a first visit, from the request of the page until it has drawn its servers. */
