@@ -28,6 +28,16 @@ fn a_run_that_does_not_open_is_listed_and_written_back_unchanged() {
 }
 
 #[test]
+fn a_reader_of_stories_checks_no_other_run_and_writes_it_back_unchanged() {
+    let story = r##"{"name": "b", "at": 3, "link": "#text=raft%201%0A&at=0ms&event=0", "id": "b", "draft": []}"##;
+    let text = stored(&[KNOWN, story, NEWER]);
+    let list = SavedRunList::read_stored_stories(&text).expect("a list");
+    assert_eq!(Vec::from_iter(list.runs.iter().map(|run| run.unread.is_some())), [true, false, true]);
+    assert_eq!(list.story("b"), Some(&read(&text).runs[1]));
+    assert_eq!(list.stored_text(), text);
+}
+
+#[test]
 fn unknown_fields_outlast_a_change() {
     let scenario = raft_sim_scenario::parse("raft 1\n").expect("a scenario").scenario;
     let link = raft_sim_engine::share_link::encode(&scenario, &Default::default());
