@@ -1,0 +1,130 @@
+// The texts of the library, a chapter and a search are hidden while the run differs. The user's own ones stay.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { pages } from "./lib/browser.mjs";
+import { button, command, openTab, showEvents } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
+import { says } from "./lib/viewer.mjs";
+import { keepStop } from "./lib/whiteboard.mjs";
+
+const openPage = pages({ before, after });
+
+const STILL = { stored: ["tools"], reducedMotion: "reduce" };
+const STORY = "#demo=double-vote&at=1s";
+const OF_LIBRARY = /S2 votes again, and S3 wins too/;
+
+const hashOf = (text) => `#text=${encodeURIComponent(text)}`;
+
+/** Waits until the event list of the first ten seconds has these words, or lacks them. */
+async function listed(page, words, isListed) {
+  await command(page, "seek", { t: 10_000_000 });
+  await showEvents(page);
+  const lines = () => page.locator("ol.story").innerText();
+  await poll(`${words} listed: ${isListed}`, lines, (text) => words.test(text) === isListed);
+}
+
+async function toggleOneVote(page) {
+  await openTab(page, "Rules");
+  await page.getByRole("switch", { name: "One vote per term" }).click();
+}
+
+async function reload(page) {
+  await page.locator("html:not([data-url-behind])").waitFor();
+  await page.reload();
+  await button(page, /^Share/).waitFor();
+}
+
+async function sharedLink(page) {
+  await button(page, /^Share/).click();
+  const link = await page.locator("#share-link").inputValue();
+  await page.keyboard.press("Escape");
+  return link;
+}
+
+test("the result of a search announces no violation with all rules on, even after a reload", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: hashOf("raft 1\nbug double-vote\n") });
+  await openTab(page, "Rules");
+  await button(page, "Search for a violation").click();
+  await button(page, "Open it").click({ timeout: 90_000 });
+  await listed(page, /Election Safety is violated/, true);
+
+  await reload(page);
+  await openTab(page, "Rules");
+  await button(page, "All rules on").click();
+  await listed(page, /is violated|expected violated/, false);
+  assert.doesNotMatch(await page.locator("body").innerText(), /Election Safety is violated/);
+
+  await reload(page);
+  await listed(page, /is violated|expected violated/, false);
+  await toggleOneVote(page);
+  await command(page, "seek", { t: 10_000_000 });
+  await page.locator(".says.by-author", { hasText: "Election Safety is violated" }).waitFor();
+});
+
+test("a story of the library loses its captions with its bug, also in a link, and the user's stop stays", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: STORY });
+  await command(page, "seek", { t: 5_000 });
+  await keepStop(page, "My own words.");
+  await listed(page, OF_LIBRARY, true);
+
+  await toggleOneVote(page);
+  await listed(page, OF_LIBRARY, false);
+  await listed(page, /My own words/, true);
+  await page.keyboard.press("Control+z");
+  await listed(page, OF_LIBRARY, true);
+  await toggleOneVote(page);
+
+  const link = new URL(await sharedLink(page));
+  const story = link.hash.split("&")[0];
+  for (const query of ["", "?embed=1"]) {
+    const reader = await openPage(t, { query, hash: `${story}&stop=1` });
+    await says(reader, "My own words.");
+  }
+
+  const friend = await openPage(t, { ...STILL, hash: `${story}&at=1s` });
+  await listed(friend, OF_LIBRARY, false);
+  await toggleOneVote(friend);
+  await listed(friend, OF_LIBRARY, true);
+});
+
+test("a typed seed hides the captions of the library, and the text stays as typed", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: STORY });
+  const field = page.getByRole("textbox", { name: "Text of this run" });
+  await openTab(page, "Text");
+  const original = await field.inputValue();
+
+  for (const typed of [original.replace("servers 3", "servers 3\nseed 2"), original]) {
+    await openTab(page, "Text");
+    await field.fill(typed);
+    await page.getByText("The run matches this text.").waitFor();
+    assert.equal(await field.inputValue(), typed);
+    await listed(page, OF_LIBRARY, typed === original);
+  }
+});
+
+test("the captions of a chapter leave the sandbox when a rule changes", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: "#lesson=one-vote&stop=2" });
+  await page.getByText("Experiment from here").first().click();
+  await command(page, "seek", { t: 10_000_000 });
+  await showEvents(page);
+  const captions = page.locator("ol.story .note");
+  await captions.first().waitFor();
+
+  await toggleOneVote(page);
+  await showEvents(page);
+  await poll("no caption", () => captions.count(), (count) => count === 0);
+});
+
+test("a story of the user keeps its captions with any rules", async (t) => {
+  const text = "raft 1\nservers 3\nat 0ms timeout S1\nat 100ms note My own words.\n";
+  const page = await openPage(t, { ...STILL, hash: `${hashOf(text)}&at=1s` });
+  await toggleOneVote(page);
+  await reload(page);
+  await listed(page, /My own words/, true);
+  await openTab(page, "Text");
+  const shown = await page.getByRole("textbox", { name: "Text of this run" }).inputValue();
+  assert.match(shown, /bug double-vote/);
+  assert.doesNotMatch(shown, /supplied/);
+});
