@@ -80,11 +80,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_sides_of_a_partition_do_not_say_which_is_a_majority() {
+    fn the_sides_of_a_partition_keep_their_released_words() {
         let question = StoryQuestion::draw(0).into_iter().find(|it| it.chapter == "returning-server");
         let drawn = draw(&question.expect("a question about pre-vote").walk(), 700.0);
-        let labels = drawn.labels();
-        assert!(labels.iter().any(|(label, _)| label.words == "S5"));
-        assert!(labels.iter().all(|(label, _)| !label.words.contains("majority")));
+        let sizes = drawn.labels().into_iter().filter(|(label, _)| label.name == "majority");
+        let words: Vec<_> = sizes.map(|(label, _)| label.words.as_str()).collect();
+        assert_eq!(words, ["4 of 5 · a majority", "1 of 5 · no majority"]);
     }
 }

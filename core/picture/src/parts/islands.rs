@@ -141,8 +141,8 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
         return;
     }
 
-    // A question at a partition is mostly about the side that can decide.
-    if moment.mechanisms.is_asked {
+    // A question at a partition is mostly about the side that can decide. None of the practice exam is.
+    if moment.mechanisms.is_asked && !sheet.view.is_exam {
         return;
     }
 
