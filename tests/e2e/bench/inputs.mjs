@@ -61,6 +61,10 @@ export class Inputs {
     return this.#header(`set load ${load}/s`, `at ${seconds}s stop End.`);
   }
 
+  idleRun(seconds) {
+    return this.#header(`at ${seconds}s stop End.`);
+  }
+
   /** Returns a run in which a server is down for a part of each second, during a write. */
   faultyRun(seconds) {
     const second = (n) => {

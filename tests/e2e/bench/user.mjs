@@ -64,7 +64,7 @@ class User {
     });
     this.page = page;
     this.#problems.push(problems);
-    if (await page.getByText("could not be opened").isVisible()) throw new Error(`${hash} does not open`);
+    if (await page.getByText("could not be opened").count()) throw new Error(`${hash} does not open`);
     await page.getByRole("progressbar").waitFor({ state: "detached" });
     await page.evaluate(becomeCalm, CALM_MILLIS);
     return page;

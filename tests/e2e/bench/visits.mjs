@@ -97,7 +97,7 @@ async function shareLoad(user, inputs, seconds) {
 }
 
 async function shareIdle(user, inputs, seconds) {
-  await share(user, inputs.steadyRun(seconds, 0));
+  await share(user, inputs.idleRun(seconds));
   await exportAs(user, "log with vector clocks for ShiViz", "space-time diagram, as SVG", "transcript as text");
 }
 
