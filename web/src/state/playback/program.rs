@@ -19,6 +19,7 @@ use raft_sim_scenario::Scenario;
 
 use super::Playback;
 use crate::state::quiz::{Halt, ProgramHalt};
+use crate::state::supplied_texts;
 
 /// The time that the program plays ahead of the user.
 pub const LOOKAHEAD: Time = Time::seconds(5);
@@ -83,7 +84,8 @@ impl Playback {
         let end = self.end();
         let first_new_record = self.record_count();
 
-        self.timeline.begin_anew(answered.with_labels_of(self.scenario()));
+        let answered = supplied_texts::after_change(self.scenario(), answered.with_labels_of(self.scenario()));
+        self.timeline.begin_anew(answered);
         self.jump_to_moment(moment);
         self.program.is_exhausted = self.gap_until(first_missing, usize::MAX).is_some();
         self.keep_end(end);

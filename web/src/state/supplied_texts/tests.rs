@@ -6,6 +6,7 @@ use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::run::Run;
 use raft_sim_explain::storyboard::stops_in;
+use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::{Action, Scenario, Who, format, parse};
 
 use crate::state::playback::Playback;
@@ -113,6 +114,22 @@ fn the_texts_of_a_search_leave_with_the_rule_that_it_blames() {
     let mut playback = reopened(&playback);
     playback.edit_rules(rules);
     assert_eq!(said(&mut playback), original);
+}
+
+#[test]
+fn the_texts_of_the_library_are_not_about_the_users_program() {
+    let original = story("leader-crash");
+    let for_program = Scenario { programs: Answers::none(), ..original.clone() };
+    let mut playback = Playback::new(original.clone());
+    playback.replace(for_program.clone());
+    assert!(stops_in(playback.scenario()).is_empty());
+
+    // A program returns the text that it has played, which has no labels.
+    playback.take_answers(for_program);
+    assert!(stops_in(playback.scenario()).is_empty());
+
+    playback.replace(Scenario { programs: Answers::default(), ..Scenario::clone(playback.scenario()) });
+    assert_eq!(**playback.scenario(), original);
 }
 
 #[test]
