@@ -33,6 +33,7 @@ test("an experiment replaces the ending of a drawn story, also after a reload, a
   await author.press("Experiment from here");
   await page.locator(".whiteboard").waitFor();
   await page.reload();
+  await page.getByText("a move here replaces the rest of the story").waitFor();
   await author.menu("S1", "Crash");
   await button(page, "Move 1: Crash: S1").waitFor();
   assert.match(await scenario(page), /stop One copy\.\nat 0ms crash S1\n$/);
@@ -64,6 +65,7 @@ test("an experiment replaces the ending of a library story that is played by han
 test("Edit a copy inserts a move before the later ones", async (t) => {
   const [page, author] = await open(t, `${COMMIT}&stop=1`);
   await author.press("Edit a copy");
+  await page.getByText("A move that you make here is inserted").waitFor();
   await author.menu("S3", "Crash");
   await button(page, "Move 1: Crash: S3").waitFor();
   assert.match(await scenario(page), /crash S3\nat 0ms heartbeat S1\n.*stop It is committed\.\n$/s);
@@ -71,12 +73,13 @@ test("Edit a copy inserts a move before the later ones", async (t) => {
 
 test("the author, the viewer and an embed have the same marks for nextIndex at each stop", async (t) => {
   const marks = async (page) => ({
-    labels: await page.locator(".picture .next-label").allTextContents(),
+    // A narrow picture abbreviates the name.
+    labels: (await page.locator(".picture .next-label").allTextContents()).map((it) => it.replace("Index", "")),
     arrowheads: await page.locator(".picture .log-row .next").count(),
   });
   const expected = [
     ["Seven logs.", { labels: [], arrowheads: 0 }],
-    ["Each nextIndex starts at 11.", { labels: Array(6).fill("nextIndex 11"), arrowheads: 0 }],
+    ["Each nextIndex starts at 11.", { labels: Array(6).fill("next 11"), arrowheads: 0 }],
   ];
 
   const [page, author] = await open(t, "#whiteboard");

@@ -165,7 +165,7 @@ fn PileChoices(selected: u64, messages: Vec<WaitingMessage>) -> impl IntoView {
 fn Advice() -> impl IntoView {
     let page = use_page();
     let is_drawable = move || page.is_embed && draft::is_drawable(page);
-    let inserts = move || !page.is_embed && session::read(page, |session| session.editor.can_insert());
+    let inserts = move || session::inserts_moves(page);
 
     // A heading and two paragraphs. Before a later stop, the user is reading the story.
     let advice = Memo::new(move |_| match neighbour(page, true) {

@@ -494,8 +494,14 @@ pub(super) fn edit_caption(page: Page, mut change: impl FnMut(&mut Editor)) {
     apply(page, EditKind::Caption, &mut change);
 }
 
-/// Makes a move at the present moment. The later steps replay after it if the editor can insert a move. Otherwise, in
-/// an embed, and in an experiment with a story, the move replaces them.
+/// Returns true if the later steps would replay after a move, and subscribes to this. In an embed and in an experiment
+/// with a story, they never do.
+pub(super) fn inserts_moves(page: Page) -> bool {
+    let is_what_if = page.is_embed || page.activity().sandbox().is_some_and(Sandbox::is_what_if);
+    !is_what_if && ask(page, Editor::can_insert)
+}
+
+/// Makes a move at the present moment, either before the later steps or in their place: see [`inserts_moves`].
 pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
     if !is_current(page) {
         return page.change(change);
@@ -508,9 +514,8 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
         return Err(text!("correct the start first"));
     }
 
-    let is_what_if = page.is_embed || untrack(|| page.activity()).sandbox().is_some_and(Sandbox::is_what_if);
     let keeps_later_steps =
-        !is_what_if && ask_untracked(page, |editor| editor.can_insert() && !editor.later_steps().is_empty());
+        untrack(|| inserts_moves(page)) && ask_untracked(page, |editor| !editor.later_steps().is_empty());
     if keeps_later_steps { insert_move(page, change) } else { replace_later_steps(page, change) }
 }
 
