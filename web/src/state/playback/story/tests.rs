@@ -79,13 +79,13 @@ fn a_second_request_for_a_stop_finishes_the_way_there() {
     let mut playback = told(find("leader-crash").expect("a story").text);
     rest(&mut playback);
 
-    for position in [4, END] {
+    for (position, stop) in [(4, 4), (END, 6)] {
         playback.turn(StoryCommand::PlayTo(3));
         playback.turn(StoryCommand::PlayTo(position));
         assert!(!bookmark(&playback).has_arrived, "the way to another stop is not skipped");
 
         playback.turn(StoryCommand::PlayTo(position));
-        assert_eq!((bookmark(&playback).position, bookmark(&playback).has_arrived), (position, true));
+        assert_eq!((bookmark(&playback).stop, bookmark(&playback).has_arrived), (stop, true));
     }
 }
 

@@ -10,6 +10,7 @@ use raft_sim_explore::Chance;
 use raft_sim_picture::description::in_words;
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, picture};
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, format, parse};
 
 use crate::drawing::history::last_line;
@@ -126,7 +127,10 @@ fn the_whiteboard_states_the_facts_of_the_viewer_at_each_stop_of_the_library() {
         for position in reader_at(&story, 0).positions().filter(|walk| walk.present_stop().is_some()) {
             let mut author = Playback { drive: Drive::ByHand, ..Playback::new(story.clone()) };
             author.show_position(position);
-            assert_eq!(in_words(&author.moment()), in_words(&position.moment()), "{}", shipped.name);
+            let mut read = position.moment();
+            read.messages.clear();
+            let [on_whiteboard, in_viewer] = [author.moment(), read].map(|it| Text::sentences(in_words(&it)));
+            assert_eq!(on_whiteboard.as_str(), in_viewer.as_str(), "{}", shipped.name);
             stops += 1;
         }
     }
