@@ -13,7 +13,7 @@ import { expectEntries, run, write } from "./lib/program.mjs";
 const openPage = pages({ before, after });
 
 const PROGRAM = changed(NO_EMPTY_ENTRY);
-const SLOW = 90_000;
+const SLOW = 40_000;
 
 const STORIES = {
   "a story of the library": "#demo=first-election&in=tools",

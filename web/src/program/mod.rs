@@ -64,10 +64,10 @@ pub fn for_program(scenario: &Scenario, setting: Setting) -> Scenario {
 /// Returns the reason why no program can play a scenario.
 pub fn refusal(scenario: &Scenario) -> Option<Text> {
     // The home page and the whiteboard write the `start` lines for the user, so the reason does not quote them.
-    match refused(&Scenario { starts: Vec::new(), ..scenario.clone() }) {
-        Some(refusal) => Some(Text::verbatim(refusal.reason)),
-        None => (!scenario.starts.is_empty()).then(|| text::HAS_LOGS.into()),
+    if !scenario.starts.is_empty() {
+        return Some(text::HAS_LOGS.into());
     }
+    refused(scenario).map(|refusal| Text::verbatim(refusal.reason))
 }
 
 impl Servers {

@@ -27,6 +27,10 @@ impl Playback {
             return Err(text!("the steps of the exercise come first, so let time run until they are over"));
         }
         let before = self.scenario().clone();
+        // A further step would replace the delayed one, like any step of the future.
+        if self.program.has_delayed_action && self.waits_here() {
+            return Err(text!("your program has not answered the previous action yet"));
+        }
         add(self).map_err(|refused| refused.text())?;
         self.hide_texts_about_old_future(&before);
         self.is_writing_exercise = false;
@@ -34,6 +38,7 @@ impl Playback {
         // The upcoming halts belong to the old run. The shown one stays while the user acts on it.
         self.halts.clear_upcoming();
         self.sync_history();
+        self.program.has_delayed_action = self.waits_here() && !self.run().is_over();
         Ok(())
     }
 

@@ -30,6 +30,8 @@ pub(super) struct ProgramWait {
     /// The answers that are missing later than the present moment.
     gap: Option<Gap>,
     retry: Option<Retry>,
+    /// True if the user's latest action has become a step, which cannot happen before the present event is complete.
+    pub has_delayed_action: bool,
     /// True if the program was asked, and its run went no further.
     is_exhausted: bool,
 }
@@ -80,6 +82,7 @@ impl Playback {
     pub fn take_answers(&mut self, answered: Scenario) {
         let first_missing = self.first_missing_answer();
         let retry = self.program.retry.take();
+        let has_delayed_action = self.program.has_delayed_action;
         let moment = Cursor::of(self.run());
         let end = self.end();
         let first_new_record = self.record_count();
@@ -95,6 +98,11 @@ impl Playback {
         }
         if self.is_seeking() {
             return;
+        }
+
+        if has_delayed_action {
+            self.timeline.finish_given(usize::MAX);
+            self.sync_history();
         }
 
         // The event that has waited is complete now, and can have ended with a halt.

@@ -207,6 +207,25 @@ fn the_election_after_a_crash_is_found() {
 }
 
 #[test]
+fn an_action_during_the_wait_happens_with_the_answers() {
+    let mut playback = live(&scenario(OWN_STORY));
+    seek(&mut playback, 2_000);
+    let leader = playback.world().leader().expect("a leader");
+    let follower = playback.world().ids().find(|id| *id != leader).expect("a follower");
+
+    playback.act(Action::Crash(Who::Server(leader))).expect("it runs");
+    playback.step(100);
+    assert!(playback.needs_program());
+    playback.cancel_retry();
+    playback.act(Action::Crash(Who::Server(follower))).expect("it runs");
+    assert!(playback.act(Action::Restart(Who::Server(leader))).is_err(), "it would replace the second crash");
+
+    let now = playback.now();
+    settle(&mut playback);
+    assert_eq!((playback.world().up().count(), playback.now()), (1, now));
+}
+
+#[test]
 fn a_search_in_vain_leaves_the_run_as_it_was() {
     for mut playback in [Playback::new(scenario(OWN_STORY)), live(&scenario(OWN_STORY))] {
         seek(&mut playback, 2_000);
