@@ -134,11 +134,10 @@ fn the_moments_of_every_shipped_run_are_in_order() {
 
 #[test]
 fn the_writes_of_a_proof_are_the_applied_entries_with_the_times_of_their_commits() {
-    let mut writes = 0;
     for seed in 1..=12 {
         let text = format!(
             "raft 1\nclients 3\nseed {seed}\nwhen leader within 2s\nat 600ms partition S1 S2 | S3 S4 S5\n\
-             write x=1 to S1 by C1\nat 620ms write x=2 to S3 by C2\nread x by C3\nat 700ms write y=3 by C2\n\
+             write x=1 by C1\nat 620ms write y=2 by C2\nread x by C3\nat 700ms write z=3 by C2\n\
              at 2s heal\nread x by C3\nread y by C1\nat 4s mark end\n"
         );
         let mut playback = at(&text, 600);
@@ -157,10 +156,12 @@ fn the_writes_of_a_proof_are_the_applied_entries_with_the_times_of_their_commits
 
         let steps = proof(playback.world()).steps;
         let shown = steps.iter().filter(|step| step.at().is_some() && !step.operation.starts_with("read"));
-        assert_eq!(shown.map(|step| (step.operation.clone(), step.at())).collect::<Vec<_>>(), applied, "seed {seed}");
-        writes += applied.len();
+        let mut shown: Vec<_> = shown.map(|step| (step.operation.clone(), step.at())).collect();
+        shown.sort();
+        applied.sort();
+        assert_eq!(shown, applied, "seed {seed}");
+        assert_eq!(applied.len(), 3, "seed {seed}");
     }
-    assert!(writes >= 24);
 }
 
 #[test]

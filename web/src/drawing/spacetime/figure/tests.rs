@@ -256,7 +256,7 @@ fn a_lost_chunk_of_a_snapshot_is_drawn_and_the_reply_to_a_chunk_out_of_place_is_
 #[test]
 fn a_snapshot_that_is_lost_again_and_again_is_drawn_once() {
     let text = "raft 1\nservers 3\nset latency 10ms\nset snapshot-every 2\nat 0ms timeout S1\nat 100ms crash S3\n\
-                write x=1\nat 200ms write x=2\nat 300ms write x=3\nat 1s note Lost.\n";
+                write x=1\nat 200ms write x=2\nat 300ms write x=3\nat 1s note Lost.\npoint messages none\n";
     let story = story(text);
     let board = Storyboard::of(&story);
     let is_snapshot = |trip: &Trip| trip.kind == raft_sim_scenario::MessageKind::Snapshot;
