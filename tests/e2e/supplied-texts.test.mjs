@@ -58,9 +58,10 @@ test("the result of a search announces no violation with all rules on, even afte
 
   await reload(page);
   await listed(page, /is violated|expected violated/, false);
+  const toStory = button(page, "Read from the start");
+  assert.equal(await toStory.count(), 0, "without captions, the run is no story");
   await toggleOneVote(page);
-  await command(page, "seek", { t: 10_000_000 });
-  await page.locator(".says.by-author", { hasText: "Election Safety is violated" }).waitFor();
+  await toStory.waitFor();
 });
 
 test("a story of the library loses its captions with its bug, also in a link, and the user's stop stays", async (t) => {
@@ -107,13 +108,14 @@ test("a typed seed hides the captions of the library, and the text stays as type
 test("the captions of a chapter leave the sandbox when a rule changes", async (t) => {
   const page = await openPage(t, { ...STILL, hash: "#lesson=one-vote&stop=2" });
   await page.getByText("Experiment from here").first().click();
-  await command(page, "seek", { t: 10_000_000 });
   await showEvents(page);
   const captions = page.locator("ol.story .note");
   await captions.first().waitFor();
 
-  await toggleOneVote(page);
+  await openTab(page, "Rules");
+  await button(page, "All rules on").click();
   await showEvents(page);
+  await page.locator("ol.story > li").first().waitFor();
   await poll("no caption", () => captions.count(), (count) => count === 0);
 });
 
