@@ -76,15 +76,12 @@ test("the field of a long export shows its beginning, and each copy and the file
   await button(page, "Copied").waitFor();
   assert.equal(await copied(), whole);
 
-  for (const [selection, expected] of [
-    ["Shift+ArrowRight", "{"],
-    ["ControlOrMeta+a", whole],
-  ]) {
-    await shown.evaluate((area) => area.setSelectionRange(0, 0));
-    await shown.press(selection);
-    await shown.press("ControlOrMeta+c");
-    assert.equal(await copied(), expected, selection);
-  }
+  await shown.evaluate((area) => area.setSelectionRange(0, 5));
+  await shown.press("ControlOrMeta+c");
+  assert.equal(await copied(), whole.slice(0, 5), "a part stays a part");
+  await shown.press("ControlOrMeta+a");
+  await shown.press("ControlOrMeta+c");
+  assert.equal(await copied(), whole);
 });
 
 test("a long export shows its progress and can be cancelled, and a cut trace says so", async (t) => {

@@ -71,7 +71,7 @@ class User {
   }
 
   async click(name, locator, result) {
-    const element = await locator.first().elementHandle();
+    const element = await inView(locator);
     await this.#measure(name, () => element.click({ force: true, timeout: 0 }), result);
   }
 
@@ -85,7 +85,7 @@ class User {
   }
 
   async choose(name, locator, label, result) {
-    const list = await locator.elementHandle();
+    const list = await inView(locator);
     await this.#measure(name, () => list.selectOption({ label }, { timeout: 0 }), result);
   }
 
@@ -152,6 +152,13 @@ class User {
       await sleep(500);
     }
   }
+}
+
+/** Returns an element after scrolling to it, so that the browser also paints the result below it. */
+async function inView(locator) {
+  const element = await locator.first().elementHandle();
+  await element.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  return element;
 }
 
 /** Runs in the page. */
