@@ -202,7 +202,8 @@ pub(super) fn show_editor(page: Page, host: &Element, code: Option<String>) {
         } else {
             is_open = true;
             state(page).editor.set_if_new(Editor::Ready);
-            forget(page);
+            // After a reload, the program plays before its editor opens.
+            if page.read(|playback| playback.has_live_program) { say(page, texts::PLAYS) } else { forget(page) }
         }
     });
     let on_error = Closure::once_into_js(move |message: JsValue| show_load_error(page, &message));
