@@ -11,6 +11,7 @@ use raft_sim_scenario::{ParseError, Parsed, Scenario};
 
 use super::merge::{added_steps, completed_by, describes, merged};
 use crate::state::scenarios;
+use crate::state::supplied_texts::is_other_story;
 
 /// The number of events that are played to find warnings. The page waits for them after each edit.
 const MAX_EVENTS_FOR_WARNINGS: u64 = 50_000;
@@ -128,9 +129,7 @@ impl Draft {
         }
 
         // A run with its own source, or with another title and other steps, does not inherit the old comments.
-        let [old, new] = [&old_run, new_run].map(|run| run.without_labels());
-        let is_other_story = old.title != new.title && (old.steps != new.steps || old.servers != new.servers);
-        let is_unrelated = is_other_story || source.is_some_and(|text| describes(text, new_run));
+        let is_unrelated = is_other_story(&old_run, new_run) || source.is_some_and(|text| describes(text, new_run));
         let earlier = self.earlier.iter().rfind(|(run, _)| run.steps == new_run.steps).map(|(_, text)| text.as_str());
         let text = if is_unrelated { text_of(new_run, source) } else { merged(&self.text, new_run, earlier) };
 

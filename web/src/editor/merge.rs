@@ -3,6 +3,8 @@
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::{Class, Scenario, format, read, tokens};
 
+use crate::state::supplied_texts::is_other_story;
+
 /// Returns true if a text means this run. Its line `supplied` does not count.
 pub(super) fn describes(text: &str, run: &Scenario) -> bool {
     let Ok(parsed) = read(text) else { return false };
@@ -14,7 +16,8 @@ pub(super) fn describes(text: &str, run: &Scenario) -> bool {
 /// Gives a typed scenario the facts of the run that its text lacks: no text can express `Scenario::programs`, and the
 /// page does not write the line `supplied` while the user types.
 pub(super) fn completed_by(run: &Scenario, typed: Scenario) -> Scenario {
-    Scenario { programs: run.programs.clone(), ..typed }.with_supplied(&run.labels.supplied)
+    let typed = Scenario { programs: run.programs.clone(), ..typed };
+    if is_other_story(run, &typed) { typed } else { typed.with_supplied(&run.labels.supplied) }
 }
 
 /// Returns a text for `new`. It keeps the header of `typed` apart from the statements that differ, and its steps up to

@@ -295,3 +295,22 @@ fn typing_another_seed_hides_the_texts_of_the_library_and_leaves_the_text_as_typ
         assert_eq!(playback.scenario().actions().any(Action::makes_stop), !hides);
     }
 }
+
+#[test]
+fn a_pasted_scenario_keeps_an_expectation_that_the_story_before_it_has_too() {
+    let story = read(scenarios::find("first-election").expect("a story").text).scenario;
+    let own = "raft 1\ntitle Mine\nservers 3\nat 0ms expect one leader\n";
+
+    // With another seed, the run has the line `supplied`.
+    for seed in [story.seed, story.seed + 1] {
+        let mut playback = Playback::new(story.clone());
+        playback.replace(Scenario { seed, ..story.clone() });
+        let mut draft = Draft::of(playback.scenario(), None);
+
+        draft.write(own.into());
+        playback.replace(draft.pending_scenario().expect("an edit").clone());
+        playback.seek(Time::seconds(1));
+        assert_eq!(**playback.scenario(), read(own).scenario);
+        assert_eq!(playback.run().failures().len(), 1);
+    }
+}

@@ -23,7 +23,17 @@ pub fn after_change(before: &Scenario, changed: Scenario) -> Scenario {
     without_needless_list(changed.with_supplied(&of(before)))
 }
 
-/// Does the same for a run that has only got another stop.
+/// Returns true if a run replaces another one, and is no version of it. A line such as `expect safe` can be in both,
+/// and then says nothing about its origin.
+pub fn is_other_story(old: &Scenario, new: &Scenario) -> bool {
+    let has_same_steps = || {
+        let [old, new] = [old, new].map(Scenario::without_labels);
+        old.steps.len() == new.steps.len() && old.common_steps(&new) == old.steps.len()
+    };
+    old.title != new.title && (old.servers != new.servers || !has_same_steps())
+}
+
+/// Like [`after_change`], for a run that has only got another stop.
 pub fn after_new_stop(before: &Scenario, annotated: Scenario) -> Scenario {
     let before = before.clone().with_supplied(&of(before));
     if before.labels.supplied.is_empty() {

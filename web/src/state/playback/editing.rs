@@ -59,7 +59,8 @@ impl Playback {
     /// Replaces the run and goes to the same time. If only texts differ, the moment and the end stay. A run
     /// that plays goes on.
     pub fn replace(&mut self, scenario: Scenario) {
-        let scenario = supplied_texts::after_change(self.scenario(), scenario);
+        let is_version = !supplied_texts::is_other_story(self.scenario(), &scenario);
+        let scenario = if is_version { supplied_texts::after_change(self.scenario(), scenario) } else { scenario };
         if is_reworded(self.scenario(), &scenario) {
             let was_playing = self.is_playing();
             self.show_version(scenario, self.cursor());
