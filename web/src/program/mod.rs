@@ -9,9 +9,12 @@ pub mod script;
 mod stored;
 pub mod text;
 
+use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 use raft_sim_suite::{refused, stages};
+
+use crate::state::supplied_texts;
 
 /// The name of each stage, and the part of Raft that it tests. This copy keeps their scenarios out of the download.
 pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
@@ -49,15 +52,25 @@ pub struct Setting {
     pub is_shipped: bool,
 }
 
-/// Returns the scenario that a program gets. The expectations of the library test the Raft of the page: they name its
-/// commit indexes and its empty entries, so a correct program could not meet them.
+/// Returns the scenario that a program gets. The expectations of the library and of a search test the Raft of the page:
+/// they name its commit indexes, its empty entries or a violation, so a correct program could not meet them.
 pub fn for_program(scenario: &Scenario, setting: Setting) -> Scenario {
-    let mut scenario = scenario.clone();
-    if setting.is_shipped && !scenario.programs.are_needed() {
-        for step in &mut scenario.steps {
-            step.actions.retain(|action| !matches!(action.revealed(), Action::Expect { .. }));
-        }
+    if scenario.programs.are_needed() {
+        return scenario.clone();
     }
+
+    // The run of a program hides all supplied texts.
+    let played = Scenario { programs: Answers::none(), ..scenario.clone() };
+    let mut steps = supplied_texts::after_change(scenario, played).steps;
+    let is_skipped = |action: &Action| {
+        matches!(action.revealed(), Action::Expect { .. }) && (setting.is_shipped || action.is_hidden())
+    };
+    for step in &mut steps {
+        step.actions.retain(|action| !is_skipped(action));
+    }
+
+    let mut scenario = Scenario { steps, ..scenario.clone() };
+    scenario.hide_outdated_texts();
     scenario
 }
 
@@ -153,10 +166,27 @@ mod tests {
         for (line, has_programs, setting, servers) in cases {
             let mut scenario = raft_sim_scenario::parse(&format!("raft 1\n{line}\n")).expect("a scenario").scenario;
             if has_programs {
-                scenario.programs = raft_sim_scenario::programs::answers::Answers::none();
+                scenario.programs = Answers::none();
             }
             assert_eq!(Servers::of(&scenario, setting), servers, "{line}, {has_programs}, {setting:?}");
         }
+    }
+
+    #[test]
+    fn the_program_gets_only_the_expectations_of_the_user() {
+        let read = |text: &str| raft_sim_scenario::parse(text).expect("a scenario").scenario;
+        let expectations = |scenario: &Scenario| {
+            let setting = Setting { is_played: false, is_recording: false, is_explained: false, is_shipped: false };
+            raft_sim_scenario::format(&for_program(scenario, setting)).matches("expect ").count()
+        };
+
+        let own = read("raft 1\nat 0ms expect safe\nat 1s expect violated election-safety\n");
+        assert_eq!(expectations(&own), 2);
+        let with_result_of_search = own.supplied_from(1);
+        assert_eq!(expectations(&with_result_of_search), 1);
+
+        // A link to a changed story does not name the library.
+        assert_eq!(expectations(&read(raft_library::scenarios::find("first-election").expect("a story").text)), 0);
     }
 
     #[test]
