@@ -5,9 +5,9 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { NO_EMPTY_ENTRY, changed } from "./lib/mistakes.mjs";
+import { NO_EMPTY_ENTRY, RAFT, changed } from "./lib/mistakes.mjs";
 import { settled } from "./lib/place.mjs";
-import { button, leader, pause, state, until } from "./lib/play.mjs";
+import { button, leader, openLink, pause, state, until } from "./lib/play.mjs";
 import { expectEntries, run, write } from "./lib/program.mjs";
 
 const openPage = pages({ before, after });
@@ -100,4 +100,24 @@ test("the first run after the home page quotes no line that the user never wrote
   await write(page, PROGRAM);
   await run(page);
   assert.equal(await page.getByText(/cannot play|no meaning/).count(), 0);
+});
+
+test("another branch and Back show the program as it is now", { timeout: 200_000 }, async (t) => {
+  const page = await openWithProgram(t, "#tools");
+  await button(page, "Step back").click();
+  await button(page, /^Crash leader/).click();
+  await write(page, RAFT);
+  await page.getByText("Your program has changed.").first().waitFor({ timeout: SLOW });
+
+  await button(page, /branch/i).click();
+  await button(page, /^without/).click();
+  await expectEntries(page, 1, "the changed program in the other branch");
+
+  await settled(page);
+  await openLink(page, STORIES["a story of the library"]);
+  await button(page, /^Library.*First election/).waitFor();
+  await write(page, PROGRAM);
+  await page.goBack();
+  await page.getByText("The servers run your program.").waitFor({ timeout: SLOW });
+  await expectEntries(page, 0, "the first program after Back");
 });

@@ -77,17 +77,14 @@ pub struct LeftRun {
     pub run: Arc<Scenario>,
     branch_name: String,
     branches: Vec<Branch>,
-    has_live_program: bool,
     is_recording: bool,
 }
 
 impl LeftRun {
-    /// Adds these parts to the reopened run.
+    /// Adds these parts to the reopened run. The user's program can have changed since, so it is not live yet:
+    /// `own_program::follow` lets it play the run anew.
     pub fn restore(&self, page: Page) {
-        page.update(|model| {
-            model.playback.has_live_program = self.has_live_program;
-            model.playback.is_recording = self.is_recording;
-        });
+        page.update(|model| model.playback.is_recording = self.is_recording);
         page.restore_branches(&self.branch_name, self.branches.iter().cloned());
     }
 }
@@ -372,7 +369,6 @@ fn keep_run(page: Page) {
         run: playback.scenario().clone(),
         branch_name: playback.name().into(),
         branches: playback.branches().into(),
-        has_live_program: playback.has_live_program,
         is_recording: playback.is_recording,
     });
 

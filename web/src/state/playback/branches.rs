@@ -16,6 +16,9 @@ impl Playback {
     /// Switches to another branch, and goes to the time at which it separates. The current branch is kept. Returns false
     /// if there is no such branch.
     pub fn take_branch(&mut self, index: usize) -> bool {
+        let Some(branch) = self.drop_branch(index) else { return false };
+        self.put_branch(index, Branch { scenario: self.with_present_answers(&branch.scenario).into(), ..branch });
+
         let Some((end, fork)) = self.timeline.switch(index) else { return false };
         self.stand_still();
         self.seek(fork);

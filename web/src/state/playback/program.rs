@@ -130,6 +130,15 @@ impl Playback {
         self.program.retry = None;
     }
 
+    /// Returns another version of the run with the answers of the present one. Its own can come from a program that
+    /// the user has changed since. The program is asked for those that are missing.
+    pub(super) fn with_present_answers(&self, version: &Scenario) -> Scenario {
+        let present = &self.scenario().programs;
+        let is_of_program = self.has_live_program && version.programs == *present;
+        let programs = if is_of_program { present } else { &version.programs };
+        Scenario { programs: programs.clone(), ..version.clone() }
+    }
+
     /// Returns true if the present event is unfinished, and the program will finish it.
     pub(super) fn waits_here(&self) -> bool {
         self.check_answered(self.run()).is_err()

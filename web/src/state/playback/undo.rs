@@ -107,7 +107,7 @@ impl Checkpoint {
         self.restore_branches(playback);
 
         let seek = Seek::Return(self.cursor, OnReturn::Show(self.halt));
-        playback.return_to(Scenario::clone(&self.run), seek, self.end);
+        playback.return_to(playback.with_present_answers(&self.run), seek, self.end);
     }
 
     /// Returns to the branches of the checkpoint. Naming is no step of the history, so each branch that still exists

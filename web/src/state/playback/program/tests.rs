@@ -197,6 +197,44 @@ fn each_move_waits_for_the_program() {
     }
 }
 
+/// An earlier version of the user's program, which never begins an election.
+struct Idle;
+
+impl Programs for Idle {
+    fn step(&mut self, _: ServerId, _: &Input, _: InputContext) -> Reply {
+        let report = Report { role: Some(RoleName::Follower), term: Some(Term(0)), ..Report::default() };
+        let timer = Effect::SetTimer { timer: "timer".into(), after: Time::millis(150)..Time::millis(300) };
+        Ok(Answer { effects: vec![timer], report, ..Answer::default() })
+    }
+
+    fn stop(&mut self, _: ServerId) {}
+}
+
+#[test]
+fn a_branch_and_undo_show_the_present_program() {
+    let ways_back: [Move; 2] =
+        [|playback| assert!(playback.take_branch(0)), |playback| undo::travel(playback, Travel::Undo, None)];
+    let story = scenario("raft 1\nservers 3\n");
+
+    for go_back in ways_back {
+        let mut playback = Playback::new(play_on(&story, &mut Until(LOOKAHEAD), &mut Idle).scenario);
+        playback.has_live_program = true;
+        playback.seek(Time::millis(100));
+        playback.copy_to_branch();
+        let before = Checkpoint::of(&playback);
+        playback.undo.remember(before);
+
+        playback.replace(answered(&Scenario { seed: story.seed + 1, ..story.clone() }, LOOKAHEAD));
+        go_back(&mut playback);
+        seek(&mut playback, 1_000);
+
+        let mut expected = live(&story);
+        seek(&mut expected, 1_000);
+        assert!(playback.world().leader().is_some());
+        assert_eq!(playback.world().digest(), expected.world().digest());
+    }
+}
+
 #[test]
 fn the_election_after_a_crash_is_found() {
     let mut playback = after_crash(&scenario(OWN_STORY));
