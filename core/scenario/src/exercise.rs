@@ -142,10 +142,11 @@ impl Scenario {
 }
 
 impl Step {
-    /// Returns the step with empty texts. Solutions of an exercise stay valid when its texts change.
+    /// Returns the step with empty texts. Solutions of an exercise stay valid when its texts change, and when their own
+    /// actions hide one of them.
     #[must_use]
     pub fn without_texts(&self) -> Step {
-        let mut step = self.clone();
+        let mut step = self.revealed();
         step.set_pointer(None);
         step.actions
             .retain(|action| !matches!(action, Action::Because(_) | Action::PointMessages(_) | Action::NewStop));

@@ -46,6 +46,21 @@ fn a_solution_is_the_exercise_with_steps_after_its_own() {
 }
 
 #[test]
+fn a_solution_can_hide_the_supplied_texts_about_the_future() {
+    for text in ["expect S1 is leader within 1s", "ask \"Who leads next?\" S1 (S2 S3)\nbecause S1 is cut off."] {
+        let task = parse(&format!("{EXERCISE}{text}\n")).expect("an exercise").scenario.supplied_from(0);
+        let solution = format!("{}after 0ms isolate S1\n", raft_sim_scenario::format(&task));
+        let solution = parse(&solution).expect("a scenario").scenario.into_attempt_at(&task);
+        assert!(solution.actions().any(Action::is_hidden), "{text}");
+
+        let on_page = Verdict::of_attempt(&solution).expect("a goal");
+        assert!(on_page.is_solved(), "{text}: {on_page}");
+        let exercise = Exercise::new(task).expect("a goal");
+        assert_eq!(exercise.grade(&encode(&solution, &View::default())).verdict, on_page, "{text}");
+    }
+}
+
+#[test]
 fn labels_are_free() {
     let exercise = Exercise::new(parse(EXERCISE).expect("an exercise").scenario).expect("a goal");
     let text = EXERCISE.replace("seed 3", "seed 3\ndrawn\nname S1 Ada") + "after 0ms isolate S1\n";
