@@ -280,7 +280,8 @@ impl Author {
             .iter()
             .filter_map(SavedBranch::branch)
             .map(|it| (Scenario::clone(&it.scenario), it.end));
-        assert!(branches.eq(self.playback.branches().iter().map(|it| (it.scenario.without_labels(), it.end))));
+        let unlabelled = Scenario::default();
+        assert!(branches.eq(self.playback.branches().iter().map(|it| (it.scenario.relabelled(&unlabelled), it.end))));
 
         let editor = Editor::reopen(&list.runs[1].story().expect("a story"), String::from).expect("a readable story");
         let mut opened = Playback::new(editor.story().clone());

@@ -6,6 +6,7 @@ use raft_core::Time;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{MAX_LINK, Source, View};
 use raft_sim_engine::timeline::{Branch, MOST_NAMED_BRANCHES, MOST_UNNAMED_BRANCHES};
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::value::Value;
@@ -26,7 +27,8 @@ pub struct SavedBranch {
     pub name: String,
     /// The time of the first difference, in microseconds.
     pub from: u64,
-    /// Its link, at the latest time that was shown. The names and the look are in the link of its run.
+    /// Its link, at the latest time that was shown. The names and the look are in the link of its run, but each
+    /// branch has its own line `supplied`.
     pub link: String,
     /// Its fields that this version does not know, as JSON.
     pub other_fields: String,
@@ -39,7 +41,7 @@ impl SavedBranch {
         SavedBranch {
             name: clean(&branch.name),
             from: branch.from.0,
-            link: share_link::encode(&branch.scenario.without_labels(), &view),
+            link: share_link::encode(&branch.scenario.relabelled(&Scenario::default()), &view),
             other_fields: String::new(),
         }
     }
@@ -134,12 +136,22 @@ mod tests {
     }
 
     #[test]
-    fn a_saved_branch_has_no_labels_which_an_older_tab_would_refuse() {
+    fn a_saved_branch_has_no_names_or_pointers_which_an_older_tab_would_refuse() {
         let link = |text: &str| {
             let scenario = Arc::new(scenario::parse(text).expect("a scenario").scenario);
             SavedBranch::of(&Branch { scenario, ..branch("", 0) }).link
         };
         assert_eq!(link("raft 1\nname S1 Ann\nat 1s stop Look.\npoint S1"), link("raft 1\nat 1s stop Look."));
+    }
+
+    #[test]
+    fn the_hidden_texts_of_a_saved_branch_stay_hidden() {
+        let story = scenario::parse("raft 1\nat 1s note S1 leads.\nexpect S1 is leader").expect("a scenario").scenario;
+        let changed = Scenario { seed: 7, ..story.clone() }.with_supplied(&story.fingerprints(0));
+        let saved = SavedBranch::of(&Branch { scenario: Arc::new(changed), ..branch("", 0) });
+
+        let back = saved.branch().expect("a branch").scenario;
+        assert_eq!(Vec::from_iter(back.actions().map(scenario::Action::is_hidden)), [true, true]);
     }
 
     #[test]
