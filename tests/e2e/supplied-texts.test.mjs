@@ -1,6 +1,7 @@
 // The texts of the library, a chapter and a search are hidden while the run differs. The user's own ones stay.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
@@ -103,6 +104,26 @@ test("a typed seed hides the captions of the library, and the text stays as type
     assert.equal(await field.inputValue(), typed);
     await listed(page, OF_LIBRARY, typed === original);
   }
+});
+
+test("the file and the link of the Text tab hide the captions that a typed seed has hidden", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: STORY });
+  const field = page.getByRole("textbox", { name: "Text of this run" });
+  await openTab(page, "Text");
+  await field.fill((await field.inputValue()).replace("servers 3", "servers 3\nseed 2 # my seed"));
+  await listed(page, OF_LIBRARY, false);
+
+  await openTab(page, "Text");
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download .raft").click()]);
+  const text = await readFile(await file.path(), "utf8");
+  assert.match(text, /# my seed/);
+  assert.match(text, /^supplied /m);
+
+  await page.locator(".editor-bar [aria-expanded]").click();
+  const link = await poll("a link", () => page.locator("#editor-link").inputValue(), Boolean);
+  const friend = await openPage(t, { ...STILL, hash: new URL(link).hash });
+  await listed(friend, /S3/, true);
+  await listed(friend, OF_LIBRARY, false);
 });
 
 test("the captions of a chapter leave the sandbox when a rule changes", async (t) => {

@@ -10,7 +10,7 @@ use raft_sim_scenario::{MAX_BYTES, ParseError};
 use super::offsets::line_offset;
 use super::text as texts;
 use super::view::Editor;
-use super::{correction, field, formatted, fragment_with_comments, has_comments};
+use super::{correction, field, formatted, fragment_with_comments, has_comments, with_supplied_line};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::dom::copy_and_save::{copy, save_file};
@@ -33,9 +33,11 @@ const MAX_ERRORS: usize = 4;
 #[component]
 pub fn EditorBar(editor: Editor) -> impl IntoView {
     let Editor { field, shows_link, message, .. } = editor;
+    let page = use_page();
     let has_errors = move || editor.has_errors();
+    let shared_text = move || with_supplied_line(&field.text(), &page.scenario());
 
-    let link = use_page().embed_options.links.then(|| {
+    let link = page.embed_options.links.then(|| {
         let toggle = move |_| {
             let is_opened = !shows_link.get_untracked() && editor.keep_typed_captions();
             shows_link.set(is_opened);
@@ -54,12 +56,12 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
     let go_to_line = move |_| editor.seek_line(field.cursor_line());
     let copy_text = move |_| {
         if editor.keep_typed_captions() {
-            copy(field::ID, field.text(), message);
+            copy(field::ID, shared_text(), message);
         }
     };
     let download_text = move |_| {
         if editor.keep_typed_captions() {
-            download(&field.text());
+            download(&shared_text());
         }
     };
     let copy_label = move || t(if message.get() == texts::COPIED { texts::COPIED } else { texts::COPY });
@@ -255,7 +257,7 @@ pub fn TextLinkCard(editor: Editor) -> impl IntoView {
             return (String::new(), previous.map_or("", |(_, note)| note));
         }
 
-        let text = editor.field.text();
+        let text = with_supplied_line(&editor.field.text(), &page.scenario());
         match fragment_with_comments(&text, &page.read(Playback::link_view)) {
             Some(fragment) => (link_base::get() + &fragment, texts::LINK_WITH),
             None if has_comments(&text) => (page.link(), texts::LINK_TOO_LONG),

@@ -20,6 +20,13 @@ pub(super) fn completed_by(run: &Scenario, typed: Scenario) -> Scenario {
     if is_other_story(run, &typed) { typed } else { typed.with_supplied(&run.labels.supplied) }
 }
 
+/// Returns a typed text as it leaves the page. Its reader needs the run's line `supplied` to hide the same texts.
+pub fn with_supplied_line(typed: &str, run: &Scenario) -> String {
+    let Ok(parsed) = read(typed) else { return typed.to_owned() };
+    let completed = completed_by(run, parsed.scenario.clone());
+    if completed.labels == parsed.scenario.labels { typed.to_owned() } else { merged(typed, &completed, None) }
+}
+
 /// Returns a text for `new`. It keeps the header of `typed` apart from the statements that differ, and its steps up to
 /// the first one that differs. The other steps come from `earlier`, a text with the steps of `new`, if there is one.
 pub(super) fn merged(typed: &str, new: &Scenario, earlier: Option<&str>) -> String {

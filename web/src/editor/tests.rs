@@ -314,3 +314,19 @@ fn a_pasted_scenario_keeps_an_expectation_that_the_story_before_it_has_too() {
         assert_eq!(playback.run().failures().len(), 1);
     }
 }
+
+#[test]
+fn a_typed_text_leaves_the_page_with_its_comments_and_hides_what_the_run_hides() {
+    let original = crate::state::scenarios::find("double-vote").expect("a story").text;
+    let mut playback = Playback::new(read(original).scenario);
+    assert_eq!(super::with_supplied_line(original, playback.scenario()), original);
+
+    let typed = original.replace("servers 3", "servers 3\nseed 2 # my seed");
+    playback.replace(read(&typed).scenario);
+    let shared = super::with_supplied_line(&typed, playback.scenario());
+
+    assert!(!read(&shared).scenario.actions().any(Action::makes_stop), "{shared}");
+    assert_eq!(read(&shared).scenario, **playback.scenario());
+    assert!(shared.lines().filter(|line| !line.starts_with("supplied ")).eq(typed.lines()), "{shared}");
+    assert_eq!(super::with_supplied_line(&shared, playback.scenario()), shared);
+}
