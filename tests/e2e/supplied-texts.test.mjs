@@ -137,7 +137,7 @@ test("the captions of a chapter leave the sandbox when a rule changes", async (t
   await button(page, "All rules on").click();
   await showEvents(page);
   await page.locator("ol.story > li").first().waitFor();
-  await poll("no caption", () => captions.count(), (count) => count === 0);
+  await captions.first().waitFor({ state: "detached" });
 });
 
 test("a story of the user keeps its captions with any rules", async (t) => {
