@@ -10,6 +10,7 @@ import { axe, pages } from "./lib/browser.mjs";
 import { makeMoves } from "./lib/game.mjs";
 import { button, command, openLink, raftlab, state } from "./lib/play.mjs";
 import { BEST_SOLUTIONS, bestMoves } from "./lib/shipped.mjs";
+import { tapOnce } from "./lib/tap.mjs";
 
 const openPage = pages({ before, after });
 
@@ -77,7 +78,7 @@ test("a finger wins three levels on a phone, no control covers a server, and no 
     await control.waitFor();
     assert.deepEqual(await page.locator(".pile").evaluateAll(cutPiles), []);
     assert.equal(await page.evaluate(covered), 0);
-    await control.tap();
+    await tapOnce(control);
   };
   for (const [number, name] of [[5, "echo"], [12, "second-copy"], [15, "figure-8"]]) {
     await openLink(page, `#level=${name}`);

@@ -10,6 +10,7 @@ import { makeMoves } from "./lib/game.mjs";
 import { button, command, openLink, state, until } from "./lib/play.mjs";
 import { DRAFT, serveHost } from "./lib/server.mjs";
 import { course, lessons } from "./lib/shipped.mjs";
+import { tapOnce } from "./lib/tap.mjs";
 
 const openPage = pages({ before, after });
 
@@ -98,7 +99,7 @@ async function byKeyboard(control) {
   await page.keyboard.press("Enter");
 }
 
-for (const [way, query, use] of sample([["in Chinese by touch", "?lang=zh-Hans", (control) => control.tap()], ["in English by keyboard", "", byKeyboard]], 2)) {
+for (const [way, query, use] of sample([["in Chinese by touch", "?lang=zh-Hans", tapOnce], ["in English by keyboard", "", byKeyboard]], 2)) {
   test(`a phone shows each stop and all that it names without scrolling, and the rules collect, ${way}`, LONG, async (t) => {
     const chunks = [];
     const prepare = (page) => page.on("request", (request) => chunks.push(...(/(?<=split_)\w+(?=\.wasm$)/.exec(request.url()) ?? [])));

@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 
+import { tapOnce } from "./tap.mjs";
+
 const MOST_TABS = 120;
 
 export class Author {
@@ -39,7 +41,7 @@ export class Author {
 
   async #use(element, key) {
     this.presses += 1;
-    if (this.hand !== "keyboard") return this.hand === "touch" ? element.tap() : element.click();
+    if (this.hand !== "keyboard") return this.hand === "touch" ? tapOnce(element) : element.click();
     await this.#tabTo(element);
     if (key) await this.page.keyboard.press(key);
   }
