@@ -140,6 +140,8 @@ impl Exercise {
 
         let mut scenario = scenario.with_implied_demands();
         scenario.steps.truncate(scenario.given_steps());
+        // The steps that are gone may have hidden a question about the future.
+        scenario.hide_outdated_texts();
         let setup = required_header(&scenario, &scenario.rules_to_write);
         Some(Exercise { scenario, setup })
     }

@@ -55,6 +55,9 @@ fn a_solution_can_hide_the_supplied_texts_about_the_future() {
 
         let on_page = Verdict::of_attempt(&solution).expect("a goal");
         assert!(on_page.is_solved(), "{text}: {on_page}");
+        let without_solution = Exercise::new(solution.clone()).expect("a goal");
+        assert_eq!(without_solution.scenario().steps, task.steps, "the text returns for the next attempt");
+
         let exercise = Exercise::new(task).expect("a goal");
         assert_eq!(exercise.grade(&encode(&solution, &View::default())).verdict, on_page, "{text}");
     }
