@@ -125,3 +125,27 @@ test("the chapter to revisit opens where the student has left it", async (t) => 
   await page.getByRole("link", { name: /^Revisit chapter 9/ }).click();
   await page.waitForURL(/#lesson=leftover-entry&stop=4$/);
 });
+
+test("a second tab continues the round, and the first one overwrites none of its answers", async (t) => {
+  const page = await afterWrongAnswer(t, "#practice");
+  await button(page, "Next question").click();
+  await page.getByLabel("S1", { exact: true }).check();
+
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await other.getByLabel("S3", { exact: true }).check();
+  await button(other, "Check answer").click();
+  await page.getByText("✓ Right.").waitFor();
+  assert.ok(await page.getByRole("dialog").locator("input:checked").and(page.getByLabel(/^S3/)).isVisible());
+  assert.equal(await page.getByRole("dialog").locator("input:checked").count(), 1);
+  await other.close();
+
+  // A tab gets no event for its own write, like one that has missed the event.
+  const stored = await page.evaluate(() => {
+    localStorage["raft-playground.practice"] = "#exam=2.mixed.easy.10.3 3 0 4 7";
+    return localStorage["raft-playground.practice"];
+  });
+  await button(page, "Next question").click();
+  await page.getByText("Question 4 of 15").waitFor();
+  assert.equal(await page.evaluate(() => localStorage["raft-playground.practice"]), stored);
+});

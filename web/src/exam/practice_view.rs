@@ -24,14 +24,20 @@ use crate::text::language::{t, verbatim};
 const HEADING: &str = "practice-heading";
 const VERDICT: &str = "practice-verdict";
 
-/// The round of this tab. It outlives the dialog, which closes for each proof.
+/// The name under which the browser stores the round.
+const STORED: &str = "practice";
+
+/// The round, which all tabs share. It outlives the dialog, which closes for each proof.
 struct Practice {
     round: RwSignal<Round>,
+    /// The result of [`stored_texts`] when this tab last read or stored the round.
+    known_texts: RwSignal<Vec<String>>,
 }
 
 impl Default for Practice {
     fn default() -> Self {
-        Practice { round: RwSignal::new(stored_round().unwrap_or_else(|| random_round(Level::Easy))) }
+        let round = stored_round().unwrap_or_else(|| random_round(Level::Easy));
+        Practice { round: RwSignal::new(round), known_texts: RwSignal::new(stored_texts()) }
     }
 }
 
@@ -40,10 +46,28 @@ impl Practice {
         self.round.with_untracked(|round| round.answered().next().is_some())
     }
 
-    /// Changes the round, and stores it.
+    /// Takes the round that another tab or an import has stored since. Returns true if there is one.
+    fn catch_up(&self) -> bool {
+        let texts = stored_texts();
+        if self.known_texts.get_untracked() == texts {
+            return false;
+        }
+        self.known_texts.set(texts);
+
+        let Some(stored) = stored_round() else { return false };
+        self.round.set(stored);
+        true
+    }
+
+    /// Changes the round, and stores it. A change to an outdated round is dropped, because it would overwrite answers.
     fn change(&self, change: impl FnOnce(&mut Round)) {
+        if self.catch_up() {
+            return;
+        }
+
         self.round.update(change);
         browser::store(&storage_key(), &self.round.with_untracked(Round::write));
+        self.known_texts.set(stored_texts());
     }
 
     /// Changes the round for a button that disappears with the change, and moves its focus to the heading.
@@ -54,7 +78,12 @@ impl Practice {
 }
 
 fn storage_key() -> String {
-    storage::usable_name("practice", |text| Round::read(text).is_some())
+    storage::usable_name(STORED, |text| Round::read(text).is_some())
+}
+
+/// Returns the texts under the round's name and its spare names. Unlike [`stored_round`], it draws no questions.
+fn stored_texts() -> Vec<String> {
+    storage::names_of(STORED).iter().filter_map(|name| browser::stored(name)).collect()
 }
 
 fn stored_round() -> Option<Round> {
@@ -72,15 +101,15 @@ pub fn PracticeDialog() -> impl IntoView {
     page.pause_behind_dialog();
     let practice = page.state::<Practice>();
     let round = practice.round;
-    // An import or another tab may have stored a round by now, which the first answer here would overwrite.
-    if !practice.has_answers()
-        && let Some(stored) = stored_round()
-    {
-        round.set(stored);
-    }
+    practice.catch_up();
+    storage::watch(move || _ = practice.catch_up());
 
+    // The exam tells the results of two rounds apart.
     let shown = Memo::new(move |_| {
-        round.with(|round| round.question().map(|(position, question)| (position, question.clone())))
+        round.with(|round| {
+            let question = round.question().map(|(position, question)| (position, question.clone()));
+            (round.exam().clone(), question)
+        })
     });
 
     let heading = move || {
@@ -89,7 +118,7 @@ pub fn PracticeDialog() -> impl IntoView {
             None => texts::score(round.points(), QUESTIONS),
         })
     };
-    let body = move || match shown.get() {
+    let body = move || match shown.get().1 {
         Some((position, question)) => view! { <PracticeQuestion position question /> }.into_any(),
         None => view! { <RoundResult /> }.into_any(),
     };
@@ -158,6 +187,12 @@ fn PracticeQuestion(position: usize, question: RoundQuestion) -> impl IntoView {
     let practice = use_page().state::<Practice>();
     let submitted = Memo::new(move |_| practice.round.with(Round::answer));
     let chosen = RwSignal::new(submitted.get_untracked());
+    // The answer can come from another tab.
+    react(move || {
+        if let Some(answer) = submitted.get() {
+            chosen.set(Some(answer));
+        }
+    });
 
     let choose = Callback::new(move |answer| chosen.set(answer));
     let submit = move || {
