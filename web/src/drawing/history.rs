@@ -11,6 +11,7 @@ use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::intervals::Intervals;
 use raft_sim_explain::narration::{Line, Weight, has_line, line, line_at};
+use raft_sim_picture::roles::Transitions;
 
 /// A record of the event list with its number.
 #[derive(Clone, PartialEq, Debug)]
@@ -182,7 +183,11 @@ impl History {
 
     /// Updates the lanes, the leaders and the marks for a new record.
     fn track(&mut self, record: &Record) {
-        self.lanes.read(record);
+        // The hidden set-up leads to the states of the start, but its requests are no part of the story.
+        let is_hidden_request = record.event < self.first_shown_event && matches!(record.what, What::Asks { .. });
+        if !is_hidden_request {
+            self.lanes.read(record);
+        }
 
         let at = record.at;
         let sign = match &record.what {
@@ -256,6 +261,27 @@ impl History {
     pub fn leader_at(&self, at: Time) -> Option<&LeaderInterval> {
         let latest = self.leaders.iter().rfind(|interval| interval.from <= at)?;
         latest.to.is_none_or(|to| to > at).then_some(latest)
+    }
+
+    /// Returns the lines after the hidden set-up.
+    pub fn after_setup(&self) -> &[ListedRecord] {
+        &self.listed[self.setup_lines()..]
+    }
+
+    fn setup_lines(&self) -> usize {
+        self.listed.partition_point(|item| item.record.event < self.first_shown_event)
+    }
+
+    /// Returns the changes of role in the first `record_count` records, apart from those of the hidden set-up.
+    pub fn transitions(&self, record_count: usize) -> Transitions {
+        let past = &self.listed[..self.current(record_count)];
+        let (setup, shown) = past.split_at(self.setup_lines().min(past.len()));
+
+        let mut transitions = Transitions::default();
+        setup.iter().for_each(|item| transitions.read(&item.record));
+        transitions.start_anew();
+        shown.iter().for_each(|item| transitions.read(&item.record));
+        transitions
     }
 
     /// Returns the number of lines that belong to the first `record_count` records.

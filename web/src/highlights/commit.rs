@@ -4,6 +4,7 @@
 use raft_core::{Index, Membership, Position, Rules, ServerId, Term, compact};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::{World, kv_store};
+use raft_sim_explain::message::value_of;
 use raft_sim_picture::moment::members;
 use raft_sim_scenario::Protocol;
 
@@ -14,7 +15,7 @@ use super::quorum::{Half, halves, holders, same_command};
 pub struct Safety {
     /// The entry.
     pub at: Position,
-    /// Its text.
+    /// Its text; empty if an author has given only its term.
     pub caption: String,
     /// The voters that store it on disk, for each configuration.
     pub halves: Vec<Half>,
@@ -67,7 +68,11 @@ fn safety_of(world: &World, members: &Membership, at: Position) -> Safety {
     // The last entry of a snapshot has a position, but no content.
     let holder = world.servers().iter().find(|server| server.log().holds(at));
     let entry = holder.and_then(|server| server.log().entry(at.index));
-    let caption = entry.map_or_else(|| "⬢".into(), |entry| kv_store::caption(&entry.payload));
+    let caption = match entry {
+        Some(entry) if value_of(world, entry).is_empty() => String::new(),
+        Some(entry) => kv_store::caption(&entry.payload),
+        None => "⬢".into(),
+    };
 
     Safety { at, caption, halves: halves(members, &holders), standing, known_to }
 }

@@ -139,10 +139,7 @@ fn read_records(page: Page, playback: &Playback) -> (Transitions, ExtraBoxes) {
         return transitions_in(&chronicle, moves);
     }
 
-    let listed = &playback.history.listed;
-    let mut transitions = Transitions::default();
-    for item in &listed[..playback.history.current(playback.record_count())] {
-        transitions.read(&item.record);
-    }
-    (transitions, ExtraBoxes::for_records(&mut listed.iter().map(|item| &item.record)))
+    let history = &playback.history;
+    let extra_boxes = ExtraBoxes::for_records(&mut history.listed.iter().map(|item| &item.record));
+    (history.transitions(playback.record_count()), extra_boxes)
 }

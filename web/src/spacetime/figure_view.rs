@@ -109,7 +109,7 @@ pub fn paint(model: &mut Model, page: Page, real_micros: u64) {
 fn sequence_of_run(playback: &Playback, width: f64) -> Sequence {
     let world = playback.world();
     let window = Zoom::initial(world, width).window(world.now(), scrub::span(playback.end()));
-    figure::of_run(window, world, playback.records(), &playback.history, width)
+    figure::of_run(window, world, playback.shown_records(), &playback.history, width)
 }
 
 /// Returns the next position on the way from the last drawing to a target. The way back takes no time.

@@ -31,11 +31,11 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, updates_des
     drawn_at.set(playback.now());
 
     let history = &playback.history;
-    let drawing = Drawing::of(&frame, playback.world(), playback.records(), &history.lanes, &history.leaders);
+    let drawing = Drawing::of(&frame, playback.world(), playback.shown_records(), &history.lanes, &history.leaders);
     write_tinted_paths(painter, &drawing, filled_paths);
     write_plain_paths_and_captions(painter, drawing);
 
-    let marks = event_marks::marks(&frame, &history.listed, playback.now());
+    let marks = event_marks::marks(&frame, history.after_setup(), playback.now());
     for (kind, path) in Kind::ALL.into_iter().zip(marks) {
         painter.draw_above("#st", kind.class(), path);
     }

@@ -60,7 +60,7 @@ use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::run::Run;
-use raft_sim_explain::storyboard::first_shown_event;
+use raft_sim_explain::storyboard::{first_shown_event, without_setup};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labels;
 
@@ -234,6 +234,11 @@ impl Playback {
     /// Returns the stored records up to the current moment.
     pub fn records(&self) -> &[Record] {
         self.timeline.records()
+    }
+
+    /// Like [`Self::records`], without the hidden set-up of a drawn story.
+    pub fn shown_records(&self) -> &[Record] {
+        without_setup(self.scenario(), self.records())
     }
 
     /// Returns all stored records, including later ones.

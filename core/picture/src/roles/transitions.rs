@@ -78,6 +78,14 @@ impl Transitions {
         Transitions { first_roles, ..Transitions::default() }
     }
 
+    /// Forgets the transitions so far, and starts with the roles to which they have led.
+    pub fn start_anew(&mut self) {
+        for Transition { server, to, .. } in self.latest.drain(..) {
+            self.first_roles.retain(|(id, _)| *id != server);
+            self.first_roles.push((server, to));
+        }
+    }
+
     /// Reads the next record of the run.
     pub fn read(&mut self, record: &Record) {
         if record.at != self.at || record.what.is_text() {

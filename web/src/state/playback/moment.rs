@@ -1,7 +1,6 @@
 //! Builds the [`Moment`] of a playback: the servers, clients and messages that the picture draws. The viewer, a lesson
 //! and a level each choose for themselves which details appear.
 
-use raft_sim_explain::storyboard::without_setup;
 use raft_sim_picture::Moment;
 use raft_sim_picture::mechanisms::MechanismSet;
 
@@ -42,7 +41,7 @@ impl Playback {
 
     fn sandbox_moment(&self) -> Moment<'_> {
         let scenario = self.scenario();
-        let records = without_setup(scenario, self.records());
+        let records = self.shown_records();
         let mut moment = Moment::of(self.world(), records);
         // The look of a whiteboard story hides the timers, which must be visible once they run.
         let is_drawn = if self.is_drawn_story_live() { scenario.looks_drawn() } else { scenario.is_drawn() };

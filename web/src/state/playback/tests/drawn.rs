@@ -8,12 +8,14 @@ use raft_sim_classroom::whiteboard::Setup;
 use raft_sim_explain::inspect::{Subject, explain};
 use raft_sim_explore::Chance;
 use raft_sim_picture::description::in_words;
+use raft_sim_picture::roles::{ExtraBoxes, Roles, Transitions};
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, picture};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, format, parse};
 
 use crate::drawing::history::last_line;
+use crate::highlights::safety;
 use crate::inspector::heading::of_entry;
 use crate::state::playback::{Drive, Playback, Reader};
 
@@ -194,6 +196,31 @@ fn no_card_and_no_listed_event_tells_of_the_set_up() {
             let gap = explain(Subject::Entry(entry), author.timeline()).gap.expect("a sentence");
             assert_eq!(gap, "The scenario starts with this entry, so it has no earlier history.");
         }
+    }
+}
+
+#[test]
+fn the_highlight_of_commits_names_only_the_values_that_the_author_gave() {
+    let author = whiteboard_after(&drawn(OWN_ENTRY, &["heartbeat S1", "settle", "write x=1 to S1"]), 4);
+    let captions = [1, 2, 3].map(|index| safety(author.world(), Index(index)).remove(0).caption);
+    assert_eq!(captions, ["", "", "x=1"]);
+}
+
+#[test]
+fn the_diagrams_of_the_sandbox_begin_after_the_set_up() {
+    let story = drawn(OWN_ENTRY, &["crash S1"]);
+    let [at_start, after_crash] = [1, 2].map(|steps| whiteboard_after(&story, steps));
+    assert!(!at_start.records().is_empty() && at_start.shown_records().is_empty());
+    assert!(at_start.history.after_setup().is_empty() && at_start.history.lanes.calls.is_empty());
+
+    for author in [&at_start, &after_crash] {
+        let mut from_start = Transitions::starting_in(at_start.world());
+        author.shown_records().iter().for_each(|record| from_start.read(record));
+
+        let moment = author.moment();
+        let [shown, expected] = [author.history.transitions(author.record_count()), from_start]
+            .map(|transitions| Roles::of(&moment, author.world(), &transitions, ExtraBoxes::default()).in_words());
+        assert_eq!(shown, expected);
     }
 }
 
