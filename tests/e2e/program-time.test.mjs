@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { NO_EMPTY_ENTRY, RAFT, changed } from "./lib/mistakes.mjs";
 import { settled } from "./lib/place.mjs";
-import { button, leader, openLink, pause, state, until } from "./lib/play.mjs";
+import { button, goTo, leader, openLink, pause, state, until } from "./lib/play.mjs";
 import { expectEntries, run, write } from "./lib/program.mjs";
 
 const openPage = pages({ before, after });
@@ -104,7 +104,8 @@ test("the first run after the home page quotes no line that the user never wrote
 
 test("another branch and Back show the program as it is now", { timeout: 200_000 }, async (t) => {
   const page = await openWithProgram(t, "#tools");
-  await button(page, "Step back").click();
+  await goTo(page, 2_000_000);
+  await goTo(page, 1_500_000);
   await button(page, /^Crash leader/).click();
   await write(page, RAFT);
   await page.getByText("Your program has changed.").first().waitFor({ timeout: SLOW });
