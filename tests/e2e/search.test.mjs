@@ -30,7 +30,7 @@ test("the old-term commit is found and made short, and opens as a scenario", asy
   t.diagnostic(`${said} That is ${Math.round(events / seconds)} events a second.`);
   await axe(page);
   await open.press("Enter");
-  await page.getByText("Found: commit-old-term violates Leader Completeness").first().waitFor();
+  await page.getByText("A test of Leader Completeness, found with commit-old-term").first().waitFor();
   await banner(page).waitFor();
   await until(page, "it plays by itself", (now) => now.t > 0);
   await speed(page, "10×");
@@ -51,7 +51,7 @@ test("a search finds how a rule of the reader fails", async (t) => {
   await open.waitFor({ timeout: 90_000 });
   assert.match(await says(page).innerText(), /^Election Safety is violated in \d+ steps on \d+ servers/);
   await open.press("Enter");
-  await page.getByText("Found: the rule may-vote-for violates Election Safety").first().waitFor();
+  await page.getByText("A test of Election Safety, found with the rule may-vote-for").first().waitFor();
   await page.getByRole("note").getByText("This run has its own rule: may-vote-for = true").waitFor();
 });
 

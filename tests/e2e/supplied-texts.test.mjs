@@ -55,7 +55,7 @@ test("the result of a search announces no violation with all rules on, even afte
   await openTab(page, "Rules");
   await button(page, "All rules on").click();
   await listed(page, /is violated|expected violated/, false);
-  assert.doesNotMatch(await page.locator("body").innerText(), /Election Safety is violated/);
+  assert.doesNotMatch(await page.locator("body").innerText(), /Election Safety is violated|violates Election Safety/);
 
   await reload(page);
   await listed(page, /is violated|expected violated/, false);

@@ -256,5 +256,5 @@ fn a_shortened_run_with_leases_still_needs_its_bug() {
 fn a_bug_is_not_blamed_for_a_lost_disk() {
     let budget = Budget::parse("2 losses, 2 crashes").expect("a budget");
     let title = |name| short(&Start::Anywhere(vec![bug(name)]), budget).scenario().title;
-    assert!(title("no-noop").ends_with(" is violated"), "{}", title("no-noop"));
+    assert!(title("no-noop").ends_with(", found by the explorer"), "{}", title("no-noop"));
 }

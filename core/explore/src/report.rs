@@ -113,17 +113,18 @@ fn expecting_all(mut scenario: Scenario) -> Scenario {
     scenario
 }
 
-/// Returns the title and the introduction of a result that the bugs and rules of `setup` have caused.
+/// Returns the title and the introduction of a result that the bugs and rules of `setup` have caused. Both speak
+/// of the search, so they stay true when the user changes the rules of the run.
 pub(crate) fn title_and_about(setup: &Scenario, violated: Option<SafetyProperty>) -> (String, Vec<String>) {
     let rules = setup.rules.iter().map(|edited| format!("the rule {}", edited.rule.name()));
     let names: Vec<String> = setup.bugs.iter().map(|bug| bug.name().into()).chain(rules).collect();
-    let title = match violated {
-        Some(property) if names.is_empty() => format!("Found: {} is violated", narration::title(property)),
-        Some(property) => format!("Found: {} violates {}", names.join(" and "), narration::title(property)),
+    let title = match violated.map(narration::title) {
+        Some(property) if names.is_empty() => format!("A test of {property}, found by the explorer"),
+        Some(property) => format!("A test of {property}, found with {}", names.join(" and ")),
         None => String::from("Found by the explorer"),
     };
 
-    let about = setup.bugs.iter().map(|bug| format!("{} Here: {}", bug.row().rule, bug.row().instead));
+    let about = setup.bugs.iter().map(|bug| format!("{} In the search: {}", bug.row().rule, bug.row().instead));
     let papers = setup
         .rules
         .iter()
