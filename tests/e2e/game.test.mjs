@@ -301,3 +301,15 @@ test("at 200 % zoom, a level shows all three servers", async (t) => {
     assert.ok(y >= 0 && y + height <= 400 && (y + height <= strip.y || x + width <= strip.x), JSON.stringify({ x, y }));
   }
 });
+
+test("a hint does not search forever after a visit to the library", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: "#level=figure-8&moves=t2s23w21" });
+  await button(page, "Get a hint").click();
+  // One task, so that the library opens before the search has ended.
+  await page.locator("#level-hint-button").evaluate((hint) => {
+    hint.click();
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "o", bubbles: true }));
+  });
+  await button(page, "Close the library").click();
+  await page.locator("#level-hint[aria-busy=false]").waitFor({ state: "attached" });
+});

@@ -110,8 +110,11 @@ fn search(page: Page, game: Game) {
     // The closure returns true to end the job.
     SEARCH.start(move || {
         let found = scheduler::work(|| search.borrow_mut().advance(&game), Option::is_none);
-        if let Some(hint) = found {
-            shown.set(ShownHint::Found(hint));
+        match found {
+            Some(hint) => shown.set(ShownHint::Found(hint)),
+            // The level waits behind the library, and must not return with a search that has ended.
+            None if !page.has_level() => shown.set(ShownHint::Hidden),
+            None => {}
         }
         found.is_some() || !page.has_level()
     });
