@@ -7,6 +7,7 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { button, command, openTab, showEvents } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
+import { openSaved, save } from "./lib/saved.mjs";
 import { says } from "./lib/viewer.mjs";
 import { keepStop } from "./lib/whiteboard.mjs";
 
@@ -124,6 +125,25 @@ test("the file and the link of the Text tab hide the captions that a typed seed 
   const friend = await openPage(t, { ...STILL, hash: new URL(link).hash });
   await listed(friend, /S3/, true);
   await listed(friend, OF_LIBRARY, false);
+});
+
+test("a saved branch hides the captions of the library until their bug returns", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: STORY });
+  await toggleOneVote(page);
+  await command(page, "seek", { t: 5_000 });
+  await button(page, "Write x=1").click();
+  await button(page, "1 other branch").waitFor();
+  await openSaved(page);
+  await save(page, "two ways");
+
+  await button(page, /^two ways/).click();
+  await button(page, "1 other branch").click();
+  await page.locator(".future").getByRole("button", { name: /played until/ }).last().click();
+  await page.keyboard.press("Escape");
+  await listed(page, /S3/, true);
+  await listed(page, OF_LIBRARY, false);
+  await toggleOneVote(page);
+  await listed(page, OF_LIBRARY, true);
 });
 
 test("the captions of a chapter leave the sandbox when a rule changes", async (t) => {
