@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { NO_EMPTY_ENTRY, RAFT, changed } from "./lib/mistakes.mjs";
+import { changed, NO_EMPTY_ENTRY, RAFT } from "./lib/mistakes.mjs";
 import { settled } from "./lib/place.mjs";
 import { button, goTo, leader, openLink, pause, state, until } from "./lib/play.mjs";
 import { expectEntries, run, write } from "./lib/program.mjs";

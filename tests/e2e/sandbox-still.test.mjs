@@ -150,8 +150,12 @@ test("released embed code keeps its poster, its buttons and its marks", async (t
 });
 
 test("a long reason of the cluster is not cut", async (t) => {
-  const text = "raft 1\nservers 15\nat 1s crash S1\ncrash S2\ncrash S3\ncrash S4\npartition S5 S6 | S7 S8 S9 | S10 S11 S12 | S13 S14 S15\n";
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=3s&in=tools`, stored: ["tools", "panel"] });
+  const text =
+    "raft 1\nservers 15\nat 1s crash S1\ncrash S2\ncrash S3\ncrash S4\npartition S5 S6 | S7 S8 S9 | S10 S11 S12 | S13 S14 S15\n";
+  const page = await openPage(t, {
+    hash: `#text=${encodeURIComponent(text)}&at=3s&in=tools`,
+    stored: ["tools", "panel"],
+  });
   await page.getByRole("tab", { name: "Inspect" }).click();
   const reason = page.locator(".cluster-card > .inspect-reason");
   const { shown, whole } = await reason.evaluate((it) => ({ shown: it.clientHeight, whole: it.scrollHeight }));

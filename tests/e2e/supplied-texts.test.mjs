@@ -138,7 +138,11 @@ test("a saved branch hides the captions of the library until their bug returns",
 
   await button(page, /^two ways/).click();
   await button(page, "1 other branch").click();
-  await page.locator(".future").getByRole("button", { name: /played until/ }).last().click();
+  await page
+    .locator(".future")
+    .getByRole("button", { name: /played until/ })
+    .last()
+    .click();
   await page.keyboard.press("Escape");
   await listed(page, /S3/, true);
   await listed(page, OF_LIBRARY, false);
