@@ -3,7 +3,7 @@
 
 use std::cell::RefCell;
 
-use super::json::read_run;
+use super::json::{read_run, run_texts};
 use super::{MAX_RUNS, SavedRun, SavedRunError};
 
 /// The number of remembered runs: those of the storage and of a file, and some of their earlier versions.
@@ -11,14 +11,14 @@ const CAPACITY: usize = 3 * MAX_RUNS;
 
 type Outcome = Result<SavedRun, SavedRunError>;
 
-thread_local! {
-    /// The JSON of each run with its outcome, the oldest first.
-    static CHECKED: RefCell<Vec<(String, Outcome)>> = const { RefCell::new(Vec::new()) };
-}
+/// The JSON of each checked run with its outcome, the oldest first: `page.state::<CheckedRuns>()`.
+#[derive(Debug, Default)]
+pub struct CheckedRuns(RefCell<Vec<(String, Outcome)>>);
 
-/// Returns the run with this JSON.
-pub(super) fn read(json: &str) -> Outcome {
-    CHECKED.with_borrow_mut(|checked| {
+impl CheckedRuns {
+    /// Returns the run with this JSON.
+    pub fn read(&self, json: &str) -> Outcome {
+        let mut checked = self.0.borrow_mut();
         if let Some((_, outcome)) = checked.iter().find(|(known, _)| known == json) {
             return outcome.clone();
         }
@@ -29,18 +29,17 @@ pub(super) fn read(json: &str) -> Outcome {
         let outcome = read_run(json);
         checked.push((json.to_owned(), outcome.clone()));
         outcome
-    })
-}
-
-/// Returns the JSON of those runs in a list that have not been checked. A list with too many runs has none, because
-/// its file is refused at once.
-#[cfg(target_arch = "wasm32")]
-pub(super) fn missing_in(list: &str) -> Vec<String> {
-    let runs = super::json::run_texts(list);
-    if runs.len() > MAX_RUNS {
-        return Vec::new();
     }
 
-    let is_checked = |json: &str| CHECKED.with_borrow(|checked| checked.iter().any(|(known, _)| known == json));
-    runs.into_iter().filter(|json| !is_checked(json)).map(String::from).collect()
+    /// Returns the JSON of those runs in a list that have not been checked. A list with too many runs has none,
+    /// because its file is refused at once.
+    pub fn missing_in(&self, list: &str) -> Vec<String> {
+        let runs = run_texts(list);
+        if runs.len() > MAX_RUNS {
+            return Vec::new();
+        }
+
+        let checked = self.0.borrow();
+        runs.into_iter().filter(|json| checked.iter().all(|(known, _)| known != json)).map(String::from).collect()
+    }
 }

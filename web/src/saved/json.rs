@@ -28,7 +28,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_traces::value::Value;
 
 use super::{
-    LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList, checked_runs, clean, raw_json, saved_branch,
+    CheckedRuns, LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, SavedRunList, clean, raw_json, saved_branch,
 };
 use crate::state::progress::Done;
 
@@ -70,6 +70,11 @@ impl SavedRunList {
 
     /// Parses a file. Every link among its `runs` must be valid.
     pub fn read(text: &str) -> Result<SavedRunList, ReadError> {
+        SavedRunList::read_with(text, &CheckedRuns::default())
+    }
+
+    /// Like [`SavedRunList::read`], but checks no run again.
+    pub fn read_with(text: &str, checked: &CheckedRuns) -> Result<SavedRunList, ReadError> {
         if text.len() > MAX_FILE_BYTES {
             return Err(ReadError::TooLarge);
         }
@@ -83,20 +88,21 @@ impl SavedRunList {
         }
 
         for (index, item) in items.into_iter().enumerate() {
-            list.runs.push(checked_runs::read(item).map_err(|error| ReadError::Run(index + 1, error))?);
+            list.runs.push(checked.read(item).map_err(|error| ReadError::Run(index + 1, error))?);
         }
-        list.runs.extend(unread.into_iter().map(read_or_keep));
+        list.runs.extend(unread.into_iter().map(|item| read_or_keep(item, checked)));
         Ok(list)
     }
 
     /// Parses the text of the storage, and keeps the runs that do not open. Returns `None` if it is no list of runs.
-    pub fn read_stored(text: &str) -> Option<SavedRunList> {
-        read_list(text, read_or_keep)
+    pub fn read_stored(text: &str, checked: &CheckedRuns) -> Option<SavedRunList> {
+        read_list(text, &|item| read_or_keep(item, checked))
     }
 
     /// Like [`SavedRunList::read_stored`], but leaves each run unread that is no story. Their links are the slow ones.
-    pub fn read_stored_stories(text: &str) -> Option<SavedRunList> {
-        read_list(text, |item| if raw_json::field(item, "id").is_empty() { keep(item) } else { read_or_keep(item) })
+    pub fn read_stored_stories(text: &str, checked: &CheckedRuns) -> Option<SavedRunList> {
+        let is_story = |item: &str| !raw_json::field(item, "id").is_empty();
+        read_list(text, &|item| if is_story(item) { read_or_keep(item, checked) } else { keep(item) })
     }
 
     /// Returns true if [`SavedRunList::read_stored`] accepts a text. It is faster, because it checks no link.
@@ -105,7 +111,7 @@ impl SavedRunList {
     }
 }
 
-fn read_list(text: &str, read_item: fn(&str) -> SavedRun) -> Option<SavedRunList> {
+fn read_list(text: &str, read_item: &dyn Fn(&str) -> SavedRun) -> Option<SavedRunList> {
     let mut list = read_without_runs(text).ok()?;
     for item in run_texts(text) {
         // A release that could not read a story may have saved its own version under the same id.
@@ -183,8 +189,8 @@ pub(super) fn write_string(out: &mut String, text: &str) {
     out.push('"');
 }
 
-fn read_or_keep(text: &str) -> SavedRun {
-    checked_runs::read(text).unwrap_or_else(|_| keep(text))
+fn read_or_keep(text: &str, checked: &CheckedRuns) -> SavedRun {
+    checked.read(text).unwrap_or_else(|_| keep(text))
 }
 
 /// Returns a run that keeps its text, with only the name and the time for the list.

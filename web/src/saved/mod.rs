@@ -30,6 +30,7 @@ use raft_sim_engine::share_link::MAX_LINK;
 
 use crate::state::progress::Done;
 
+pub use self::checked_runs::CheckedRuns;
 pub use self::json::{ReadError, SavedRunError};
 pub use self::saved_branch::{SavedBranch, fitting};
 

@@ -1,6 +1,6 @@
 //! Tests of stored lists that a newer release has written.
 
-use super::{MAX_RUNS, SavedBranch, SavedRun, SavedRunList};
+use super::{CheckedRuns, MAX_RUNS, SavedBranch, SavedRun, SavedRunList};
 
 const KNOWN: &str = r##"{"name": "Lecture 1", "at": 1, "link": "#demo=figure-8"}"##;
 const NEWER: &str =
@@ -11,7 +11,7 @@ fn stored(runs: &[&str]) -> String {
 }
 
 fn read(text: &str) -> SavedRunList {
-    SavedRunList::read_stored(text).expect("a list")
+    SavedRunList::read_stored(text, &CheckedRuns::default()).expect("a list")
 }
 
 #[test]
@@ -31,7 +31,7 @@ fn a_run_that_does_not_open_is_listed_and_written_back_unchanged() {
 fn a_reader_of_stories_checks_no_other_run_and_writes_it_back_unchanged() {
     let story = r##"{"name": "b", "at": 3, "link": "#text=raft%201%0A&at=0ms&event=0", "id": "b", "draft": []}"##;
     let text = stored(&[KNOWN, story, NEWER]);
-    let list = SavedRunList::read_stored_stories(&text).expect("a list");
+    let list = SavedRunList::read_stored_stories(&text, &CheckedRuns::default()).expect("a list");
     assert_eq!(Vec::from_iter(list.runs.iter().map(|run| run.unread.is_some())), [true, false, true]);
     assert_eq!(list.story("b"), Some(&read(&text).runs[1]));
     assert_eq!(list.stored_text(), text);
@@ -62,7 +62,7 @@ fn an_export_with_such_a_run_can_be_imported() {
 fn another_format_is_no_list() {
     for text in ["{broken", "{\"raftPlayground\": 2, \"runs\": []}", "{:raftPlayground 1 :runs [7]}"] {
         assert!(!SavedRunList::is_list(text), "{text}");
-        assert_eq!(SavedRunList::read_stored(text), None);
+        assert_eq!(SavedRunList::read_stored(text, &CheckedRuns::default()), None);
     }
 }
 

@@ -8,7 +8,7 @@ use raft_sim_engine::share_link::decode;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::{MAX_LIST_BYTES, SavedRun, SavedRunList, checked_runs, clean, text as texts};
+use super::{CheckedRuns, MAX_LIST_BYTES, SavedRun, SavedRunList, clean, text as texts};
 use crate::dom::browser;
 use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
@@ -24,8 +24,8 @@ fn list_name() -> String {
 }
 
 /// Returns the runs in the text under [`list_name`], which is empty before the first one is saved.
-fn parse(text: &str) -> SavedRunList {
-    SavedRunList::read_stored(text).unwrap_or_default()
+fn parse(page: Page, text: &str) -> SavedRunList {
+    SavedRunList::read_stored(text, page.state()).unwrap_or_default()
 }
 
 /// Moves the runs that are stored under other names into the list. Returns a message about what stays there.
@@ -33,7 +33,7 @@ fn parse(text: &str) -> SavedRunList {
 /// It precedes a change of the list, because an earlier release in another tab would overwrite [`SET_ASIDE_KEY`] with
 /// the next list that it cannot read. It never answers a change by that tab, which would then put the list aside again
 /// at each keystroke, with one more version of its story.
-pub(super) fn recover() -> Option<&'static str> {
+pub(super) fn recover(page: Page) -> Option<&'static str> {
     let own_name = list_name();
     let mut other_names = storage::names_of(SAVED_KEY);
     other_names.push(SET_ASIDE_KEY.into());
@@ -44,7 +44,7 @@ pub(super) fn recover() -> Option<&'static str> {
         let Some(text) = browser::stored(&name) else { continue };
         if !SavedRunList::is_list(&text) {
             message = Some(texts::UNREADABLE);
-        } else if !move_runs(&name, &text, &own_name) {
+        } else if !move_runs(page, &name, &text, &own_name) {
             message = Some(texts::WAITS_FOR_ROOM);
         }
     }
@@ -58,9 +58,9 @@ fn has_several_lists() -> bool {
 }
 
 /// Moves the runs of a stored text to another name, as far as they fit. Returns true if all did.
-fn move_runs(from: &str, text: &str, to: &str) -> bool {
-    let mut list = parse(&browser::stored(to).unwrap_or_default());
-    let rest = list.take_over(parse(text));
+fn move_runs(page: Page, from: &str, text: &str, to: &str) -> bool {
+    let mut list = parse(page, &browser::stored(to).unwrap_or_default());
+    let rest = list.take_over(parse(page, text));
     let rest_text = (!rest.runs.is_empty()).then(|| rest.stored_text());
     let list_text = list.stored_text();
     if list_text.len() > MAX_LIST_BYTES {
@@ -105,8 +105,8 @@ fn load(page: Page, scope: Scope) -> SavedRunList {
         let name = list_name();
         let text = storage::read(&name).text;
         let list = match scope {
-            Scope::Stories => SavedRunList::read_stored_stories(&text).unwrap_or_default(),
-            Scope::All => parse(&text),
+            Scope::Stories => SavedRunList::read_stored_stories(&text, page.state()).unwrap_or_default(),
+            Scope::All => parse(page, &text),
         };
         *cache = Cache { name, text, list, scope };
     }
@@ -128,7 +128,7 @@ pub(super) fn unchecked_runs(page: Page) -> Vec<String> {
     if page.state::<RefCell<Cache>>().borrow().is_current(Scope::All) {
         return Vec::new();
     }
-    checked_runs::missing_in(&storage::read(&list_name()).text)
+    page.state::<CheckedRuns>().missing_in(&storage::read(&list_name()).text)
 }
 
 /// Returns the reason why the runs last only as long as the page.
@@ -157,7 +157,7 @@ pub(super) fn change_list<T>(page: Page, change: impl Fn(&mut SavedRunList) -> T
         if stored == old_text {
             return new_text.clone();
         }
-        let mut list = parse(stored);
+        let mut list = parse(page, stored);
         change(&mut list);
         list.stored_text()
     });
@@ -184,7 +184,7 @@ pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Resu
     }
 
     if has_several_lists() {
-        recover();
+        recover(page);
     }
     let mut list = load(page, Scope::Stories);
     list.save_story(run).map_err(|_| texts::full())?;

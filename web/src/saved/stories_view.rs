@@ -32,7 +32,7 @@ pub fn RecentStories() -> impl IntoView {
     react(move || {
         page.dialog.track();
         page.visit.track();
-        store::recover();
+        store::recover(page);
         reload();
     });
     storage::watch(reload);

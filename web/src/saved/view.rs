@@ -17,7 +17,7 @@ use super::backup::Values;
 use super::store::{self, change_list, load_list, recover};
 use super::stories_view::time_of;
 use super::text as texts;
-use super::{Full, MAX_FILE_BYTES, ReadError, SavedBranch, SavedRun, SavedRunList, checked_runs, clean, fitting};
+use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedBranch, SavedRun, SavedRunList, clean, fitting};
 use crate::components::modal::Modal;
 use crate::dom::copy_and_save::file_url;
 use crate::dom::fields::{Labelled, SubmitButton, on_file};
@@ -119,7 +119,7 @@ impl DialogState {
             while has_time()
                 && let Some(run) = runs.pop()
             {
-                _ = checked_runs::read(&run);
+                _ = self.page.state::<CheckedRuns>().read(&run);
             }
             self.check_later(runs, then);
         });
@@ -135,7 +135,7 @@ impl DialogState {
         // The room of a deleted run is needed for its undo.
         let has_undo = self.status.try_with_untracked(|status| status.undo.is_some()).unwrap_or_default();
         if !has_undo {
-            recover();
+            recover(self.page);
         }
 
         let Some(mut status) = change_list(self.page, change) else {
@@ -247,13 +247,13 @@ impl DialogState {
                 Ok(text) => text,
                 Err(reason) => return self.show_error(reason),
             };
-            let runs = [checked_runs::missing_in(&text), store::unchecked_runs(self.page)].concat();
+            let runs = [self.page.state::<CheckedRuns>().missing_in(&text), store::unchecked_runs(self.page)].concat();
             self.after_check(runs, Box::new(move || self.import_text(&text)));
         });
     }
 
     fn import_text(self, text: &str) {
-        match SavedRunList::read(text).and_then(|list| Ok((list, Values::read(text)?))) {
+        match SavedRunList::read_with(text, self.page.state()).and_then(|list| Ok((list, Values::read(text)?))) {
             Ok((list, values)) => self.add_work(list, &values),
             Err(error) => self.show_error(texts::refused(error.text())),
         }
@@ -293,7 +293,7 @@ pub fn SavedWorkDialog() -> impl IntoView {
 #[component]
 pub fn SavedWork(can_save: bool) -> impl IntoView {
     let page = use_page();
-    let about_other_lists = recover();
+    let about_other_lists = recover(page);
     let first_message = storage_warning().or(about_other_lists).unwrap_or_default();
     let state = DialogState {
         page,
