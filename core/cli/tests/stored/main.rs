@@ -14,6 +14,7 @@ use std::process::Command;
 use raft_sim::possible_logs::exam::{AnswerField, Exam, Question, Sheet, letter};
 use raft_sim::possible_logs::{LogTable, Logs};
 use raft_sim::programs::{What, recording};
+use raft_sim::scenario::parse;
 use raft_sim_classroom::lesson::LessonScript;
 use serde_json::{Value, json};
 
@@ -145,6 +146,15 @@ fn a_short_link_keeps_each_statement_of_a_story_a_lesson_and_a_level() {
         assert_eq!(raftlab(["text", &link]), text);
         assert!(raftlab(["check", &link]).starts_with("ok"), "{name}");
     }
+}
+
+/// The line `supplied` has a hash of each text, and one of its run. If either changes, stored stories lose their captions.
+#[test]
+fn supplied_texts_are_shown_with_their_run_and_hidden_with_another() {
+    let story = include_str!("files/story-supplied.raft");
+    let hidden = |text: &str| parse(text).expect("a story").scenario.actions().filter(|it| it.is_hidden()).count();
+    assert_eq!(hidden(story), 0);
+    assert_eq!(hidden(&story.replace("seed 3", "seed 4")), 3);
 }
 
 #[test]
