@@ -57,6 +57,7 @@ const MAIN_FILES: &[&str] = &[
     "learn-quiz",
     "message-card",
     "program",
+    "program-time",
     "readme",
     "round-trip",
     "same-click",
@@ -68,6 +69,7 @@ const MAIN_FILES: &[&str] = &[
     "share-link",
     "share-moment",
     "share-one-file",
+    "supplied-texts",
     "trace",
     "typed-work",
     "url-released",
@@ -75,6 +77,7 @@ const MAIN_FILES: &[&str] = &[
     "viewer-cover",
     "whiteboard",
     "whiteboard-edits",
+    "whiteboard-readers",
     "why-slow",
     "workspace",
 ];
