@@ -1,4 +1,4 @@
-//! The runs whose links have been checked. Unpacking a link takes about a frame, so each run is checked only once,
+//! The runs whose links have been checked. Unpacking a long link takes a frame, so each run is checked only once,
 //! and the dialog checks a long list piece by piece before it reads the list.
 
 use std::cell::RefCell;

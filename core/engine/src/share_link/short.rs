@@ -21,6 +21,7 @@ mod numbers;
 #[cfg(test)]
 mod tests;
 
+use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -28,6 +29,7 @@ use alloc::vec::Vec;
 use coder::{Coder, LETTER_BITS, Reader, Trainer, Writer};
 use model::Model;
 use numbers::{EVEN_ODDS, NumberModel, code_adaptive_bit};
+use once_cell::race::OnceBox;
 use raft_core::Time;
 use raft_sim_scenario::{MAX_BYTES, units};
 
@@ -163,6 +165,7 @@ fn value_of(letter: u8) -> Option<u8> {
 /// Codes a text line by line, with a flag before each line and at the end.
 ///
 /// Writing and reading use the same `code_` methods. A reader passes a dummy value, and gets the decoded one.
+#[derive(Clone)]
 struct ScenarioCoder {
     model: Model,
     numbers: NumberModel,
@@ -174,8 +177,14 @@ struct ScenarioCoder {
 }
 
 impl ScenarioCoder {
-    /// Creates the state after the initial text.
+    /// Returns the state after the initial text. Learning that text takes far longer than a usual link, so it happens
+    /// only once.
     fn new() -> ScenarioCoder {
+        static TRAINED: OnceBox<ScenarioCoder> = OnceBox::new();
+        TRAINED.get_or_init(|| Box::new(ScenarioCoder::train())).clone()
+    }
+
+    fn train() -> ScenarioCoder {
         let mut trained = ScenarioCoder {
             model: Model::new(),
             numbers: NumberModel::new(),

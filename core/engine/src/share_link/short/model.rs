@@ -57,6 +57,7 @@ const BUCKET_INDEX_BITS: u32 = 17;
 const NIBBLE_BITS: u32 = 4;
 
 /// The state of the model after the text so far.
+#[derive(Clone)]
 pub struct Model {
     stretch_table: Vec<i16>,
     buckets: Vec<Bucket>,

@@ -17,6 +17,7 @@ const MAX_ZEROS: usize = 6;
 const LENGTH_BITS: u32 = 6;
 const LENGTHS: usize = 1 << LENGTH_BITS;
 
+#[derive(Clone)]
 pub struct NumberModel {
     /// The probability of one more zero, by the zeros so far.
     zeros: [u16; MAX_ZEROS],

@@ -17,7 +17,7 @@ const PROSE_KEYWORDS: [&[u8]; 5] = [b"note", b"stop", b"about", b"title", b"ask"
 const MAX_COUNTED_WORDS: u32 = 15;
 
 /// The text so far, and the words of its last line.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct History {
     pub bytes: Vec<u8>,
     /// The hash of the unfinished word; 0 between words.

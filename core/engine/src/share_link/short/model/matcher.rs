@@ -16,6 +16,7 @@ const MAX_LENGTH: usize = 31;
 const INITIAL_HIT_RATE: u16 = 49_152;
 const HIT_RATE_SLOWNESS: u32 = 5;
 
+#[derive(Clone)]
 pub struct Matcher {
     /// For each hash of a key, the position after its last occurrence.
     last_seen: Vec<u32>,
