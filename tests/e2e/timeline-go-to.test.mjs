@@ -102,4 +102,9 @@ test("a search that finds nothing leaves the timeline as it was, so the next act
   await button(page, /^Crash leader/).click();
   await button(page, /^Restart S/).waitFor();
   assert.equal(await button(page, /other branch/).count(), 0);
+
+  // The crash leads to an election, so the result of the search is no longer true.
+  await button(page, "Go to …").click();
+  await button(card, "Next ›").waitFor();
+  assert.equal(await card.getByText("Not in the next 10 minutes").count(), 0);
 });

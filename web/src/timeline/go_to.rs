@@ -51,7 +51,12 @@ pub enum Find {
         failing: Text,
     },
     /// The result.
-    Said(Text),
+    Said {
+        /// The result, in words.
+        message: Text,
+        /// The version of the run of which it is true.
+        version: u64,
+    },
 }
 
 /// The state of the card, which the keys use while it is closed.
@@ -84,7 +89,7 @@ pub fn ended(page: Page, result: SearchEnd) {
         SearchEnd::Nowhere => failing,
         SearchEnd::Unanswered(at) => texts::unanswered(what, common::moment(at)),
     };
-    show_status(page, Find::Said(message));
+    show_status(page, Find::Said { message, version: page.read(Playback::version) });
 }
 
 /// Starts a search that covers at most this simulated time.
@@ -300,7 +305,7 @@ fn SearchStatus() -> impl IntoView {
         }
         match &*page.state::<GoToState>().find.borrow() {
             Find::Looks { what, .. } if is_seeking() => texts::looks(what.clone(), common::moment(now)),
-            Find::Said(words) => words.clone(),
+            Find::Said { message, version } if *version == page.read(Playback::version) => message.clone(),
             _ => Text::default(),
         }
     };
