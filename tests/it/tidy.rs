@@ -336,6 +336,7 @@ fn dependencies_run_one_way() {
         "serde-json-core",
         "serde_json",
         "percent-encoding",
+        "once_cell",
     ];
     for (folder, below) in LAYERS {
         for line in section(&format!("core/{folder}/Cargo.toml"), "dependencies") {
