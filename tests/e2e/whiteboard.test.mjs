@@ -247,11 +247,15 @@ test("Auto shows no filler for the entries of Figure 8", async (t) => {
   await new Author(page).press("Figure 8");
   await turn(page, false);
   await command(page, "pause");
+  // Only the whole list has the setup, which writes these entries.
+  await page.getByRole("tab", { name: "Events" }).click();
+  await button(page, "All events").click();
   for (const time of [1_000, 600_000]) {
     await command(page, "seek", { t: time });
     for (const name of ["Events", "Inspect"]) {
       await page.getByRole("tab", { name }).click();
-      await page.getByRole("tabpanel", { name }).getByText(/S\d/).first().waitFor();
+      const line = name === "Events" ? /S\d/ : /network auto/;
+      await page.getByRole("tabpanel", { name }).getByText(line).first().waitFor();
       assert.doesNotMatch(await page.locator("#app").ariaSnapshot(), /_=_/);
     }
   }
