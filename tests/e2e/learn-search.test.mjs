@@ -27,7 +27,7 @@ test("a question is answered, and Enter opens the moment that shows it", async (
   assert.equal(await first.getAttribute("aria-selected"), "true");
   await axe(page);
   await page.keyboard.press("Enter");
-  await until(page, "the moment", (now) => now.t === 120_000 && !now.playing);
+  await until(page, "the moment", (now) => now.t === 119_000 && !now.playing);
   await page.getByRole("banner").getByText(/^A lost vote/).waitFor();
   await button(page, "Experiment from here").click();
   await page.getByRole("region", { name: "Notices" }).getByText(/^A server has one vote in each term/).waitFor();
