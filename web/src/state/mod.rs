@@ -54,6 +54,8 @@ pub(crate) mod layout;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod library_texts;
 #[cfg(target_arch = "wasm32")]
+mod loaded_scenarios;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod link_base;
 #[cfg(target_arch = "wasm32")]
 mod log_introduction;
