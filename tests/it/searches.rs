@@ -131,6 +131,15 @@ fn two_branches_are_equal_until_the_action_and_then_their_first_difference_is_to
 }
 
 #[test]
+fn texts_marks_and_expectations_are_no_difference_between_two_runs() {
+    let texts = "at 700ms note Hello.\nat 800ms stop Look.\nat 900ms mark here\nat 950ms expect S1 term >= 1\n";
+    let runs = [format!("raft 1\nservers 3\n{texts}"), "raft 1\nservers 3\nat 1500ms crash S2\n".into()];
+    let mut pair = Pair::new(runs.map(|text| Arc::new(scenario(&text))));
+    while !pair.approach(Time::seconds(2), 10) {}
+    assert_eq!(pair.divergence().map(|parting| parting.at), Some(Time::millis(1_500)));
+}
+
+#[test]
 fn clusters_one_setting_apart_or_of_another_size_are_compared() {
     let text = |more: &str| scenario(&format!("raft 1\n{more}clients 1\nat 1s write x=1\nat 1s write y=1\n"));
     let mut pair = Pair::new([Arc::new(text("servers 3\n")), Arc::new(text("servers 5\nset pre-vote on\n"))]);

@@ -159,8 +159,6 @@ impl Pair {
 
     /// Compares the records of the latest events, and stores the first difference.
     fn compare_records(&mut self, at: Time) {
-        // The log lines of a program change nothing, and can contain the real time.
-        let is_compared = |record: &Record| !matches!(record.what, What::Notes(..));
         let [first, second] =
             self.traces.each_mut().map(|trace| trace.drain().filter(is_compared).collect::<Vec<Record>>());
         if first == second {
@@ -177,6 +175,12 @@ impl Pair {
     pub fn differences(&self) -> Vec<Difference> {
         differences(self.runs[0].world(), self.runs[1].world())
     }
+}
+
+/// Returns false for a record that changes nothing. The log lines of a program can contain the real time, and one branch
+/// can hide texts, marks and expectations that the other shows.
+fn is_compared(record: &Record) -> bool {
+    !record.what.is_text() && !matches!(record.what, What::Notes(..) | What::Marks(_) | What::Holds(_))
 }
 
 /// Returns the differences between two worlds: the cluster, then its servers, then its clients.
