@@ -74,6 +74,15 @@ test("the four tasks stand on one screen with their previews, and two of them co
   assert.equal(await page.getByRole("textbox", { name: "Level numbers" }).inputValue(), "3-4, 7");
 });
 
+test("the suggested levels are assigned by copying the task, and a look at them assigns nothing", async (t) => {
+  const page = await teach(t);
+  const assigned = () => page.evaluate(() => Object.entries(localStorage).find(([key]) => key.endsWith("homework"))?.[1]);
+  await task(page, "Homework").waitFor();
+  assert.equal(await assigned(), undefined);
+  await button(page, "Copy the task").click();
+  assert.equal(await assigned(), "1-6");
+});
+
 test("a presentation has editable texts, the answer in the notes, and a link to each moment", async (t) => {
   const page = await teach(t);
   const asked = [];

@@ -37,12 +37,14 @@ pub fn GradeDialog(
     let page = use_page();
     page.pause_behind_dialog();
 
+    let levels = page.state::<AssignedLevels>();
+    levels.load();
+
     let grading = page.state::<Grading>();
     grading.open(page, is_exam);
     react(move || grading.follow_fields(page));
 
     let &Grading { task, has_list, notes, lacks_exam, error, results, .. } = grading;
-    let levels = page.state::<AssignedLevels>();
     let grade_pasted = move |text: String| grading.take(page, vec![Part::of_text(Origin::default(), &text, None)]);
 
     view! {

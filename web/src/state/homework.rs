@@ -8,15 +8,17 @@ use crate::dom::browser;
 const STORED: &str = "homework";
 
 /// The numbers of the levels as they were typed, such as `1-4`: `page.state::<AssignedLevels>()`.
+#[derive(Default)]
 pub struct AssignedLevels(RwSignal<String>);
 
-impl Default for AssignedLevels {
-    fn default() -> Self {
-        AssignedLevels(RwSignal::new(browser::stored(STORED).unwrap_or_default()))
-    }
-}
-
 impl AssignedLevels {
+    /// Reads the stored numbers. Each dialog does so when it opens, since an import or another tab can change them.
+    pub fn load(&self) {
+        if let Some(numbers) = browser::stored(STORED) {
+            self.0.set(numbers);
+        }
+    }
+
     /// Returns the numbers, and subscribes to them. They are blank until the instructor assigns some.
     pub fn get(&self) -> String {
         self.0.get()

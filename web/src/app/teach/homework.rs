@@ -28,10 +28,12 @@ const FIRST_LEVELS: &str = "1-6";
 pub fn HomeworkTask() -> impl IntoView {
     let page = use_page();
     // The grading dialog reads the same numbers.
-    let list = page.state::<AssignedLevels>();
-    if untrack(|| list.get()).trim().is_empty() {
-        list.set(FIRST_LEVELS.into());
-    }
+    let assigned = page.state::<AssignedLevels>();
+    assigned.load();
+    let earlier = untrack(|| assigned.get());
+    let list = RwSignal::new(if earlier.trim().is_empty() { FIRST_LEVELS.into() } else { earlier });
+    // The suggested levels count as assigned only once the instructor uses the task.
+    let assign = move || assigned.set(list.get_untracked());
     let task = Memo::new(move |_| levels::homework(&list.get()).map(|homework| task_text(&homework)));
 
     let open_exercises = move |_| page.leave_dialog(move || _ = page.go(Section::Exercises.place()));
@@ -43,8 +45,11 @@ pub fn HomeworkTask() -> impl IntoView {
                     type="text"
                     size="9"
                     aria-invalid=move || task.with(Result::is_err).to_string()
-                    prop:value=untrack(|| list.get())
-                    on:input=move |event| list.set(event_target_value(&event))
+                    prop:value=list.get_untracked()
+                    on:input=move |event| {
+                        list.set(event_target_value(&event));
+                        assign();
+                    }
                 />
             </Labelled>
         }
@@ -52,7 +57,7 @@ pub fn HomeworkTask() -> impl IntoView {
 
     view! {
         <TaskCard words=texts::HOMEWORK choice>
-            <div class="offer">
+            <div class="offer" on:copy=move |_| assign() on:click=move |_| assign()>
                 <textarea
                     id=TASK_FIELD
                     class="paper-preview"
