@@ -229,8 +229,7 @@ impl Page {
         let is_own_drawing = story.is_drawn() && whiteboard.library_scenario.is_none();
         let is_story = is_own_drawing || whiteboard.saved_story.is_some();
         // An experiment keeps its link to the story that it began with, until it is saved as a story of its own.
-        let keeps_back_link = whiteboard.is_what_if() && whiteboard.saved_story.is_none();
-        let route_to_story = (is_story && !keeps_back_link).then(|| self.route_to_whiteboard());
+        let route_to_story = (is_story && !whiteboard.is_what_if()).then(|| self.route_to_whiteboard());
 
         // `let_flow` starts the clock and removes the later steps, so the links to the original are made before it.
         self.enter(whiteboard.clone().playing_copy(route_to_story).into());

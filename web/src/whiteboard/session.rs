@@ -494,8 +494,8 @@ pub(super) fn edit_caption(page: Page, mut change: impl FnMut(&mut Editor)) {
     apply(page, EditKind::Caption, &mut change);
 }
 
-/// Returns true if the later steps would replay after a move, and subscribes to this. In an embed and in an experiment
-/// with a story, they never do.
+/// Returns true if the later steps would replay after a move, and subscribes to this. In an embed and in an unsaved
+/// experiment with a story, they never do.
 pub(super) fn inserts_moves(page: Page) -> bool {
     let is_what_if = page.is_embed || page.activity().sandbox().is_some_and(Sandbox::is_what_if);
     !is_what_if && ask(page, Editor::can_insert)

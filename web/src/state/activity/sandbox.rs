@@ -75,8 +75,9 @@ impl Sandbox {
     }
 
     /// Returns true for an experiment that began in the viewer. It asks "what if", so it does not keep the old ending.
+    /// Once it is saved, it is a story of its own.
     pub fn is_what_if(&self) -> bool {
-        self.back.as_deref().is_some_and(is_stop_of_story)
+        self.saved_story.is_none() && self.back.as_deref().is_some_and(is_stop_of_story)
     }
 
     /// Switches to the whiteboard, and remembers whether Auto showed the tools.

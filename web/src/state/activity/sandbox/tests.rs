@@ -75,6 +75,15 @@ fn an_experiment_keeps_only_the_library_scenario_and_links_back_to_its_stop() {
 }
 
 #[test]
+fn an_experiment_asks_what_if_until_it_is_saved() {
+    let experiment = full().experimenting(WHITEBOARD, route("#demo=terms&stop=2"));
+    assert!(experiment.is_what_if());
+
+    let saved = Sandbox { saved_story: Some("copy".into()), ..experiment };
+    assert!(!saved.is_what_if());
+}
+
+#[test]
 fn editing_keeps_only_the_saved_story() {
     let rest = Sandbox { saved_story: Some("draft".into()), ..Sandbox::default() };
     check(|sandbox| Sandbox::editing(sandbox.saved_story), [WHITEBOARD; 5], rest);
