@@ -52,6 +52,10 @@ for (const [name, hash] of Object.entries(STORIES)) {
 
     const hasThirdLeader = await crashLeader();
     await button(page, "Go to …").click();
+    await card.getByRole("combobox", { name: "Condition" }).fill("joint");
+    await button(card, "Run until the condition holds").click();
+    await card.getByText("programs do not report their configuration").waitFor();
+    assert.equal(await card.locator('option[value="joint"]').count(), 0);
     await card.getByRole("combobox", { name: "Condition" }).fill("leader");
     await button(card, "Run until the condition holds").click();
     await card.getByText(/^At .*: leader\.$/).waitFor({ timeout: SLOW });

@@ -11,6 +11,7 @@ use raft_sim_engine::timeline::go_to::{Goal, Stop};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{parse_time, read_condition};
 
+use super::conditions::refusal;
 use super::text as texts;
 use super::transport::NextListedEventButton;
 use crate::components::popover::PopoverCard;
@@ -243,11 +244,21 @@ fn ConditionForm() -> impl IntoView {
     let limit_seconds = RwSignal::new(DEFAULT_LIMIT_SECONDS);
     let suggestions = ["leader", "no leader", "joint", "quiet", "not safe", "commit >= 2 on all", "C1 got ok"];
 
+    let scenario = page.scenario();
+    let is_refused = |condition: &str| {
+        read_condition(condition, &scenario).is_ok_and(|(predicate, _)| refusal(&scenario, &predicate).is_some())
+    };
+    let suggestions: Vec<&'static str> = suggestions.into_iter().filter(|condition| !is_refused(condition)).collect();
+
     // The card does not submit a form, because a sandboxed frame refuses that.
     let run = move || {
         let condition = text.get_untracked();
         match page.read(|playback| read_condition(&condition, playback.scenario())) {
             Ok((predicate, typed_limit)) => {
+                if let Some(reason) = refusal(&page.scenario(), &predicate) {
+                    return error.set(common::error(reason));
+                }
+
                 let limit = typed_limit.unwrap_or(Time::seconds(limit_seconds.get_untracked()));
                 let failing = texts::nowhere(&condition, common::length(limit));
                 let status = Find::Looks { what: Text::verbatim(condition), failing };
@@ -275,7 +286,7 @@ fn ConditionForm() -> impl IntoView {
             <div class="row">
                 <CheckedField id="until" example="S1 is leader" list="until-some" node_ref=input text error enter=run />
                 <datalist id="until-some">
-                    {suggestions.map(|condition| view! { <option value=condition /> }).collect_view()}
+                    {suggestions.into_iter().map(|condition| view! { <option value=condition /> }).collect_view()}
                 </datalist>
             </div>
             <FieldError of="until" error />

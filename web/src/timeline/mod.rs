@@ -1,6 +1,7 @@
 //! The scrub bar, play and steps, branches, and jumps to an event.
 
 pub mod branches;
+pub mod conditions;
 pub mod preview;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod undo_view;
