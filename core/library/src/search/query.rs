@@ -91,7 +91,11 @@ fn is_about_one_server(question: &str, typed: &[String]) -> bool {
     let is_one = |word: &str| word == "1" || word.eq_ignore_ascii_case("one") || word.contains("一个");
     let subject = words("server cluster run");
     let has_no_other_subject = !typed.is_empty() && typed.iter().all(|word| subject.contains(word));
-    has_no_other_subject && question.split(|c: char| !c.is_alphanumeric()).any(is_one)
+    // A cluster "without one server" has others.
+    let excludes = |word: &str| ["without", "but", "except"].iter().any(|known| word.eq_ignore_ascii_case(known));
+
+    let mut all = question.split(|c: char| !c.is_alphanumeric());
+    has_no_other_subject && !all.clone().any(excludes) && all.any(is_one)
 }
 
 /// Returns the terms of some words, and the number of unknown words. Repetitions count once.

@@ -152,6 +152,9 @@ fn one_server_of_many_is_no_cluster_of_one() {
     for question in ["one node is down", "what if I lose one server", "single-server change", "add one node"] {
         assert_ne!(found(question)[0], "cluster-of-one", "{question}");
     }
+    for question in ["can raft run without one server", "all servers but one"] {
+        assert_ne!(found(question)[0], "cluster-of-one", "{question}");
+    }
 }
 
 #[test]
