@@ -126,3 +126,18 @@ test("another branch and Back show the program as it is now", { timeout: 200_000
   await page.getByText("The servers run your program.").waitFor({ timeout: SLOW });
   await expectEntries(page, 0, "the first program after Back");
 });
+
+test("Compare plays both branches with the program as it is now", { timeout: 200_000 }, async (t) => {
+  const page = await openWithProgram(t, "#tools");
+  await goTo(page, 2_000_000);
+  await goTo(page, 1_500_000);
+  await button(page, /^Crash leader/).click();
+  await write(page, RAFT);
+  await page.getByText("Your program has changed.").first().waitFor({ timeout: SLOW });
+
+  await button(page, /branch/i).click();
+  await button(page, /^Compare with/).first().click();
+  const dialog = page.getByRole("dialog", { name: "Compare", exact: true });
+  // The two programs differ from their first election on, and the two branches only from the crash.
+  await dialog.getByText(/^Identical for \d+ events, until 1500\.0 ms/).waitFor({ timeout: SLOW });
+});

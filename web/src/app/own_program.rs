@@ -33,6 +33,7 @@ use crate::program::{for_program, refusal};
 use crate::rules::text::first_difference;
 use crate::state::activity::RunKind;
 use crate::state::app_state::{Notice, Page};
+use crate::state::comparison::{SideRun, SideRuns};
 use crate::state::first_run;
 use crate::state::playback::{LOOKAHEAD, Playback};
 use crate::state::quiz::Halt;
@@ -79,6 +80,7 @@ struct PendingStart {
 }
 
 /// A run in which the user's solution of a course lab failed.
+#[derive(Clone)]
 struct Failure {
     scenario_text: String,
     /// The mistake, with the line to look at.
@@ -115,7 +117,24 @@ pub fn follow(page: Page) {
     if state(page).has_program.get() {
         choose_servers(page);
         halt_at_failure(page);
+        for run in page.state::<SideRuns>().0.take() {
+            play_beside(page, run);
+        }
     }
+}
+
+/// Plays a run for *Compare* once the program is free.
+fn play_beside(page: Page, run: SideRun) {
+    if state(page).is_busy.get() {
+        return scheduler::later(POLL_MILLIS, move || play_beside(page, run));
+    }
+
+    // The diagnosis of the open run still holds afterwards.
+    let failure = state(page).failure.borrow().clone();
+    play(page, text_for_program(&run.scenario), run.until, move |page, played| {
+        state(page).failure.replace(failure);
+        (run.then)(played.scenario);
+    });
 }
 
 /// Shows the diagnosis of a lab under the picture when the run reaches its failure, by playing or by a jump.

@@ -148,7 +148,7 @@ impl Comparison {
 
         Ok(Comparison {
             further_changes: further_changes(playback, &pairing),
-            pair: Pair::new([0, 1].map(|side| sides[side].timeline.scenario().clone())),
+            pair: pair_of(&sides),
             server_search: (pairing == Pairing::Raft).then(ServerSearch::default),
             measured: None,
             has_arrived: false,
@@ -159,6 +159,12 @@ impl Comparison {
             start,
             end,
         })
+    }
+
+    /// Replaces the scenario of a side by the same one with other answers of a program, before the first `advance`.
+    pub fn take_answers(&mut self, side: usize, answered: Scenario) {
+        self.sides[side].timeline = Timeline::new(answered);
+        self.pair = pair_of(&self.sides);
     }
 
     /// Continues for a short time. Returns true if nothing is left to do.
@@ -237,6 +243,10 @@ impl Comparison {
         let measured_writes = |side: &Side| Some(side.last_world().metrics().writes()?.between(from, self.measured?));
         self.sides.iter().map(|side| measured_writes(side).unwrap_or_default()).collect()
     }
+}
+
+fn pair_of(sides: &[Side]) -> Pair {
+    Pair::new([0, 1].map(|side| sides[side].timeline.scenario().clone()))
 }
 
 /// Returns true for the branch that a story of the library brings along: a whole other scenario, with its own title.

@@ -9,6 +9,8 @@ pub mod with_raft;
 pub mod text;
 
 #[cfg(target_arch = "wasm32")]
+mod answers;
+#[cfg(target_arch = "wasm32")]
 mod player;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;

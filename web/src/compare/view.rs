@@ -8,6 +8,7 @@ use raft_sim_engine::share_link::route::Overlay;
 use raft_sim_engine::timeline::compare::{Contrast, Knob};
 use raft_sim_scenario::Protocol;
 
+use super::answers::with_answers;
 use super::choices_view::Choices;
 use super::comparison::{Comparison, Pairing};
 use super::figures_view::{FirstDifference, MoreFigures};
@@ -20,6 +21,7 @@ use crate::dom::events::{on_number, undo_on_scroll};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::Expander;
+use crate::program::text::STARTS;
 use crate::state::app_state::{Dialog, Model, Page, use_page};
 use crate::state::comparison::GivenRuns;
 use crate::state::playback::{Pace, Playback};
@@ -132,7 +134,7 @@ pub fn CompareDialog() -> impl IntoView {
         let played = played.max(page.with(|model| model.linked_end));
 
         Some(match page.read(|playback| Comparison::new(playback, pairing, at, played)) {
-            Ok(comparison) => view! { <Runs comparison is_unfolded /> }.into_any(),
+            Ok(comparison) => view! { <AnsweredRuns comparison is_unfolded /> }.into_any(),
             Err(why) => view! {
                 <p class="warm" role="alert">
                     {t(why)}
@@ -152,6 +154,18 @@ pub fn CompareDialog() -> impl IntoView {
             <Anew view=runs />
         </Modal>
     }
+}
+
+/// The runs, as soon as the user's program has played those that it must.
+#[component]
+fn AnsweredRuns(comparison: Comparison, is_unfolded: RwSignal<bool>) -> impl IntoView {
+    let answered = with_answers(use_page(), comparison);
+    let runs = move || match answered() {
+        Some(comparison) => view! { <Runs comparison is_unfolded /> }.into_any(),
+        None => view! { <p role="status">{t(STARTS)}</p> }.into_any(),
+    };
+
+    view! { <Anew view=runs /> }
 }
 
 /// The content of the dialog for one choice of runs.
