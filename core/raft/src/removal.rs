@@ -7,7 +7,7 @@
 use crate::ids::{Index, Position, ServerId};
 use crate::message::Message;
 use crate::node::{Node, Role};
-use crate::note::{Note, VoteRefusal};
+use crate::note::{Note, StepDown, VoteRefusal};
 use crate::rules::RuleSet;
 use crate::step::Sink;
 
@@ -127,6 +127,7 @@ impl Node {
         }
 
         if !matches!(self.role, Role::Follower { .. }) && !self.may_be_voter() {
+            self.note_step_down(StepDown::Removed, out);
             self.follow(None, rules, out);
         }
     }

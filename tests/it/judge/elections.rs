@@ -1,7 +1,7 @@
 //! The meaning of the story's sentences about elections, terms and transfers.
 
 use raft_core::RoleName::{Candidate, Follower, Leader, PreCandidate};
-use raft_core::{Election, Message, ReadMode, RoleName, RuleSet, ServerId};
+use raft_core::{Election, Message, ReadMode, RoleName, RuleSet, ServerId, VoteRefusal};
 use raft_sim::scenario::{Action, Protocol, Who};
 
 use super::moment::{History, Moment, progress};
@@ -92,6 +92,14 @@ pub fn holds(s: &Sentence, m: &Moment, history: &History) -> Option<bool> {
         }
         "{candidate} becomes a follower again: {leader} is the leader of this term." => {
             was.role != Follower && is.leader == s.server("leader") && history.leaders.contains(&(is.term, is.leader?))
+        }
+        "{candidate} becomes a follower again: {candidate} is not a voter of the committed configuration." => {
+            let (Message::RequestVoteReply { refused } | Message::PreVoteReply { refused, .. }) =
+                &m.envelope()?.message
+            else {
+                return Some(false);
+            };
+            was.role != Follower && is.role == Follower && matches!(refused, Some(VoteRefusal::Removed { .. }))
         }
         "{leader} steps down: during an election timeout, it got no answers from a majority." => {
             let answered = |id| id == me || progress(&was, id).is_some_and(|follower| follower.active);

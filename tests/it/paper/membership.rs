@@ -590,6 +590,7 @@ fn a_removed_server_learns_of_its_removal_from_any_voter() {
         let reason = VoteRefusal::Removed { committed: at(2, 1) };
         assert_eq!(bench.notes(2), [Note::RefusesVote { to: s(4), reason }]);
         assert_eq!((bench.term(2), bench.role(4)), (1, RoleName::Follower));
+        assert!(bench.notes(4).contains(&Note::StepsDown { reason: StepDown::Removed, led: false }));
         for _ in 0..2 {
             bench.time_out(4);
             assert_eq!((bench.term(4), bench.post.len()), (2, 0), "it stays silent");

@@ -110,9 +110,7 @@ fn recorded_cause(record: &Record) -> Option<(ServerId, &'static str)> {
         Note::StepsDown { reason: StepDown::HigherTerm { .. }, .. } => "higher term",
         Note::StepsDown { reason: StepDown::LostTo { .. }, .. } => "hears from a leader",
         Note::StepsDown { reason: StepDown::LostQuorum { .. }, .. } => "CheckQuorum",
-        Note::StepsDown { reason: StepDown::Removed, .. }
-        | Note::HearsRefusal { reason: VoteRefusal::Removed { .. }, .. }
-        | Note::DoesNotStand => "no longer a voter",
+        Note::StepsDown { reason: StepDown::Removed, .. } | Note::DoesNotStand => "no longer a voter",
         Note::NeverStands => "may not lead",
         _ => return None,
     };

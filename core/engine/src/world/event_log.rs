@@ -10,7 +10,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::mem::discriminant;
 
-use raft_core::{Index, Input, Note, Outbox, ServerId, Term, Time};
+use raft_core::{Index, Input, Note, Outbox, ServerId, StepDown, Term, Time};
 use raft_sim_scenario::clock::Pace;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::text::Text;
@@ -298,6 +298,8 @@ impl Marks {
             // The explorer counts a late vote like any other outdated reply.
             let decision = match note {
                 Note::LateVote { from, .. } => discriminant(&Note::IgnoresLate { from: *from }),
+                // This only follows the refusal that the candidate has just heard.
+                Note::StepsDown { reason: StepDown::Removed, led: false } => return,
                 note => discriminant(note),
             };
             self.made.push((server, Digest::of(&decision)));

@@ -651,6 +651,11 @@ fn steps_down(id: ServerId, reason: &StepDown, led: bool) -> Line {
             need
         ))
         .see("thesis §6.2"),
+        StepDown::Removed if !led => story(text!(
+            "{candidate} becomes a follower again: {candidate} is not a voter of the committed configuration.",
+            candidate = id
+        ))
+        .see("§6"),
         StepDown::Removed => {
             story(text!("{leader} steps down: {leader} is not a voter of the committed configuration.", leader = id))
                 .because("A removed leader stays leader until the new configuration is committed.")

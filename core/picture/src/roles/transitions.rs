@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Cause as CampaignCause, Note, ServerId, StepDown, Time, VoteRefusal};
+use raft_core::{Cause as CampaignCause, Note, ServerId, StepDown, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 
@@ -167,9 +167,7 @@ fn destination(note: &Note) -> Option<(Role, Cause)> {
         Note::StepsDown { reason: StepDown::LostTo { .. }, .. } | Note::Follows { .. } => {
             (Role::Follower, Cause::Leader)
         }
-        Note::StepsDown { reason: StepDown::Removed, .. }
-        | Note::HearsRefusal { reason: VoteRefusal::Removed { .. }, .. }
-        | Note::DoesNotStand => (Role::Follower, Cause::Removed),
+        Note::StepsDown { reason: StepDown::Removed, .. } | Note::DoesNotStand => (Role::Follower, Cause::Removed),
         Note::NeverStands => (Role::Follower, Cause::NeverLeads),
         _ => return None,
     })
