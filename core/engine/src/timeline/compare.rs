@@ -161,12 +161,14 @@ impl Pair {
     fn compare_records(&mut self, at: Time) {
         let [first, second] =
             self.traces.each_mut().map(|trace| trace.drain().filter(is_compared).collect::<Vec<Record>>());
-        if first == second {
+
+        // The numbers of the events do not count, because a step with only a text is an event too.
+        let common = first.iter().zip(&second).take_while(|(a, b)| a.at == b.at && a.what == b.what).count();
+        if common == first.len().max(second.len()) {
             self.same = self.runs[0].world().events().min(self.runs[1].world().events());
             return;
         }
 
-        let common = first.iter().zip(&second).take_while(|(a, b)| a == b).count();
         let differing = [first.into_iter().nth(common), second.into_iter().nth(common)];
         self.divergence = Some(Divergence { same: self.same, at, first: differing });
     }
