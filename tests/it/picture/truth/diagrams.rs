@@ -100,8 +100,10 @@ impl Arrivals {
 
         self.all.extend(arrived.iter().map(|trip| trip.id));
         self.next_message = self.next_message.max(step.sent.end);
-        // With several arrivals in one move, any of them can have made the change.
+        // With several arrivals in one move, any of them can have made the change. So can an operator's request.
+        let has_request = step.records.iter().any(|record| matches!(record.what, What::Repeats(..)));
         if let [trip] = arrived[..]
+            && !has_request
             && before.len() == self.states.len()
             && before != self.states
         {
