@@ -56,6 +56,8 @@ pub const MORE: &str = "More figures";
 pub const DIFFERS: &str = "differs";
 /// The heading of the differences.
 pub const DIFFERENCES: &str = "Differences at this time";
+/// The state until the user's program has answered.
+pub const PROGRAM_PLAYS: &str = "Your program plays both runs …";
 /// The message if the runs are equal at this moment.
 pub const NONE: &str = "Nothing differs at this moment.";
 /// The heading of the metrics.

@@ -21,7 +21,6 @@ use crate::dom::events::{on_number, undo_on_scroll};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::Expander;
-use crate::program::text::STARTS;
 use crate::state::app_state::{Dialog, Model, Page, use_page};
 use crate::state::comparison::GivenRuns;
 use crate::state::playback::{Pace, Playback};
@@ -162,7 +161,7 @@ fn AnsweredRuns(comparison: Comparison, is_unfolded: RwSignal<bool>) -> impl Int
     let answered = with_answers(use_page(), comparison);
     let runs = move || match answered() {
         Some(comparison) => view! { <Runs comparison is_unfolded /> }.into_any(),
-        None => view! { <p role="status">{t(STARTS)}</p> }.into_any(),
+        None => view! { <p role="status">{t(texts::PROGRAM_PLAYS)}</p> }.into_any(),
     };
 
     view! { <Anew view=runs /> }
