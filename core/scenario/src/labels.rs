@@ -51,8 +51,8 @@ impl Labels {
         *self == NO_LABELS
     }
 
-    /// Returns the labels for another run of the same servers: without the whiteboard's look, and without a story's
-    /// limits at its first and last stop.
+    /// Returns the labels for another run of the same servers: without the whiteboard's look, a story's limits at its
+    /// first and last stop, and its supplied texts.
     #[must_use]
     pub fn without_look(&self) -> Labels {
         Labels { says_drawn: false, starts_at_stop: false, ends_at_stop: false, supplied: Vec::new(), ..self.clone() }
