@@ -170,9 +170,17 @@ test("a notice undoes an action in the past, and Ctrl+Z undoes captions, setting
   await returnsTo(beforeSetting);
   await button(page, "Undo").click();
   await returnsTo(beforeCaption);
-  assert.equal(await scenario(page), written);
+  await page.getByRole("tab", { name: "Story" }).click();
+  await page.getByText("Use these 4 stops as").waitFor();
   await page.keyboard.press("Control+y");
+  await page.getByText("Use these 5 stops as").waitFor();
   assert.match(await scenario(page), /stop Look\./);
+
+  // The caption returns to its field, from where sharing would keep it.
+  await button(page, "Undo").click();
+  await button(page, /^Cancel$/).click();
+  await page.getByRole("tab", { name: "Story" }).focus();
+  assert.equal(await scenario(page), written);
 });
 
 test("a finger undoes a setting on a phone", async (t) => {
