@@ -11,9 +11,10 @@ use std::process::Command;
 use clap::builder::PossibleValuesParser;
 
 use crate::engines::{Engine, FIREFOX, WEBKIT};
+use crate::go::with_go;
 use crate::node::{self, e2e, web_sockets_option};
-use crate::run::{Outcome, run, target_dir, with_path};
-use crate::{files, go, native, serve};
+use crate::run::{Outcome, run, target_dir};
+use crate::{files, native, serve};
 
 const TEST_SUFFIX: &str = ".test.mjs";
 
@@ -159,15 +160,6 @@ pub fn feature(name: &str, title: Option<&str>) -> Outcome {
 
     let files = test_files().into_iter().filter(|file| file == name || feature_of(file) == name);
     run(tests.args(files.map(path)))
-}
-
-/// Gives the tests the newest tested Go. Without micromamba, they take the installed one or skip the lab.
-fn with_go(tests: &mut Command) -> Outcome<&mut Command> {
-    if go::require().is_ok() {
-        let [_, newest] = go::VERSIONS;
-        with_path(tests, &[go::install(newest)?]).env_remove("GOROOT");
-    }
-    Ok(tests)
 }
 
 /// Brings the draft up to date, and returns a test runner that opens it.

@@ -1,9 +1,10 @@
 //! The oldest and the newest Go, for the tests of `raftlab test --lab`.
 
 use std::path::PathBuf;
+use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
-use crate::run::{Outcome, find, target_dir};
+use crate::run::{Outcome, find, target_dir, with_path};
 use crate::tools;
 
 /// The versions that the docs name.
@@ -29,6 +30,15 @@ pub fn install(version: &str) -> Outcome<PathBuf> {
         return Err(format!("micromamba cannot install Go {version}"));
     }
     Ok(folder.join("bin"))
+}
+
+/// Gives the tests the newest tested Go. Without micromamba, they take the installed one or skip what needs it.
+pub fn with_go(tests: &mut Command) -> Outcome<&mut Command> {
+    if require().is_ok() {
+        let [_, newest] = VERSIONS;
+        with_path(tests, &[install(newest)?]).env_remove("GOROOT");
+    }
+    Ok(tests)
 }
 
 #[cfg(test)]

@@ -117,6 +117,7 @@ pub fn require_python() -> Outcome {
 /// Runs the tests with the attribute `#[ignore = "long: …"]`.
 pub fn long_tests() -> Outcome {
     let mut tests = Effort::Thorough.workspace_tests();
+    go::with_go(&mut tests)?;
     run_tests(tests.args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD, "--skip", LAB]))
 }
 
