@@ -136,7 +136,7 @@ test("Compare plays both branches with the program as it is now", { timeout: 200
   await page.getByText("Your program has changed.").first().waitFor({ timeout: SLOW });
 
   await button(page, /branch/i).click();
-  await button(page, /^Compare with/).first().click();
+  await button(page.getByRole("dialog", { name: "Other branches" }), /^Compare with/).click();
   const dialog = page.getByRole("dialog", { name: "Compare", exact: true });
   // The two programs differ from their first election on, and the two branches only from the crash.
   await dialog.getByText(/^Identical for \d+ events, until 1500\.0 ms/).waitFor({ timeout: SLOW });
