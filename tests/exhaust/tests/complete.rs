@@ -8,7 +8,7 @@ use exhaust::table::{BUGS, SHORT, bug_row, paper_row};
 
 const MOST: usize = 10_000_000;
 
-/// Checks that the docs have this row: the violated property, states, events and depth. The time can differ.
+/// Checks that the docs have this row: the violated property, states, events and depth. They omit the time.
 #[track_caller]
 fn is_in_the_docs(row: &str) {
     println!("{row}");
