@@ -218,7 +218,7 @@ impl Comparison {
     /// Returns the time of the first difference, as far as it is known.
     pub fn first_difference(&self) -> Option<Time> {
         match &self.server_search {
-            Some(search) => (!search.found.is_empty()).then_some(search.same_until),
+            Some(search) => (search.is_over(self.end) && !search.found.is_empty()).then_some(search.same_until),
             None => self.pair.divergence().map(|divergence| divergence.at),
         }
     }

@@ -31,7 +31,10 @@ struct Score<'a> {
 
 /// Returns the result. A violation that both runs have decides nothing, and only precedes it.
 pub fn sentence(comparison: &Comparison) -> Text {
-    let Some(end) = comparison.measured else { return text!("The runs are being measured …") };
+    let is_search_over = comparison.server_search.as_ref().is_none_or(|search| search.is_over(comparison.end));
+    let Some(end) = comparison.measured.filter(|_| is_search_over) else {
+        return text!("The runs are being measured …");
+    };
 
     let [first, second] = [0, 1].map(|side| &comparison.sides[side]);
     if let Some(sentence) = violation_only_in(first, second).or_else(|| violation_only_in(second, first)) {
@@ -214,6 +217,26 @@ mod tests {
         run.seek(Time::millis(2_999));
         run.act(raft_sim_scenario::Action::Heal(raft_sim_scenario::Heal::All)).expect("a possible action");
         check_result(&run, Pairing::Branch(0), "This run commits 100 writes/s, and the other branch 0.");
+    }
+
+    #[test]
+    fn a_short_delay_is_no_result_while_the_servers_are_compared() {
+        let start = "raft 1\nservers 3\nat 0ms timeout S1\n";
+        let mut run = playback(start);
+        let scenario = playback(&format!("{start}at 240ms pause S2\nat 260ms resume S2")).scenario().clone();
+        let (from, end, name) = (Time::ZERO, Time::ZERO, "Pause".into());
+        run.put_branch(0, raft_sim_engine::timeline::Branch { scenario, from, end, name });
+        let mut comparison = Comparison::new(&run, Pairing::Branch(0), from, end).expect("possible runs");
+        comparison.server_search = Some(Default::default());
+
+        let mut shown = Vec::new();
+        while !comparison.advance() {
+            shown.push(sentence(&comparison));
+            assert_eq!(comparison.first_difference(), None);
+        }
+        shown.push(sentence(&comparison));
+        shown.dedup();
+        assert_eq!(shown, [text!("The runs are being measured …"), texts::same_servers(moment(comparison.end))]);
     }
 
     #[test]

@@ -56,8 +56,7 @@ impl ServerSearch {
     /// Continues towards `end`, with at most `budget` events for each sample. Returns true if nothing is left to do.
     pub fn advance(&mut self, pair: &mut Pair, end: Time, budget: usize) -> bool {
         for _ in 0..SAMPLES_PER_CALL {
-            let has_lasted = self.last_sample >= self.same_until + MIN_DURATION;
-            if has_lasted || self.last_sample >= end {
+            if self.is_over(end) {
                 return true;
             }
 
@@ -68,6 +67,11 @@ impl ServerSearch {
             self.add_sample(next, pair.differences());
         }
         false
+    }
+
+    /// Returns true if a difference has lasted, or the search has reached `end`. Before, `found` may be a short delay.
+    pub fn is_over(&self, end: Time) -> bool {
+        self.last_sample >= end.min(self.same_until + MIN_DURATION)
     }
 
     /// Drops the differences that have ended. If none is left, starts over with the current ones.
