@@ -132,11 +132,14 @@ impl Export {
     /// Prints the part of the run.
     pub fn run(self, out: &mut Output) -> Outcome {
         let format = self.format.unwrap_or(Format::Json);
+        let mut open = self.input.open()?;
+        // Even a picture that ends before the solution would have it in its link.
+        open.remove_sample_solution()?;
+
         // These two formats take a whole document, such as a lesson with all its runs. The others take one run.
         if format == Format::Slides {
-            return self.write_slides(out);
+            return self.write_slides(&open, out);
         }
-        let open = self.input.open()?;
         if format == Format::Html {
             out.write_all(self.one_file(open)?.as_bytes())?;
             return Ok(ExitCode::SUCCESS);
@@ -203,7 +206,6 @@ impl Export {
 
     /// Returns the page in one file. It opens at the time of an option, or else as the link of the run does.
     fn one_file(&self, mut open: OpenDocument) -> Result<String, String> {
-        open.remove_sample_solution()?;
         if let Some(at) = self.to.or(self.from.filter(|from| *from > Time::ZERO)) {
             open.move_to(at)?;
         }
@@ -289,9 +291,9 @@ impl Export {
     }
 
     /// Writes slides to the folder of `--out`, and their headings and notes to standard output.
-    fn write_slides(&self, out: &mut Output) -> Outcome {
+    fn write_slides(&self, open: &OpenDocument, out: &mut Output) -> Outcome {
         let folder = out.take_folder().ok_or("--as slides writes files: add --out <FOLDER>")?;
-        let deck = slides::deck(&self.input, self.to, &base_url(self.url.clone())?)?;
+        let deck = slides::deck(&self.input, open, self.to, &base_url(self.url.clone())?)?;
         out.write_all(slides::write(&deck, &folder)?.as_bytes())?;
         Ok(ExitCode::SUCCESS)
     }

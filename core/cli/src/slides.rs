@@ -11,24 +11,24 @@ use raft_sim_engine::share_link::{View, encode};
 use raft_sim_explain::storyboard::{MAX_STORY_EVENTS, Walk};
 use raft_sim_scenario::document::DocumentKind;
 
+use crate::document::OpenDocument;
 use crate::export::{note_missing_links, note_shortfall};
 use crate::input::{Input, Loaded};
 use crate::output::files::{picture_name, write_pictures};
 use crate::output::note;
 
 /// Returns the slides of a scenario or a lesson. The run of a scenario lasts at least until `until`.
-pub fn deck(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, String> {
-    let deck = deck_of_document(input, until, base_url)?;
+pub fn deck(input: &Input, open: &OpenDocument, until: Option<Time>, base_url: &str) -> Result<Deck, String> {
+    let deck = deck_of_document(input, open, until, base_url)?;
     if deck.slides().iter().any(|slide| slide.link().is_empty()) {
         note_missing_links(input);
     }
     Ok(deck)
 }
 
-fn deck_of_document(input: &Input, until: Option<Time>, base_url: &str) -> Result<Deck, String> {
+fn deck_of_document(input: &Input, open: &OpenDocument, until: Option<Time>, base_url: &str) -> Result<Deck, String> {
     // The argument translates texts, and `String::from` leaves them in English.
     let mut deck = Deck::new(String::from);
-    let open = input.open()?;
 
     if open.document.kind() == DocumentKind::Lesson {
         if until.is_some() {
@@ -43,7 +43,7 @@ fn deck_of_document(input: &Input, until: Option<Time>, base_url: &str) -> Resul
         return Ok(deck);
     }
 
-    let loaded = Loaded::of_any(&open)?;
+    let loaded = Loaded::of_any(open)?;
     if until.is_some_and(|until| Walk::new(&loaded.story).any(|step| step.at > until)) {
         note("without effect here: --to can extend the slides, but they always cover the whole story");
     }
