@@ -107,7 +107,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - uses: Swatinem/rust-cache@v2
       - run: cargo build --locked --package raftlab
       - run: .ci/smoke target/debug/raftlab

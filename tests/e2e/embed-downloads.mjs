@@ -1,5 +1,5 @@
 // Counts how often a browser downloads the program for ten embeds on another site.
-// Usage: node --experimental-websocket tests/e2e/embed-downloads.mjs [chromium|firefox|webkit]…
+// Usage: node tests/e2e/embed-downloads.mjs [chromium|firefox|webkit]…
 
 import { BROWSERS, launch } from "./lib/drivers.mjs";
 import { readAll, tenEmbeds } from "./lib/notes.mjs";

@@ -86,7 +86,6 @@ fn page(arguments: &[String]) -> Outcome {
     let parts = arguments.iter().filter(|argument| *argument != "--built");
 
     let mut node = node::for_tests()?;
-    node.args(node::web_sockets_option());
     for engine in [FIREFOX, WEBKIT] {
         engine.install();
         engine.configure(&mut node);

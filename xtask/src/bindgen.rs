@@ -15,7 +15,7 @@ use crate::{files, prebuilt, tools};
 const PROGRAM: &str = "wasm-bindgen";
 
 /// The tool must have the version of the crate in Cargo.lock.
-const VERSION: &str = "0.2.126";
+const VERSION: &str = "0.2.132";
 
 /// Returns the path of the tool that trunk uses. Installs the tool if it is missing.
 pub fn provide() -> Outcome<PathBuf> {

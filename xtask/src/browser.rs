@@ -12,7 +12,7 @@ use clap::builder::PossibleValuesParser;
 
 use crate::engines::{Engine, FIREFOX, WEBKIT};
 use crate::go::with_go;
-use crate::node::{self, e2e, web_sockets_option};
+use crate::node::{self, e2e};
 use crate::run::{Outcome, run, target_dir};
 use crate::{files, native, serve};
 
@@ -147,7 +147,7 @@ fn main_paths(engine: &Engine) -> Outcome {
     let mut node = node::for_tests()?;
     node.env("BROWSER", engine.name);
     engine.configure(&mut node);
-    run(node.args(web_sockets_option()).args(TEST_RUNNER).arg(path(MAIN_PATHS)))
+    run(node.args(TEST_RUNNER).arg(path(MAIN_PATHS)))
 }
 
 /// Runs the browser tests of a feature, or of one test file, on the page that `serve` builds.

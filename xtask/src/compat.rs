@@ -245,7 +245,8 @@ impl Release<'_> {
         let exercise = file.replace("tests/", &format!("{}/", self.version.scenarios)).replace(".txt", ".raft");
         let text = self.read(file)?;
         let lines: Vec<_> = text.lines().collect();
-        let (links, verdicts): (Vec<_>, Vec<_>) = lines.chunks_exact(2).map(|pair| (pair[0], pair[1])).unzip();
+        let (links, verdicts): (Vec<_>, Vec<_>) =
+            lines.as_chunks().0.iter().map(|&[link, verdict]| (link, verdict)).unzip();
 
         let output = self.raftlab(&[&["grade", &exercise], &links[..]].concat())?;
         let printed = String::from_utf8_lossy(&output.stdout);

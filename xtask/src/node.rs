@@ -15,13 +15,10 @@ use crate::system::{Commands, apt_install, command_to_type, how_to_install, is_d
 use crate::tools::version;
 
 /// The oldest major version that runs the scripts. `xtask`, `web/program` and `tests/e2e` list their npm packages.
-const OLDEST: u32 = 20;
-
-/// The first major version that has WebSockets without an option.
-const FIRST_WITH_WEB_SOCKETS: u32 = 22;
+const OLDEST: u32 = 26;
 
 /// The package of the npm registry that replaces an older Node.js.
-const PACKAGE: &str = "node@22";
+const PACKAGE: &str = "node@26";
 
 const INSTALL_NODE: &Commands = &[
     ("apt-get", "sudo apt-get install nodejs npm"),
@@ -118,10 +115,10 @@ pub fn require() -> Outcome {
         return Ok(());
     }
 
-    if find(NPM).is_none() && is_root_with_apt() {
+    if !has_npm() && is_root_with_apt() {
         apt_install(&["nodejs", "npm"])?;
     }
-    if !is_new_enough() && find(NPM).is_some() {
+    if !is_new_enough() && has_npm() {
         println!("Installing Node.js into target/tools: the installed one is older than version {OLDEST}.");
         let quiet = ["--no-audit", "--no-fund"];
         run(command(NPM).args(["install", PACKAGE, "--prefix"]).arg(target_dir().join("tools/node")).args(quiet))?;
@@ -137,18 +134,18 @@ pub fn require() -> Outcome {
     Err(format!("Node.js {OLDEST} or later with npm is missing: {how}"))
 }
 
+/// True if npm is installed. It can then install a Node.js that is new enough.
+pub fn has_npm() -> bool {
+    find(NPM).is_some()
+}
+
 /// True if npm and a Node.js that runs the scripts are installed.
-pub fn is_new_enough() -> bool {
-    find(NPM).is_some() && major_version().is_some_and(|major| major >= OLDEST)
+fn is_new_enough() -> bool {
+    has_npm() && major_version().is_some_and(|major| major >= OLDEST)
 }
 
 fn major_version() -> Option<u32> {
     version(program("node").arg("--version"))?.split('.').next()?.parse().ok()
-}
-
-/// The option with which an older Node.js has WebSockets. The tests talk to Firefox through one.
-pub fn web_sockets_option() -> Option<&'static str> {
-    (major_version()? < FIRST_WITH_WEB_SOCKETS).then_some("--experimental-websocket")
 }
 
 /// Installs the packages of a folder's lock file, unless they are installed.

@@ -58,7 +58,7 @@ pub fn hook() -> Outcome {
 
 /// The page is useful without its editor, so a failure to bundle the editor does not stop the build.
 fn write_editor_if_possible(page: &Path) -> Outcome {
-    if !node::is_new_enough() {
+    if !node::has_npm() {
         return write_missing_node(page);
     }
     if let Err(error) = write_editor(page) {

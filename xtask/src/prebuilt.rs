@@ -76,12 +76,17 @@ impl Archive {
         let published = published.ok_or_else(|| format!("{checksum_url} contains no SHA-256"))?;
 
         let bytes = fetch(&self.url)?;
-        let actual = format!("{:x}", Sha256::digest(&bytes));
+        let actual = sha256(&bytes);
         if actual != published {
             return Err(format!("{} has the SHA-256 {actual}, but its release publishes {published}", self.url));
         }
         Ok(bytes)
     }
+}
+
+/// The SHA-256 in hexadecimal digits.
+fn sha256(bytes: &[u8]) -> String {
+    Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 fn fetch(url: &str) -> Outcome<Vec<u8>> {
@@ -157,7 +162,7 @@ mod tests {
         fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).expect("our own file");
         output_of(command("tar").current_dir(&folder).args(["-czf", "tool.tgz", "tool-1.2"])).expect("tar");
         let bytes = fs::read(&packed).expect("the archive");
-        let checksum = format!("{:x}", Sha256::digest(&bytes));
+        let checksum = sha256(&bytes);
         let archive = Archive { url: format!("{}/tool.tgz", serve(folder.clone())), checksum_extension: "sha256" };
         let check_refused = |wanted, reason: &str| {
             let error = archive.try_install("tool", wanted, &bin).expect_err(reason);
@@ -183,7 +188,7 @@ mod tests {
         }
 
         files::write(&packed, "no archive")?;
-        files::write(&checksum_file, format!("{:x}", Sha256::digest("no archive")))?;
+        files::write(&checksum_file, sha256(b"no archive"))?;
         check_refused("1.2", "tar cannot open");
         files::remove(&folder)
     }

@@ -28,11 +28,11 @@ struct Tool {
     archive: fn(&str) -> Option<Archive>,
 }
 
-/// Builds, watches and serves the page. 0.22 needs a newer compiler.
+/// Builds, watches and serves the page.
 const TRUNK: Tool = Tool {
     program: "trunk",
     package: "trunk",
-    version: "0.21.14",
+    version: "0.22.1",
     subcommand: &[],
     options: &["--no-default-features", "--features", "rustls"],
     on_conda: true,
@@ -54,7 +54,7 @@ const CARGO_MUTANTS: Tool = Tool {
 const CARGO_DENY: Tool = Tool {
     program: "cargo-deny",
     package: "cargo-deny",
-    version: "0.20.2",
+    version: "0.22.3",
     subcommand: &["deny"],
     options: &[],
     on_conda: false,
@@ -79,7 +79,7 @@ const TARGETS: [&str; 2] = [PAGE_TARGET, BARE_TARGET];
 pub const PAGE_TARGET: &str = "wasm32-unknown-unknown";
 
 /// A machine without an operating system: the core builds for it without `std`.
-pub const BARE_TARGET: &str = "thumbv7em-none-eabihf";
+pub const BARE_TARGET: &str = "x86_64-unknown-none";
 
 /// The advice for a tool that only conda-forge has.
 pub const INSTALL_MICROMAMBA: &str = "install micromamba (https://mamba.readthedocs.io)";
@@ -254,7 +254,7 @@ pub fn version(command: &mut Command) -> Option<String> {
     output_of(command).and_then(|line| version_in(&line))
 }
 
-/// The version in a line such as `trunk 0.21.14` or `v20.20.2`.
+/// The version in a line such as `trunk 0.22.1` or `v26.15.1`.
 fn version_in(line: &str) -> Option<String> {
     line.split_whitespace()
         .map(|word| word.trim_start_matches('v'))
@@ -273,9 +273,9 @@ mod tests {
         fn check(line: &str, version: Option<&str>) {
             assert_eq!(version_in(line).as_deref(), version, "{line}");
         }
-        check("trunk 0.21.14\n", Some("0.21.14"));
-        check("wasm-bindgen 0.2.126 (abcdef012)", Some("0.2.126"));
-        check("v20.20.2", Some("20.20.2"));
+        check("trunk 0.22.1\n", Some("0.22.1"));
+        check("wasm-bindgen 0.2.132 (abcdef012)", Some("0.2.132"));
+        check("v26.15.1", Some("26.15.1"));
         check("", None);
         check("no version here", None);
     }

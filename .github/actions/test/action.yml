@@ -16,7 +16,7 @@ runs:
       run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
     - uses: actions/setup-node@v7
       with:
-        node-version: 22
+        node-version: 26
     # For trunk, two versions of Go, and etcd.
     - uses: mamba-org/setup-micromamba@v3
       with:

@@ -228,8 +228,8 @@ impl Export {
             ));
         }
 
-        let all = [1..=written];
-        let numbers = if self.stops.is_empty() { &all[..] } else { &self.stops };
+        let all = 1..=written;
+        let numbers = if self.stops.is_empty() { std::slice::from_ref(&all) } else { &self.stops };
         let stop = |number: usize| match board.stops.get(number - 1) {
             Some(stop) => Ok(stop),
             None if number > written => {

@@ -282,7 +282,7 @@ impl Forecast {
 
     /// Returns the results of each fault whose runs are finished.
     pub fn summaries(&self) -> Vec<Summary> {
-        let groups = self.faults.iter().zip(self.outcomes.chunks_exact(RUNS as usize));
+        let groups = self.faults.iter().zip(self.outcomes.as_chunks::<{ RUNS as usize }>().0);
         groups.map(|(fault, outcomes)| summary(*fault, outcomes)).collect()
     }
 }

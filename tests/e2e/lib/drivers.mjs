@@ -58,7 +58,6 @@ const SETTINGS = {
 };
 
 async function firefox() {
-  if (!globalThis.WebSocket) throw new Error("Firefox needs Node.js 22, or `node --experimental-websocket`");
   const profile = mkdtempSync(join(tmpdir(), "firefox-"));
   const lines = Object.entries(SETTINGS).map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`);
   writeFileSync(join(profile, "user.js"), lines.join(""));

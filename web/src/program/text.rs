@@ -27,7 +27,7 @@ pub const LOADS: &str = "Loading the editor …";
 pub const NOT_CONTAINED: &str =
     "The single-file page does not contain the editor: open the page on a web server, or use raftlab play.";
 /// The panel of a page that was built without Node.js.
-pub const NEEDS_NODE: &str = "This tab needs Node.js 20 or later.";
+pub const NEEDS_NODE: &str = "This tab needs Node.js 26 or later.";
 /// The words before the command that installs Node.js.
 pub const INSTALL: &str = "Install it with this command:";
 /// The words before the address of Node.js.

@@ -43,7 +43,7 @@ pub fn rows(text: &str, is_named_table: bool) -> Option<Result<Vec<Vec<String>>,
     let records = match declared_delimiter(text) {
         Some((delimiter, start)) => split(text, start, delimiter),
         None => {
-            let fitting = [b',', b';', b'\t'].into_iter().filter_map(|delimiter| {
+            let fitting = b",;\t".iter().copied().filter_map(|delimiter| {
                 let records = split(text, 0, delimiter);
                 Some((fit(&records, is_named_table)?, records))
             });

@@ -31,7 +31,7 @@ fn pages() -> Vec<PathBuf> {
 fn examples(page: &str, folder: &Path) -> Vec<Example> {
     let mut examples = Vec::new();
     let parts: Vec<&str> = page.split("\n```").collect();
-    for pair in parts.chunks_exact(2) {
+    for pair in parts.as_chunks::<2>().0 {
         let (_, block) = pair[1].split_once('\n').unwrap_or_default();
         if let Some((sentence, name)) = pair[0].trim_end().strip_suffix("`:").and_then(|text| text.rsplit_once('`'))
             && sentence.ends_with(" as ")

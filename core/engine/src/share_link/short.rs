@@ -213,7 +213,7 @@ impl ScenarioCoder {
                 rest = after_time;
             }
 
-            for byte in rest.bytes().chain([b'\n']) {
+            for byte in rest.bytes().chain(*b"\n") {
                 self.code_byte(coder, byte);
             }
             if self.bytes_left == 0 {

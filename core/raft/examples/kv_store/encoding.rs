@@ -14,7 +14,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, ser};
 
 /// Returns a value as text.
 pub fn encode(value: &impl Serialize) -> io::Result<String> {
-    Ok(STANDARD.encode(postcard::to_allocvec(value).map_err(io::Error::other)?))
+    Ok(STANDARD.encode(postcard::to_vec(value).map_err(io::Error::other)?))
 }
 
 /// Reads the text of [`encode`].

@@ -49,7 +49,7 @@ impl State {
     /// Returns the image for a new snapshot. The event loop waits for this copy, which limits the size of the state.
     pub fn take_image(&mut self) -> io::Result<Image> {
         self.log_bytes = 0;
-        let bytes = postcard::to_allocvec(&self.values).map_err(io::Error::other)?;
+        let bytes = postcard::to_vec(&self.values).map_err(io::Error::other)?;
         Ok(Image::from(&bytes[..]))
     }
 }

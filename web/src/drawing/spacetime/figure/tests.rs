@@ -48,7 +48,7 @@ fn points(group: &Group, name: &str) -> Option<Vec<Point>> {
         let Mark::Shape(shape) = mark else { return None };
         let Outline::Path(path) = &shape.outline else { return None };
         let numbers: Vec<f64> = path.split(['M', 'L', 'a', 'z', ' ']).filter_map(|it| it.parse().ok()).collect();
-        (shape.name == name).then(|| numbers.chunks_exact(2).map(|pair| point(pair[0], pair[1])).collect())
+        (shape.name == name).then(|| numbers.as_chunks().0.iter().map(|&[x, y]| point(x, y)).collect())
     })
 }
 
