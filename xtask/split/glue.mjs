@@ -16,8 +16,6 @@ const inLoader = (name) => JSON.stringify(fileURLToPath(new URL(`../../www/loade
  */
 export function glueOf(folder) {
   const [bindings, linker] = ["playground.js", "__wasm_split.js"].map((name) => join(folder, name));
-  const short = "$& const short = shortText(getUint8ArrayMemory0(), ptr >>> 0, len); if (short !== null) return short;";
-  edit(bindings, `import { shortText } from ${inLoader("short-texts.js")};`, /function getStringFromWasm0\(ptr, len\) \{/, short);
   // The loader downloads the files, because they are packed.
   const fetches = /fetch\(new URL\("\.\/(.*?)", import\.meta\.url\)\)/g;
   edit(linker, `import { moduleResponse } from ${inLoader("downloads.js")};`, fetches, 'moduleResponse("$1")');
