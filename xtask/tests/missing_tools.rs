@@ -32,7 +32,7 @@ fn a_part_without_its_tool_is_skipped_with_the_command_that_installs_it() {
     check(&bin, &["scripts"], "`sudo apt-get install nodejs npm`");
     check(&bin, &IN_CHROMIUM, "`sudo apt-get install nodejs npm`");
 
-    install("node", "echo v22.0.0");
+    install("node", "echo v26.0.0");
     install("npm", "exit 1");
     check(&bin, &IN_CHROMIUM, "`sudo apt-get install chromium`");
 }
