@@ -52,7 +52,7 @@ test("without Node.js, the tab Code says what to install", async (t) => {
   const standIn = (route) =>
     route.fulfill({ contentType: "text/javascript", body: `throw Object.assign(new Error("${command}"), { name: "NodeMissing" });` });
   const page = await openPage(t, { stored: ["tools", "panel"], prepare: (fresh) => fresh.route(/program\/dist\/(editor|files)\.js/, standIn) });
-  const alert = page.getByRole("alert").filter({ hasText: /needs Node\.js 20 or later.*start trunk serve again/ });
+  const alert = page.getByRole("alert").filter({ hasText: /needs Node\.js 26 or later.*start trunk serve again/ });
   command = "sudo apt-get install nodejs npm";
   await page.getByRole("tab", { name: "Code" }).click();
   await alert.getByText(command).waitFor();

@@ -102,7 +102,7 @@ describe("the page of trunk", { skip: !DRAFT && "needs a build of trunk: cargo x
     const page = await openPage(t, { stored: ["panel"], url: server.url(BROKEN) });
     t.after(server.close);
     await page.getByRole("tab", { name: "Code" }).click();
-    await page.getByText(/Node\.js 20/).waitFor();
+    await page.getByText(/Node\.js 26/).waitFor();
     await search(page);
   });
 });

@@ -39,7 +39,7 @@ export const eventually = (read, expected) =>
 export const settled = (page) =>
   page.waitForFunction(async () => {
     // A click leaves its dialog in one frame, and the layout follows in the next.
-    for (let calm = 0; calm < 3; ) {
+    for (let calm = 0; calm < 3;) {
       await new Promise(requestAnimationFrame);
       // An embed never writes its URL.
       const isBusy = document.querySelector("html[data-url-behind]:not([data-embed]), .boot-loading");
