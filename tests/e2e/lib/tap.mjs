@@ -12,6 +12,10 @@ const SPOTS = [0.5, 0.25, 0.75];
 /** @type {WeakMap<object, {x: number, y: number, at: number}>} */
 const lastTapOfPage = new WeakMap();
 
+/** Waits until a tap or a click no longer pairs with one of this time. */
+export const endOfDoubleTap = (at) =>
+  poll("the end of the double tap", async () => Date.now() > at + DOUBLE_TAP.millis);
+
 /** Taps a control away from the last tap. If it is too small for that, this waits until the double tap is over. */
 export async function tapOnce(control) {
   const last = lastTapOfPage.get(control.page());
@@ -21,9 +25,7 @@ export async function tapOnce(control) {
   const spots = SPOTS.map((share) => box.x + share * box.width);
 
   const farSpot = spots.find((x) => !last || Math.hypot(x - last.x, y - last.y) > DOUBLE_TAP.distance);
-  if (farSpot === undefined) {
-    await poll("the end of the double tap", async () => Date.now() > last.at + DOUBLE_TAP.millis);
-  }
+  if (farSpot === undefined) await endOfDoubleTap(last.at);
 
   const x = farSpot ?? spots[0];
   await control.tap(x === spots[0] ? {} : { position: { x: x - box.x, y: box.height / 2 } });
