@@ -15,7 +15,7 @@ const inLoader = (name) => JSON.stringify(fileURLToPath(new URL(`../../www/loade
  * @returns {string}
  */
 export function glueOf(folder) {
-  const [bindings, linker] = ["playground.js", "__wasm_split.js"].map((name) => join(folder, name));
+  const linker = join(folder, "__wasm_split.js");
   // The loader downloads the files, because they are packed.
   const fetches = /fetch\(new URL\("\.\/(.*?)", import\.meta\.url\)\)/g;
   edit(linker, `import { moduleResponse } from ${inLoader("downloads.js")};`, fetches, 'moduleResponse("$1")');
