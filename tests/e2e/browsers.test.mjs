@@ -79,6 +79,8 @@ test("play: the run pauses and continues", async () => {
   const { t } = await until(page, "paused", ({ playing }) => !playing, PATIENCE);
   await click("Play");
   await until(page, "time goes on", (now) => now.t > t, PATIENCE);
+  await endOfDoubleTap(Date.now());
+  await click("Pause");
 });
 
 test("panels: each one opens and has content", async () => {
