@@ -238,9 +238,7 @@ impl Exercise {
 
     fn step_difference(&self, solution: &Scenario) -> Option<Difference> {
         for (index, step) in self.scenario.steps.iter().enumerate() {
-            let is_kept =
-                solution.steps.get(index).is_some_and(|theirs| theirs.without_texts() == step.without_texts());
-            if !is_kept {
+            if !solution.steps.get(index).is_some_and(|theirs| theirs.eq_without_texts(step)) {
                 return Some(Difference::Step(format_step(step).trim_end().replace("\n ", " /")));
             }
         }

@@ -7,7 +7,7 @@ mod captions;
 mod titles;
 
 use raft_sim_scenario::hasher::stable_hash as hash;
-use raft_sim_scenario::{Action, Scenario, format, format_action, parse};
+use raft_sim_scenario::{Action, Scenario, format_action, parse};
 
 use crate::scenarios::{self, Shipped};
 pub use captions::has_library_captions;
@@ -76,10 +76,7 @@ fn compare(scenario: &Scenario, story: Shipped, wordings: &str) -> Option<Recogn
 ///
 /// `wordings.txt` stores these hashes. A change to the output of `format` or `format_action` makes them stale.
 pub fn wording(scenario: &Scenario) -> Vec<u32> {
-    // Reset the fields in which a derived scenario may differ.
-    let Scenario { seed, servers, clients, steps, .. } = Scenario::default();
-    let header = format(&Scenario { seed, servers, clients, steps, ..scenario.without_labels() });
-
+    let header = scenario.recognised_header();
     let actions = scenario.actions().map(Action::revealed);
     let remarks = actions.filter(|action| action.is_remark() && !action.chooses_messages()).map(format_action);
     [scenario.title.clone(), header].into_iter().chain(remarks).map(|text| hash(text.as_bytes())).collect()

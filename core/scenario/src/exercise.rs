@@ -1,4 +1,4 @@
-//! The statements that make an exercise's text complete, and the parts of it that a solution must keep.
+//! The statements that make an exercise's text complete.
 //!
 //! The *given* steps are those of the author, and the reader's steps follow them. A text without a `given` line has
 //! only given steps, so the page adds that line with the reader's first change. The run is then an *attempt*, and its
@@ -8,15 +8,11 @@ mod earlier;
 #[cfg(test)]
 mod tests;
 
-use alloc::string::String;
-use alloc::vec::Vec;
 use core::fmt;
 
 use raft_core::Position;
 
-use crate::hasher::stable_hash;
-use crate::rule::Rule;
-use crate::{Action, Answers, Scenario, Step, Trigger, format, format_step};
+use crate::{Action, Answers, Scenario, Step};
 
 /// The line `given 2 3735928559`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -75,12 +71,12 @@ impl Scenario {
     /// Returns the `given` line for an attempt at this exercise.
     pub fn given_line(&self) -> Given {
         let steps = self.given_steps();
-        Given { steps, digest: Some(self.digest(steps)) }
+        Given { steps, digest: Some(self.given_digest(steps)) }
     }
 
     /// Returns true if it has the header and the first steps that a `given` line describes.
     pub fn fits(&self, given: Given) -> bool {
-        given.steps <= self.steps.len() && given.digest.is_none_or(|digest| digest == self.digest(given.steps))
+        given.steps <= self.steps.len() && given.digest.is_none_or(|digest| digest == self.given_digest(given.steps))
     }
 
     /// Returns this run as an attempt at an exercise, with the goals and limits of that exercise.
@@ -89,76 +85,9 @@ impl Scenario {
         let Scenario { goals, allow, .. } = exercise.clone().with_implied_demands();
         Scenario { given: Some(exercise.given_line()), goals, allow, ..self }
     }
-
-    /// Links store this number, so a change to the hashed text would make them other runs.
-    fn digest(&self, steps: usize) -> u32 {
-        let mut text = self.required_header(&self.rules_to_write);
-        for step in &self.steps[..steps] {
-            text += &format_step(&step.without_texts());
-        }
-        stable_hash(text.as_bytes())
-    }
-
-    /// Returns the lines of its header that a solution must keep. It may change its title, author, text and the rules
-    /// in `free`. Goals and limits are left out, so a solution stays valid when those of the exercise change.
-    pub fn required_header(&self, free: &[Rule]) -> String {
-        let mut header = Scenario { steps: Vec::new(), ..self.clone() };
-        header.rules.retain(|edited| !free.contains(&edited.rule));
-        header.normalised_text()
-    }
-
-    /// Returns its text without title, author, labels, texts, goals, limits, notes and answers.
-    pub fn normalised_text(&self) -> String {
-        let mut bare = Scenario { title: String::new(), author: None, lang: None, ..self.without_labels() };
-        bare.about.clear();
-        bare.goals.clear();
-        bare.allow = None;
-        bare.given = None;
-
-        for step in &mut bare.steps {
-            step.actions
-                .retain(|action| !action.is_remark() || matches!(action, Action::Ask(_) | Action::Expect { .. }));
-            step.remove_answers();
-        }
-
-        // A time without actions matters only if the next step counts from it.
-        let mut steps = core::mem::take(&mut bare.steps).into_iter().peekable();
-        while let Some(step) = steps.next() {
-            let is_only_time = step.actions.is_empty() && matches!(step.trigger, Trigger::At(_));
-            let next_is_relative = steps.peek().is_some_and(|next| matches!(next.trigger, Trigger::After(_)));
-            if !is_only_time || next_is_relative {
-                bare.steps.push(step);
-            }
-        }
-        format(&bare)
-    }
-
-    /// Returns true if at most the texts in the steps of two runs differ. They then get the same verdict.
-    pub fn eq_without_texts(&self, other: &Scenario) -> bool {
-        let bare =
-            |run: &Scenario| Scenario { steps: run.steps.iter().map(Step::without_texts).collect(), ..run.clone() };
-        bare(self) == bare(other)
-    }
 }
 
 impl Step {
-    /// Returns the step with empty texts. Solutions of an exercise stay valid when its texts change, and when their own
-    /// actions hide one of them.
-    #[must_use]
-    pub fn without_texts(&self) -> Step {
-        let mut step = self.revealed();
-        step.set_pointer(None);
-        step.actions
-            .retain(|action| !matches!(action, Action::Because(_) | Action::PointMessages(_) | Action::NewStop));
-        for action in &mut step.actions {
-            if let Action::Note(text) | Action::Stop { caption: text, .. } | Action::Mark(text) = action {
-                text.clear();
-            }
-        }
-        step.remove_answers();
-        step
-    }
-
     /// Removes the reader's answers from its questions.
     pub fn remove_answers(&mut self) {
         for action in &mut self.actions {

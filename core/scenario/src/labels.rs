@@ -156,21 +156,6 @@ impl Scenario {
         self
     }
 
-    /// Returns the scenario without its labels and pointers.
-    #[must_use]
-    pub fn without_labels(&self) -> Scenario {
-        let mut bare = Scenario { labels: Labels::default(), ..self.clone() };
-        for step in &mut bare.steps {
-            step.set_pointer(None);
-        }
-        bare
-    }
-
-    /// Returns true if at most the labels and pointers of two scenarios differ.
-    pub fn eq_without_labels(&self, other: &Scenario) -> bool {
-        self.without_labels() == other.without_labels()
-    }
-
     /// Returns the scenario with the labels of a related run, such as another branch. The steps can differ, so the
     /// second stop with a caption gets the pointer of the other run's second stop with that caption.
     #[must_use]

@@ -8,6 +8,7 @@
 //! - [`parse`](mod@parse): from text to scenario, in linear time. A text with an error is refused completely.
 //! - [`labels`] and [`pointer`](mod@pointer): the names and the look, which change no event.
 //! - [`exercise`]: the given steps of an exercise, and the demands of its goals.
+//! - `same_run`: the parts of a scenario that count for each comparison and stored hash.
 //! - [`document`]: a scenario, a lesson or a level.
 //! - [`repair`]: text as people save, type and paste it.
 //! - [`format`](mod@format): from scenario to its canonical text.
@@ -70,6 +71,7 @@ pub mod pointer;
 pub mod message_choice;
 mod remark;
 pub mod supplied;
+mod same_run;
 pub mod repair;
 pub mod format;
 pub mod highlighting;

@@ -14,12 +14,10 @@ use alloc::format;
 use alloc::vec::Vec;
 use core::fmt;
 
-use raft_core::compact;
-
 use crate::format::trigger;
 use crate::hasher::stable_hash;
 use crate::remark::ends_in_stop;
-use crate::{Action, Change, Scenario, Step, format_action};
+use crate::{Action, Scenario, Step, format_action};
 
 /// The identity of a text in its run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -154,11 +152,6 @@ impl Scenario {
         self.steps.iter_mut().for_each(Step::hide_dependent_remarks);
     }
 
-    /// Returns the number of its first steps that another scenario has too, whether their texts are hidden or not.
-    pub fn common_steps(&self, other: &Scenario) -> usize {
-        self.steps.iter().zip(&other.steps).take_while(|(own, other)| own.revealed() == other.revealed()).count()
-    }
-
     /// Returns its texts, including the hidden ones.
     fn texts(&self) -> Vec<PlacedText> {
         let setup = self.setup_hash();
@@ -183,31 +176,6 @@ impl Scenario {
 
         assign(&self.labels.supplied, &mut texts);
         texts
-    }
-
-    /// Returns the hash of all in the header that decides the run. A client changes nothing until a step uses it.
-    fn setup_hash(&self) -> u32 {
-        let Scenario { protocol, servers, learners, spares, sites, seed, settings, bugs, rules, starts, .. } =
-            self.clone();
-        let mut setup = Scenario {
-            protocol,
-            servers,
-            learners,
-            spares,
-            sites,
-            seed,
-            settings,
-            bugs,
-            rules,
-            starts,
-            ..Scenario::default()
-        };
-        setup.settings.retain(|set| !matches!(set.change, Change::Speed(_)));
-        // The order in which the user switches rules off does not matter.
-        compact::sort_by_key(&mut setup.bugs, |bug| bug.name());
-
-        let hash = stable_hash(crate::format(&setup).as_bytes());
-        if self.programs.are_needed() { !hash } else { hash }
     }
 
     /// Returns each action with the hash of the triggers and moves up to it. A *move* is any action but a remark.

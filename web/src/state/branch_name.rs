@@ -52,10 +52,10 @@ pub fn all_differences(here: &Scenario, other: &Scenario) -> Option<Text> {
 
 fn setup_differences(here: &Scenario, other: &Scenario) -> Vec<Text> {
     let mut differences = Vec::new();
-    if here.bugs != other.bugs || here.rules != other.rules {
+    if !here.has_same_rules(other) {
         differences.push(text!("other rules"));
     }
-    if here.seed != other.seed || here.settings != other.settings || here.servers != other.servers {
+    if !here.has_same_settings(other) {
         differences.push(text!("other settings"));
     }
     differences

@@ -8,8 +8,8 @@
 //! 2. `run-…`, of its run without the texts, finds a story that comes back as a link or a file with other words.
 //! 3. `title-…` also finds it with other stops or actions.
 
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::hasher::Digest;
-use raft_sim_scenario::{Scenario, format};
 
 use super::scenarios::is_default_title;
 
@@ -30,11 +30,7 @@ pub struct StoryKeys {
 impl StoryKeys {
     /// Returns the keys of a story. `saved_story` is the id of its saved version.
     pub fn of(scenario: &Scenario, saved_story: Option<&str>) -> StoryKeys {
-        let mut run = Scenario { title: String::new(), about: Vec::new(), ..scenario.without_labels() };
-        for step in &mut run.steps {
-            step.actions.retain(|action| !action.is_remark());
-        }
-        let run_digest = Digest::of(&format(&run));
+        let run_digest = Digest::of(&scenario.text_without_words());
 
         let mut names = Vec::from_iter(saved_story.map(saved_key));
         names.push(format!("run-{run_digest:x}"));

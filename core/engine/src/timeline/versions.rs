@@ -1,9 +1,7 @@
 //! Replaces the scenario of a run by another version of it. The past that both versions share stays, because a replay
 //! from the start takes many seconds under load.
 
-use alloc::string::String;
 use alloc::sync::Arc;
-use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_scenario::{Scenario, Trigger};
@@ -46,14 +44,13 @@ impl Timeline {
     /// Replaces the scenario, without a new branch. If both have the same events, the moment and the end stay.
     /// Otherwise the run ends at a moment that both share, at most the present one, and the caller moves on from there.
     pub fn adopt(&mut self, scenario: Scenario) {
-        // Labels and pointers change no event.
-        let old = self.scenario().without_labels();
-        let new = scenario.without_labels();
-        if !has_same_start(&old, &new) {
+        let old = self.scenario();
+        if !old.has_same_start(&scenario) {
             return self.begin_anew(scenario);
         }
 
-        if old.steps == new.steps {
+        let shared_steps = old.steps_with_same_events(&scenario);
+        if shared_steps == old.steps.len() && shared_steps == scenario.steps.len() {
             let scenario = Arc::new(scenario);
             self.keyframes.cut(u64::MAX, &|run| run.swap_scenario(scenario.clone()));
             self.run.swap_scenario(scenario);
@@ -61,7 +58,6 @@ impl Timeline {
             return;
         }
 
-        let shared_steps = old.steps.iter().zip(&new.steps).take_while(|(old, new)| old == new).count();
         let is_shared = |run: &Run| is_on_the_way(run, &scenario, shared_steps);
         if !is_shared(&self.run) {
             self.restore(&is_shared, &|_| false);
@@ -105,20 +101,6 @@ impl Timeline {
     pub fn take_divergence(&mut self) -> Option<Divergence> {
         self.divergence.take()
     }
-}
-
-/// Returns true if both runs begin with the same world, apart from further clients that are idle so far.
-fn has_same_start(old: &Scenario, new: &Scenario) -> bool {
-    let start_of = |scenario: &Scenario| Scenario {
-        title: String::new(),
-        about: Vec::new(),
-        clients: 0,
-        goals: Vec::new(),
-        given: None,
-        steps: Vec::new(),
-        ..scenario.clone()
-    };
-    old.clients <= new.clients && start_of(old) == start_of(new)
 }
 
 /// Returns true if the run of `scenario` passes through the state of `run`, whose scenario has the same first steps.
