@@ -64,7 +64,7 @@ fn long_name(arg: &Arg) -> Option<String> {
 ///
 /// This table only causes a note, so it must follow what each command's `run` does.
 fn has_effect(command: &str, id: &str, given: &ArgMatches) -> bool {
-    use export::Format::{Figure, Frames, Html, Json, Mermaid, Plantuml, Report, Slides, Svg, Trace, Transcript};
+    use export::Format::{Figure, Frames, Html, Mermaid, Plantuml, Report, Slides, Svg, Trace, Transcript};
 
     let has = |id| is_given(given, id);
     let exports = |formats: &[export::Format]| given.get_one("format").is_some_and(|format| formats.contains(format));
@@ -92,7 +92,6 @@ fn has_effect(command: &str, id: &str, given: &ArgMatches) -> bool {
         ("export", "to") => !exports(&[Figure]),
         ("export", "stops") => exports(&[Figure]),
         ("export", "url") => exports(&[Svg, Figure, Frames, Slides]),
-        ("export", "json") => !has("format") || exports(&[Json]),
 
         ("explore", "merge" | "files" | "json") => true,
         ("explore", "bugs" | "from") => !has("merge") && !has("table"),

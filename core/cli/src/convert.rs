@@ -31,7 +31,7 @@ pub struct Link {
     #[command(flatten)]
     input: Input,
     /// Open the run at this simulated time [default: the start]
-    #[arg(long, aliases = ["until", "to"], value_name = "TIME", value_parser = time)]
+    #[arg(long, value_name = "TIME", value_parser = time)]
     at: Option<Time>,
     /// Print a full link that starts with the URL of your playground [default: $PLAYGROUND_URL, else that of
     /// `cargo xtask serve`]

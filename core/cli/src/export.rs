@@ -36,11 +36,8 @@ pub struct Export {
     #[command(flatten)]
     input: Input,
     /// Set the format
-    #[arg(long = "as", value_name = "FORMAT", required_unless_present = "json")]
-    format: Option<Format>,
-    /// The same as --as json.
-    #[arg(long, hide = true)]
-    json: bool,
+    #[arg(long = "as", value_name = "FORMAT")]
+    format: Format,
     /// Choose the picture, with --as svg
     #[arg(long, default_value = "spacetime")]
     view: SvgView,
@@ -51,7 +48,8 @@ pub struct Export {
     #[arg(long, value_name = "TIME", value_parser = time)]
     from: Option<Time>,
     /// Stop at this simulated time [default: the end of the story; for json, trace and shiviz, the last step]
-    #[arg(long, aliases = ["at", "until"], value_name = "TIME", value_parser = time)]
+    // The manual writes `--at` for `--as html`, which opens at this time.
+    #[arg(long, alias = "at", value_name = "TIME", value_parser = time)]
     to: Option<Time>,
     /// Include routine events, such as heartbeats that change nothing
     #[arg(long)]
@@ -131,7 +129,7 @@ impl SvgView {
 impl Export {
     /// Prints the part of the run.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let format = self.format.unwrap_or(Format::Json);
+        let format = self.format;
         let mut open = self.input.open()?;
         // Even a picture that ends before the solution would have it in its link.
         open.remove_sample_solution()?;

@@ -39,7 +39,7 @@ pub struct Run {
     #[command(flatten)]
     input: Input,
     /// Stop at this simulated time [default: the last step]
-    #[arg(long, aliases = ["to", "at"], value_name = "TIME", value_parser = time)]
+    #[arg(long, value_name = "TIME", value_parser = time)]
     until: Option<Time>,
     /// Stop when this predicate holds; wait up to 60s, or until --until, or as long as `within TIME` says
     #[arg(long, value_name = "PREDICATE")]

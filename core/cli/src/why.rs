@@ -28,7 +28,7 @@ pub struct Why {
     #[arg(required = true)]
     question: Vec<String>,
     /// Ask at this simulated time [default: the last step]
-    #[arg(long, aliases = ["until", "to"], value_name = "TIME", value_parser = time)]
+    #[arg(long, value_name = "TIME", value_parser = time)]
     at: Option<Time>,
     /// Print the answer as JSON
     #[arg(long)]

@@ -68,8 +68,8 @@ const LINES: &[(&str, &str)] = &[
     ("run #s2.x", "run file=#s2.x"),
     ("run -- F", "run file=F"),
     (
-        "run --as svg --view ring --to 1s --slower 3 --format x --out y --csv --json --at 1s F",
-        "run file=F until=1s json=true csv=true; without effect: --as svg --view ring --slower 3 --format x --csv",
+        "run --as svg --view ring --to 2s --slower 3 --format x --out y --csv --json --until 1s F",
+        "run file=F until=1s json=true csv=true; without effect: --as svg --view ring --to 2s --slower 3 --format x --csv",
     ),
     ("why F why_is_nobody_leader?", "why file=F question=why is nobody leader?"),
     ("why F why is nobody leader --at 5ms --json", "why file=F question=why|is|nobody|leader at=5ms json=true"),
