@@ -49,9 +49,7 @@
     #isReady;
     /** True if the playground has failed, or has not answered since the iframe loaded what may be the browser's error page. */
     #isLost;
-    /** True once the iframe has given a sign of life. Releases up to 0.1.11 give none before `ready`. */
-    #givesSigns;
-    /** The milliseconds for which `#revive` waits. They grow, so that such a release gets the time to start. */
+    /** The milliseconds for which `#revive` waits. They grow, so that a network that stays down gets few requests. */
     #patience = 500;
     /** The timer of `#revive`, while it waits. */
     #revival;
@@ -127,7 +125,7 @@
         sandbox: `allow-scripts${this.#isOn("same-origin", isElsewhere) ? " allow-same-origin" : ""} allow-popups allow-popups-to-escape-sandbox`,
         // Without an origin, an iframe that is out of view waits for a message. This one only gets a sign of life.
         onload: () => {
-          this.#isLost = this.#givesSigns || !this.#isReady;
+          this.#isLost = true;
           frame.contentWindow.postMessage({ raftPlayground: 1, type: "ready" }, "*");
           // The iframe gets its full time to answer, even if a command came before it had loaded.
           this.#revival = clearTimeout(this.#revival);
@@ -208,7 +206,6 @@
 
     /** @param {"new" | "alive" | "failed"} sign */
     #takeSign(sign) {
-      this.#givesSigns = true;
       this.#isLost = sign === "failed";
       if (sign !== "alive") this.#isReady = false;
       if (this.#isLost) this.#asked.forEach(({ settle }) => settle({ error: "the playground did not start" }));
@@ -251,7 +248,7 @@
       this.#describe();
       this.#root.replaceChildren(this.#standIn);
       this.#root.adoptedStyleSheets = unreadyStyles;
-      this.#isReady = this.#isLost = this.#givesSigns = false;
+      this.#isReady = this.#isLost = false;
     }
 
     async #ask(type, more) {
