@@ -82,6 +82,9 @@ pub fn any_scenario(chance: &mut Chance) -> String {
         let allow = chance.pick(&ALLOWED);
         writeln!(text, "allow {allow}").unwrap();
     }
+    if chance.one_in(8) {
+        writeln!(text, "watch {}", chance.pick(&["idle-term", "trimming"])).unwrap();
+    }
     let (mut at, steps) = (0, chance.below(30));
     for _ in 0..steps {
         at += chance.number() % 2_000_000;

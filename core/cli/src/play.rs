@@ -23,6 +23,7 @@ use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::{Scenario, format, parse};
 use raft_sim_suite::run::Until;
+use raft_sim_suite::watch::with_implied_check;
 use raft_sim_suite::{Played, What, refused};
 
 use crate::input::load;
@@ -78,10 +79,10 @@ impl Play {
             return Ok(Arc::new(Scenario { title: self.program.name(), servers, ..Scenario::default() }));
         };
 
-        let story = load(file)?.story;
+        let story = with_implied_check(load(file)?.scenario());
         match refused(&story) {
             Some(refusal) => Err(format!("{file}: {}", refusal.reason)),
-            None => Ok(story),
+            None => Ok(Arc::new(story)),
         }
     }
 

@@ -22,6 +22,7 @@ use crate::labels::Labels;
 use crate::operation::{ClientId, Operation};
 use crate::pointer::Pointer;
 use crate::programs::answers::Answers;
+use crate::programs::extra_check::ExtraCheck;
 
 /// A complete run: seed, setup and timed actions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -66,6 +67,8 @@ pub struct Scenario {
     pub allow: Option<Budget>,
     /// The steps that the exercise gives; all steps if there is no such line.
     pub given: Option<Given>,
+    /// The check that it adds for programs.
+    pub watch: Option<ExtraCheck>,
     /// The names of its servers, and its look.
     pub labels: Labels,
     /// The steps.

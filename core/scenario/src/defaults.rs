@@ -33,6 +33,7 @@ impl Default for Scenario {
             rules_to_write: Vec::new(),
             allow: None,
             given: None,
+            watch: None,
             labels: Labels::default(),
             steps: Vec::new(),
             programs: Answers::default(),

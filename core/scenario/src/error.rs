@@ -262,6 +262,7 @@ fn example(what: &str) -> Option<&'static str> {
         "rule" => "up-to-date",
         "preset" => "etcd-3.6",
         "protocol" => "multi-paxos",
+        "check" => "idle-term",
         "kind of message" => "append",
         "limit" => "2 crashes",
         "part of a start" => "term 2",

@@ -36,6 +36,9 @@ pub(crate) fn header(scenario: &Scenario, out: &mut String) {
     cluster_lines(scenario, &default, out);
     setup_lines(scenario, &default, out);
     exercise_lines(scenario, out);
+    if let Some(check) = scenario.watch {
+        push_line(out, format_args!("watch {}", check.name()));
+    }
     for line in scenario.labels.lines() {
         out.extend([&line, "\n"]);
     }

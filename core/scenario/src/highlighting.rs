@@ -235,6 +235,7 @@ impl<'a> Highlighter<'a> {
             "rule" => rule::Rule::find(text).is_some(),
             "protocol" => super::Protocol::find(text).is_some(),
             "preset" => Preset::find(text).is_some(),
+            "watch" => crate::programs::extra_check::ExtraCheck::find(text).is_some(),
             // Any word can be the name of a site or a level.
             "site" | "level" => self.statement == self.previous,
             "with" => self.statement == "goal" && crate::exercise::Demand::NAMES.contains(&text),

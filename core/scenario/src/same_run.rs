@@ -91,6 +91,7 @@ parts! {
     rules_to_write [    x         x         x      x      -       x         x       -       -    ]
     allow          [    x         x         x      x      -       -         x       -       -    ]
     given          [    x         x         x      -      -       -         x       -       -    ]
+    watch          [    x         x         x      x      -       x         x       -       -    ]
     labels         [    x         -         -      -      -       -         -       -       -    ]
     // No text contains them, so they count only in comparisons and in the hash of the setup.
     programs       [    x         x         x      x      x       -         -       -       -    ]

@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 
 use super::protocol;
 use super::run::{Played, Until, play_with_watch};
-use super::watch::Watch;
+use super::watch::{Watch, with_implied_check};
 
 /// The `event` of the first line.
 const RUN_EVENT: &str = OF_RUN[0];
@@ -31,10 +31,9 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 /// The kind of fault for an input that differs from the recorded one.
 const OTHER_INPUT: &str = "other input";
 
-/// Returns the first line of a recording. It has no labels, which an earlier `raftlab` would refuse.
+/// Returns the first line of a recording.
 pub fn first_line(scenario: &Scenario) -> String {
-    let scenario = &scenario.without_labels();
-    json!({"event": RUN_EVENT, "protocol": protocol::VERSION, "scenario": text_of(scenario)}).to_string()
+    json!({"event": RUN_EVENT, "protocol": protocol::VERSION, "scenario": text_of(&scenario.without_labels())}).to_string()
 }
 
 /// Returns the line of an input. `answer` is the line of the program; without one, the program failed.
@@ -96,7 +95,7 @@ fn read_scenario(line: &str) -> Option<Scenario> {
     if line["event"] != RUN_EVENT {
         return None;
     }
-    Some(parse(line["scenario"].as_str()?).ok()?.scenario)
+    Some(with_implied_check(parse(line["scenario"].as_str()?).ok()?.scenario))
 }
 
 /// Returns the scenario of a recorded run, without the steps after its problem. After a failed expectation, all stay.

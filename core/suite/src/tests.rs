@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Index, RoleName, ServerId, Term, Time};
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_scenario::parse;
+use raft_sim_scenario::{Scenario, parse};
 
 use super::failure::Answered;
 use super::records::What;
@@ -308,22 +308,41 @@ fn index_0_is_not_taken_for_an_entry_that_is_applied_twice() {
     assert_eq!(text, "S1 applied index 0. The first entry of the log has index 1.");
 }
 
+/// Plays a program whose only server wins a new term each second.
+fn restless_run(scenario: &Scenario, watch: Option<Watch>) -> Answered {
+    let mut answers = Vec::new();
+    let program = |_, term, input: &Input| {
+        let timer = r#"{"type":"set_timer","timer":"election","ms":1000}"#;
+        let line = alloc::format!(r#"{{"effects":[{timer}],"role":"leader","term":{term}}}"#);
+        answers.push(line.clone());
+        protocol::answer_to(input, InputContext::default(), &line).expect("an answer")
+    };
+    let played = play_with_watch(scenario, &mut Until(Time::ZERO), &mut Simple(program, BTreeMap::new()), watch);
+    Answered { played, answers }
+}
+
+fn idle_scenario(header: &str) -> Scenario {
+    parse(&alloc::format!("raft 1\n{header}\nservers 1\nat 3500ms expect safe")).expect(header).scenario
+}
+
+#[test]
+fn the_line_watch_chooses_a_check_and_the_title_does_not() {
+    for (header, problem) in [
+        ("title Mine\nwatch idle-term", Some(IDLE_TERM)),
+        ("title Mine\nwatch trimming", None),
+        ("title a leader without faults stays leader", None),
+    ] {
+        let scenario = idle_scenario(header);
+        let run = restless_run(&scenario, Some(Watch::of(&scenario)));
+        assert_eq!(run.played.problem.map(|problem| problem.kind()), problem, "{header}");
+    }
+}
+
 #[test]
 fn a_recording_from_before_a_check_opens_whole() {
-    let text = alloc::format!("raft 1\ntitle {IDLE_TERM}\nservers 1\nat 3500ms expect safe");
-    let scenario = parse(&text).expect("a scenario").scenario;
-
-    // The only server wins a new term each second.
+    let scenario = idle_scenario("watch idle-term");
     let recorded_and_opened = |watch| {
-        let mut answers = Vec::new();
-        let program = |_, term, input: &Input| {
-            let timer = r#"{"type":"set_timer","timer":"election","ms":1000}"#;
-            let line = alloc::format!(r#"{{"effects":[{timer}],"role":"leader","term":{term}}}"#);
-            answers.push(line.clone());
-            protocol::answer_to(input, InputContext::default(), &line).expect("an answer")
-        };
-        let played = play_with_watch(&scenario, &mut Until(Time::ZERO), &mut Simple(program, BTreeMap::new()), watch);
-        let run = Answered { played, answers };
+        let run = restless_run(&scenario, watch);
         let opened = recording::read(&run.recording()).expect("a recording");
         [run.played, opened].map(|played| (played.end, played.problem.is_some()))
     };

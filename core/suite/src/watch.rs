@@ -3,6 +3,7 @@
 //! The engine has the other checks. These are apart, because recordings that are older than a check must replay without
 //! it (`recording.rs`). A [`Fault`] takes the place of the wrong answer, so every copy of the run ends there.
 
+mod earlier;
 mod idle_term;
 
 use alloc::collections::BTreeMap;
@@ -17,9 +18,10 @@ use raft_sim_scenario::programs::extensions::Extensions;
 
 use super::records::{Record, What};
 use super::timers::first_timer_mistake;
+pub use earlier::with_implied_check;
 use idle_term::IdleTerm;
 
-/// The title of the scenario in which the term must not change, and the kind of this fault.
+/// The kind of fault of a server that starts a term although nothing has failed.
 pub const IDLE_TERM: &str = "a leader without faults stays leader";
 
 /// The kind of fault of a server that replaces an entry that it has applied.
@@ -36,7 +38,7 @@ pub(crate) struct Watch {
     servers: BTreeMap<ServerId, WatchedServer>,
     /// The entry with the highest index that any server has applied, if its term is known.
     newest_applied: Option<AppliedEntry>,
-    /// `None` in all scenarios but [`IDLE_TERM`].
+    /// `None` without the line `watch idle-term`.
     idle_term: Option<IdleTerm>,
 }
 

@@ -48,6 +48,7 @@ use raft_sim_suite::recording::diagnosis_line;
 use raft_sim_suite::run::{Director, Until};
 use raft_sim_suite::runner::{Verdict, reason_to_skip};
 use raft_sim_suite::stages::{STAGES, Stage};
+use raft_sim_suite::watch::with_implied_check;
 use raft_sim_suite::{Feature, refused};
 
 use crate::arguments::{count, seeds, threads};
@@ -230,7 +231,8 @@ impl TestSuite {
 
     /// Runs one scenario of a file.
     fn replay(&self, file: &str, out: &mut Output) -> Result<Report, Box<dyn std::error::Error>> {
-        let parsed = load(file)?.parsed();
+        let mut parsed = load(file)?.parsed();
+        parsed.scenario = with_implied_check(parsed.scenario);
         if let Some(refusal) = refused(&parsed.scenario) {
             let line = match refusal.place {
                 None => String::new(),

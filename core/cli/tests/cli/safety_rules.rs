@@ -135,7 +135,12 @@ fn a_follower_may_record_a_leader_with_an_older_log_as_its_vote() {
 fn a_follower_that_starts_an_election_despite_heartbeats_is_named() {
     let restless: Edits = &[("self.wait_for_leader()\n        (previous", "(previous")];
     let student = Student::with("restless", &[restless]);
-    student.check_fails(&fixed("a leader without faults stays leader"), "although nothing has failed. It got");
+    let title = "a leader without faults stays leader";
+    let renamed = fixed(title).replace(title, "Mine");
+    let saved_by_0_2_0 = fixed(title).replace("watch idle-term\n", "");
+    for scenario in [renamed, saved_by_0_2_0] {
+        student.check_fails(&scenario, "although nothing has failed. It got");
+    }
 }
 
 #[test]

@@ -18,6 +18,7 @@ use crate::exercise::{Demand, Given};
 use crate::lex::{Line, Result, Roster, Word};
 use crate::operation::Operation;
 use crate::presets::{PRESETS, Preset};
+use crate::programs::extra_check::ExtraCheck;
 use crate::protocol::Protocol;
 use crate::settings::parse::parse_set;
 use crate::two_protocols::FIXED_MEMBERS;
@@ -31,7 +32,8 @@ type ParseHeader = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
 const MAX_LANG: usize = 35;
 
 /// The statements that may occur only once, beside those that [`names`] reads.
-pub(super) const ONCE: [&str; 9] = ["raft", "title", "author", "lang", "protocol", "seed", "preset", "allow", "given"];
+pub(super) const ONCE: [&str; 10] =
+    ["raft", "title", "author", "lang", "protocol", "seed", "preset", "allow", "given", "watch"];
 
 /// All statements of the header in canonical order.
 pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
@@ -172,6 +174,13 @@ pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
         example: "given 2",
         parse: given,
     },
+    Statement {
+        word: "watch",
+        takes: "NAME",
+        does: "Adds a check of each answer of your own program, and changes nothing for the simulated servers. docs/test-protocol.md lists the names.",
+        example: "watch idle-term",
+        parse: watch,
+    },
 ];
 
 fn protocol(line: &mut Line<'_>) -> Result<Protocol> {
@@ -232,6 +241,13 @@ fn given(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
         None => None,
     };
     scenario.given = Some(Given { steps, digest });
+    Ok(())
+}
+
+fn watch(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    let word = line.want("a check such as idle-term")?;
+    let unknown = || line.unknown(word, Problem::Unknown("check"), ExtraCheck::NAMES);
+    scenario.watch = Some(ExtraCheck::find(word.text).ok_or_else(unknown)?);
     Ok(())
 }
 

@@ -3,3 +3,4 @@
 pub mod contract;
 pub mod extensions;
 pub mod answers;
+pub mod extra_check;

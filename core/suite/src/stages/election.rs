@@ -1,7 +1,6 @@
 //! The fixed scenarios of the stage `election`.
 
 use super::FixedScenarios;
-use crate::watch::IDLE_TERM;
 
 pub(super) const SCENARIOS: FixedScenarios = &[
     (
@@ -17,8 +16,9 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         after 1s expect one leader",
     ),
     (
-        IDLE_TERM,
+        "a leader without faults stays leader",
         "servers 3
+        watch idle-term
         at 0ms timeout S1
         when S1 is leader within 1s
         after 3s expect leader is S1",

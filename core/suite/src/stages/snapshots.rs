@@ -94,9 +94,9 @@ pub(super) const SCENARIOS: FixedScenarios = &[
     // The new leader's snapshot ends with an entry of an older term. The leader must send that term in InstallSnapshot
     // to S5, and as `prevLogTerm` to the others.
     (
-        // This title selects an extra check for labs, and must match `SnapshotTerm::TITLE` in the CLI.
         "a snapshot keeps the term of its last entry",
         "servers 5
+        watch snapshot-term
         at 0ms timeout S1
         when S1 is leader within 1s crash S5
         write x=1

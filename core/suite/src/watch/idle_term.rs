@@ -7,9 +7,10 @@ use alloc::string::String;
 
 use raft_core::{RoleName, ServerId, Term, Time};
 use raft_sim_scenario::programs::contract::{Input, Report, type_of};
+use raft_sim_scenario::programs::extra_check::ExtraCheck;
 use raft_sim_scenario::{Action, MessageKind, Scenario, Trigger};
 
-use super::{IDLE_TERM, WatchedStep};
+use super::WatchedStep;
 
 /// The time after the first election in which a server that timed out at the same moment may still disturb its winner.
 const SETTLING: Time = Time::millis(500);
@@ -26,13 +27,13 @@ pub(super) struct IdleTerm {
 }
 
 impl IdleTerm {
-    /// Returns true for its scenario, unless somebody has added a fault on the page.
+    /// Returns true for a scenario that asks for it, unless somebody has added a fault on the page.
     pub(super) fn applies_to(scenario: &Scenario) -> bool {
         let is_calm = |trigger: &Trigger, action: &Action| match action {
             Action::Timeout(_) => *trigger == Trigger::At(Time::ZERO),
             _ => matches!(action, Action::Expect { .. }),
         };
-        scenario.title == IDLE_TERM
+        scenario.watch == Some(ExtraCheck::IdleTerm)
             && scenario.settings.is_empty()
             && scenario.steps.iter().all(|step| step.actions.iter().all(|action| is_calm(&step.trigger, action)))
     }

@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use raft_core::{Index, RoleName, ServerId, Time};
+use raft_sim_scenario::programs::extra_check::ExtraCheck;
 use raft_sim_scenario::{Scenario, parse};
 use raft_sim_suite::{Answer, Input};
 
@@ -69,9 +70,20 @@ impl Rule {
         }
     }
 
-    /// Returns the rule with a title.
-    pub fn with_title(title: &str) -> Option<Rule> {
-        Rule::ALL.into_iter().find(|rule| rule.title() == title)
+    /// Returns the rule whose faults have this kind.
+    pub fn of_fault(kind: &str) -> Option<Rule> {
+        Rule::ALL.into_iter().find(|rule| rule.title() == kind)
+    }
+
+    /// Returns the check by which a scenario asks for it.
+    pub fn check(self) -> ExtraCheck {
+        match self {
+            Rule::Indexes => ExtraCheck::Indexes,
+            Rule::IdleRpcs => ExtraCheck::IdleRpcs,
+            Rule::BurstRpcs => ExtraCheck::BurstRpcs,
+            Rule::Backtracking => ExtraCheck::Backtracking,
+            Rule::Trimming => ExtraCheck::Trimming,
+        }
     }
 
     /// Returns the part of the lab whose tests demand it.
@@ -132,7 +144,8 @@ impl Rule {
         };
 
         let text = format!("raft 1\ntitle {}\nservers {SERVERS}\n{steps}\n", self.title());
-        parse(&text).expect("the contract has valid scenarios").scenario
+        let scenario = parse(&text).expect("the contract has valid scenarios").scenario;
+        Scenario { watch: Some(self.check()), ..scenario }
     }
 }
 

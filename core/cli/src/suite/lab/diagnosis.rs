@@ -176,13 +176,13 @@ fn may_need_more_time(problem: &Problem) -> bool {
 fn classify(problem: &Problem) -> (Category, &'static str) {
     use Problem as P;
     match problem {
-        P::Program { fault, .. } => match (fault.kind, Rule::with_title(fault.kind)) {
+        P::Program { fault, .. } => match (fault.kind, Rule::of_fault(fault.kind)) {
             (_, Some(Rule::IdleRpcs | Rule::BurstRpcs)) => (Category::Contract, "RPCs"),
             (WRONG_START, _) | (_, Some(_)) => (Category::Contract, fault.kind),
             (BAD_SNAPSHOT, _) => (Category::Safety, "applyCh"),
             (INCOMPLETE_LEADER | REPLACED_APPLIED, _) => (Category::Safety, LOG_FAMILY),
             (OUTDATED_VOTE, _) => (Category::Safety, "votes"),
-            (IDLE_TERM | SnapshotTerm::TITLE, _) => (Category::Safety, fault.kind),
+            (IDLE_TERM | SnapshotTerm::FAULT, _) => (Category::Safety, fault.kind),
             _ => (Category::Crash, fault.kind),
         },
         P::TwoLeaders { .. } | P::VoteChanged { .. } | P::VoteKept { .. } | P::NotElected { .. } => {

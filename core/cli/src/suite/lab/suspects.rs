@@ -73,12 +73,12 @@ impl Evidence<'_> {
 
     fn suspect_of_fault(&self, server: ServerId, fault: &Fault) -> Option<Suspect> {
         let leader = self.leader().unwrap_or(server);
-        match Rule::with_title(fault.kind) {
+        match Rule::of_fault(fault.kind) {
             Some(Rule::Indexes) => self.changes(leader, Variable::Log).next().and_then(Suspect::of_change),
             Some(Rule::IdleRpcs | Rule::BurstRpcs) => self.last_call(server),
             Some(Rule::Backtracking) => self.last_change(leader, Variable::Next).or_else(|| self.last_call(leader)),
             Some(Rule::Trimming) => self.method("Snapshot", "has to trim the log"),
-            None if fault.kind == SnapshotTerm::TITLE => self.method("Snapshot", "has to keep the term of this entry"),
+            None if fault.kind == SnapshotTerm::FAULT => self.method("Snapshot", "has to keep the term of this entry"),
             None if fault.kind == REPLACED_APPLIED => {
                 self.last_change(server, Variable::Log).or_else(|| self.last_handler(server))
             }

@@ -22,8 +22,8 @@ pub struct SnapshotTerm {
 }
 
 impl SnapshotTerm {
-    /// The title of its scenario, which is also the kind of its faults.
-    pub const TITLE: &str = "a snapshot keeps the term of its last entry";
+    /// The kind of its faults.
+    pub const FAULT: &str = "a snapshot keeps the term of its last entry";
 
     /// Checks the next step: no request may give the snapshot's last entry a term later than the one that applied it.
     pub fn check(&mut self, server: ServerId, input: &Input, answer: &Answer) -> Result<(), String> {
@@ -58,13 +58,12 @@ impl SnapshotTerm {
 
 #[cfg(test)]
 mod tests {
+    use raft_sim_scenario::programs::extra_check::ExtraCheck;
     use raft_sim_suite::stages::STAGES;
-
-    use super::*;
 
     #[test]
     fn the_stages_have_the_scenario_of_the_check() {
         let scenarios = STAGES.iter().flat_map(|stage| stage.scenarios());
-        assert_eq!(scenarios.filter(|scenario| scenario.title == SnapshotTerm::TITLE).count(), 1);
+        assert_eq!(scenarios.filter(|scenario| scenario.watch == Some(ExtraCheck::SnapshotTerm)).count(), 1);
     }
 }

@@ -1,10 +1,11 @@
 //! The processes of a lab's run, with the check that its scenario adds to those of the engine.
 //!
-//! The title of a scenario chooses the check, so a saved failure repeats with `--replay` and `play`.
+//! The line `watch` chooses the check, so a saved failure repeats with `--replay` and `play`.
 
 use raft_core::{ServerId, Time};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::programs::extensions::InputContext;
+use raft_sim_scenario::programs::extra_check::ExtraCheck;
 use raft_sim_suite::{Answer, Fault, Input, Programs, Reply};
 use serde_json::Value;
 
@@ -46,11 +47,12 @@ impl<'a> WatchedCluster<'a> {
 }
 
 fn check_of(scenario: &Scenario) -> Option<(&'static str, StepCheck)> {
-    if scenario.title == SnapshotTerm::TITLE {
+    let check = scenario.watch?;
+    if check == ExtraCheck::SnapshotTerm {
         let mut snapshots = SnapshotTerm::default();
-        Some((SnapshotTerm::TITLE, Box::new(move |server, input, answer, _| snapshots.check(server, input, answer))))
+        Some((SnapshotTerm::FAULT, Box::new(move |server, input, answer, _| snapshots.check(server, input, answer))))
     } else {
-        let rule = Rule::with_title(&scenario.title)?;
+        let rule = Rule::ALL.into_iter().find(|rule| rule.check() == check)?;
         let mut contract = ContractWatch::new(rule);
         Some((rule.title(), Box::new(move |server, input, answer, now| contract.check(server, input, answer, now))))
     }
