@@ -171,6 +171,7 @@ impl Explore {
             scenario.rules.retain(|other| other.rule != edited.rule);
             scenario.rules.push(edited.clone());
         }
+        scenario.hide_outdated_texts();
 
         let start = match moment {
             Some(at) => Start::moment(scenario, at, MAX_EVENTS),
@@ -231,6 +232,6 @@ fn minimise(seed: u64, mut minimiser: Minimiser) -> Finding {
         ops: minimiser.ops().len() as u64,
         servers: (scenario.servers.len() + scenario.learners.len() + scenario.spares.len()) as u64,
         tests,
-        scenario: scenario::format(&scenario.without_labels()),
+        scenario: scenario::format(&scenario.as_played()),
     }
 }

@@ -69,7 +69,7 @@ impl Play {
         };
         let program = Mutex::new(WatchedProgram { program: self.program, built: None });
 
-        let backend = Backend { page, key, first_scenario: format(&story.without_labels()), files, program };
+        let backend = Backend { page, key, first_scenario: format(&story.as_played()), files, program };
         self.page.serve("", out, &|request| backend.respond(request))
     }
 

@@ -71,6 +71,19 @@ impl Scenario {
         edited
     }
 
+    /// Returns the scenario without its labels and its hidden texts, for a text that someone reads or replays. Only the
+    /// label `supplied` hides a text, so without it an outdated caption would be shown, and an expectation checked.
+    ///
+    /// Each step stays, because its wait can decide when the next one happens.
+    #[must_use]
+    pub fn as_played(&self) -> Scenario {
+        let mut played = self.without_labels();
+        for step in &mut played.steps {
+            step.actions.retain(|action| !action.is_hidden());
+        }
+        played
+    }
+
     /// Returns true if the wait of a step can decide when the next one happens.
     pub(crate) fn can_delay_next(&self, step: usize) -> bool {
         match (&self.steps[step].trigger, self.steps.get(step + 1).map(|next| &next.trigger)) {

@@ -33,7 +33,7 @@ const OTHER_INPUT: &str = "other input";
 
 /// Returns the first line of a recording.
 pub fn first_line(scenario: &Scenario) -> String {
-    json!({"event": RUN_EVENT, "protocol": protocol::VERSION, "scenario": text_of(&scenario.without_labels())}).to_string()
+    json!({"event": RUN_EVENT, "protocol": protocol::VERSION, "scenario": text_of(&scenario.as_played())}).to_string()
 }
 
 /// Returns the line of an input. `answer` is the line of the program; without one, the program failed.

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Index, RoleName, ServerId, Term, Time};
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_scenario::{Scenario, parse};
+use raft_sim_scenario::{Scenario, format, parse};
 
 use super::failure::Answered;
 use super::records::What;
@@ -349,4 +349,16 @@ fn a_recording_from_before_a_check_opens_whole() {
 
     assert_eq!(recorded_and_opened(Some(Watch::of(&scenario))), [(Time::seconds(1), true); 2]);
     assert_eq!(recorded_and_opened(None), [(Time::millis(3500), false); 2]);
+}
+
+#[test]
+fn a_recording_has_no_hidden_text_and_checks_no_hidden_expectation() {
+    let text = "raft 1\nservers 1\nat 500ms note Outdated.\nexpect no leader\n";
+    let story = format(&parse(text).expect("a story").scenario.supplied_from(0));
+    let changed = story.replace("servers 1", "servers 1\nseed 2") + "at 1500ms note Mine.\n";
+
+    let run = restless_run(&parse(&changed).expect("a story").scenario, None);
+    let opened = recording::read(&run.recording()).expect("a recording");
+    assert_eq!((opened.end, opened.problem), (Time::millis(1500), None));
+    assert_eq!(format(&opened.scenario), "raft 1\nservers 1\nseed 2\nat 500ms\nat 1.5s note Mine.\n");
 }

@@ -93,7 +93,7 @@ fn json_of(report: &Report, now: Time) -> Value {
             "figures": json_of_figures(suggestion.figures),
             "replayed": report.is_replayed,
             "warning": suggestion.warning.as_deref(),
-            "scenario": format(&suggestion.scenario.without_labels()),
+            "scenario": format(&suggestion.scenario.as_played()),
         })
     });
     json!({
@@ -108,7 +108,7 @@ fn json_of(report: &Report, now: Time) -> Value {
         "continues_run": true,
         "figures": diagnosis.figures.map(json_of_figures),
         "no_change": report.unchanged.map(json_of_figures),
-        "scenario": format(&report.scenario.without_labels()),
+        "scenario": format(&report.scenario.as_played()),
         "changes": changes.collect::<Vec<_>>(),
         "no_improvement": report.without_effect.iter().map(Text::as_str).collect::<Vec<_>>(),
         "not_measured": report.not_measured.iter().chain(&report.not_in_effect).map(Text::as_str).collect::<Vec<_>>(),

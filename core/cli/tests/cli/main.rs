@@ -7,6 +7,7 @@ mod documents;
 mod encodings;
 mod exams;
 mod header;
+mod hidden_texts;
 mod input_and_output;
 mod json;
 mod kv_store;
