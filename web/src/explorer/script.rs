@@ -76,7 +76,7 @@ pub fn find_violation(page: Page, from: StartFrom, budget: String, milliseconds:
     let scenario = page.read(|playback| playback.run().scenario_until_now());
     let start_time = continues_run.then_some(page.now().0 as f64);
     let parameters = [
-        ("text", scenario::format(&scenario.without_labels()).into()),
+        ("text", scenario::format(&scenario.as_played()).into()),
         ("at", start_time.into()),
         ("budget", budget.into()),
         ("seed", 0.into()),
@@ -125,7 +125,7 @@ pub fn reset_when_run_changes(page: Page) {
 
         let is_outdated = |search: &Search| {
             search.target == Target::Violation
-                && (has_other_rules || (has_other_scenario && !has_found(search, &scenario)))
+                && (has_other_rules || (has_other_scenario && !has_found(page, search, &scenario)))
         };
         if search.with_untracked(is_outdated) {
             stop_script(page);
@@ -136,10 +136,9 @@ pub fn reset_when_run_changes(page: Page) {
 }
 
 /// Returns true if a scenario is the result of a search.
-fn has_found(search: &Search, scenario: &Scenario) -> bool {
+fn has_found(page: Page, search: &Search, scenario: &Scenario) -> bool {
     let Stage::Found(found) = &search.stage else { return false };
-    let text = scenario::format(&scenario.without_labels());
-    scenario::parse(&found.scenario).is_ok_and(|parsed| scenario::format(&parsed.scenario) == text)
+    scenario::parse(&labelled_text(page, found)).is_ok_and(|parsed| parsed.scenario.eq_without_labels(scenario))
 }
 
 /// Returns the found scenario with the labels of the run from which the search began. The texts of its new steps count
@@ -149,9 +148,16 @@ pub fn labelled_text(page: Page, found: &Finding) -> String {
     let labelled = state(page).labelled.borrow().clone();
     let Some(run) = labelled else { return scenario::format(&parsed.scenario.supplied_from(0)) };
 
-    let earlier_steps = run.without_labels().common_steps(&parsed.scenario);
-    let continued = Scenario { labels: run.labels.without_look(), ..parsed.scenario.with_labels_of(&run) };
-    scenario::format(&supplied_texts::after_change(&run, continued).supplied_from(earlier_steps))
+    scenario::format(&continuation(&run, parsed.scenario))
+}
+
+/// Gives the result of a search what the search did not get of its run: the labels and the hidden texts.
+fn continuation(run: &Scenario, mut found: Scenario) -> Scenario {
+    let earlier_steps = run.as_played().common_steps(&found);
+    found.steps[..earlier_steps].clone_from_slice(&run.steps[..earlier_steps]);
+
+    let continued = Scenario { labels: run.labels.without_look(), ..found.with_labels_of(run) };
+    supplied_texts::after_change(run, continued).supplied_from(earlier_steps)
 }
 
 fn start(page: Page, target: Target, parameters: JsValue) {
@@ -224,4 +230,27 @@ fn parse_message(message: &JsValue) -> (Stage, Tally) {
         _ => Stage::Failed(text("what").unwrap_or_default()),
     };
     (stage, tally)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(text: &str) -> Scenario {
+        scenario::parse(text).expect(text).scenario
+    }
+
+    #[test]
+    fn a_result_has_the_hidden_texts_of_its_run_and_leaves_the_users_own_unlisted() {
+        let story = read("raft 1\nseed 3\nat 1s note Supplied.\n").supplied_from(0);
+        let run = read(&(scenario::format(&story).replace("seed 3", "seed 4") + "at 2s note Mine.\n"));
+        let found = read(&(scenario::format(&run.as_played()) + "at 3s crash S1\nnote Found.\n"));
+
+        let continued = continuation(&run, found);
+        assert_eq!(continued.steps[..2], run.steps);
+
+        let reseeded = read(&scenario::format(&continued).replace("seed 4", "seed 3"));
+        let shown: Vec<_> = reseeded.actions().filter_map(scenario::Action::caption).collect();
+        assert_eq!(shown, ["Supplied.", "Mine."]);
+    }
 }
