@@ -44,19 +44,18 @@ impl SavedRun {
         is_same_run && (other.branch.is_empty() || self.branch == other.branch) && other.branches.iter().all(has_branch)
     }
 
-    /// Adds the JSON fields of a story. Earlier releases ignore them.
+    /// Adds the JSON fields of a story.
     pub(super) fn write_story(&self, out: &mut String) {
         let Some(id) = &self.id else { return };
         out.push_str(", \"id\": ");
         write_string(out, id);
 
-        // Release 0.1.5, which can still run in another tab, refuses the whole list for an unknown line in `draft`.
-        let first_note = self.draft.iter().position(|line| line.starts_with("note "));
-        let (draft, notes) = self.draft.split_at(first_note.unwrap_or(self.draft.len()));
-        write_lines(out, "draft", draft);
-        if !notes.is_empty() {
-            write_lines(out, "noteDrafts", notes);
+        out.push_str(", \"draft\": [");
+        for (n, line) in self.draft.iter().enumerate() {
+            out.push_str(if n == 0 { "" } else { ", " });
+            write_string(out, line);
         }
+        out.push(']');
     }
 
     /// Reads the JSON fields of a story, if `item` has them. Returns `None` if they are damaged.
@@ -66,6 +65,7 @@ impl SavedRun {
             (Some(Value::Text(id)), Some(Value::List(lines))) if is_valid_id(id) => (id, lines),
             _ => return None,
         };
+        // Releases up to 0.2.0 stored the drafts of notes apart.
         let notes = match item.field("noteDrafts") {
             None => &[][..],
             Some(Value::List(notes)) => notes,
@@ -84,15 +84,6 @@ impl SavedRun {
 
 fn is_valid_id(id: &str) -> bool {
     (1..=MAX_ID_LENGTH).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_alphanumeric())
-}
-
-fn write_lines(out: &mut String, field: &str, lines: &[String]) {
-    out.extend([", \"", field, "\": ["]);
-    for (n, line) in lines.iter().enumerate() {
-        out.push_str(if n == 0 { "" } else { ", " });
-        write_string(out, line);
-    }
-    out.push(']');
 }
 
 impl SavedRunList {
