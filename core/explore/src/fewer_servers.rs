@@ -153,7 +153,26 @@ impl Renaming<'_> {
                     }
                 }
             }
-            _ => {}
+            // These name no server, or the search never chooses them.
+            Action::PauseClient(_)
+            | Action::ResumeClient(_)
+            | Action::ForceNewCluster(_)
+            | Action::Heal(Heal::All)
+            | Action::Set(_)
+            | Action::Hold(_)
+            | Action::Release(_)
+            | Action::Settle(_)
+            | Action::Request { to: None, .. }
+            | Action::Retry(_)
+            | Action::Note(_)
+            | Action::Stop { .. }
+            | Action::Ask(_)
+            | Action::Because(_)
+            | Action::Mark(_)
+            | Action::PointMessages(_)
+            | Action::Expect { .. }
+            | Action::NewStop
+            | Action::Hidden(_) => {}
         }
         Some(action)
     }

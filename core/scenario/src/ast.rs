@@ -385,7 +385,27 @@ impl Fault {
             Action::Wipe(_) | Action::Lose { .. } | Action::ForgetVote(_) | Action::ForceNewCluster(_) => {
                 Some(Fault::Loss)
             }
-            _ => None,
+            Action::Timeout(_)
+            | Action::Heartbeat(_)
+            | Action::Snapshot(_)
+            | Action::Restart(_)
+            | Action::Resume(_)
+            | Action::ResumeClient(_)
+            | Action::Heal(_)
+            | Action::Set(_)
+            | Action::Hold(_)
+            | Action::Release(_)
+            | Action::Deliver(_)
+            | Action::Settle(_)
+            | Action::Note(_)
+            | Action::Stop { .. }
+            | Action::Ask(_)
+            | Action::Because(_)
+            | Action::Mark(_)
+            | Action::PointMessages(_)
+            | Action::Expect { .. }
+            | Action::NewStop
+            | Action::Hidden(_) => None,
         }
     }
 }

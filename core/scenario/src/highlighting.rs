@@ -14,7 +14,7 @@ use super::document::{PICTURE_MECHANISMS, PICTURE_PARTS};
 use super::keywords;
 use super::keywords::{COMPARISONS, FIELDS, KINDS, RESERVED, RESULTS, STATES};
 use super::lex::{Line, Roster, Word, split_link, starts_with_digit};
-use super::parse::{ACTIONS, ParseAction, Statement, is_trigger, statements};
+use super::parse::{ACTIONS, HEADER, ParseAction, Statement, is_trigger, statements};
 use super::presets::Preset;
 use super::rule;
 use super::settings::Setting;
@@ -29,9 +29,6 @@ pub struct Token {
     /// Its class.
     pub class: Class,
 }
-
-/// The statements of the header that contain a text up to the end of the line.
-pub(crate) const TEXTS: &[&str] = &["title", "about", "author"];
 
 /// The other words of the language: those that start no statement or condition, and name no value.
 pub(crate) const MINOR_WORDS: &[&str] = &[
@@ -64,7 +61,7 @@ pub(crate) const MINOR_WORDS: &[&str] = &[
 /// Returns true if the rest of the line is a text for the reader.
 pub(crate) fn takes_text(statement: &str) -> bool {
     let action = Statement::find(ACTIONS, statement);
-    TEXTS.contains(&statement)
+    Statement::find(HEADER, statement).is_some_and(|row| row.takes == "TEXT")
         || Statement::find(STATEMENTS, statement).is_some_and(|row| row.takes == "TEXT")
         || action.is_some_and(|row| matches!(row.parse, ParseAction::Text(..) | ParseAction::TextOrEmpty(..)))
 }

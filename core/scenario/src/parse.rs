@@ -102,7 +102,7 @@ pub(crate) fn statements() -> impl Iterator<Item = (&'static str, &'static str)>
 pub(crate) use action::Parse as ParseAction;
 pub(crate) use action::{ACTIONS, select};
 pub use complete::{Help, Offer, complete};
-pub(crate) use header::{HEADER, names as names_in, names_of};
+pub(crate) use header::{HEADER, ParseHeader, names as names_in, names_of};
 pub(crate) use predicate::PREDICATES;
 
 type ParseTrigger = fn(&mut Line<'_>) -> Result<Trigger>;
@@ -298,13 +298,17 @@ impl Parser {
         if self.given.contains(&statement.word) {
             return Err(line.error(word, Problem::Twice("the line")));
         }
-        if header::ONCE.contains(&statement.word) {
-            self.given.push(statement.word);
-        }
+        let parse = match statement.parse {
+            ParseHeader::Once(parse) => {
+                self.given.push(statement.word);
+                parse
+            }
+            ParseHeader::Repeated(parse) => parse,
+        };
 
         let scenario = &mut self.parsed.scenario;
         let earlier_settings = scenario.settings.len();
-        (statement.parse)(scenario, &mut line)?;
+        parse(scenario, &mut line)?;
 
         if scenario.protocol != Protocol::Raft
             && let Some(reason) = header::refused_by_paxos(scenario, word.text, earlier_settings)

@@ -7,16 +7,46 @@ use crate::{Action, Scenario, Step, Trigger};
 impl Action {
     /// Returns true if it changes nothing in the world.
     pub fn is_remark(&self) -> bool {
-        self.makes_stop()
-            || matches!(
-                self,
-                Action::Because(_)
-                    | Action::Mark(_)
-                    | Action::PointMessages(_)
-                    | Action::Expect { .. }
-                    | Action::NewStop
-                    | Action::Hidden(_)
-            )
+        match self {
+            Action::Note(_)
+            | Action::Stop { .. }
+            | Action::Ask(_)
+            | Action::Because(_)
+            | Action::Mark(_)
+            | Action::PointMessages(_)
+            | Action::Expect { .. }
+            | Action::NewStop
+            | Action::Hidden(_) => true,
+            Action::Timeout(_)
+            | Action::Heartbeat(_)
+            | Action::Snapshot(_)
+            | Action::Transfer { .. }
+            | Action::Reconfigure { .. }
+            | Action::Crash(_)
+            | Action::Restart(_)
+            | Action::Pause(_)
+            | Action::Resume(_)
+            | Action::PauseClient(_)
+            | Action::ResumeClient(_)
+            | Action::Clock(..)
+            | Action::Wipe(_)
+            | Action::Lose { .. }
+            | Action::ForceNewCluster(_)
+            | Action::ForgetVote(_)
+            | Action::Cut { .. }
+            | Action::Heal(_)
+            | Action::Partition(_)
+            | Action::Isolate(_)
+            | Action::Set(_)
+            | Action::Hold(_)
+            | Action::Release(_)
+            | Action::Deliver(_)
+            | Action::Drop(_)
+            | Action::Duplicate(_)
+            | Action::Settle(_)
+            | Action::Request { .. }
+            | Action::Retry(_) => false,
+        }
     }
 
     /// Returns the text of a `note` or a `stop`.

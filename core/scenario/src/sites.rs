@@ -11,6 +11,7 @@ use raft_core::ServerId;
 
 use super::ast::{Action, Scope, Set, Site, Who};
 use super::format::format_action;
+use super::parse::{ACTIONS, ParseAction};
 use super::remark::ends_in_stop;
 use super::settings::Scopes;
 
@@ -128,19 +129,15 @@ fn setting_of(action: &Action) -> Option<Set> {
 
 /// Returns `crash east`, and the number of its actions, if the next actions crash all servers of a site.
 fn of_site(first: &Action, rest: &[Action], sites: &[Site]) -> Option<(String, usize)> {
-    // These are the actions that `parse/action.rs` expands to one for each server of a site.
-    let action: fn(Who) -> Action = match first {
-        Action::Crash(_) => Action::Crash,
-        Action::Restart(_) => Action::Restart,
-        Action::Pause(_) => Action::Pause,
-        Action::Resume(_) => Action::Resume,
-        Action::Wipe(_) => Action::Wipe,
-        _ => return None,
-    };
-
-    let site = sites.iter().find(|site| {
-        (2..=rest.len()).contains(&site.servers.len())
-            && site.servers.iter().zip(rest).all(|(id, next)| *next == action(Who::Server(*id)))
+    let expansions = ACTIONS.iter().filter_map(|row| match row.parse {
+        ParseAction::Each(action) | ParseAction::EachOrClient(action, _) => Some(action),
+        _ => None,
+    });
+    let site = sites.iter().filter(|site| (2..=rest.len()).contains(&site.servers.len())).find(|site| {
+        let is_next = |action: fn(Who) -> Action| {
+            site.servers.iter().zip(rest).all(|(id, next)| *next == action(Who::Server(*id)))
+        };
+        expansions.clone().any(is_next)
     })?;
 
     let text = format_action(first);

@@ -47,7 +47,40 @@ fn refused_by_paxos(action: &Action, bugs: &[Bug]) -> Option<&'static str> {
         Action::Wipe(_) | Action::Lose { .. } | Action::ForgetVote(_) if !has_bug(RETURNS_WITHOUT_DISK) => {
             Some("a server of Multi-Paxos that has lost data must never return, so it can only \"crash\"")
         }
-        _ => None,
+        Action::Timeout(_)
+        | Action::Heartbeat(_)
+        | Action::Snapshot(_)
+        | Action::Crash(_)
+        | Action::Restart(_)
+        | Action::Pause(_)
+        | Action::Resume(_)
+        | Action::PauseClient(_)
+        | Action::ResumeClient(_)
+        | Action::Clock(..)
+        | Action::Wipe(_)
+        | Action::Lose { .. }
+        | Action::ForgetVote(_)
+        | Action::Cut { .. }
+        | Action::Heal(_)
+        | Action::Partition(_)
+        | Action::Isolate(_)
+        | Action::Hold(_)
+        | Action::Release(_)
+        | Action::Deliver(_)
+        | Action::Drop(_)
+        | Action::Duplicate(_)
+        | Action::Settle(_)
+        | Action::Request { .. }
+        | Action::Retry(_)
+        | Action::Note(_)
+        | Action::Stop { .. }
+        | Action::Ask(_)
+        | Action::Because(_)
+        | Action::Mark(_)
+        | Action::PointMessages(_)
+        | Action::Expect { .. }
+        | Action::NewStop
+        | Action::Hidden(_) => None,
     }
 }
 

@@ -10,7 +10,9 @@ use core::ops::Range;
 
 use raft_core::compact;
 
-use super::{ACTIONS, HEADER, PREDICATES, Parser, Statement, TRIGGERS, header, is_trigger, lines, statements};
+use super::{
+    ACTIONS, HEADER, PREDICATES, ParseHeader, Parser, Statement, TRIGGERS, header, is_trigger, lines, statements,
+};
 use crate::bugs;
 use crate::document::parse::{after_only, first_word};
 use crate::document::statements::OwnLines;
@@ -23,9 +25,6 @@ use crate::property::SafetyProperty;
 use crate::rule;
 use crate::settings::Setting;
 use crate::units::named;
-
-/// The statements of the header that are offered even if a line above has them.
-const REPEATABLE: [&str; 6] = ["set", "bug", "rule", "about", "start", "goal"];
 
 /// The possible continuations at the cursor.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -151,8 +150,9 @@ impl CursorContext<'_> {
             let is_after_question = previous_line.split_whitespace().any(|word| word == "ask");
             line.looks_for(CURSOR, actions().chain(is_after_question.then_some("because")));
         } else {
-            for word in Statement::words(HEADER) {
-                let is_used_up = !REPEATABLE.contains(&word) && first_words_above().any(|above| above == word);
+            for &Statement { word, parse, .. } in HEADER {
+                let is_used_up =
+                    matches!(parse, ParseHeader::Once(_)) && first_words_above().any(|above| above == word);
                 if word != "raft" && !is_used_up {
                     line.looks_for(CURSOR, [word]);
                 }
@@ -183,7 +183,8 @@ impl CursorContext<'_> {
         } else if in_steps {
             parse_action(first.text, &mut line)
         } else if let Some(statement) = Statement::find(HEADER, first.text) {
-            (statement.parse)(&mut Parser::new(self.names).parsed.scenario, &mut line)
+            let (ParseHeader::Once(parse) | ParseHeader::Repeated(parse)) = statement.parse;
+            parse(&mut Parser::new(self.names).parsed.scenario, &mut line)
         } else {
             Ok(())
         }

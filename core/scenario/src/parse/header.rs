@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 use raft_core::compact;
 use raft_core::{Index, ServerId, Term};
 
+use self::ParseHeader::{Once, Repeated};
 use super::{Statement, at_start, is_trigger, lines, predicate, with_found, within};
 use crate::ast::{Goal, Scenario, Site, Start};
 use crate::budget::Budget;
@@ -26,14 +27,17 @@ use crate::units::named;
 use crate::{MAX_CLIENTS, MAX_GOALS, MAX_LOG, MAX_NUMBER, MAX_SERVERS, MAX_STEPS, MAX_TEXT, MAX_TITLE, MAX_WORD};
 use crate::{budget, rule};
 
-type ParseHeader = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
+type ParseLine = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
+
+/// The parser of a line of the header, and how often that line may occur.
+#[derive(Clone, Copy)]
+pub(crate) enum ParseHeader {
+    Once(ParseLine),
+    Repeated(ParseLine),
+}
 
 /// The maximum length of a language code.
 const MAX_LANG: usize = 35;
-
-/// The statements that may occur only once, beside those that [`names`] reads.
-pub(super) const ONCE: [&str; 10] =
-    ["raft", "title", "author", "lang", "protocol", "seed", "preset", "allow", "given", "watch"];
 
 /// All statements of the header in canonical order.
 pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
@@ -42,144 +46,150 @@ pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
         takes: "1",
         does: "The version of the scenario language. This is the first line of every scenario.",
         example: "raft 1",
-        parse: |_, line| line.count("a version").map(drop),
+        parse: Once(|_, line| line.count("a version").map(drop)),
     },
     Statement {
         word: "title",
         takes: "TEXT",
         does: "The title, on one line.",
         example: "title A leader counts only entries of its own term",
-        parse: |scenario, line| line.take_text(MAX_TITLE).map(|title| scenario.title = title),
+        parse: Once(|scenario, line| line.take_text(MAX_TITLE).map(|title| scenario.title = title)),
     },
     Statement {
         word: "about",
         takes: "TEXT",
         does: "The description. Repeat this line for more paragraphs.",
         example: "about Figure 8 of the paper.",
-        parse: |scenario, line| line.take_text(MAX_TEXT).map(|about| scenario.about.push(about)),
+        parse: Repeated(|scenario, line| line.take_text(MAX_TEXT).map(|about| scenario.about.push(about))),
     },
     Statement {
         word: "author",
         takes: "TEXT",
         does: "The author.",
         example: "author A. Reader",
-        parse: |scenario, line| line.take_text(MAX_TITLE).map(|author| scenario.author = Some(author)),
+        parse: Once(|scenario, line| line.take_text(MAX_TITLE).map(|author| scenario.author = Some(author))),
     },
-    Statement { word: "lang", takes: "CODE", does: "The language of the texts.", example: "lang pt-BR", parse: lang },
+    Statement {
+        word: "lang",
+        takes: "CODE",
+        does: "The language of the texts.",
+        example: "lang pt-BR",
+        parse: Once(lang),
+    },
     Statement {
         word: "protocol",
         takes: "raft, or multi-paxos",
         does: "The protocol of the servers. The default is `raft`. docs/paxos.md lists what Multi-Paxos does not have.",
         example: "protocol multi-paxos",
-        parse: |_, line| protocol(line).map(drop),
+        parse: Once(|_, line| protocol(line).map(drop)),
     },
     Statement {
         word: "servers",
         takes: "N, or S1 S2 …",
         does: "The voting servers, named S1 to S99. The default is 5. Voters, learners and spares together are at most 15.",
         example: "servers 3",
-        parse: read_already,
+        parse: Once(read_already),
     },
     Statement {
         word: "learners",
         takes: "S6 …",
         does: "Servers that receive the log and count for no majority.",
         example: "learners S6",
-        parse: read_already,
+        parse: Once(read_already),
     },
     Statement {
         word: "spares",
         takes: "S7 …",
         does: "Running servers outside the cluster. A membership change can add them.",
         example: "spares S7 S8",
-        parse: read_already,
+        parse: Once(read_already),
     },
     Statement {
         word: "site",
         takes: "NAME S1 S2 …",
         does: "A group of servers, such as a data centre: `crash east` crashes all of them. In `set`, `on east` means its servers or links, and `on east-west` the links between two sites.",
         example: "site east S1 S2",
-        parse: read_already,
+        parse: Repeated(read_already),
     },
     Statement {
         word: "clients",
         takes: "N",
         does: "The number of clients, 1 to 8. Their names are C1, C2, … The default is 1.",
         example: "clients 2",
-        parse: |_, line| {
+        parse: Once(|_, line| {
             line.take();
             Ok(())
-        },
+        }),
     },
     Statement {
         word: "seed",
         takes: "N",
         does: "The seed of all random numbers in the run: any 64-bit number. The default is 1.",
         example: "seed 7",
-        parse: |scenario, line| line.number("a seed", 0, u64::MAX).map(|seed| scenario.seed = seed),
+        parse: Once(|scenario, line| line.number("a seed", 0, u64::MAX).map(|seed| scenario.seed = seed)),
     },
     Statement {
         word: "preset",
         takes: "NAME",
         does: "The default settings of a real system. `set` lines override them.",
         example: "preset etcd-3.6",
-        parse: preset,
+        parse: Once(preset),
     },
     Statement {
         word: "set",
         takes: "NAME VALUE [on S1->S2, S1-S2, S3 or a site]",
         does: "A setting that applies from the start. If a setting occurs twice, the last line counts.",
         example: "set latency 10ms..20ms",
-        parse: |scenario, line| parse_set(line).map(|sets| scenario.settings.extend(sets)),
+        parse: Repeated(|scenario, line| parse_set(line).map(|sets| scenario.settings.extend(sets))),
     },
     Statement {
         word: "bug",
         takes: "NAME",
         does: "Switches on a bug: the servers break one rule of Raft in this run. docs/injectable-bugs.md lists the names.",
         example: "bug commit-old-term",
-        parse: bug,
+        parse: Repeated(bug),
     },
     Statement {
         word: "rule",
         takes: "NAME = EXPRESSION",
         does: "Redefines a rule of Raft for this run, see [Rules](#rules). It has priority over `bug`.",
         example: "rule up-to-date = candidate.index >= voter.index",
-        parse: rule,
+        parse: Repeated(rule),
     },
     Statement {
         word: "start",
         takes: "S1 [term N] [vote S2] [log 1 1 2:x=1 …] [commit N]",
         does: "A server's initial disk. `log` lists each entry's term from index 1, optionally with its write: `2:x=1`. `term` defaults to that of the last entry.",
         example: "start S2 term 4 vote S1 log 1 1 2:x=1 4 commit 2",
-        parse: start,
+        parse: Repeated(start),
     },
     Statement {
         word: "goal",
         takes: "PREDICATE [with DEMAND] [within TIME], or rule NAME",
         does: "Makes the scenario an exercise. The reader must reach its goals in order, each within its time limit (default: 60 simulated seconds after the last action) and with its [demand](#demands). `goal rule majority` asks for the expression of that rule.",
         example: "goal leader and not one leader within 5s",
-        parse: goal,
+        parse: Repeated(goal),
     },
     Statement {
         word: "allow",
         takes: "N crashes, N drops, …",
         does: "The only faults that the reader may use (default: all). The words are crashes, pauses, drops, duplicates, partitions, clocks, losses (of data on a disk), changes (of the members or the leader), requests (of clients) and steps (all actions together).",
         example: "allow 1 partition, 2 drops",
-        parse: allow,
+        parse: Once(allow),
     },
     Statement {
         word: "given",
         takes: "N [DIGEST]",
         does: "The first N steps belong to the exercise, and the others to a solution. By default, all belong to the exercise. The page adds this line at the reader's first change, with a digest of the header and these steps. A run that no longer fits it is no solution.",
         example: "given 2",
-        parse: given,
+        parse: Once(given),
     },
     Statement {
         word: "watch",
         takes: "NAME",
         does: "Adds a check of each answer of your own program, and changes nothing for the simulated servers. docs/test-protocol.md lists the names.",
         example: "watch idle-term",
-        parse: watch,
+        parse: Once(watch),
     },
 ];
 
