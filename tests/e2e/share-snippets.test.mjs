@@ -5,9 +5,10 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button } from "./lib/play.mjs";
+import { button, state } from "./lib/play.mjs";
 import { serveSite } from "./lib/server.mjs";
 import { chooseForm, embedCode, shownPicture } from "./lib/share.mjs";
+import { says } from "./lib/viewer.mjs";
 
 const openPage = pages({ before, after });
 
@@ -81,6 +82,47 @@ test("a figure starts at the moment that its author chooses, also at a mark that
   await page.getByRole("combobox", { name: "Starts at" }).selectOption({ label: "crash (390.8 ms)" });
   const figure = await figureIn(t, await embedCode(page, "Iframe"));
   await figure.getByText("390.8 ms", { exact: true }).waitFor();
+});
+
+/** Returns the HTML that a Markdown tool makes of the code block. */
+const rendered = (code) => code.replace("```raft\n", '<pre class="raft">').replace(/```$/, "</pre>");
+
+/** Returns the state of the component that some code creates, and its figure. */
+async function componentIn(t, code) {
+  const figure = await figureIn(t, code);
+  const component = figure.owner().page().locator("raft-playground");
+  return { figure, state: await component.evaluate((it) => it.state()) };
+}
+
+for (const layout of ["tools", "board"]) {
+  test(`a code block opens between two events of one time, as the component does, from the ${layout}`, async (t) => {
+    const text = encodeURIComponent("raft 1\nset latency 10ms\nat 0ms timeout S1\n");
+    const author = await openPage(t, { hash: `#text=${text}&at=10ms&event=3&in=${layout}` });
+    const { digest } = await state(author);
+
+    for (const form of ["Component", "Code block"]) {
+      const opened = await componentIn(t, rendered(await embedCode(author, form)));
+      assert.equal(opened.state.digest, digest, form);
+      const url = await opened.figure.owner().getAttribute("src");
+      assert.equal(url.includes("&in=board"), layout === "board", form);
+    }
+  });
+}
+
+test("this moment at a stop of the story editor has the author's caption in every form", async (t) => {
+  const text = encodeURIComponent("raft 1\nat 0ms timeout S1\nat 100ms stop My own words.\nat 200ms stop Later.\n");
+  const author = await openPage(t, { hash: `#text=${text}&at=1s&in=tools`, reducedMotion: "reduce" });
+  await button(author, "Make a story").click();
+  await button(author, /^Stop 1/).click();
+  await button(author, /^Share$/).click();
+  await button(author, /^This moment/).click();
+  await author.getByRole("group", { name: "What the recipient gets" }).getByText("My own words.").waitFor();
+
+  await says(await openPage(t, { url: await author.locator("#share-link").inputValue() }), "My own words.");
+  for (const form of ["Iframe", "Component", "Code block"]) {
+    const figure = await figureIn(t, rendered(await embedCode(author, form)));
+    await figure.locator("#story-says", { hasText: "My own words." }).waitFor();
+  }
 });
 
 test("the picture is there at the first click, as a file and with its Markdown", async (t) => {

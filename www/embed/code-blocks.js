@@ -17,6 +17,9 @@
   /** The attributes that a block can set. Its author may be a stranger to the site, so none of them runs or loads anything. */
   const OPTIONS = "at event seed servers select speed view controls charts settings theme lang links readonly exam like poster height caption slide inline stop".split(" ");
 
+  /** The options that no attribute stands for, and that the link of the figure has instead. */
+  const LINK_PARTS = ["in=board", "in=tools", "program=missing"];
+
   /** Only the site can decide about this permission, on the tag of `v1.js`. */
   const sameOrigin = globalThis.document?.querySelector('script[src*="embed/v1.js"][data-same-origin]')?.dataset.sameOrigin;
 
@@ -65,7 +68,8 @@
     if (!figure.hasAttribute("view") && /^start .*\blog +\d/m.test(text)) figure.setAttribute("view", "rows,legend");
     if (sameOrigin) figure.setAttribute("same-origin", sameOrigin);
     figure.title = /^title +(.*)/m.exec(text)?.[1] ?? "";
-    figure.setAttribute("link", `#text=${encodeURIComponent(text)}`);
+    const parts = options.split(/\s+/).filter((option) => LINK_PARTS.includes(option));
+    figure.setAttribute("link", [`#text=${encodeURIComponent(text)}`, ...parts].join("&"));
     figure.style.marginBlock = "1em";
     return figure;
   }

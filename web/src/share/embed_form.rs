@@ -1,15 +1,11 @@
 //! The choices in the form that embeds a run, and what follows from them. Plain data: `forms_view.rs` shows it.
 
-use std::sync::Arc;
-
-use raft_core::Time;
-use raft_library::trials::{OPENING_TIME, Trial};
-use raft_sim_explain::export::Until;
-use raft_sim_explain::storyboard::stops_in;
-use raft_sim_scenario::Scenario;
+use raft_library::trials::Trial;
+use raft_sim_engine::share_link::route::Route;
 
 use super::embed_snippets::{Run, Theme};
 use super::inline_embed::InlineChoice;
+use super::linked_moment::LinkedMoment;
 use crate::state::embed_options::STAGED_HEIGHT;
 use crate::state::embed_options::dashboard::Dashboard;
 use crate::state::workspace::DiagramKind;
@@ -160,21 +156,12 @@ impl EmbedForm {
         }
     }
 
-    /// Returns the moment of the preview. `at` is the time of the chosen moment, and `exact` its position among the
-    /// events of that time.
-    pub fn preview_until(&self, at: Time, exact: Until, story: &Arc<Scenario>) -> Until {
-        if let Some(stop) = self.stop().and_then(|number| stops_in(story).into_iter().nth(number - 1)) {
-            return Until::Stop(stop.line);
-        }
-
-        match self.opening() {
-            Opening::Story if story.is_drawn() || story.opens_at_first_stop() => Until::FirstStop,
-            Opening::Story => Until::Event(0),
-            Opening::Present => exact,
-            Opening::Trial(_) => Until::Time(OPENING_TIME),
-            // Only the link to the present moment names more than its time.
-            Opening::Moment if matches!(exact, Until::Moment { .. } | Until::Stop(_)) => exact,
-            Opening::Moment => Until::Time(at),
+    /// Returns the moment of the embed's link. `chosen` is the one with the index [`EmbedForm::moment`].
+    pub fn linked_moment(&self, chosen: LinkedMoment) -> LinkedMoment {
+        if self.opening() == Opening::Story {
+            self.stop().map_or(LinkedMoment::Beginning, LinkedMoment::Stop)
+        } else {
+            chosen
         }
     }
 
@@ -195,19 +182,19 @@ impl EmbedForm {
             dashboard: if self.takes_dashboard() { dashboard } else { Dashboard::default() },
             theme: self.theme,
             is_slide: self.is_slide,
-            stop: self.stop().or(linked.stop),
             id: self.id.clone(),
             ..linked
         }
     }
 
-    /// Returns the code for a run with these options. A code block needs its text and the chosen time.
-    pub fn code(&self, run: &Run, text: &str, at: Time) -> String {
+    /// Returns the code for a run with these options, which was made from this route.
+    pub fn code(&self, run: &Run, route: &Route) -> String {
         if !self.is_component {
             run.frame(if self.is_staged() && !self.is_inline { STAGED_HEIGHT as i32 } else { run.height() })
-        } else if self.is_block {
-            let opens_after_start = self.opening() != Opening::Story && run.stop.is_none() && at > Time::ZERO;
-            run.code_block(text, opens_after_start.then(|| at.to_string()))
+        } else if self.is_block
+            && let Some(block) = run.code_block(route)
+        {
+            block
         } else {
             run.component()
         }
@@ -216,11 +203,18 @@ impl EmbedForm {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
+
+    use raft_core::Time;
+
     use super::*;
+    use crate::state::playback::Playback;
 
     fn code(form: &EmbedForm) -> String {
-        let linked = Run::of_link("https://school.example/".into(), "#demo=majority", "A title".into());
-        form.code(&form.applied_to(linked), "raft 1\n", Time::seconds(2))
+        let moment = form.linked_moment(LinkedMoment::at(Time::seconds(2)));
+        let route = moment.route(&Playback::new(Arc::default()));
+        let linked = Run::of_route("https://school.example/".into(), &route, "A title".into());
+        form.code(&form.applied_to(linked), &route)
     }
 
     #[test]
@@ -295,7 +289,7 @@ mod tests {
     #[test]
     fn a_code_block_has_the_time_of_a_moment_but_not_of_a_story() {
         let moment = EmbedForm { is_component: true, is_block: true, ..EmbedForm::default() };
-        assert!(code(&moment).contains("2s") && !moment.takes_slide());
-        assert!(!code(&EmbedForm { is_story: true, ..moment }).contains("2s"));
+        assert!(code(&moment).contains(" at=2s") && !moment.takes_slide());
+        assert!(!code(&EmbedForm { is_story: true, ..moment }).contains(" at="));
     }
 }

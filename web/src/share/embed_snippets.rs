@@ -1,5 +1,7 @@
 //! The code that puts a run into another page: as an iframe, a component, a code block or a picture.
 
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::Scenario;
@@ -14,7 +16,7 @@ use crate::state::workspace::DiagramKind;
 pub struct Run {
     /// The URL of the page, without query and fragment.
     pub page: String,
-    /// The part of its link after `#`.
+    /// The part of its link after `#`, without the stop.
     pub fragment: String,
     /// Its title.
     pub title: String,
@@ -38,8 +40,8 @@ pub struct Run {
     pub dashboard: Dashboard,
     /// The details of an inline embed; `None` for one with a box.
     pub inline: Option<InlineEmbed>,
-    /// The stop at which it opens, if it does not open where its link does.
-    pub stop: Option<usize>,
+    /// The stop at which it opens. A component has it as an attribute, which its author can edit.
+    pub stop: Option<String>,
     /// The id of an inline component.
     pub id: String,
 }
@@ -98,6 +100,12 @@ impl Run {
         }
     }
 
+    /// Returns the run of a route, without logs, on the page with this URL.
+    pub fn of_route(page: String, route: &Route, title: String) -> Run {
+        let link = Route { stop: None, ..route.clone() }.to_string();
+        Run { stop: route.stop.clone(), ..Run::of_link(page, &link, title) }
+    }
+
     /// Returns the run of a link, without logs, on the page with this URL.
     pub fn of_link(page: String, link: &str, title: String) -> Run {
         let fragment = link.split_once('#').map_or("", |(_, fragment)| fragment).to_owned();
@@ -126,7 +134,7 @@ impl Run {
     }
 
     fn fragment_with_stop(&self) -> String {
-        match self.stop {
+        match &self.stop {
             Some(stop) => format!("{}&stop={stop}", self.fragment),
             None => self.fragment.clone(),
         }
@@ -180,7 +188,7 @@ impl Run {
     fn own_attributes(&self, quote: &str) -> String {
         let attributes = [
             ("id", self.inline.is_some().then(|| self.id.clone())),
-            ("stop", self.stop.map(|stop| stop.to_string())),
+            ("stop", self.stop.clone()),
             ("height", self.inline.as_ref().map(|inline| inline.height().to_string())),
         ];
         let written = |(name, value): (&str, Option<String>)| Some([" ", name, "=", quote, &value?, quote].concat());
@@ -206,15 +214,19 @@ impl Run {
         )
     }
 
-    /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
-    pub fn code_block(&self, text: &str, at: Option<String>) -> String {
+    /// Returns the script for code blocks, and the scenario of the run's route as one; `None` for any other route.
+    pub fn code_block(&self, route: &Route) -> Option<String> {
+        let Place::Scenario(scenario) = &route.place else { return None };
+
+        // The options have the names of a link's parts. A digest would warn of each edit of the block's text.
+        let view = View { digest: None, ..route.view };
+        let bare_link = Route { place: Place::Home, view, stop: None, ..route.clone() }.to_string();
         let mut options = self.options(" ", "") + &self.own_attributes("");
-        if let Some(at) = at {
-            options.extend([" at=", &at]);
-        }
+        options.extend(bare_link.split('&').skip(1).flat_map(|part| [" ", part]));
 
         let comment = if options.is_empty() { String::new() } else { format!("# embed:{options}\n") };
-        format!("{}\n\n```raft\n{comment}{text}```", self.script(" data-code-blocks data-same-origin=\"1\""))
+        let script = self.script(" data-code-blocks data-same-origin=\"1\"");
+        Some(format!("{script}\n\n```raft\n{comment}{}```", raft_sim_scenario::format(scenario)))
     }
 
     /// Returns the Markdown of a picture in this file, which links to the run.

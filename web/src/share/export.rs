@@ -415,8 +415,7 @@ fn PicturePreview(svg: String) -> impl IntoView {
 pub fn picture_link(page: Page, route: Route) -> String {
     // A lesson links to its stop instead, because its run makes no sense without the captions.
     if page.has_lesson() {
-        let is_story = false;
-        return subject_view::link(page, is_story);
+        return subject_view::link(page, subject_view::present_moment(page));
     }
 
     let needs_program = page.scenario().programs.are_needed();

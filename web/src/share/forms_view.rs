@@ -5,7 +5,8 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::route::{Place, Route};
+use raft_library::trials::OPENING_TIME;
+use raft_sim_engine::share_link::route::Place;
 use raft_sim_explain::export::Until;
 
 use super::embed_form::{EmbedForm, Opening, Source};
@@ -281,13 +282,10 @@ fn preview_and_code(
     embeds: StoryEmbeds,
     shows_links: RwSignal<bool>,
 ) -> Option<AnyView> {
-    let moment = moments.get(form.moment)?;
-    let stop = if form.opening() == Opening::Moment { moment.stop } else { None };
-    let link = match form.opening() {
-        opening @ (Opening::Story | Opening::Present) => subject_view::link(page, opening == Opening::Story),
-        Opening::Trial(trial) => Route::from(Place::Trial(trial.name.into())).to_string(),
-        Opening::Moment if stop.is_some() => subject_view::link(page, true),
-        Opening::Moment => page.link_at(moment.view),
+    let moment = form.linked_moment(moments.get(form.moment)?.linked);
+    let (route, until) = match form.opening() {
+        Opening::Trial(trial) => (Place::Trial(trial.name.into()).into(), Until::Time(OPENING_TIME)),
+        _ => (subject_view::route(page, moment), moment.until(&page.scenario())),
     };
 
     // The preview draws this story at this position.
@@ -296,13 +294,13 @@ fn preview_and_code(
             let stop = if form.is_story { lesson.script.stops().first()? } else { lesson.stop() };
             (Arc::new(stop.run.scenario().clone()), Until::Event(stop.event))
         }
-        None => (page.scenario(), form.preview_until(moment.at, moment.until, &page.scenario())),
+        None => (page.scenario(), until),
     };
 
     let inline = form.inline_choice().map(|choice| InlineEmbed::of(&story, choice, MAX_EVENTS, in_language));
-    let linked = Run::of_link(link_base::get(), &link, page.shared_title(common::NAME));
-    let run = form.applied_to(Run { picture: hosted_picture(page), inline, stop, ..linked });
-    let code = form.code(&run, &page.text(), moment.at);
+    let linked = Run::of_route(link_base::get(), &route, page.shared_title(common::NAME));
+    let run = form.applied_to(Run { picture: hosted_picture(page), inline, ..linked });
+    let code = form.code(&run, &route);
 
     // Only the component's script can make a link move an embed.
     let has_links = form.is_component && form.is_inline;

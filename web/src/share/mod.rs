@@ -1,6 +1,7 @@
 //! Links, embed snippets, QR codes, pictures and diagrams of a run, and the run as one HTML file.
 
 pub mod qr_code;
+pub mod linked_moment;
 pub mod embed_form;
 pub mod embed_snippets;
 pub mod inline_embed;

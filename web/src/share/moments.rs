@@ -2,16 +2,15 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_scenario::text::Text;
 
-use super::text as texts;
+use super::linked_moment::LinkedMoment;
+use super::{subject_view, text as texts};
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::state::app_state::Page;
-use crate::state::playback::{Playback, Reader};
 use crate::text::language::t;
 
 /// The maximum number of a run's `mark` actions that become moments.
@@ -23,27 +22,14 @@ const MAX_EVENTS_AHEAD: usize = 20_000;
 /// A moment of the run.
 pub struct Moment {
     pub name: Text,
-    pub at: Time,
-    /// Its position among the events of this time.
+    /// Its position in a picture.
     pub until: Until,
-    /// Its place in a link.
-    pub view: View,
-    /// The number of its stop, if a reader is at it, or if only that addresses it.
-    pub stop: Option<usize>,
+    pub linked: LinkedMoment,
 }
 
 impl Moment {
-    fn present(playback: &Playback) -> Moment {
-        let at = playback.goal_or_now();
-        // Only a link to a stop shows its caption.
-        let bookmark = playback.reader().map(Reader::bookmark);
-        let read_stop = bookmark.filter(|mark| mark.stop > 0 && mark.position == mark.stop).map(|mark| mark.stop);
-        let stop = read_stop.or_else(|| playback.stop_inside_step().map(|(number, _)| number));
-        Moment { name: texts::present(at), at, until: playback.until_present(), view: playback.link_view(), stop }
-    }
-
     fn of_time(name: Text, at: Time, until: Until) -> Moment {
-        Moment { name, at, until, view: View { at: Some(at), ..View::default() }, stop: None }
+        Moment { name, until, linked: LinkedMoment::at(at) }
     }
 
     fn of_mark(record: &Record) -> Option<Moment> {
@@ -55,11 +41,15 @@ impl Moment {
 /// Returns the present moment, the start of the run, its marks, and its end. Only the start is always there.
 pub fn moments(page: Page) -> Vec<Moment> {
     let whole_run = Excerpt::of_story(&page.scenario(), Some(Time::ZERO), Until::End, MAX_EVENTS_AHEAD);
+    let present = subject_view::present_moment(page);
 
     page.read(|playback| {
         let mut moments = Vec::new();
-        if playback.goal_or_now() > Time::ZERO || playback.is_by_hand() {
-            moments.push(Moment::present(playback));
+        let now = playback.goal_or_now();
+        let is_at_start = now == Time::ZERO && playback.world().events() == 0;
+        let is_at_stop = matches!(present, LinkedMoment::Stop(_));
+        if !is_at_start || is_at_stop || playback.is_by_hand() {
+            moments.push(Moment { name: texts::present(now), until: playback.until_present(), linked: present });
         }
         moments.push(Moment::of_time(texts::START.into(), Time::ZERO, Until::Event(0)));
 

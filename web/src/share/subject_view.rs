@@ -3,12 +3,13 @@
 use leptos::prelude::*;
 use raft_library::cover::Cover;
 use raft_library::recognition::{Likeness, recognise};
-use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::storyboard::{StopText, Walk, stops_in};
 use raft_sim_picture::{Arrangement, Moment, View, picture};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use super::linked_moment::LinkedMoment;
 use crate::components::diagram_preview::DIAGRAM_PREVIEW;
 use crate::dom::direction::directed;
 use crate::dom::flow::When;
@@ -59,31 +60,28 @@ pub fn library_story(page: Page) -> Option<&'static str> {
     (story.likeness == Likeness::Identical && run.labels.is_empty()).then_some(story.name)
 }
 
-/// Returns the link to the start of the story or chapter, or to the present moment.
-pub fn link(page: Page, is_story: bool) -> String {
-    let route = if let Some(lesson) = page.lesson.get_untracked() {
-        let mut route = if is_story { Route::from(lesson.source) } else { lesson.route() };
-        // Always name a stop. Without one, an embed opens the earlier course's lesson of this name, if there is one.
-        route.stop.get_or_insert_with(|| "1".into());
-        route
-    } else if is_story {
-        Place::Scenario(page.scenario()).into()
-    } else if page.layout.get_untracked() == Layout::Whiteboard {
-        page.route_to_whiteboard()
-    } else {
-        return page.link();
-    };
-    link_base::get() + &route.to_string()
+/// Returns "This moment".
+pub fn present_moment(page: Page) -> LinkedMoment {
+    let edits_story = is_in_editor(page);
+    page.read(|playback| LinkedMoment::present(playback, edits_story))
 }
 
-/// Returns a [`link`] that also opens the diagram on the screen. An embed names that in its options instead.
-pub fn link_to_screen(page: Page, is_story: bool) -> String {
-    match page.diagram_for_link() {
-        diagram @ Some(_) if is_story => {
-            link_base::get() + &Route { diagram, ..Place::Scenario(page.scenario()).into() }.to_string()
-        }
-        _ => link(page, is_story),
+/// Returns the route to a moment of the open run. A chapter opens at its beginning, or else at its present stop.
+pub fn route(page: Page, moment: LinkedMoment) -> Route {
+    if let Some(lesson) = page.lesson.get_untracked() {
+        let mut route = if moment == LinkedMoment::Beginning { Route::from(lesson.source) } else { lesson.route() };
+        // Always name a stop. Without one, an embed opens the earlier course's lesson of this name, if there is one.
+        route.stop.get_or_insert_with(|| "1".into());
+        return route;
     }
+
+    let trial = if let LinkedMoment::Auto(_) = moment { untrack(|| page.trial()) } else { None };
+    Route { trial: trial.map(|trial| trial.name.into()), ..page.read(|playback| moment.route(playback)) }
+}
+
+/// Returns the link to a moment, with the diagram on the screen. An embed names that in its options instead.
+pub fn link(page: Page, moment: LinkedMoment) -> String {
+    link_base::get() + &Route { diagram: page.diagram_for_link(), ..route(page, moment) }.to_string()
 }
 
 /// Returns the sentence about what [`link`] opens.
@@ -150,8 +148,7 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
 #[component]
 pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
     let page = use_page();
-    let (picture, words) =
-        if is_story { preview_of_story(page) } else { page.read(|playback| preview_of_moment(page, playback)) };
+    let (picture, words) = if is_story { preview_of_story(page) } else { preview_of_moment(page) };
     let title = untrack(|| page.title_or(common::NAME));
 
     view! {
@@ -186,11 +183,19 @@ fn preview_of_story(page: Page) -> (AnyView, Text) {
     (draw_diagram(page, position).unwrap_or_else(|| draw(page, &moment, false)), words)
 }
 
-fn preview_of_moment(page: Page, playback: &Playback) -> (AnyView, Text) {
-    // Only the sandbox shows the automatic caption.
-    let words = if page.layout.get_untracked() == Layout::Tools { playback.caption().text } else { Text::default() };
-    let diagram = playback.reader().and_then(|reader| draw_diagram(page, reader.walk()));
-    (diagram.unwrap_or_else(|| draw(page, &page.shown_moment(playback), page.is_calm_sandbox(playback))), words)
+fn preview_of_moment(page: Page) -> (AnyView, Text) {
+    let moment = present_moment(page);
+    page.read(|playback| {
+        let words = match moment {
+            LinkedMoment::Stop(position) => stops_in(playback.scenario()).get(position - 1).map(StopText::caption),
+            // Only the sandbox shows the automatic caption.
+            _ => (page.layout.get_untracked() == Layout::Tools).then(|| playback.caption().text),
+        };
+        let diagram = playback.reader().and_then(|reader| draw_diagram(page, reader.walk()));
+        let picture =
+            diagram.unwrap_or_else(|| draw(page, &page.shown_moment(playback), page.is_calm_sandbox(playback)));
+        (picture, words.unwrap_or_default())
+    })
 }
 
 /// Draws the diagram that the viewer has in the place of the cluster, if it has one.

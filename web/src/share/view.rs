@@ -5,6 +5,7 @@ use raft_sim_scenario::text::Text;
 
 use super::export::ExportForm;
 use super::forms_view::Forms;
+use super::linked_moment::LinkedMoment;
 use super::subject_view::{self, CaptionWarning, LinkPreview, SubjectChoice};
 use super::{qr_code, text as texts};
 use crate::components::link_notice::LinkNotice;
@@ -31,7 +32,8 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
     let link = Memo::new(move |_| {
         // A new title is another version of the run, which notifies this signal too.
         page.moment.track();
-        subject_view::link_to_screen(page, is_story.get())
+        let moment = if is_story.get() { LinkedMoment::Beginning } else { subject_view::present_moment(page) };
+        subject_view::link(page, moment)
     });
 
     let is_too_long = Memo::new(move |_| link.with(|link| link_base::is_too_long(link)));

@@ -28,13 +28,19 @@ fn run(title: &str, has_logs: bool) -> Run {
     }
 }
 
+/// Returns the code block of an empty scenario whose link has these parts.
+fn block(run: &Run, parts: &str) -> String {
+    let route = Route::parse(&format!("#demo=any{parts}")).expect("a link");
+    run.code_block(&Route { place: Place::Scenario(Arc::default()), ..route }).expect("a scenario")
+}
+
 #[test]
 fn each_snippet_names_the_charts_and_the_settings() {
     let dashboard = Dashboard { has_charts: true, trial: None, settings: vec!["load", "batch"] };
     let run = Run { dashboard, ..run("Load", false) };
     assert!(run.embed_url().contains("?embed=1&charts=1&settings=load,batch#"));
     assert!(run.component().contains(" charts=\"1\" settings=\"load,batch\" "));
-    assert!(run.code_block("raft 1\n", None).contains("# embed: charts=1 settings=load,batch\n"));
+    assert!(block(&run, "").contains("# embed: charts=1 settings=load,batch\n"));
 }
 
 #[test]
@@ -55,10 +61,10 @@ fn each_snippet_has_the_run_and_its_parts() {
     assert_eq!(logs.picture("rows.svg"), "[![Figure 8 \\[why\\]](rows.svg)](https://host/raft/#s1.Kys&at=1.2s)");
     let script =
         "<script src=\"https://host/raft/embed/v1.js\" data-code-blocks data-same-origin=\"1\" async></script>";
-    assert_eq!(ring.code_block("raft 1\n", None), format!("{script}\n\n```raft\nraft 1\n```"));
+    assert_eq!(block(&ring, ""), format!("{script}\n\n```raft\nraft 1\n```"));
     assert_eq!(
-        logs.code_block("raft 1\n", Some("1.2s".into())),
-        format!("{script}\n\n```raft\n# embed: view=rows,legend at=1.2s\nraft 1\n```"),
+        block(&logs, "&at=1.2s&event=7&digest=0123456789abcdef&in=board"),
+        format!("{script}\n\n```raft\n# embed: view=rows,legend at=1.2s event=7 in=board\nraft 1\n```"),
     );
 }
 
@@ -67,7 +73,7 @@ fn each_snippet_names_its_theme() {
     let run = Run::of_link("https://host/raft/".into(), "#demo=terms", "Terms".into());
     assert!(run.frame(474).contains("?embed=1&theme=light#demo=terms"));
     assert!(run.component().contains(" theme=\"light\" "));
-    assert!(run.code_block("raft 1\n", None).contains("# embed: theme=light\n"));
+    assert!(block(&run, "").contains("# embed: theme=light\n"));
 }
 
 #[test]
@@ -120,14 +126,14 @@ fn inline_run() -> Run {
     let choice = InlineChoice { has_logs: true, has_captions: false, is_diagram: false };
     let inline = Some(InlineEmbed { choice, bare_height: 340, stops: Vec::new() });
     let linked = Run::of_link("https://host/raft/".into(), "#demo=terms", "Terms".into());
-    Run { inline, stop: Some(2), id: "raft-terms".into(), is_story: true, has_logs: true, ..linked }
+    Run { inline, stop: Some("2".into()), id: "raft-terms".into(), is_story: true, has_logs: true, ..linked }
 }
 
 #[test]
 fn each_inline_snippet_has_its_stop_and_height_and_the_id_of_its_link() {
     let run = inline_run();
     assert!(run.component().contains(r#" inline="1" id="raft-terms" stop="2" height="340" same-origin"#));
-    assert!(run.code_block("raft 1\n", None).contains(" inline=1 id=raft-terms stop=2 height=340\n"));
+    assert!(block(&run, "").contains(" inline=1 id=raft-terms stop=2 height=340\n"));
     assert!(run.embed_url().ends_with("&inline=1#demo=terms&stop=2"));
 
     let link = run.stop_link(&LinkedStop { number: 3, caption: "a <b>".into() });
