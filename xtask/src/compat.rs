@@ -24,16 +24,24 @@ struct Version {
     scenarios: &'static str,
     /// The folders of its lessons, levels and trials.
     documents: &'static [&'static str],
+    /// The libraries of its `kv_store`, if its user docs are a promise: the programs that they show keep working.
+    documented: Option<programs::Libraries>,
 }
 
 const DOCUMENTS: &[&str] = &["www/course/lessons", "core/library/levels"];
 const WITH_TRIALS: &[&str] = &["www/course/lessons", "core/library/levels", "core/library/trials"];
 
-/// The release whose user docs are a promise: the programs that they show keep working.
-const DOCUMENTED: &str = "0.1.13";
-
-const VERSIONS: [Version; 14] = [
-    Version { documents: WITH_TRIALS, ..version(DOCUMENTED, "a23e09ff") },
+const VERSIONS: [Version; 15] = [
+    Version {
+        documents: WITH_TRIALS,
+        documented: Some(programs::Libraries { base64: "0.23", postcard: "2" }),
+        ..version("0.2.0", "cf813919")
+    },
+    Version {
+        documents: WITH_TRIALS,
+        documented: Some(programs::Libraries { base64: "0.22", postcard: "1" }),
+        ..version("0.1.13", "a23e09ff")
+    },
     Version { documents: WITH_TRIALS, ..version("0.1.12", "e98d6a7e") },
     Version { documents: WITH_TRIALS, ..version("0.1.11", "13e3a7c3") },
     Version { documents: WITH_TRIALS, ..version("0.1.10", "3761196c") },
@@ -50,7 +58,7 @@ const VERSIONS: [Version; 14] = [
 ];
 
 const fn version(number: &'static str, commit: &'static str) -> Version {
-    Version { number, commit, scenarios: "core/library/scenarios", documents: &[] }
+    Version { number, commit, scenarios: "core/library/scenarios", documents: &[], documented: None }
 }
 
 /// The list of the released files whose result a correction has changed.
@@ -80,9 +88,14 @@ impl Kind {
 pub fn compat() -> Outcome {
     let workspace = target_dir().join("compat/workspace");
     unpack(&workspace)?;
-    programs::test(&workspace.join(DOCUMENTED)).map_err(|error| {
-        format!("{error}\na program of the docs of {DOCUMENTED} does not work with today's libraries")
-    })?;
+
+    for Version { number, documented, .. } in VERSIONS {
+        let Some(libraries) = documented else { continue };
+        programs::test(&workspace.join(number), libraries).map_err(|error| {
+            format!("{error}\na program of the docs of {number} does not work with today's libraries")
+        })?;
+        println!("{number}: the programs of its docs work");
+    }
 
     let differences = find_differences(&workspace)?;
     judge(&differences, &corrections(&files::read(&root().join(CORRECTED))?))

@@ -9,13 +9,19 @@ use super::with_forward_slashes;
 use crate::run::{Outcome, cargo, command, output_of, root, run, target_dir};
 use crate::{files, native};
 
-/// The last election and the digest that the program of `raft-sim` printed in its release.
+/// The last election and the digest that the program of `raft-sim` printed in each release.
 const SIMULATED: [&str; 2] = ["S1 becomes the leader of term 2", "digest 3eb5424bc71392d6"];
 
+/// The versions of the other crates with which a release has built `kv_store`, where releases differ.
+pub struct Libraries {
+    pub base64: &'static str,
+    pub postcard: &'static str,
+}
+
 /// Tests the programs of the release that is unpacked in this folder.
-pub fn test(release: &Path) -> Outcome {
+pub fn test(release: &Path, libraries: Libraries) -> Outcome {
     let package = release.join("programs");
-    write_package(release, &package)?;
+    write_package(release, &package, libraries)?;
 
     let mut build = cargo();
     // With the profile and the folder of the other parts, cargo can reuse their dependencies.
@@ -38,7 +44,7 @@ fn program(name: &str) -> PathBuf {
     native::folder().join(format!("documented-{name}{EXE_SUFFIX}"))
 }
 
-fn write_package(release: &Path, package: &Path) -> Outcome {
+fn write_package(release: &Path, package: &Path, Libraries { base64, postcard }: Libraries) -> Outcome {
     // As in a doctest, the statements of this README are the body of `main`.
     let statements = rust_block(&release.join("core/raft/README.md"))?;
     files::write(&package.join("core.rs"), format!("fn main() {{\n{statements}}}\n"))?;
@@ -58,10 +64,10 @@ bin = [
 [dependencies]
 raft-core = {{ path = "{today}/core/raft", features = ["serde"] }}
 raft-sim = {{ path = "{today}/core/sim" }}
-base64 = "0.22"
+base64 = "{base64}"
 crc32fast = "1"
 mio = {{ version = "1", features = ["net", "os-poll"] }}
-postcard = {{ version = "1", default-features = false, features = ["alloc"] }}
+postcard = {{ version = "{postcard}", default-features = false, features = ["alloc"] }}
 serde = {{ version = "1", features = ["derive"] }}
 serde_json = "1"
 "#
