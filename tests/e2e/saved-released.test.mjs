@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 
 import { pages } from "./lib/browser.mjs";
 import { settled } from "./lib/place.mjs";
-import { button, scenario, state, until } from "./lib/play.mjs";
+import { button, openLink, scenario, state, until } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
 import { write } from "./lib/program.mjs";
 import { dialog, names, openSaved } from "./lib/saved.mjs";
@@ -17,8 +17,11 @@ import { Author, captionField } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
 
+/** @param {string} name a file beside this one */
+const sample = (name) => JSON.parse(readFileSync(new URL(name, import.meta.url), "utf8"));
+
 function openWithStorageOf(t, release, hash = "") {
-  const stored = JSON.parse(readFileSync(new URL(`storage-${release}.json`, import.meta.url), "utf8"));
+  const stored = sample(`storage-${release}.json`);
   const prepare = (page) => page.addInitScript((all) => void Object.assign(localStorage, all), stored);
   return openPage(t, { reducedMotion: "reduce", prepare, hash });
 }
@@ -125,4 +128,77 @@ test("work that 0.1.12 has exported is imported with its unread run", async (t) 
   await page.getByLabel("Import a file").setInputFiles(fileURLToPath(new URL("export-0.1.12.json", import.meta.url)));
   await page.getByText("New runs: 2.").waitFor();
   await checkRunsOf0112(page);
+});
+
+/**
+ * Opens a page whose storage has the work of 0.2.0, from that version's storage or from its backup.
+ * @type {Record<string, (t: import("node:test").TestContext) => Promise<import("playwright-core").Page>>}
+ */
+const WORK_OF_020 = {
+  storage: (t) => openWithStorageOf(t, "0.2.0", "#tools"),
+  async backup(t) {
+    const page = await openPage(t, { hash: "#tools", reducedMotion: "reduce" });
+    await openSaved(page);
+    await page.getByLabel("Import a file").setInputFiles(fileURLToPath(new URL("export-0.2.0.json", import.meta.url)));
+    await page.getByText(/^New runs: 2\..*was added to yours\.$/).waitFor();
+    await page.keyboard.press("Escape");
+    return page;
+  },
+};
+
+for (const [source, openWork] of Object.entries(WORK_OF_020)) {
+  test(`the ${source} of 0.2.0 has a program's run with its branch, and the program`, async (t) => {
+    const page = await openWork(t);
+    await openSaved(page);
+    assert.deepEqual(await names(page), ["My Raft", "A story"]);
+
+    await button(page, /^My Raft/).click();
+    await until(page, "the saved moment", (now) => now.t === 2_000_000);
+    await button(page, "1 other branch").waitFor();
+    assert.match(await scenario(page), /\nseed 3\nat 800ms crash leader\n$/);
+    assert.match(await (await write(page)).innerText(), /A small Raft, written from PROTOCOL\.md/);
+  });
+
+  test(`the ${source} of 0.2.0 has a half-typed note, the stops of two chapters, and two exams`, async (t) => {
+    const page = await openWork(t);
+    await openSaved(page);
+    await button(page, /^A story/).click();
+    await poll(
+      "the half-typed note",
+      () => captionField(page).inputValue(),
+      (typed) => typed === "Half a ",
+    );
+
+    await openLink(page, "#library=course");
+    for (const stop of ["old-leader&stop=5", "one-vote&stop=3"]) {
+      await page.locator(`a[href$="#lesson=${stop}"]`).first().waitFor();
+    }
+
+    await openLink(page, "#make-exam");
+    assert.match(await page.locator("#exam-link").inputValue(), /#exam=2\.mixed\.easy\.3\.8$/);
+    await button(page, "Restore it").click();
+    assert.match(await page.locator("#exam-link").inputValue(), /#exam=2\.mixed\.easy\.3\.7$/);
+  });
+}
+
+test("an import keeps each value in the backup of 0.2.0", async (t) => {
+  const page = await WORK_OF_020.backup(t);
+  const stored = await page.evaluate(() => ({ ...localStorage }));
+
+  // The list of runs has its own tests, the autosave follows the open run, and a backup has no preference.
+  const values = Object.entries(sample("storage-0.2.0.json")).filter(([key]) => !/\.(saved|last|panel)$/.test(key));
+  for (const [key, value] of values) assert.equal(stored[key], value, key);
+});
+
+test("a history entry of 0.2.0 has its named branches after a reload", async (t) => {
+  const page = await openPage(t, { fresh: true, hash: "#tools", reducedMotion: "reduce" });
+  await settled(page);
+  await page.evaluate(({ state, url }) => history.pushState(state, "", url), sample("history-0.2.0.json"));
+  await page.reload();
+  await settled(page);
+  assert.match(await scenario(page), /\nat 600ms crash leader\n/);
+
+  await button(page, "1 other branch").click();
+  const fields = page.getByRole("textbox", { name: /^Name of (this|the) branch/ });
+  assert.deepEqual([await fields.first().inputValue(), await fields.last().inputValue()], ["crash", "calm"]);
 });

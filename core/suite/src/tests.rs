@@ -352,6 +352,14 @@ fn a_recording_from_before_a_check_opens_whole() {
 }
 
 #[test]
+fn a_recording_of_0_2_0_gets_the_check_of_its_title() {
+    let scenario = idle_scenario("title a leader without faults stays leader\nwatch idle-term");
+    let recorded = restless_run(&scenario, Some(Watch::of(&scenario))).recording();
+    let opened = recording::read(&recorded.replace("watch idle-term", "")).expect("a recording");
+    assert_eq!(opened.problem.map(|problem| problem.kind()), Some(IDLE_TERM));
+}
+
+#[test]
 fn a_recording_has_no_hidden_text_and_checks_no_hidden_expectation() {
     let text = "raft 1\nservers 1\nat 500ms note Outdated.\nexpect no leader\n";
     let story = format(&parse(text).expect("a story").scenario.supplied_from(0));

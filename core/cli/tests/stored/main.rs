@@ -14,8 +14,9 @@ use std::process::Command;
 use raft_sim::possible_logs::exam::{AnswerField, Exam, Question, Sheet, letter};
 use raft_sim::possible_logs::{LogTable, Logs};
 use raft_sim::programs::{What, recording};
-use raft_sim::scenario::parse;
+use raft_sim::scenario::{Action, parse};
 use raft_sim_classroom::lesson::LessonScript;
+use raft_sim_explain::storyboard::stops_in;
 use serde_json::{Value, json};
 
 /// An exam is a line with its link, the link of a student and the points. A line for each question follows.
@@ -137,6 +138,8 @@ fn a_short_link_keeps_each_statement_of_a_story_a_lesson_and_a_level() {
         "story-in-flight",
         "story-ends-at-stop",
         "story-followed",
+        "story-new-stop",
+        "story-hidden",
         "lesson-with-price",
         "lesson-with-control",
         "own-level",
@@ -155,6 +158,35 @@ fn supplied_texts_are_shown_with_their_run_and_hidden_with_another() {
     let hidden = |text: &str| parse(text).expect("a story").scenario.actions().filter(|it| it.is_hidden()).count();
     assert_eq!(hidden(story), 0);
     assert_eq!(hidden(&story.replace("seed 3", "seed 4")), 3);
+}
+
+/// The page of 0.2.0 wrote this story of the library, after a user had added a stop and switched its bug off.
+#[test]
+fn hidden_texts_return_with_their_bug() {
+    let story = include_str!("files/story-hidden.raft");
+    let captions = |text: &str| parse(text).expect("a story").scenario.actions().filter_map(Action::caption).count();
+    assert_eq!(captions(story), 1);
+    assert_eq!(captions(&story.replace("servers 3", "servers 3\nbug double-vote")), 4);
+}
+
+#[test]
+fn two_stops_of_one_moment_stay_apart() {
+    let story = parse(include_str!("files/story-new-stop.raft")).expect("a story").scenario;
+    assert_eq!(stops_in(&story).len(), 2);
+}
+
+/// The page of 0.2.0 wrote this solution. Its line `given` has a digest, and two of its goals have a demand.
+#[test]
+fn an_attempt_fits_its_given_line_and_keeps_its_verdict() {
+    let link = "tests/stored/files/attempt.txt";
+    let text = include_str!("files/attempt.raft");
+    assert_eq!(raftlab(["text", link]), text);
+
+    let attempt = parse(text).expect("an attempt").scenario;
+    assert_eq!(attempt.given, Some(attempt.given_line()));
+
+    let verdict = raftlab(["grade", "#demo=observed-crash", link]);
+    assert!(verdict.starts_with("solved ") && verdict.contains("at 1945.017ms"), "{verdict}");
 }
 
 #[test]
