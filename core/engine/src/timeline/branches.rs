@@ -109,7 +109,12 @@ impl Timeline {
         }
 
         let name = core::mem::take(&mut self.name);
-        self.branches.push(Branch { scenario: self.scenario().clone(), from: now, end: self.end, name });
+        self.add_branch(Branch { scenario: self.scenario().clone(), from: now, end: self.end, name });
+    }
+
+    /// Stores a branch as the newest. Beyond [`MOST_UNNAMED_BRANCHES`], it replaces the oldest one without a name.
+    pub fn add_branch(&mut self, branch: Branch) {
+        self.branches.push(branch);
 
         let is_unnamed = |branch: &Branch| branch.name.is_empty();
         if self.branches.iter().filter(|branch| is_unnamed(branch)).count() > MOST_UNNAMED_BRANCHES
