@@ -54,6 +54,7 @@ split_functions! {
         open_files = dropped_file::open;
         grade_drop = grade::view::take_drop;
         start_program = own_program::start;
+        load_program = own_program::load;
         follow_program = own_program::follow;
         follow_faults = random_faults_view::follow;
         draw_highlight = highlights::view::draw_highlight;

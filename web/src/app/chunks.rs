@@ -54,6 +54,8 @@ split_points! {
         open_files: fn(Page, Vec<File>);
         grade_drop: fn(Page, &Event);
         start_program: fn(Page);
+        // It returns false if the user has no program.
+        load_program: fn(Page) -> bool;
         follow_program: fn(Page);
         // The number is the real time of the frame in microseconds.
         follow_faults: fn(Page, u64);

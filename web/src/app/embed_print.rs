@@ -58,7 +58,7 @@ fn printout(page: Page) -> Option<Printout> {
         return None;
     }
 
-    let story = page.scenario();
+    let story = page.shared_scenario();
     if !is_story(&story) {
         return None;
     }

@@ -1,10 +1,11 @@
 //! The things that the browser stores with an entry of its history, because the URL cannot hold them: the text of a
-//! run that is too large, and the other branches. They survive a reload, and the browser deletes them with the entry.
+//! run that is too large, and the run's [`Extras`]. They survive a reload, and the browser deletes them with the entry.
 //!
-//! Without branches, the state is the text, which may be empty. With them, it is an object:
+//! The state is an object, of which earlier releases wrote only the text, or the first three fields:
 //!
 //! ```text
-//! {text: "", name: "the open branch", branches: [{name: "", from: 900000, end: 2000000, text: "raft 1\n…"}]}
+//! {text: "", name: "the open branch", branches: [{name: "", from: 900000, end: 2000000, text: "raft 1\n…"}],
+//!  servers: "program", role: "student", exercise: "raft 1\n…"}
 //! ```
 
 use std::sync::Arc;
@@ -15,11 +16,12 @@ use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::hasher::Digest;
+use raft_sim_scenario::{Scenario, format, parse};
 
 use crate::dom::{browser, js};
 use crate::state::activity::Layout;
 use crate::state::app_state::Page;
-use crate::state::playback::Playback;
+use crate::state::open_run::{Extras, Role, Servers};
 
 fn state() -> JsValue {
     js::get(&js::get(&browser::window(), "history"), "state")
@@ -39,19 +41,19 @@ fn text_in(state: &JsValue) -> Option<String> {
     if state.is_object() { js::get(state, "text").as_string() } else { state.as_string() }
 }
 
-/// Returns true if the open run has branches or a name, and they belong into the entry.
-fn has_branches(page: Page, playback: &Playback) -> bool {
+/// Returns the extras of the open run, as far as they belong into the entry.
+fn extras_to_store(page: Page) -> Extras {
+    let extras = page.read(|playback| playback.open_run().extras);
     // The run behind these layouts does not belong to their URL, and pasted logs are never stored.
-    let is_stored = !matches!(page.layout.get_untracked(), Layout::Missing | Layout::Library) && !playback.is_recording;
-    is_stored && (!playback.branches().is_empty() || !playback.name().is_empty())
+    let is_hidden = matches!(page.layout.get_untracked(), Layout::Missing | Layout::Library);
+    if is_hidden || extras.servers == Servers::Recording { Extras::default() } else { extras }
 }
 
-/// Returns a number that changes with the branches of the open run, and is quick to compute.
-pub fn branches_digest(page: Page) -> u64 {
-    page.read(|playback| {
-        let others: Vec<_> = playback.branches().iter().map(|branch| (&branch.name, branch.from, branch.end)).collect();
-        Digest::of(&(playback.name(), others))
-    })
+/// Returns a number that changes with the extras of the open run, and is quick to compute.
+pub fn extras_digest(page: Page) -> u64 {
+    let Extras { name, branches, servers, role } = extras_to_store(page);
+    let others: Vec<_> = branches.iter().map(|branch| (&branch.name, branch.from, branch.end)).collect();
+    Digest::of(&(name, others, servers.stored_name(), role.stored_name()))
 }
 
 /// Returns the state for the open run. `text` is the part that its URL leaves out.
@@ -61,33 +63,44 @@ pub fn of(page: Page, text: String) -> JsValue {
             ("name", branch.name.as_str().into()),
             ("from", (branch.from.0 as f64).into()),
             ("end", (branch.end.0 as f64).into()),
-            ("text", raft_sim_scenario::format(&branch.scenario).into()),
+            ("text", format(&branch.scenario).into()),
         ])
     };
 
-    page.read(|playback| {
-        if !has_branches(page, playback) {
-            return text.into();
-        }
-        let branches: Array = playback.branches().iter().map(stored).collect();
-        js::object(&[("text", text.into()), ("name", playback.name().into()), ("branches", branches.into())])
+    let Extras { name, branches, servers, role } = extras_to_store(page);
+    js::object(&[
+        ("text", text.into()),
+        ("name", name.into()),
+        ("branches", branches.iter().map(stored).collect::<Array>().into()),
+        ("servers", servers.stored_name().into()),
+        ("role", role.stored_name().into()),
+        ("exercise", role.exercise().map(|exercise| format(exercise)).into()),
+    ])
+}
+
+/// Returns the extras in the current entry; `None` if this tab has not written it.
+pub fn stored_extras() -> Option<Extras> {
+    let state = state();
+    if !state.is_object() {
+        return is_own_entry().then(Extras::default);
+    }
+
+    let text = |name| js::get(&state, name).as_string().unwrap_or_default();
+    let branches = js::get(&state, "branches").dyn_into::<Array>().ok()?;
+    Some(Extras {
+        name: text("name"),
+        branches: branches.iter().filter_map(|stored| read_branch(&stored)).collect(),
+        servers: Servers::of_stored(&text("servers")),
+        role: Role::of_stored(&text("role"), read_scenario(&state, "exercise")),
     })
 }
 
-/// Gives the run that has just been opened the branches of the current entry.
-pub fn restore_branches(page: Page) {
-    let state = state();
-    if state.is_object()
-        && let Ok(branches) = js::get(&state, "branches").dyn_into::<Array>()
-    {
-        let name = js::get(&state, "name").as_string().unwrap_or_default();
-        page.restore_branches(&name, branches.iter().filter_map(|stored| read_branch(&stored)));
-    }
-}
-
 fn read_branch(stored: &JsValue) -> Option<Branch> {
-    let scenario = raft_sim_scenario::parse(&js::get(stored, "text").as_string()?).ok()?.scenario;
     let time = |name| Time(js::number(stored, name) as u64);
     let name = js::get(stored, "name").as_string()?;
-    Some(Branch { scenario: Arc::new(scenario), from: time("from"), end: time("end"), name })
+    Some(Branch { scenario: read_scenario(stored, "text")?, from: time("from"), end: time("end"), name })
+}
+
+fn read_scenario(stored: &JsValue, field: &str) -> Option<Arc<Scenario>> {
+    Some(parse(&js::get(stored, field).as_string()?).ok()?.scenario.into())
 }

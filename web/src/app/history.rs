@@ -7,14 +7,11 @@
 //! [`begin_opening`] and [`end_opening`], and nothing is written in between.
 
 use std::cell::{Cell, RefCell};
-use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
-use raft_sim_engine::timeline::Branch;
-use raft_sim_scenario::Scenario;
 
 use super::entry_state;
 use super::screen_route::{self, Occasion, dialog_of};
@@ -22,6 +19,7 @@ use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::Page;
+use crate::state::open_run::OpenRun;
 use crate::state::playback::Playback;
 
 /// The milliseconds of quiet after which a series of changes is written. Browsers limit the rate of these writes.
@@ -57,36 +55,22 @@ struct Entry {
     route: Route,
     /// The value of `Page::visit`.
     visit: u32,
-    /// The digest of the branches in the entry's state.
-    branches: u64,
+    /// The digest of the extras in the entry's state.
+    extras: u64,
     /// True if the fragment did not open, and nothing has been written since.
     has_not_opened: bool,
 }
 
 impl Entry {
     fn is_up_to_date(&self, page: Page, route: &Route) -> bool {
-        self.route == *route && self.branches == entry_state::branches_digest(page)
+        self.route == *route && self.extras == entry_state::extras_digest(page)
     }
 }
 
-/// A run that the user has left, with the parts that no URL contains. Back and Forward restore them in the same tab.
-#[derive(Clone)]
-pub struct LeftRun {
+/// A run that the user has left, with the URL under which Back and Forward find it in the same tab.
+struct LeftRun {
     fragment: String,
-    /// The run, with the answers of a program or a recording.
-    pub run: Arc<Scenario>,
-    branch_name: String,
-    branches: Vec<Branch>,
-    is_recording: bool,
-}
-
-impl LeftRun {
-    /// Adds these parts to the reopened run. The user's program can have changed since, so it is not live yet:
-    /// `own_program::follow` lets it play the run anew.
-    pub fn restore(&self, page: Page) {
-        page.update(|model| model.playback.is_recording = self.is_recording);
-        page.restore_branches(&self.branch_name, self.branches.iter().cloned());
-    }
+    run: OpenRun,
 }
 
 #[derive(Default)]
@@ -196,7 +180,7 @@ pub fn end_opening(page: Page, arrival: Arrival) {
     if arrival == Arrival::Url && !page.is_embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), Occasion::Staying));
         entry.visit = page.visit.get_untracked();
-        entry.branches = entry_state::branches_digest(page);
+        entry.extras = entry_state::extras_digest(page);
         entry.has_not_opened = false;
     }
 
@@ -247,13 +231,13 @@ pub fn return_from_dialog(page: Page) -> bool {
 }
 
 /// Returns the run that this tab has left at the current entry.
-pub fn left_run(page: Page) -> Option<LeftRun> {
+pub fn left_run(page: Page) -> Option<OpenRun> {
     let fragment = browser::fragment();
     // A URL without a fragment can mean another run by now.
     if !entry_state::is_own_entry() || fragment.is_empty() {
         return None;
     }
-    history(page).left_runs.borrow().iter().rfind(|left| left.fragment == fragment).cloned()
+    history(page).left_runs.borrow().iter().rfind(|left| left.fragment == fragment).map(|left| left.run.clone())
 }
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
@@ -334,8 +318,8 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     }
 
     let visit = page.visit.get_untracked();
-    let branches = entry_state::branches_digest(page);
-    history(page).entry.replace(Entry { fragment: browser::fragment(), route, visit, branches, has_not_opened: false });
+    let extras = entry_state::extras_digest(page);
+    history(page).entry.replace(Entry { fragment: browser::fragment(), route, visit, extras, has_not_opened: false });
     set_url_outdated(false);
 }
 
@@ -364,13 +348,7 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
 
 /// Remembers the open run under the URL of the current entry.
 fn keep_run(page: Page) {
-    let left = page.read(|playback| LeftRun {
-        fragment: history(page).entry.borrow().fragment.clone(),
-        run: playback.scenario().clone(),
-        branch_name: playback.name().into(),
-        branches: playback.branches().into(),
-        is_recording: playback.is_recording,
-    });
+    let left = LeftRun { fragment: history(page).entry.borrow().fragment.clone(), run: page.read(Playback::open_run) };
 
     let mut runs = history(page).left_runs.borrow_mut();
     if runs.len() == MAX_LEFT_RUNS {

@@ -37,7 +37,7 @@ pub fn Notices() -> impl IntoView {
 #[component]
 fn NoticeCard(notice: Notice) -> impl IntoView {
     let page = use_page();
-    let Notice { head, text, quote, is_info } = notice;
+    let Notice { head, text, quote, is_info, topic: _ } = notice;
     let quote = (!quote.is_empty()).then(|| {
         view! {
             " "

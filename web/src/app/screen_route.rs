@@ -19,6 +19,7 @@ use crate::state::activity::{Activity, Layout, asks_for_story, stop_name};
 use crate::state::app_state::{Dialog, Model, Page};
 use crate::state::first_run;
 use crate::state::navigation::Origin;
+use crate::state::open_run::Servers;
 use crate::state::playback::{Pace, Playback, Reader, is_story};
 use crate::text::common;
 use crate::text::language::t;
@@ -101,7 +102,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
     if matches!(route.place, Place::Src(_)) {
         let expressible = Route { view: route.view, stop: route.stop.clone(), ..route.place.clone().into() };
         if route != expressible {
-            route.place = Place::Scenario(run.clone());
+            route.place = Place::Scenario(page.shared_scenario());
         }
     }
     route
@@ -131,15 +132,16 @@ fn route_of_run(model: &Model, run: &Arc<Scenario>, overlay: Option<&Overlay>, o
 
 /// Returns the route of a run without a moment.
 fn plain_route(playback: &Playback, run: &Arc<Scenario>, origin: Option<&Origin>) -> Route {
-    let mut route = if playback.is_recording {
+    let is_recording = playback.servers() == Servers::Recording;
+    let mut route = if is_recording {
         Route::from(Place::Recording(id_of(&format(&run.without_labels()))))
     } else if let Some(origin) = origin {
         let View { seed, servers, .. } = origin.route.view;
         Route { view: View { seed, servers, ..View::default() }, ..origin.route.place.clone().into() }
     } else {
-        Route::from(Place::Scenario(run.clone()))
+        Route::from(Place::Scenario(playback.shared_scenario()))
     };
-    route.needs_program = run.programs.are_needed() && !playback.is_recording;
+    route.needs_program = run.programs.are_needed() && !is_recording;
     route
 }
 

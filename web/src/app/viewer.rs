@@ -103,7 +103,7 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
             <span class="space" />
             {has_search.then(|| view! { <SearchField id="question" resting=search_text::ASK /> })}
             <Anew view=edit_button />
-            <button class="experiment" aria-label=t(common::TO_SANDBOX) on:click=move |_| page.experiment_here()>
+            <button class="experiment" aria-label=t(common::TO_SANDBOX) on:click=move |_| page.experiment()>
                 <span>{t(common::TO_SANDBOX)}</span>
                 <span>{t("Experiment")}</span>
             </button>

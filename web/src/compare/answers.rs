@@ -11,11 +11,13 @@ use super::comparison::{Comparison, Pairing};
 use crate::dom::scheduler;
 use crate::state::app_state::Page;
 use crate::state::comparison::{SideRun, SideRuns};
+use crate::state::open_run::Servers;
 
 /// Asks for the answers that a comparison needs. The returned function gives `None` until all have come, and
 /// subscribes to that. Then it gives the comparison, once.
 pub(super) fn with_answers(page: Page, comparison: Comparison) -> impl Fn() -> Option<Comparison> {
-    let is_live = matches!(comparison.pairing, Pairing::Branch(_)) && page.read(|playback| playback.has_live_program);
+    let is_live = matches!(comparison.pairing, Pairing::Branch(_))
+        && page.read(|playback| playback.servers() == Servers::Program);
     let scenarios = comparison.sides.iter().map(|side| Scenario::clone(side.timeline.scenario()));
     let asked: Vec<(usize, Scenario)> =
         scenarios.enumerate().filter(|(_, scenario)| is_live && scenario.programs.are_needed()).collect();

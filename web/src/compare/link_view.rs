@@ -60,7 +60,7 @@ fn route(model: &Model, comparison: &Comparison) -> Option<Route> {
     let route = Route { view, compared_until: (end > at).then_some(end), ..Route::default() };
 
     match comparison.pairing {
-        Pairing::Contrast(_) => Some(Route { place: Place::Scenario(model.playback.scenario().clone()), ..route }),
+        Pairing::Contrast(_) => Some(Route { place: Place::Scenario(model.playback.shared_scenario()), ..route }),
         Pairing::Modes(workload) => Some(Overlay::CompareModes(workload).into()),
         // A link contains only one branch. But an unchanged story of the library opens with a second one, its *fix*,
         // so the route that opened it can stand for both runs.

@@ -58,7 +58,7 @@ fn Pane(player: Player, side: usize) -> impl IntoView {
             scenario.forget_texts();
         }
         let is_playing = true;
-        page.leave_dialog(move || page.load_variant(scenario, Time::ZERO, is_playing));
+        page.leave_dialog(move || page.enter_variant(scenario, Time::ZERO, is_playing));
     };
 
     let open_button = pairing.varies(Knob::PROTOCOL).then(|| {

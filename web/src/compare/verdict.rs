@@ -174,7 +174,7 @@ mod tests {
 
     use super::*;
     use crate::compare::comparison::Pairing;
-    use crate::state::playback::Playback;
+    use crate::state::playback::{BranchEdit, Edit, Playback};
 
     fn playback(text: &str) -> Playback {
         Playback::new(parse(text).expect("a scenario").scenario)
@@ -225,7 +225,7 @@ mod tests {
         let mut run = playback(start);
         let scenario = playback(&format!("{start}at 240ms pause S2\nat 260ms resume S2")).scenario().clone();
         let (from, end, name) = (Time::ZERO, Time::ZERO, "Pause".into());
-        run.put_branch(0, raft_sim_engine::timeline::Branch { scenario, from, end, name });
+        run.edit(Edit::Branch(BranchEdit::Restore(0, raft_sim_engine::timeline::Branch { scenario, from, end, name })));
         let mut comparison = Comparison::new(&run, Pairing::Branch(0), from, end).expect("possible runs");
         comparison.server_search = Some(Default::default());
 
@@ -246,7 +246,10 @@ mod tests {
         let scenario = run.scenario().clone();
         run.switch_rules(Vec::new());
         let name = "Two votes".into();
-        run.put_branch(0, raft_sim_engine::timeline::Branch { scenario, from: Time::ZERO, end: Time::ZERO, name });
+        run.edit(Edit::Branch(BranchEdit::Restore(
+            0,
+            raft_sim_engine::timeline::Branch { scenario, from: Time::ZERO, end: Time::ZERO, name },
+        )));
         check_result(&run, Pairing::Branch(0), "The run “Two votes” violates Election Safety, and this run does not.");
     }
 }

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use crate::dom::icons::HandIcon;
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
+use crate::state::open_run::Servers;
 use crate::text::language::t;
 
 /// The switch. The recorded log of a real cluster has none, because no move could change it.
@@ -25,7 +26,7 @@ pub fn ModeSwitch() -> impl IntoView {
             aria-checked=is_by_hand.to_string()
             aria-label=t("By hand")
             title=t("By hand, the clock stops and you deliver each message")
-            hidden=move || page.watch(|playback| playback.is_recording)
+            hidden=move || page.watch(|playback| playback.servers() == Servers::Recording)
             on:click=switch
         >
             <span>{t("Auto")}</span>

@@ -6,6 +6,7 @@ use raft_sim_scenario::text::Text;
 use crate::dom::flow::When;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
+use crate::state::open_run::Servers;
 use crate::state::scenarios::is_default_title;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -49,5 +50,5 @@ pub fn TitleField(name: &'static str) -> impl IntoView {
 /// Returns true where the user edits a run. Grading needs an exercise as it is, and a recording cannot change.
 fn can_set_title(page: Page) -> bool {
     let is_editor = matches!(page.layout.get_untracked(), Layout::Tools | Layout::Whiteboard) && !page.is_embed;
-    is_editor && page.read(|playback| playback.scenario().goals.is_empty() && !playback.is_recording)
+    is_editor && page.read(|playback| playback.scenario().goals.is_empty() && playback.servers() != Servers::Recording)
 }

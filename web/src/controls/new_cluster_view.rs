@@ -1,7 +1,5 @@
 //! The menu that starts another run: a new cluster, or the same one with another seed.
 
-use std::sync::Arc;
-
 use leptos::prelude::*;
 use raft_sim_scenario::presets::{PRESETS, Preset};
 use raft_sim_scenario::text::Text;
@@ -16,6 +14,7 @@ use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
 use crate::state::app_state::{Page, use_page};
 use crate::state::first_run;
+use crate::state::open_run::OpenRun;
 use crate::text::language::t;
 
 /// The chosen index in each list of the menu. They stay for the next cluster.
@@ -91,7 +90,7 @@ fn NewClusterForm(open: RwSignal<bool>) -> impl IntoView {
         }
         open.set(false);
         let is_playing = true;
-        page.load(Arc::new(scenario), at, is_playing);
+        page.enter_run(OpenRun::new(scenario), at, is_playing);
     };
     let reseed = move |_| {
         open.set(false);
@@ -144,5 +143,5 @@ fn run_with_new_seed(page: Page) {
         );
     };
 
-    page.load_with_seed(page.scenario_for_seeds(), seed.into(), None);
+    page.enter_with_seed(page.scenario_for_seeds(), seed.into(), None);
 }

@@ -134,7 +134,7 @@ fn take_next_step(page: Page) {
             state.played_micros.set(0);
             // Only the first step enters the undo history, so one Undo takes back all random faults.
             if state.has_begun.replace(true) {
-                undo::skip(page);
+                undo::join(page);
             }
 
             let is_accepted = page.act_all(actions);
@@ -153,9 +153,9 @@ fn take_next_step(page: Page) {
     }
 }
 
-/// Returns a value that changes with each visit, and with each run that opens.
+/// Returns a value that changes with each visit, with each run that opens, and with Undo.
 fn open_run_id(page: Page) -> (u32, u64) {
-    (page.visit.get_untracked(), page.with(|model| model.opened_runs))
+    (page.visit.get_untracked(), page.with(|model| model.resets))
 }
 
 /// Returns true if the run has neither a step left nor a played future, so that a new step starts no branch.

@@ -73,7 +73,7 @@ fn MeasuredElections(timing: Memo<Timing>) -> impl IntoView {
         page.popover.set(None);
         // The run opens where its election ends, or where the sampling gave up on it.
         let is_playing = false;
-        page.load_variant(scenario, election.took.unwrap_or(election_sampling::PATIENCE), is_playing);
+        page.enter_variant(scenario, election.took.unwrap_or(election_sampling::PATIENCE), is_playing);
     };
 
     view! {

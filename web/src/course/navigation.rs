@@ -25,6 +25,7 @@ use crate::state::keymap::Command;
 use crate::state::lesson_files;
 use crate::state::lesson_text as texts;
 use crate::state::open_lesson::OpenLesson;
+use crate::state::open_run::OpenRun;
 use crate::state::playback::Playback;
 use crate::state::progress;
 use crate::text::common;
@@ -124,7 +125,7 @@ fn show(page: Page, lesson: OpenLesson, motion: Motion) {
     let stop = lesson.stop();
     let is_same_run = page.read(|playback| playback.is_run_of(stop));
     if !is_same_run {
-        page.replace_run(Arc::new(stop.run.scenario().clone()), Time::ZERO, false);
+        page.open_run(OpenRun::new(stop.run.scenario().clone()), Time::ZERO, false);
     }
 
     page.clear_selection();
@@ -140,7 +141,7 @@ fn show(page: Page, lesson: OpenLesson, motion: Motion) {
         }
     }
 
-    page.advance(Activity::Lesson(lesson));
+    page.update_place(Activity::Lesson(lesson));
 }
 
 /// Goes on to the next stop, perhaps with an answer, or to the next lesson. Between two stops, it skips to the second.

@@ -5,7 +5,6 @@
 //! a *nearly right* rule fails.
 
 use std::cell::RefCell;
-use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -28,6 +27,7 @@ use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::course::{Chapter, Course, Nearly};
+use crate::state::open_run::OpenRun;
 use crate::state::progress;
 use crate::state::quiz::Mark;
 use crate::state::quiz_text;
@@ -479,7 +479,7 @@ fn announce(page: Page, feedback: Feedback) {
 /// After a check, call [`announce`] first, because its result decides where the focus goes.
 fn open_run(page: Page, run: Scenario, at: Time) {
     let plays = at == Time::ZERO;
-    page.replace_run(Arc::new(run), at, plays);
+    page.open_run(OpenRun::new(run), at, plays);
 
     let is_right = work(page).with_untracked(|work| work.is_right);
     browser::focus_soon(if is_right { NEXT } else { FIELD });

@@ -10,7 +10,7 @@ use raft_sim_scenario::{MAX_BYTES, ParseError};
 use super::offsets::line_offset;
 use super::text as texts;
 use super::view::Editor;
-use super::{correction, field, formatted, fragment_with_comments, has_comments, with_supplied_line};
+use super::{correction, field, formatted, fragment_with_comments, has_comments};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::dom::copy_and_save::{copy, save_file};
@@ -35,7 +35,6 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
     let Editor { field, shows_link, message, .. } = editor;
     let page = use_page();
     let has_errors = move || editor.has_errors();
-    let shared_text = move || with_supplied_line(&field.text(), &page.scenario());
 
     let link = page.embed_options.links.then(|| {
         let toggle = move |_| {
@@ -56,12 +55,12 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
     let go_to_line = move |_| editor.seek_line(field.cursor_line());
     let copy_text = move |_| {
         if editor.keep_typed_captions() {
-            copy(field::ID, shared_text(), message);
+            copy(field::ID, field.text(), message);
         }
     };
     let download_text = move |_| {
         if editor.keep_typed_captions() {
-            download(&shared_text());
+            download(&field.text());
         }
     };
     let copy_label = move || t(if message.get() == texts::COPIED { texts::COPIED } else { texts::COPY });
@@ -257,7 +256,7 @@ pub fn TextLinkCard(editor: Editor) -> impl IntoView {
             return (String::new(), previous.map_or("", |(_, note)| note));
         }
 
-        let text = with_supplied_line(&editor.field.text(), &page.scenario());
+        let text = editor.field.text();
         match fragment_with_comments(&text, &page.read(Playback::link_view)) {
             Some(fragment) => (link_base::get() + &fragment, texts::LINK_WITH),
             None if has_comments(&text) => (page.link(), texts::LINK_TOO_LONG),

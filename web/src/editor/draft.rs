@@ -9,9 +9,8 @@ use raft_sim_explain::warnings::{self, LineWarning};
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::{ParseError, Parsed, Scenario};
 
-use super::merge::{added_steps, completed_by, describes, merged};
+use super::merge::{added_steps, as_source_of, completed_by, describes, merged};
 use crate::state::scenarios;
-use crate::state::supplied_texts::is_other_story;
 
 /// The number of events that are played to find warnings. The page waits for them after each edit.
 const MAX_EVENTS_FOR_WARNINGS: u64 = 50_000;
@@ -96,6 +95,22 @@ impl Draft {
         (!scenario.eq_without_labels(&self.run)).then_some(scenario)
     }
 
+    /// Returns the scenario in the text, if the run lacks any part of it.
+    pub fn typed_scenario(&self) -> Option<Scenario> {
+        let scenario = &self.parsed()?.scenario;
+        (*scenario != *self.run).then(|| scenario.clone())
+    }
+
+    /// Notes that the text has become the run. [`Draft::follow`] then adds what the page has written into that run,
+    /// such as the line `given`.
+    pub fn mark_as_run(&mut self) {
+        if let Some(parsed) = self.parsed() {
+            self.run = Arc::new(parsed.scenario.clone());
+            self.outdated = false;
+            self.before_missed = None;
+        }
+    }
+
     /// Updates the text for a changed run. If the text described the old run, it then describes the new one. Returns
     /// true if the text has changed.
     pub fn follow(&mut self, new_run: &Arc<Scenario>, source: Option<&str>) -> bool {
@@ -104,8 +119,8 @@ impl Draft {
         }
 
         let old_run = std::mem::replace(&mut self.run, new_run.clone());
-        // The parsed scenario has these facts of the old run (see `parse_for`), so it could never equal the new one.
-        if old_run.programs != new_run.programs || old_run.labels.supplied != new_run.labels.supplied {
+        // The parsed scenario has the servers of the old run (see `parse_for`), so it could never equal the new one.
+        if old_run.programs != new_run.programs {
             self.content = parse_for(new_run, &self.text);
         }
 
@@ -129,7 +144,9 @@ impl Draft {
         }
 
         // A run with its own source, or with another title and other steps, does not inherit the old comments.
-        let is_unrelated = is_other_story(&old_run, new_run) || source.is_some_and(|text| describes(text, new_run));
+        let has_same_steps = old_run.common_steps(new_run) == old_run.steps.len().max(new_run.steps.len());
+        let is_unrelated = (old_run.title != new_run.title && (old_run.servers != new_run.servers || !has_same_steps))
+            || source.is_some_and(|text| as_source_of(new_run, text).is_some());
         let earlier = self.earlier.iter().rfind(|(run, _)| run.steps == new_run.steps).map(|(_, text)| text.as_str());
         let text = if is_unrelated { text_of(new_run, source) } else { merged(&self.text, new_run, earlier) };
 
@@ -194,20 +211,11 @@ fn parse_for(run: &Scenario, text: &str) -> Content {
 
 /// Returns the first of these that describes a run: its source, a text of the library, or the canonical text.
 pub(super) fn text_of(run: &Scenario, source: Option<&str>) -> String {
-    if let Some(source) = source
-        && describes(source, run)
-    {
-        return source.to_owned();
-    }
-
     // Only texts with the run's title are worth parsing.
     let title_line = ["title ", &run.title].concat();
-    for shipped in scenarios::SHIPPED.iter().chain(scenarios::BROKEN).chain(scenarios::EXERCISES) {
-        let has_title = shipped.text.lines().any(|line| line == title_line);
-        if has_title && describes(shipped.text, run) {
-            return shipped.text.to_owned();
-        }
-    }
+    let library = scenarios::SHIPPED.iter().chain(scenarios::BROKEN).chain(scenarios::EXERCISES);
+    let with_title = library.map(|shipped| shipped.text).filter(|text| text.lines().any(|line| line == title_line));
 
-    raft_sim_scenario::format(run)
+    let mut candidates = source.into_iter().chain(with_title);
+    candidates.find_map(|text| as_source_of(run, text)).unwrap_or_else(|| raft_sim_scenario::format(run))
 }

@@ -17,7 +17,9 @@ use super::text as texts;
 use super::view::Editor;
 use crate::dom::flow::Anew;
 use crate::dom::{browser, js};
-use crate::editor::{Piece, bytes_before, error_offset, line_and_column, pieces, unchanged_lines, units_before};
+use crate::editor::{
+    Piece, bytes_before, cursor_after_change, error_offset, line_and_column, pieces, unchanged_lines, units_before,
+};
 use crate::text::language::t;
 
 /// The maximum number of replaced texts that undo can restore.
@@ -106,7 +108,7 @@ impl Field {
     /// Replaces the text and keeps the position of the cursor if possible.
     fn write(&self, text: &str) {
         let area = self.area();
-        let cursor = js::number(&area, "selectionStart") as u32;
+        let cursor = units_before(text, cursor_after_change(&self.text(), text, self.cursor())) as u32;
         area.set_value(text);
         self.select(cursor, cursor);
 

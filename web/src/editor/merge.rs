@@ -3,28 +3,25 @@
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::{Class, Scenario, format, read, tokens};
 
-use crate::state::supplied_texts::is_other_story;
-
-/// Returns true if a text means this run. Its line `supplied` does not count.
+/// Returns true if a text means this run.
 pub(super) fn describes(text: &str, run: &Scenario) -> bool {
-    let Ok(parsed) = read(text) else { return false };
-    let mut typed = completed_by(run, parsed.scenario);
-    typed.labels.supplied.clone_from(&run.labels.supplied);
-    typed == *run
+    read(text).is_ok_and(|parsed| completed_by(run, parsed.scenario) == *run)
 }
 
-/// Gives a typed scenario the facts of the run that its text lacks: no text can express `Scenario::programs`, and the
-/// page does not write the line `supplied` while the user types.
+/// Returns a typed scenario as the servers of a run would play it. No text can express `Scenario::programs`, and the
+/// line `supplied` can still list texts that the user has deleted.
 pub(super) fn completed_by(run: &Scenario, typed: Scenario) -> Scenario {
-    let typed = Scenario { programs: run.programs.clone(), ..typed };
-    if is_other_story(run, &typed) { typed } else { typed.with_supplied(&run.labels.supplied) }
+    Scenario { programs: run.programs.clone(), ..typed }.with_supplied(&[])
 }
 
-/// Returns a typed text as it leaves the page. Its reader needs the run's line `supplied` to hide the same texts.
-pub fn with_supplied_line(typed: &str, run: &Scenario) -> String {
-    let Ok(parsed) = read(typed) else { return typed.to_owned() };
-    let completed = completed_by(run, parsed.scenario.clone());
-    if completed.labels == parsed.scenario.labels { typed.to_owned() } else { merged(typed, &completed, None) }
+/// Returns the text from which a run was opened, with the line `supplied` that a story of the library has got since.
+/// Returns `None` if it is the text of another run.
+pub(super) fn as_source_of(run: &Scenario, source: &str) -> Option<String> {
+    let opened = completed_by(run, read(source).ok()?.scenario);
+    if opened == *run {
+        return Some(source.to_owned());
+    }
+    (opened.with_supplied(&run.labels.supplied) == *run).then(|| merged(source, run, None))
 }
 
 /// Returns a text for `new`. It keeps the header of `typed` apart from the statements that differ, and its steps up to

@@ -22,8 +22,7 @@ mod controls;
 pub use comments::fragment_with_comments;
 pub use draft::{Draft, Missed};
 pub use highlighting::{Piece, pieces, unchanged_lines};
-pub use merge::with_supplied_line;
-pub use offsets::{bytes_before, correction, error_offset, line_and_column, units_before};
+pub use offsets::{bytes_before, correction, cursor_after_change, error_offset, line_and_column, units_before};
 pub use raft_sim_scenario::document::{formatted, has_comments};
 pub use step_lines::{current_line, step_of_line, time_of_step};
 

@@ -22,6 +22,18 @@ pub fn units_before(text: &str, bytes: usize) -> usize {
     text.char_indices().take_while(|(offset, _)| *offset < bytes).map(|(_, c)| c.len_utf16()).sum()
 }
 
+/// Returns the position of a cursor in a changed text. It stays beside the words that the user is typing, also if a
+/// line appears above them.
+pub fn cursor_after_change(old: &str, new: &str, cursor: usize) -> usize {
+    let (before, after) = old.split_at(cursor);
+    // The page ends each text that it writes with a line break.
+    let kept_end = new.trim_end_matches('\n').strip_suffix(after.trim_end_matches('\n'));
+    match kept_end {
+        Some(new_before) if !new.starts_with(before) => new_before.len(),
+        _ => cursor,
+    }
+}
+
 /// Returns the line of a position in bytes, from 1, and the number of characters before it in the line.
 pub fn line_and_column(text: &str, bytes: usize) -> (u32, usize) {
     let before = &text[..bytes.min(text.len())];

@@ -11,7 +11,7 @@ use raft_sim_scenario::{Action, Parsed, Scenario, Who, parse};
 use super::draft::text_of;
 use super::merge::merged;
 use super::*;
-use crate::state::playback::Playback;
+use crate::state::playback::{Edit, Playback};
 use crate::state::scenarios;
 
 const TEXT: &str = "raft 1\n# Mine.\nservers 3\n\nat 0ms timeout S1 # go\nwhen S1 is leader\n  write x=1\n  # later\nafter 5ms crash S1\n";
@@ -198,7 +198,7 @@ fn a_draft_follows_the_run_and_unfinished_text_stays() {
     assert_eq!(draft.text, half);
     draft.write([&half, "sh S1"].concat());
     let pending_scenario = draft.pending_scenario().expect("another run").clone();
-    playback.replace(pending_scenario);
+    playback.edit(Edit::Replace(Box::new(pending_scenario)));
     assert!(!draft.follow(playback.scenario(), None) && !draft.outdated);
     assert_eq!(playback.now(), Time::seconds(1));
 }
@@ -207,7 +207,10 @@ fn a_draft_follows_the_run_and_unfinished_text_stays() {
 fn a_run_plays_on_when_its_title_is_edited() {
     let mut playback = Playback::new(read(TEXT).scenario);
     playback.play();
-    playback.replace(Scenario { title: "Another title".into(), ..Scenario::clone(playback.scenario()) });
+    playback.edit(Edit::Replace(Box::new(Scenario {
+        title: "Another title".into(),
+        ..Scenario::clone(playback.scenario())
+    })));
     assert!(playback.is_playing());
 }
 
@@ -282,17 +285,22 @@ fn the_actions_on_another_story_stay_out_of_the_corrected_text() {
 
 #[test]
 fn typing_another_seed_hides_the_texts_of_the_library_and_leaves_the_text_as_typed() {
-    let text = crate::state::scenarios::find("double-vote").expect("a story").text;
-    let mut playback = Playback::new(read(text).scenario);
-    let mut draft = super::draft::Draft::of(playback.scenario(), None);
+    let source = scenarios::find("double-vote").expect("a story").text;
+    let mut playback = Playback::new(read(source).scenario);
+    let mut draft = Draft::of(playback.scenario(), None);
+    let text = draft.text.clone();
+    assert!(text.lines().filter(|line| !line.starts_with("supplied ")).eq(source.lines()), "{text}");
 
-    for (typed, hides) in [(text.replace("servers 3", "servers 3\nseed 2"), true), (text.to_owned(), false)] {
+    let reseeded = text.replace("servers 3", "servers 3\nseed 2");
+    let without_list = source.replace("servers 3", "servers 3\nseed 2");
+    for (typed, hides) in [(reseeded.clone(), true), (text, false), (reseeded, true), (without_list, false)] {
         draft.write(typed.clone());
-        playback.replace(draft.pending_scenario().expect("an edit").clone());
+        playback.edit(Edit::Type(Box::new(draft.typed_scenario().expect("an edit"))));
         assert!(!draft.follow(playback.scenario(), None));
 
         assert_eq!((&draft.text, draft.outdated, draft.pending_scenario()), (&typed, false, None));
         assert_eq!(playback.scenario().actions().any(Action::makes_stop), !hides);
+        assert_eq!(read(&typed).scenario, **playback.scenario(), "the text alone gives the same run");
     }
 }
 
@@ -301,14 +309,13 @@ fn a_pasted_scenario_keeps_an_expectation_that_the_story_before_it_has_too() {
     let story = read(scenarios::find("first-election").expect("a story").text).scenario;
     let own = "raft 1\ntitle Mine\nservers 3\nat 0ms expect one leader\n";
 
-    // With another seed, the run has the line `supplied`.
     for seed in [story.seed, story.seed + 1] {
         let mut playback = Playback::new(story.clone());
-        playback.replace(Scenario { seed, ..story.clone() });
+        playback.edit(Edit::Replace(Box::new(Scenario { seed, ..Scenario::clone(playback.scenario()) })));
         let mut draft = Draft::of(playback.scenario(), None);
 
         draft.write(own.into());
-        playback.replace(draft.pending_scenario().expect("an edit").clone());
+        playback.edit(Edit::Type(Box::new(draft.typed_scenario().expect("an edit"))));
         playback.seek(Time::seconds(1));
         assert_eq!(**playback.scenario(), read(own).scenario);
         assert_eq!(playback.run().failures().len(), 1);
@@ -316,17 +323,27 @@ fn a_pasted_scenario_keeps_an_expectation_that_the_story_before_it_has_too() {
 }
 
 #[test]
-fn a_typed_text_leaves_the_page_with_its_comments_and_hides_what_the_run_hides() {
-    let original = crate::state::scenarios::find("double-vote").expect("a story").text;
-    let mut playback = Playback::new(read(original).scenario);
-    assert_eq!(super::with_supplied_line(original, playback.scenario()), original);
+fn a_typed_step_of_a_solution_gets_its_given_line_and_the_cursor_stays_behind_it() {
+    let exercise = scenarios::find("two-leaders").expect("an exercise").text;
+    let mut playback = Playback::new(read(exercise).scenario);
+    let mut draft = Draft::of(playback.scenario(), None);
 
-    let typed = original.replace("servers 3", "servers 3\nseed 2 # my seed");
-    playback.replace(read(&typed).scenario);
-    let shared = super::with_supplied_line(&typed, playback.scenario());
+    let typed = [exercise, "at 2s isolate leader # mine"].concat();
+    draft.write(typed.clone());
+    playback.edit(Edit::Type(Box::new(draft.typed_scenario().expect("an edit"))));
+    draft.mark_as_run();
+    assert!(draft.follow(playback.scenario(), None) && !draft.outdated);
+    assert!(read(&draft.text).scenario.is_attempt(), "{}", draft.text);
 
-    assert!(!read(&shared).scenario.actions().any(Action::makes_stop), "{shared}");
-    assert_eq!(read(&shared).scenario, **playback.scenario());
-    assert!(shared.lines().filter(|line| !line.starts_with("supplied ")).eq(typed.lines()), "{shared}");
-    assert_eq!(super::with_supplied_line(&shared, playback.scenario()), shared);
+    let cursor = cursor_after_change(&typed, &draft.text, typed.len());
+    assert!(draft.text[..cursor].ends_with("isolate leader # mine"), "{}", &draft.text[..cursor]);
+}
+
+#[test]
+fn the_cursor_stays_beside_its_words() {
+    for (old, new) in [("a\nb|c\n", "a\nnew\nb|c\n"), ("a\nb|\n", "a\nb|\nnew\n"), ("old\nb|", "b|\n"), ("a|b", "x|y")]
+    {
+        let [(old, cursor), (new, expected)] = [old, new].map(|text| (text.replace('|', ""), text.find('|')));
+        assert_eq!(cursor.map(|cursor| cursor_after_change(&old, &new, cursor)), expected, "{new}");
+    }
 }

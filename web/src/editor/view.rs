@@ -27,9 +27,8 @@ use crate::dom::{browser, scheduler};
 use crate::editor::{Draft, Missed, current_line, has_comments, step_of_line, time_of_step};
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::playback::Playback;
+use crate::state::playback::{BranchEdit, Edit};
 use crate::state::side_panel::{Panel, scroll_to_top};
-use crate::state::tasks::Task;
 use crate::state::workspace::TEXT;
 use crate::text::common;
 use crate::text::language::t;
@@ -441,19 +440,18 @@ fn add_missed_actions(page: Page) -> Option<String> {
             Some(text)
         }
         Missed::DoNotFit => {
-            page.change(Playback::copy_to_branch);
+            page.apply(Edit::Branch(BranchEdit::Copy));
             None
         }
     }
 }
 
-/// Gives the run the scenario and the labels of the draft.
+/// Gives the run the scenario of the draft.
 fn run_draft(page: Page) {
-    if let Some(scenario) = editor_texts(page).with_draft(|draft| draft.pending_scenario().cloned()).flatten() {
-        page.update(|model| model.playback.note_typed(&scenario));
-        page.dispatch(Task::Rewrite(Box::new(scenario)));
-    }
-    if let Some(parsed) = editor_texts(page).with_draft(|draft| draft.parsed().cloned()).flatten() {
-        page.relabel(&parsed.scenario);
+    let texts = editor_texts(page);
+    if let Some(typed) = texts.with_draft(|draft| draft.typed_scenario()).flatten()
+        && page.apply(Edit::Type(Box::new(typed)))
+    {
+        texts.with_draft(Draft::mark_as_run);
     }
 }

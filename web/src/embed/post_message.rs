@@ -186,7 +186,7 @@ fn load(page: Page, task: Task, reply: Reply) {
             return reply(Err(refusal.unwrap_or_default()));
         }
 
-        page.during_seek(|| page.pause());
+        page.pause_behind_dialog();
         reply(if is_loaded { Ok(state(page)) } else { Err(common::NOT_LOADED.to_owned()) });
     });
 }

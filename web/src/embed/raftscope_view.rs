@@ -9,6 +9,7 @@ use raft_sim_scenario::{Action, Who};
 use super::raftscope;
 use crate::state::app_state::Page;
 use crate::state::keymap::Command;
+use crate::state::playback::Edit;
 use crate::state::tasks::Task;
 
 /// Opens the first run.
@@ -37,8 +38,8 @@ pub fn command(page: Page, command: Command) -> bool {
             !stopped.is_empty()
         }
         Command::ForgetLater => {
-            page.rewrite(page.read(|playback| playback.run().scenario_until_now()));
-            true
+            let past = page.read(|playback| playback.run().scenario_until_now());
+            page.apply(Edit::Replace(Box::new(past)))
         }
         Command::Replication => {
             let at = Some(raftscope::REPLICATION_STARTS);

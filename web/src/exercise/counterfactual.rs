@@ -17,6 +17,7 @@ use crate::dom::scheduler::Job;
 use crate::dom::signal::WithSome as _;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
+use crate::state::playback::{BranchEdit, Edit};
 use crate::state::quiz::{Asked, Counterfactual};
 use crate::state::quiz_text as texts;
 use crate::text::common;
@@ -146,7 +147,8 @@ fn start_branch(page: Page, claim: &Counterfactual, event: u64, way: Vec<Step>) 
     if !page.act(Action::Note(name.to_string())) {
         return;
     }
-    page.rename(None, &name);
+    // Without room for another name, the branch is known by its first difference.
+    _ = page.try_apply(Edit::Branch(BranchEdit::Rename(None, name.to_string())));
 
     page.announcement.set(Text::sentences([text!("{name}.", name = name.clone()), text.clone()]));
     page.inform(name, text);

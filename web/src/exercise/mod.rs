@@ -23,10 +23,15 @@ use raft_core::{Term, Time};
 use raft_sim_classroom::exercise::{Exercise, Verdict};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::exercise::Given;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Compare, Field, Predicate, Scenario};
+use raft_sim_scenario::{Compare, Field, Predicate, Scenario, format_predicate};
 
 use self::text as texts;
+
+/// The line `given` and the goal of `two-leaders`, the only built-in exercise whose task asks a question.
+const TWO_LEADERS: Given = Given { steps: 1, digest: Some(656_484_866) };
+const TWO_LEADERS_GOAL: &str = "leader and not one leader and safe";
 
 /// A run of an exercise, with its verdict.
 #[derive(Debug)]
@@ -60,20 +65,25 @@ impl Attempt {
 
     /// Returns the attempt after a change of the run. It does not judge again if only a text has changed.
     pub fn follow(self, run: &Arc<Scenario>) -> Option<Attempt> {
-        if Arc::ptr_eq(&self.run, run) {
-            return Some(self);
-        }
-
         let mut next =
             if self.run.eq_without_texts(run) { Attempt::with_verdict(run, self.verdict) } else { Attempt::of(run)? };
-        next.recall(|| self.start);
+        next.recall(self.start);
         Some(next)
     }
 
-    /// Takes a scenario as the start of a changed run, if it is the one that the run's `given` line describes.
-    pub fn recall(&mut self, exercise: impl FnOnce() -> Option<Scenario>) {
-        if self.start.is_none() {
-            self.start = exercise().filter(|exercise| self.run.given == Some(exercise.given_line()));
+    /// Returns true if it is the attempt of this version of a run.
+    pub fn is_of(&self, run: &Arc<Scenario>) -> bool {
+        Arc::ptr_eq(&self.run, run)
+    }
+
+    /// Completes its start from an exercise, if that is the one which the run's `given` line describes. The run no
+    /// longer has the rules that the reader has replaced, and can have lost more.
+    pub fn recall(&mut self, exercise: Option<Scenario>) {
+        let described = exercise.filter(|exercise| self.run.given == Some(exercise.given_line()));
+        let Some(exercise) = described.and_then(Exercise::new) else { return };
+        match &mut self.start {
+            Some(start) => start.rules.clone_from(&exercise.scenario().rules),
+            None => self.start = Some(exercise.scenario().clone()),
         }
     }
 
@@ -84,7 +94,9 @@ impl Attempt {
 
     /// Returns the answer to the question in its task, which a win shows.
     pub fn answer(&self) -> Option<Text> {
-        texts::answer(&self.run.about.join(" "))
+        let has_its_goal =
+            matches!(&self.run.goals[..], [goal] if format_predicate(&goal.predicate) == TWO_LEADERS_GOAL);
+        (has_its_goal && self.run.given_line() == TWO_LEADERS).then(|| texts::TWO_LEADERS.into())
     }
 
     /// Returns the reason why the exercise's only goal is out of reach: the term that it names is over or has a leader.
@@ -146,6 +158,15 @@ impl Attempt {
         let written = self.run.rules.iter().filter(|edited| self.run.rules_to_write.contains(&edited.rule));
         written.map(ToString::to_string).collect::<Vec<_>>().join("; ")
     }
+}
+
+/// Returns true if a run is an attempt at an exercise, or that exercise itself, and not at an edited copy of it.
+pub fn is_about(run: &Scenario, exercise: &Scenario) -> bool {
+    let given = if run.is_attempt() { run.given } else { Some(run.given_line()) };
+    // A solution of an earlier release can lack the demands of the goals.
+    let conditions =
+        |run: &Scenario| Vec::from_iter(run.goals.iter().map(|goal| (goal.predicate.clone(), goal.within)));
+    given == Some(exercise.given_line()) && run.allow == exercise.allow && conditions(run) == conditions(exercise)
 }
 
 impl Standing {

@@ -8,7 +8,7 @@ use raft_sim_scenario::{Action, Who, format, parse};
 
 use super::hand_in::BuiltIn;
 use super::*;
-use crate::state::playback::Playback;
+use crate::state::playback::{Applied, Edit, Playback, Travel};
 use crate::state::quiz::Halt;
 use crate::state::scenarios;
 use crate::state::shared_run::Shared;
@@ -31,8 +31,8 @@ fn attempt(playback: &Playback) -> Attempt {
     Attempt::of(playback.scenario()).expect("an exercise")
 }
 
-fn act(playback: &mut Playback, words: &str) -> Result<(), Text> {
-    playback.act_all(read(&format!("raft 1\nat 0ms {words}")).steps.remove(0).actions)
+fn act(playback: &mut Playback, words: &str) -> Result<Applied, Text> {
+    playback.apply(Edit::Act(read(&format!("raft 1\nat 0ms {words}")).steps.remove(0).actions))
 }
 
 #[test]
@@ -68,8 +68,12 @@ fn an_action_before_the_given_steps_changes_nothing() {
 fn each_task_with_a_question_has_an_answer() {
     for exercise in scenarios::EXERCISES.iter().map(|exercise| Arc::new(shipped(exercise.name))) {
         let answer = Attempt::of(&exercise).and_then(|attempt| attempt.answer());
-        assert_eq!(answer.is_some(), exercise.about.concat().contains('?'), "{}", exercise.title);
+        assert_eq!(answer.is_some(), exercise.about.concat().contains('?'), "{:?}", exercise.given_line());
     }
+
+    let has_answer = |run| Attempt::of(&Arc::new(run)).is_some_and(|attempt| attempt.answer().is_some());
+    assert!(has_answer(Scenario { about: vec!["Other words.".into()], ..shipped("two-leaders") }));
+    assert!(!has_answer(Scenario { seed: 77, ..shipped("two-leaders") }), "a teacher's copy can ask for it");
 }
 
 #[test]
@@ -83,7 +87,7 @@ fn starting_over_restores_a_copy_with_its_own_seed() {
     let before = attempt(&playback);
     assert!(restores(&before));
 
-    playback.replace(Scenario { seed: 78, ..Scenario::clone(playback.scenario()) });
+    playback.edit(Edit::Replace(Box::new(Scenario { seed: 78, ..Scenario::clone(playback.scenario()) })));
     assert!(restores(&before.follow(playback.scenario()).expect("an exercise")));
     assert!(attempt(&playback).start().is_none(), "the link alone lacks the first seed");
 }
@@ -94,8 +98,7 @@ fn typed_steps_are_a_solution_unless_the_user_writes_the_exercise() {
         let mut playback = opened(read("raft 1\ngoal no leader\nwhen leader\n"));
         for text in texts {
             let typed = read(&format!("raft 1\n{text}"));
-            playback.note_typed(&typed);
-            playback.replace(typed);
+            playback.edit(Edit::Type(Box::new(typed)));
         }
         playback.scenario().given.map(|given| given.steps)
     };
@@ -107,18 +110,53 @@ fn typed_steps_are_a_solution_unless_the_user_writes_the_exercise() {
 fn another_seed_is_another_run_unless_the_user_writes_the_exercise() {
     let reseeded = Scenario { seed: 77, ..shipped("two-leaders") };
     let mut playback = opened(shipped("two-leaders"));
-    let variant = Playback::new(playback.mark_variant(reseeded.clone()));
-    assert_eq!(attempt(&variant).verdict.word(), "other-run");
+    playback.edit(Edit::Variant(Box::new(reseeded.clone())));
+    assert_eq!(attempt(&playback).verdict.word(), "other-run");
 
-    playback.note_typed(&reseeded);
-    assert_eq!(playback.mark_variant(reseeded.clone()), reseeded);
+    let mut playback = opened(shipped("two-leaders"));
+    playback.edit(Edit::Type(Box::new(Scenario { seed: 76, ..shipped("two-leaders") })));
+    playback.edit(Edit::Variant(Box::new(reseeded.clone())));
+    assert_eq!(**playback.scenario(), reseeded);
+}
+
+#[test]
+fn a_student_who_types_another_exercise_is_told_so_once_and_so_is_the_reader_of_their_link() {
+    let original = shipped("two-leaders");
+    let changes = [Scenario { seed: 77, ..original.clone() }, Scenario { allow: None, ..original.clone() }];
+    for changed in changes {
+        let mut playback = opened(original.clone());
+        let mut is_told = |typed| playback.apply(Edit::Type(Box::new(typed))).expect("a text").is_other_exercise;
+        assert!(!is_told(Scenario { about: vec!["My notes.".into()], ..original.clone() }));
+        assert!(is_told(changed.clone()));
+        assert!(!is_told(Scenario { clients: 2, ..changed }));
+
+        playback.show_readers_turn();
+        act(&mut playback, "isolate leader").expect("there is a leader");
+        assert!(!is_about(&read(&format(playback.scenario())), &original));
+
+        (0..3).for_each(|_| playback.edit(Edit::Travel(Travel::Undo)));
+        act(&mut playback, "isolate leader").expect("there is a leader");
+        assert!(playback.scenario().is_attempt() && is_about(playback.scenario(), &original));
+    }
+}
+
+#[test]
+fn starting_over_returns_the_teachers_rule_and_no_sample_solution() {
+    let task = "raft 1\nservers 4\nrule majority = voters / 2\ngoal rule majority\ngiven 1\nat 0ms timeout S1\n";
+    let mut playback = opened(read(&format!("{task}at 1s crash S1")));
+    playback.edit_rules(read("raft 1\nrule majority = 3").rules);
+
+    let mut attempt = attempt(&playback);
+    attempt.recall(playback.role().exercise().map(|exercise| Scenario::clone(exercise)));
+    let start = attempt.start().expect("a start");
+    assert_eq!((&start.rules, &start.steps), (&read(task).rules, &read(task).steps));
 }
 
 #[test]
 fn a_half_typed_answer_is_in_the_run_and_leaves_its_question_open() {
     let mut playback = opened(read("raft 1\ngoal no leader\nwhen leader ask text \"Why?\"\nbecause It was first."));
-    playback.type_answer("Its");
-    playback.type_answer("Its timer");
+    playback.edit(Edit::Answer { text: "Its".into(), is_final: false });
+    playback.edit(Edit::Answer { text: "Its timer".into(), is_final: false });
     assert!(format(playback.scenario()).contains("\"Why?\" = Its timer\n"));
     assert!(matches!(playback.halt(), Some(Halt::Asked(asked)) if !asked.given));
 }
@@ -206,12 +244,12 @@ fn play_at_random(playback: &mut Playback, chance: &mut Chance) -> Work {
     for number in 0..chance.below(5) {
         if chance.once_in(2) {
             // The field saves each keystroke, and the student can delete everything again.
-            playback.keep_stop("Half").expect("there is room");
+            playback.edit(Edit::CaptionHere("Half".into()));
             if chance.once_in(4) {
-                playback.remove_stop();
+                playback.edit(Edit::CaptionHere(String::new()));
             } else {
                 work.explanations.push(format!("Explanation {number}."));
-                playback.keep_stop(&format!("Explanation {number}.")).expect("there is room");
+                playback.edit(Edit::CaptionHere(format!("Explanation {number}.")));
             }
         }
 
@@ -222,7 +260,7 @@ fn play_at_random(playback: &mut Playback, chance: &mut Chance) -> Work {
     }
 
     match chance.below(16) {
-        0 => playback.replace(Scenario { seed: 1_000, ..Scenario::clone(playback.scenario()) }),
+        0 => playback.edit(Edit::Replace(Box::new(Scenario { seed: 1_000, ..Scenario::clone(playback.scenario()) }))),
         1 => playback.switch_rules(Vec::from_iter(Bug::find("no-dedup"))),
         _ => return work,
     }

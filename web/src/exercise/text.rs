@@ -16,6 +16,9 @@ pub const SHARE: &str = "Share as your solution";
 /// The message if the run lacks a step of the exercise.
 pub const OTHER: &str = "This run does not count as a solution. Keep the settings and steps of the exercise, and add your actions after them.";
 
+/// The note on an edited copy of a built-in exercise.
+pub const EDITED: &str = "This is another exercise than the library's with this title, and does not count for it.";
+
 /// The button that copies the link of the exercise.
 pub const FOR_STUDENTS: &str = "Copy the link for students";
 
@@ -31,12 +34,8 @@ pub const NOT_REACHED: &str = "This run does not reach the goal.";
 /// The way to begin again if the page no longer knows the exercise.
 pub const OPEN_AGAIN: &str = "To start over, open the link of the exercise again.";
 
-/// Returns the answer to the question in a task, if the page knows it.
-pub fn answer(task: &str) -> Option<Text> {
-    task.contains("Why does this not break Election Safety?").then(|| {
-        text!("Election Safety allows this: it forbids only two leaders of the same term. These two lead different terms, and the older one cannot commit a new entry.")
-    })
-}
+/// The answer to the question of the exercise `two-leaders`.
+pub const TWO_LEADERS: &str = "Election Safety allows this: it forbids only two leaders of the same term. These two lead different terms, and the older one cannot commit a new entry.";
 
 /// The exercise is solved.
 pub fn reached(at: Time) -> Text {

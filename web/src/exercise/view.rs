@@ -5,25 +5,27 @@ use std::cell::RefCell;
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_scenario::parse;
+use raft_library::recognition::exercise_by_title;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, parse};
 
 use super::chunks::COURSE;
 use super::hand_in::BuiltIn;
 use super::text as texts;
 use super::writing_view::MomentCaption;
-use super::{Attempt, Standing};
+use super::{Attempt, Standing, is_about};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::components::reference_view::with_references;
 use crate::dom::copy_and_save::{COPIED, copy};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, loading, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::link_base;
+use crate::state::open_run::OpenRun;
 use crate::state::playback::Playback;
 use crate::state::shared_run::Shared;
 use crate::state::side_panel;
@@ -125,13 +127,16 @@ fn update_attempt(page: Page) -> Option<Status> {
     page.watch(|playback| {
         let run = playback.scenario();
         let mut attempt = attempt.borrow_mut();
-        *attempt = match attempt.take() {
-            Some(previous) => previous.follow(run),
-            None => Attempt::of(run),
-        };
+        if !attempt.as_ref().is_some_and(|attempt| attempt.is_of(run)) {
+            *attempt = match attempt.take() {
+                Some(previous) => previous.follow(run),
+                None => Attempt::of(run),
+            };
+            let begun = playback.role().exercise().map(|exercise| Scenario::clone(exercise));
+            attempt.as_mut()?.recall(begun.or_else(|| Some(built_in(page)?.scenario)));
+        }
 
-        let attempt = attempt.as_mut()?;
-        attempt.recall(|| Some(built_in(page)?.scenario));
+        let attempt = attempt.as_ref()?;
         Some(Status {
             standing: attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
             wrong_rule: attempt.wrong_rule(),
@@ -160,7 +165,9 @@ fn StartOverButton(class: &'static str) -> impl IntoView {
 
         // A new history entry lets the browser's Back button return to the attempt.
         page.enter(untrack(|| page.activity()));
-        page.replace_run(scenario.with_labels_of(&page.scenario()).into(), Time::ZERO, false);
+        let mut run = OpenRun::new(scenario.with_labels_of(&page.scenario()));
+        run.extras.role = page.read(|playback| playback.role().clone());
+        page.open_run(run, Time::ZERO, false);
         page.change(Playback::show_readers_turn);
         browser::focus_soon("play");
     };
@@ -183,7 +190,8 @@ fn TaskCard(about: Vec<String>, wrong_rule: Option<Text>, children: Children) ->
     let has_link = !page.is_embed && wrong_rule.is_none();
     let is_at_start = move |playback: &Playback| {
         let run = playback.scenario();
-        run.steps.len() == run.given_steps() && (playback.halt().is_some() || run.goals.is_empty())
+        let has_given_rules = playback.role().exercise().is_none_or(|exercise| exercise.rules == run.rules);
+        has_given_rules && run.steps.len() == run.given_steps() && (playback.halt().is_some() || run.goals.is_empty())
     };
     let rule_line = wrong_rule.map(|sentence| {
         view! {
@@ -201,6 +209,7 @@ fn TaskCard(about: Vec<String>, wrong_rule: Option<Text>, children: Children) ->
             " "
             <span>{with_references(t(Text::sentences(about.into_iter().map(Text::from))))}</span>
             " "
+            <EditedNote />
             {rule_line}
             {has_link.then(|| view! { <StudentsLinkButton /> })}
             " "
@@ -209,6 +218,36 @@ fn TaskCard(about: Vec<String>, wrong_rule: Option<Text>, children: Children) ->
             </When>
             {children()}
         </div>
+    }
+}
+
+/// The note that the run only has the title of a built-in exercise. Whoever gets its link has not seen the edit.
+#[component]
+fn EditedNote() -> impl IntoView {
+    let page = use_page();
+    let name = Memo::new(move |_| {
+        page.version.track();
+        exercise_by_title(&page.scenario())
+    });
+
+    let arrival = Trigger::new();
+    react(move || {
+        if let Some(name) = name.get().filter(|name| page.shipped(name).is_none()) {
+            loading::load_scenario(name, move || arrival.notify());
+        }
+    });
+
+    let is_edited = Memo::new(move |_| {
+        page.version.track();
+        arrival.track();
+        let original = name.get().and_then(|name| parse(page.shipped(name)?.text).ok());
+        original.is_some_and(|original| !is_about(&page.scenario(), &original.scenario))
+    });
+    view! {
+        <When holds=move || is_edited.get()>
+            <b>{t(texts::EDITED)}</b>
+            " "
+        </When>
     }
 }
 
@@ -277,6 +316,7 @@ fn ResultCard(standing: Standing, can_start_over: bool, children: Children) -> i
         <div class="goal" data-reached=is_reached.to_string()>
             <b aria-hidden="true">{if is_reached { "✓" } else { "✕" }}</b>
             <span>{t(result_text(page, &standing))}</span>
+            <EditedNote />
             {share_button}
             {(!is_right_rule).then_some(start_over)}
             {children()}

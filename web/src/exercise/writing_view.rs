@@ -9,7 +9,7 @@ use super::writing_text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::signal::{WithSome as _, react};
 use crate::state::app_state::use_page;
-use crate::state::playback::Playback;
+use crate::state::playback::Edit;
 use crate::state::quiz::Asked;
 use crate::text::language::t;
 
@@ -89,10 +89,10 @@ pub fn WrittenAnswer(asked: Memo<Option<Asked>>) -> impl IntoView {
     let field = move || {
         question.get()?;
         let saved = Memo::new(move |_| asked.with_some(|asked| asked.written().unwrap_or_default().to_owned()));
-        let save = move |text: &str| page.change(|playback| playback.write_answer(text));
+        let save = move |text: &str| _ = page.apply(Edit::Answer { text: text.into(), is_final: true });
         let save_typed = move |text: &str| {
             if page.scenario().is_exercise() {
-                page.change(|playback| playback.type_answer(text));
+                page.apply(Edit::Answer { text: text.into(), is_final: false });
             }
         };
         Some(view! { <WritingField name=texts::YOUR_ANSWER words=texts::ANSWER saved save_typed save /> })
@@ -108,14 +108,7 @@ pub fn MomentCaption() -> impl IntoView {
     let saved =
         Memo::new(move |_| page.watch(|playback| Some(playback.own_caption_here()?.1.to_owned())).unwrap_or_default());
 
-    let save = move |text: &str| match text.trim() {
-        "" => page.change(Playback::remove_stop),
-        text => {
-            if let Err(why) = page.change(|playback| playback.keep_stop(text)) {
-                page.refuse(why);
-            }
-        }
-    };
+    let save = move |text: &str| _ = page.apply(Edit::CaptionHere(text.into()));
 
     // Most tasks need no caption, so the field is folded unless the task names its button.
     let is_asked = page.scenario().about.iter().any(|line| line.contains(texts::KEEP));

@@ -21,7 +21,6 @@ use super::{Finding, Search, Stage, Tally, Target};
 use crate::dom::signal::react;
 use crate::dom::{browser, js, lazy_script};
 use crate::state::app_state::Page;
-use crate::state::supplied_texts;
 
 const SCRIPT: &str = "search/search.js";
 
@@ -157,7 +156,7 @@ fn continuation(run: &Scenario, mut found: Scenario) -> Scenario {
     found.steps[..earlier_steps].clone_from_slice(&run.steps[..earlier_steps]);
 
     let continued = Scenario { labels: run.labels.without_look(), ..found.with_labels_of(run) };
-    supplied_texts::after_change(run, continued).supplied_from(earlier_steps)
+    continued.with_supplied(&run.labels.supplied).supplied_from(earlier_steps)
 }
 
 fn start(page: Page, target: Target, parameters: JsValue) {

@@ -126,7 +126,7 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
     };
     let go_onward = move |_| {
         // Leave the layout of an answer first, because it has no controls for time.
-        page.experiment_here();
+        page.experiment();
         if card.with_untracked(|card| card.onward == Some(Onward::PlayOn)) {
             page.close_card();
             page.play();

@@ -95,7 +95,7 @@ fn open_run(page: Page, seed: u64) {
         Some((comparison.plan.scenario().clone(), Time(comparison.run(seed)?.to)))
     });
     if let Some((scenario, end)) = run {
-        page.load_with_seed(scenario, seed, Some(end));
+        page.enter_with_seed(scenario, seed, Some(end));
     }
 }
 

@@ -6,15 +6,14 @@ pub mod view;
 #[cfg(target_arch = "wasm32")]
 pub mod script;
 #[cfg(target_arch = "wasm32")]
-mod stored;
+pub(crate) mod stored;
 pub mod text;
 
-use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Scenario};
-use raft_sim_suite::{refused, stages};
+use raft_sim_suite::stages;
 
-use crate::state::supplied_texts;
+use crate::state::open_run::Servers;
+use crate::state::playback::{Playback, for_program};
 
 /// The name of each stage, and the part of Raft that it tests. This copy keeps their scenarios out of the download.
 pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
@@ -27,9 +26,11 @@ pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
     table
 };
 
-/// The kind of servers in the open run, once the reader has started a program.
+/// The servers that play the open branch, as the page names them once the reader has started a program.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Servers {
+pub enum Playing {
+    /// The reader's program, which has yet to give its first answers.
+    Starting,
     /// The reader's program.
     Program,
     /// The answers in a file.
@@ -38,70 +39,25 @@ pub enum Servers {
     BuiltIn(Text),
 }
 
-/// The facts beside its scenario that decide about the servers of a run.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Setting {
-    /// True if `raftlab play` serves the page. Its program plays every scenario that a program can play. The editor's
-    /// program plays only those that already need a program, as after "Run on the servers".
-    pub is_played: bool,
-    /// True if the run was opened from a file with answers.
-    pub is_recording: bool,
-    /// True for a lesson or an answer. Its texts describe what the Raft of the page does.
-    pub is_explained: bool,
-    /// True for a scenario of the library.
-    pub is_shipped: bool,
-}
-
-/// Returns the scenario that a program gets. The expectations of the library and of a search test the Raft of the page:
-/// they name its commit indexes, its empty entries or a violation, so a correct program could not meet them.
-pub fn for_program(scenario: &Scenario, setting: Setting) -> Scenario {
-    if scenario.programs.are_needed() {
-        return scenario.clone();
-    }
-
-    // The run of a program hides all supplied texts.
-    let played = Scenario { programs: Answers::none(), ..scenario.clone() };
-    let mut steps = supplied_texts::after_change(scenario, played).steps;
-    let is_skipped = |action: &Action| {
-        matches!(action.revealed(), Action::Expect { .. }) && (setting.is_shipped || action.is_hidden())
-    };
-    for step in &mut steps {
-        step.actions.retain(|action| !is_skipped(action));
-    }
-
-    let mut scenario = Scenario { steps, ..scenario.clone() };
-    scenario.hide_outdated_texts();
-    scenario
-}
-
-/// Returns the reason why no program can play a scenario.
-pub fn refusal(scenario: &Scenario) -> Option<Text> {
-    // The home page and the whiteboard write the `start` lines for the user, so the reason does not quote them.
-    if !scenario.starts.is_empty() {
-        return Some(text::HAS_LOGS.into());
-    }
-    refused(scenario).map(|refusal| Text::verbatim(refusal.reason))
-}
-
-impl Servers {
-    /// Returns the servers that a run must have.
-    pub fn of(scenario: &Scenario, setting: Setting) -> Servers {
-        let reason = refusal(&for_program(scenario, setting));
-        let has_programs = scenario.programs.are_needed();
-        let is_exercise = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
-        let is_written_for_built_in = setting.is_explained || is_exercise;
-
-        if has_programs && setting.is_recording {
-            Servers::Recording
-        } else if !has_programs && is_written_for_built_in {
-            Servers::BuiltIn(text::EXPLAINED.into())
-        } else if let Some(reason) = reason {
-            Servers::BuiltIn(text::cannot_play(reason))
-        } else if has_programs || setting.is_played {
-            Servers::Program
-        } else {
-            Servers::BuiltIn(text::NOT_STARTED.into())
+impl Playing {
+    /// Returns the servers of a run. `is_explained` is true if the texts around it describe the Raft of the page.
+    pub fn of(playback: &Playback, is_explained: bool) -> Playing {
+        let has_answers = playback.scenario().programs.are_needed();
+        match playback.servers() {
+            Servers::Program if has_answers && playback.lacks_first_answers() => Playing::Starting,
+            Servers::Program if has_answers => Playing::Program,
+            Servers::Recording if has_answers => Playing::Recording,
+            Servers::Recording => Playing::BuiltIn(text::ONLY_RECORDED.into()),
+            _ if is_explained || playback.scenario().is_exercise() => Playing::BuiltIn(text::EXPLAINED.into()),
+            _ => Playing::BuiltIn(
+                for_program(playback.scenario()).map_or_else(text::cannot_play, |_| text::NOT_STARTED.into()),
+            ),
         }
+    }
+
+    /// Returns true for the reader's program.
+    pub fn is_program(&self) -> bool {
+        matches!(self, Playing::Starting | Playing::Program)
     }
 }
 
@@ -143,56 +99,57 @@ pub fn result_without_failure(tests: &[Test]) -> Text {
 
 #[cfg(test)]
 mod tests {
+    use raft_sim_scenario::Scenario;
+
     use super::*;
+    use crate::state::open_run::OpenRun;
+
+    fn read(lines: &str) -> Scenario {
+        raft_sim_scenario::parse(&format!("raft 1\n{lines}\n")).expect("a scenario").scenario
+    }
 
     #[test]
     fn the_program_gets_each_run_that_it_can_play() {
-        let editor = Setting { is_played: false, is_recording: false, is_explained: false, is_shipped: false };
-        let played = Setting { is_played: true, ..editor };
-        let built_in = |why: &'static str| Servers::BuiltIn(why.into());
+        let built_in = |why: &'static str| Playing::BuiltIn(why.into());
         let has_bug =
             text::cannot_play(Text::verbatim("`bug double-vote` changes only the simulated servers: remove this line"));
         let cases = [
-            ("servers 3", false, played, Servers::Program),
-            ("servers 3", false, editor, built_in(text::NOT_STARTED)),
-            ("servers 3", true, editor, Servers::Program),
-            ("servers 3", true, Setting { is_recording: true, ..played }, Servers::Recording),
-            ("servers 3", false, Setting { is_recording: true, ..played }, Servers::Program),
-            ("servers 3", false, Setting { is_explained: true, ..played }, built_in(text::EXPLAINED)),
-            ("at 0ms expect S1 commit = 0", false, Setting { is_shipped: true, ..played }, Servers::Program),
-            ("bug double-vote", false, played, Servers::BuiltIn(has_bug.clone())),
-            ("bug double-vote", true, editor, Servers::BuiltIn(has_bug)),
+            ("servers 3", Servers::Program, false, Playing::Starting),
+            ("servers 3", Servers::BuiltIn, false, built_in(text::NOT_STARTED)),
+            ("servers 3", Servers::BuiltIn, true, built_in(text::EXPLAINED)),
+            ("servers 3", Servers::Recording, false, built_in(text::ONLY_RECORDED)),
+            ("goal leader", Servers::Program, false, built_in(text::EXPLAINED)),
+            ("bug double-vote", Servers::Program, false, Playing::BuiltIn(has_bug)),
         ];
-        for (line, has_programs, setting, servers) in cases {
-            let mut scenario = raft_sim_scenario::parse(&format!("raft 1\n{line}\n")).expect("a scenario").scenario;
-            if has_programs {
-                scenario.programs = Answers::none();
-            }
-            assert_eq!(Servers::of(&scenario, setting), servers, "{line}, {has_programs}, {setting:?}");
+        for (line, servers, is_explained, expected) in cases {
+            let playback = Playback::open(OpenRun::new(read(line)).on(servers));
+            assert_eq!(Playing::of(&playback, is_explained), expected, "{line}, {servers:?}");
         }
+
+        let recording = Playback::new(for_program(&read("servers 3")).expect("a program can play it"));
+        assert_eq!(Playing::of(&recording, false), Playing::Recording);
     }
 
     #[test]
     fn the_program_gets_only_the_expectations_of_the_user() {
-        let read = |text: &str| raft_sim_scenario::parse(text).expect("a scenario").scenario;
-        let expectations = |scenario: &Scenario| {
-            let setting = Setting { is_played: false, is_recording: false, is_explained: false, is_shipped: false };
-            raft_sim_scenario::format(&for_program(scenario, setting)).matches("expect ").count()
+        let expectations = |scenario: Scenario| {
+            let playback = Playback::open(OpenRun::new(scenario).on(Servers::Program));
+            assert!(playback.has_live_program());
+            raft_sim_scenario::format(&playback.scenario().as_played()).matches("expect ").count()
         };
 
-        let own = read("raft 1\nat 0ms expect safe\nat 1s expect violated election-safety\n");
-        assert_eq!(expectations(&own), 2);
-        let with_result_of_search = own.supplied_from(1);
-        assert_eq!(expectations(&with_result_of_search), 1);
+        assert_eq!(expectations(read("at 0ms expect safe\nat 1s expect leader")), 2);
+        let with_result_of_search = read("at 0ms expect safe\nat 1s expect violated election-safety").supplied_from(1);
+        assert_eq!(expectations(with_result_of_search), 1);
 
-        // A link to a changed story does not name the library.
-        assert_eq!(expectations(&read(raft_library::scenarios::find("first-election").expect("a story").text)), 0);
+        let story = raft_library::scenarios::find("first-election").expect("a story").text;
+        assert_eq!(expectations(raft_sim_scenario::parse(story).expect("a scenario").scenario), 0);
     }
 
     #[test]
     fn the_reason_against_given_logs_quotes_no_line() {
-        let reason = refusal(&crate::state::first_run::with_value()).expect("the servers have x=1");
-        assert_eq!(reason.as_str(), text::HAS_LOGS);
+        let reason = for_program(&crate::state::first_run::with_value()).expect_err("the servers have x=1");
+        assert!(reason.contains("given logs") && !reason.contains('`'), "{reason}");
     }
 
     #[test]

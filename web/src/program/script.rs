@@ -18,7 +18,7 @@ use raft_core::Time;
 use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
-use super::{Servers, Test, result_without_failure, stored, text as texts};
+use super::{Playing, Test, result_without_failure, stored, text as texts};
 use crate::dom::copy_and_save::save_file;
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js, lazy_script, scheduler, text_file};
@@ -62,7 +62,7 @@ pub(super) struct ProgramState {
     /// The file of the worker that did not load, and the request that failed because of it.
     pub(super) missing_file: RwSignal<Option<(String, Request)>>,
     /// The servers of the run; `None` until the reader has started a program.
-    pub(super) servers: RwSignal<Option<Servers>>,
+    pub(super) servers: RwSignal<Option<Playing>>,
     pub(super) tests: RwSignal<Vec<Test>>,
     pub(super) is_testing: RwSignal<bool>,
     /// True if the code has changed since the tests started.
@@ -113,11 +113,9 @@ pub fn forget(page: Page) {
     }
 }
 
-/// Names the servers of the run. Returns the previous ones.
-pub fn show_servers(page: Page, servers: Servers) -> Option<Servers> {
-    let previous = state(page).servers.get_untracked();
+/// Names the servers of the run.
+pub fn show_servers(page: Page, servers: Playing) {
     state(page).servers.set_if_new(Some(servers));
-    previous
 }
 
 /// Plays a scenario with the program and returns the recording, or the reason why there is none. Returns `None` if the
@@ -177,7 +175,7 @@ pub(super) fn try_again(page: Page, request: Request) {
     state(page).missing_file.set(None);
     match request {
         Request::Test => start_tests(page),
-        Request::Play if page.read(|playback| playback.has_live_program) => _ = page.dispatch(Task::ProgramChanged),
+        Request::Play if page.read(|playback| playback.has_live_program()) => _ = page.dispatch(Task::ProgramChanged),
         Request::Play => run(page),
     }
 }
@@ -202,8 +200,7 @@ pub(super) fn show_editor(page: Page, host: &Element, code: Option<String>) {
         } else {
             is_open = true;
             state(page).editor.set_if_new(Editor::Ready);
-            // After a reload, the program plays before its editor opens.
-            if page.read(|playback| playback.has_live_program) { say(page, texts::PLAYS) } else { forget(page) }
+            forget(page);
         }
     });
     let on_error = Closure::once_into_js(move |message: JsValue| show_load_error(page, &message));
@@ -233,7 +230,7 @@ fn code_changed(page: Page) {
     }
 
     scheduler::later(DEBOUNCE_MILLIS, move || {
-        if program.edit_count.get() == this_edit && page.read(|playback| playback.has_live_program) {
+        if program.edit_count.get() == this_edit && page.read(|playback| playback.has_live_program()) {
             page.dispatch(Task::ProgramChanged);
         }
     });

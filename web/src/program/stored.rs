@@ -78,6 +78,15 @@ pub fn save(page: Page, code: &str) {
     }
 }
 
+/// Stores the code of the editor if it is the unedited template, because a reload and a saved run need their program.
+pub fn keep_template(page: Page) {
+    let &StoredCode { versions, shown, .. } = page.state();
+    let has_stored_code = versions.latest().is_some_and(|code| !code.trim().is_empty());
+    if !has_stored_code && let Some(template) = shown.get_untracked() {
+        versions.write(&template);
+    }
+}
+
 /// Records the code that the editor has reported.
 pub fn set_shown(page: Page, code: &str) {
     let &StoredCode { shown, awaits_editor, .. } = page.state();

@@ -83,8 +83,6 @@ pub const NOT_STARTED: &str = "Your program plays this run after “Run on the s
 pub const MISSING: &str = "The program is missing.";
 /// Its reason.
 pub const NOT_IN_LINK: &str = "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.";
-/// The reason why no program can play a run with given logs.
-pub const HAS_LOGS: &str = "its servers start with given logs, and only the program knows its disk";
 /// The notice if the program comes back.
 pub const BACK: &str = "The servers run your program again.";
 /// The notice if the run comes from a file with answers.

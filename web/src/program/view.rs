@@ -6,7 +6,7 @@ use raft_sim_scenario::text::Text;
 
 use super::script::{self, Editor, ProgramState, state};
 use super::stored::{self, StoredCodeCards};
-use super::{STAGES, Servers, Test, stage_result, text as texts};
+use super::{Playing, STAGES, Test, stage_result, text as texts};
 use crate::components::reference_view::with_references;
 use crate::dom::browser;
 use crate::dom::fields::on_file;
@@ -50,7 +50,7 @@ fn ProgramPanel() -> impl IntoView {
 #[component]
 fn PlayedProgram() -> impl IntoView {
     let page = use_page();
-    let &ProgramState { status, servers, .. } = state(page);
+    let servers = state(page).servers;
 
     let note = move || match servers.get().and_then(other_servers) {
         None => view! {
@@ -71,7 +71,7 @@ fn PlayedProgram() -> impl IntoView {
 
     view! {
         <div class="program-note">
-            <When holds=move || status.with(|status| status.as_str() == texts::STARTS)>
+            <When holds=move || servers.get() == Some(Playing::Starting)>
                 <p role="status" class="program-says">
                     {t(texts::STARTS)}
                 </p>
@@ -120,11 +120,11 @@ fn EditedProgram() -> impl IntoView {
 }
 
 /// Returns the kind of the servers and its reason, if they do not run the program.
-fn other_servers(servers: Servers) -> Option<(&'static str, Text)> {
+fn other_servers(servers: Playing) -> Option<(&'static str, Text)> {
     match servers {
-        Servers::Program => None,
-        Servers::Recording => Some((texts::RECORDING, texts::NOT_ASKED.into())),
-        Servers::BuiltIn(why) => Some((texts::BUILT_IN, why)),
+        Playing::Starting | Playing::Program => None,
+        Playing::Recording => Some((texts::RECORDING, texts::NOT_ASKED.into())),
+        Playing::BuiltIn(why) => Some((texts::BUILT_IN, why)),
     }
 }
 
@@ -230,6 +230,12 @@ fn ProgramResults() -> impl IntoView {
         let (file, request) = missing_file.get()?;
         Some(view! { <NotLoaded file again=move || script::try_again(page, request) /> })
     };
+    let message = move || match servers.get() {
+        _ if status.with(|status| !status.is_empty()) || error.with(|error| !error.is_empty()) => status.get(),
+        Some(Playing::Starting) => texts::STARTS.into(),
+        Some(Playing::Program) => texts::PLAYS.into(),
+        _ => Text::default(),
+    };
     let servers_note = move || {
         let reason = other_servers(servers.get()?)?;
         Some(view! { <OtherServers reason class="program-about" /> })
@@ -242,7 +248,7 @@ fn ProgramResults() -> impl IntoView {
                 {move || verbatim(error.get())}
             </p>
             <p role="status" class="program-says">
-                {move || t(status.get())}
+                {move || t(message())}
             </p>
             <When holds=move || !is_tested()>
                 <p class="program-about">{t(texts::ABOUT)}</p>

@@ -11,6 +11,7 @@ use raft_sim_scenario::text::Text;
 
 use super::expressions::{in_force, is_found, offers, parse, verdict, with_edit};
 use super::text as texts;
+use super::view::change_rules;
 use crate::components::reference_view::section_tag;
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
@@ -121,7 +122,7 @@ impl RuleField {
         self.completions.set(Default::default());
 
         let rules = self.edited.with_untracked(|edited| with_edit(edited, edit));
-        self.page.edit_rules(rules);
+        change_rules(self.page, self.page.scenario().bugs.clone(), rules);
     }
 }
 

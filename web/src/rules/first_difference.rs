@@ -57,11 +57,6 @@ static COMPARISON: Job = Job::idle();
 pub fn compare(page: Page, before: Arc<Scenario>) {
     forget(page);
     let after = page.scenario();
-    // `rules` has only the edited expressions, so merely switching a rule off starts no comparison.
-    if before.rules == after.rules {
-        return;
-    }
-
     let end = page.now().max(MIN_COMPARED);
     let mut pair = Pair::new([before.clone(), after.clone()]);
     let mut run_slice = move || {

@@ -6,6 +6,7 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, Reads};
 
@@ -22,9 +23,11 @@ use crate::dom::widgets::Expander;
 use crate::drawing::ClusterState;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
+use crate::state::playback::Edit;
 use crate::state::rule_topics::TOPICS;
 use crate::state::scenarios;
 use crate::state::side_panel::{Panel, RULES as ID, scroll_to_top};
+use crate::state::tasks::Task;
 use crate::text::language::{t, verbatim};
 
 /// Opens the list. The same key closes it.
@@ -106,8 +109,8 @@ fn AllRulesOnButton() -> impl IntoView {
     let page = use_page();
 
     let all_on = move |_| {
-        page.edit_rules(Vec::new());
-        set_rules_off(page, Vec::new());
+        page.announcement.set(texts::off(0));
+        change_rules(page, Vec::new(), Vec::new());
     };
     let has_all = move || page.cluster.with(|cluster| cluster.bugs.is_empty() && cluster.rules.is_empty());
 
@@ -260,5 +263,14 @@ fn RuleDetails(bug: Bug) -> impl IntoView {
 
 fn set_rules_off(page: Page, off: Vec<Bug>) {
     page.announcement.set(texts::off(off.len()));
-    page.switch_rules(off);
+    change_rules(page, off, page.scenario().rules.clone());
+}
+
+/// Replays the run with these bugs and edited rules. After a change of the latter, a card names the first difference.
+pub(super) fn change_rules(page: Page, bugs: Vec<Bug>, rules: Vec<EditedRule>) {
+    let before = page.scenario();
+    let has_other_expressions = before.rules != rules;
+    if page.apply(Edit::Rules { bugs, rules }) && has_other_expressions {
+        page.dispatch(Task::ShowRuleChange(before));
+    }
 }

@@ -10,6 +10,7 @@ use crate::dom::browser;
 use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
 use crate::state::chapter_link;
+use crate::state::open_run::Servers;
 
 const LAST_KEY: &str = "last";
 /// A copy of the link if its run was only watched. Earlier releases store none, so their runs count as edited.
@@ -86,7 +87,7 @@ pub fn store(page: Page) {
 fn link_to_store(page: Page) -> Option<String> {
     // The library stores the run behind it when it opens.
     let has_own_run = !page.is_embed && !page.has_level() && untrack(|| page.activity()).library().is_none();
-    if !has_own_run || page.with(|model| model.is_untouched || model.playback.is_recording) {
+    if !has_own_run || page.with(|model| model.is_untouched || model.playback.servers() == Servers::Recording) {
         return None;
     }
 

@@ -8,7 +8,7 @@
 //! ```
 //!
 //! The format calls a branch a *future*: a run can have `future`, the name of its visible branch, and `futures`, its
-//! other branches. `stories.rs` adds the fields of a story.
+//! other branches. `servers`, `role` and `exercise` are there unless they are empty. `stories.rs` adds the fields of a story.
 //!
 //! `backup.rs` adds all other work to a file.
 //!
@@ -36,7 +36,8 @@ use crate::state::progress::Done;
 const TIMESTAMP_LIMIT: u64 = 253_402_300_800_000;
 
 const LIST_FIELDS: [&str; 4] = ["raftPlayground", "runs", "unread", "done"];
-const RUN_FIELDS: [&str; 8] = ["name", "at", "link", "id", "draft", "noteDrafts", "future", "futures"];
+const RUN_FIELDS: [&str; 11] =
+    ["name", "at", "link", "id", "draft", "noteDrafts", "future", "futures", "servers", "role", "exercise"];
 
 impl SavedRunList {
     /// Returns the text of a file: JSON with one line for each run.
@@ -165,9 +166,10 @@ fn write_run(out: &mut String, run: &SavedRun) {
     run.write_story(out);
     out.push_str(&run.other_fields);
 
-    if !run.branch.is_empty() {
-        out.push_str(", \"future\": ");
-        write_string(out, &run.branch);
+    let texts = [("servers", &run.servers), ("role", &run.role), ("exercise", &run.exercise), ("future", &run.branch)];
+    for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
+        out.extend([", \"", field, "\": "]);
+        write_string(out, text);
     }
     for (index, branch) in run.branches.iter().enumerate() {
         out.push_str(if index == 0 { ", \"futures\": [" } else { ", " });
@@ -227,8 +229,16 @@ pub(super) fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
     let branches = saved_branch::read(raw_json::field(text, "futures")).map_err(SavedRunError::Futures)?;
     let branch = string_field("future").map(clean).unwrap_or_default();
 
+    let [servers, role, exercise] =
+        ["servers", "role", "exercise"].map(|name| string_field(name).unwrap_or_default().to_owned());
+    if !exercise.is_empty() {
+        share_link::decode(&exercise).map_err(|error| SavedRunError::Link(error.text()))?;
+    }
+
     let other_fields = raw_json::other_fields(text, &RUN_FIELDS);
-    let run = SavedRun { name, at, link: link.to_owned(), branch, branches, other_fields, ..SavedRun::default() };
+    let link = link.to_owned();
+    let run =
+        SavedRun { name, at, link, branch, branches, servers, role, exercise, other_fields, ..SavedRun::default() };
     run.with_story_of(&item).ok_or(SavedRunError::Story)
 }
 

@@ -3,6 +3,7 @@
 
 mod json;
 mod checked_runs;
+mod extras;
 pub mod merge;
 #[cfg(target_arch = "wasm32")]
 mod backup;
@@ -58,6 +59,12 @@ pub struct SavedRun {
     pub branch: String,
     /// The other branches, as many as [`fitting`] returns.
     pub branches: Vec<SavedBranch>,
+    /// The stored name of its servers; empty for the built-in Raft.
+    pub servers: String,
+    /// The stored name of the user's part in an exercise; may be empty.
+    pub role: String,
+    /// The link to the exercise that a student has begun; else empty.
+    pub exercise: String,
     /// The id of a story that is saved with each edit.
     pub id: Option<String>,
     /// The unfinished work on such a story.

@@ -19,7 +19,7 @@ use raft_sim_scenario::pointer::caption_of;
 
 use super::{SavedBranch, SavedRun, SavedRunList};
 use crate::state::activity::{END, Layout};
-use crate::state::playback::Playback;
+use crate::state::playback::{Edit, Playback};
 
 const FAULTS: &[&str] = &["crash", "restart", "pause", "resume", "isolate", "timeout"];
 const OTHER_ACTIONS: &[&str] = &["write x=1", "write y=2", "read x", "heal", "hold S1->S2", "release all"];
@@ -125,7 +125,7 @@ impl Author {
     fn act(&mut self, words: &str) {
         let mut scenario = parse(&format!("raft 1\nat 0ms {words}")).expect("an action").scenario;
         // A random action can be impossible, and the page refuses it, too.
-        _ = self.playback.act_all(scenario.steps.remove(0).actions);
+        _ = self.playback.apply(Edit::Act(scenario.steps.remove(0).actions));
     }
 
     fn write_caption(&mut self) {
@@ -134,7 +134,7 @@ impl Author {
         // A step comes after all events of its time, so keeping a stop first lets those happen.
         let has_due_events = self.playback.world().next_due().is_some_and(|due| due <= self.playback.now());
         let keeps_picture = !has_due_events && !self.playback.is_by_hand();
-        self.playback.add_stop(&caption).expect("there is room");
+        self.playback.edit(Edit::AddStop(caption.clone()));
         // By hand, the same messages appear as cards instead.
         self.playback.adapt_to(Layout::Tools, true);
         self.playback.find_leg();
@@ -196,7 +196,7 @@ impl Author {
         {
             let expected = self.seen_at(caption).clone();
             let (line, _) = self.playback.captions().pop().expect("a caption");
-            self.playback.edit_caption(line, "").expect("an empty text");
+            self.playback.edit(Edit::Caption(line, "".into()));
             let text = raft_sim_scenario::format(self.playback.scenario());
             assert_eq!(Seen::in_viewer(&read(&text), END), expected, "without the last stop\n{text}");
         }
@@ -210,7 +210,7 @@ impl Author {
         let captions = self.playback.captions();
         if !captions.is_empty() {
             let before = Seen::in_picture(&self.playback);
-            self.playback.edit_caption(chance.pick(&captions).0, "").expect("an empty text");
+            self.playback.edit(Edit::Caption(chance.pick(&captions).0, "".into()));
             assert_eq!(
                 Seen::in_picture(&self.playback),
                 before,
@@ -285,7 +285,7 @@ impl Author {
 
         let editor = Editor::reopen(&list.runs[1].story().expect("a story"), String::from).expect("a readable story");
         let mut opened = Playback::new(editor.story().clone());
-        opened.show_version(Scenario::clone(editor.story()), editor.cursor());
+        opened.edit(Edit::Story(Scenario::clone(editor.story()).into(), editor.cursor()));
         self.check_opened(&opened, "a saved story");
     }
 }

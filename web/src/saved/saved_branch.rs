@@ -13,6 +13,7 @@ use raft_sim_traces::value::Value;
 
 use super::json::{read_string, write_string};
 use super::{clean, raw_json};
+use crate::state::supplied_texts::without_needless_list;
 
 /// The maximum number of bytes for a branch in the text form, without its link.
 const MAX_OVERHEAD: usize = 400;
@@ -41,7 +42,7 @@ impl SavedBranch {
         SavedBranch {
             name: clean(&branch.name),
             from: branch.from.0,
-            link: share_link::encode(&branch.scenario.relabelled(&Scenario::default()), &view),
+            link: share_link::encode(&without_needless_list(&branch.scenario).relabelled(&Scenario::default()), &view),
             other_fields: String::new(),
         }
     }

@@ -41,7 +41,9 @@ impl SavedRun {
         let is_same_run = (&self.link, &self.name, &self.draft, &self.unread)
             == (&other.link, &other.name, &other.draft, &other.unread);
         let has_branch = |theirs| self.branches.iter().any(|ours| ours.has_content_of(theirs));
-        is_same_run && (other.branch.is_empty() || self.branch == other.branch) && other.branches.iter().all(has_branch)
+        let texts = [(&self.branch, &other.branch), (&self.servers, &other.servers), (&self.role, &other.role)];
+        let has_texts = texts.iter().all(|(ours, theirs)| theirs.is_empty() || ours == theirs);
+        is_same_run && has_texts && other.branches.iter().all(has_branch)
     }
 
     /// Adds the JSON fields of a story.

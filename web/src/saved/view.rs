@@ -17,18 +17,17 @@ use super::backup::Values;
 use super::store::{self, change_list, load_list, recover};
 use super::stories_view::time_of;
 use super::text as texts;
-use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedBranch, SavedRun, SavedRunList, clean, fitting};
+use super::{CheckedRuns, Full, MAX_FILE_BYTES, ReadError, SavedRun, SavedRunList, clean};
 use crate::components::modal::Modal;
 use crate::dom::copy_and_save::file_url;
 use crate::dom::fields::{Labelled, SubmitButton, on_file};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::storage::{self, Refusal};
-use crate::dom::{browser, loading, scheduler, text_file};
+use crate::dom::{browser, scheduler, text_file};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::progress::{self, Done};
-use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -187,14 +186,12 @@ impl DialogState {
             return self.show_error(texts::TOO_LONG);
         }
 
-        let branch = self.page.read(|playback| clean(playback.name()));
-        let all_branches: Vec<_> = self.page.read(|playback| playback.branches().iter().map(SavedBranch::of).collect());
-        let branch_count = all_branches.len();
-        let branches = fitting(&link, all_branches);
-        let dropped_branches = branch_count - branches.len();
+        let extras = self.page.read(|playback| playback.open_run().extras);
+        let branch_count = extras.branches.len();
+        let run = SavedRun { name, at: Date::now() as u64, ..SavedRun::of(link, extras) };
+        let dropped_branches = branch_count - run.branches.len();
 
         storage::ask_to_persist();
-        let run = SavedRun { name, at: Date::now() as u64, link, branch, branches, ..SavedRun::default() };
         self.change(move |list| match list.save(run.clone()) {
             Ok(()) => Status::of(texts::saved(dropped_branches)),
             Err(Full) => Status::of(texts::full()),
@@ -430,7 +427,7 @@ fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoVie
 
     let to_open = run.clone();
     let open = move |_| {
-        open_run(page, to_open.clone());
+        page.reopen(&to_open.own_link(), to_open.extras());
         // The dialog closes even if the link is invalid, because it would hide the error on the page.
         page.leave_dialog(|| ());
     };
@@ -465,27 +462,6 @@ fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoVie
             <DeleteButton state run=run.clone() />
         </li>
     }
-}
-
-/// Opens a saved run with its branches.
-fn open_run(page: Page, run: SavedRun) {
-    let visit = page.visit.get_untracked();
-    let has_opened = move || page.visit.get_untracked() != visit;
-    if !page.dispatch(Task::OpenLink(run.own_link())) {
-        return;
-    }
-
-    let restore_branches =
-        move || page.restore_branches(&run.branch, run.branches.iter().filter_map(SavedBranch::branch));
-    if has_opened() {
-        return restore_branches();
-    }
-    // The run waits for a download, such as the whiteboard's code.
-    loading::after_code(move |has_arrived| {
-        if has_arrived && has_opened() {
-            restore_branches();
-        }
-    });
 }
 
 /// A run that this version cannot open. It can only be deleted.

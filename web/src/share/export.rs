@@ -181,7 +181,7 @@ fn waits_for_program(page: Page, to: Option<Time>) -> bool {
 
 /// Returns the time at which an export ends at first; `None` for the end of the story.
 fn default_end(page: Page) -> Option<Time> {
-    let story = page.scenario();
+    let story = page.shared_scenario();
     if story.is_drawn() || !stops_in(&story).is_empty() {
         return None;
     }
@@ -244,7 +244,7 @@ fn parse_field(typed: &str) -> Result<Option<Time>, InvalidTime> {
 fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -> impl IntoView {
     let page = use_page();
     let file = untrack(|| page.file_name(format.file_suffix));
-    let story = page.scenario();
+    let story = page.shared_scenario();
 
     // Later events can have the present time too, and the export must not go further than the picture.
     let present = page.read(Playback::goal_or_now);

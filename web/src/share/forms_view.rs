@@ -294,7 +294,7 @@ fn preview_and_code(
             let stop = if form.is_story { lesson.script.stops().first()? } else { lesson.stop() };
             (Arc::new(stop.run.scenario().clone()), Until::Event(stop.event))
         }
-        None => (page.scenario(), until),
+        None => (page.shared_scenario(), until),
     };
 
     let inline = form.inline_choice().map(|choice| InlineEmbed::of(&story, choice, MAX_EVENTS, in_language));

@@ -24,7 +24,7 @@ use crate::text::language::t;
 #[component]
 pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
-    let story = page.scenario();
+    let story = page.shared_scenario();
     let storyboard = (!stops_in(&story).is_empty()).then(|| Arc::new(Storyboard::of(&story)));
     let storyboard = storyboard.filter(|storyboard| !storyboard.stops.is_empty());
     let has_stops = storyboard.is_some();
@@ -95,7 +95,7 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
 
         link_base::track();
         let svg = export::figure(&storyboard, &stops, t);
-        let opens = (!export::withholds_answer(&stops)).then(|| Route::from(Place::Scenario(page.scenario())));
+        let opens = (!export::withholds_answer(&stops)).then(|| Route::from(Place::Scenario(page.shared_scenario())));
         view! { <PictureResult svg opens file=page.file_name(".svg") /> }.into_any()
     };
 

@@ -51,7 +51,7 @@ pub fn begins_with_story(page: Page) -> bool {
 
 /// Returns the name of the open run in the library, if it is an unchanged story from there.
 pub fn library_story(page: Page) -> Option<&'static str> {
-    let run = page.scenario();
+    let run = page.shared_scenario();
     if page.has_lesson() || !run.goals.is_empty() {
         return None;
     }

@@ -1,32 +1,25 @@
-//! The user's actions on the run: faults, requests, messages, and changes of the rules.
+//! The user's actions on the run: faults, requests and messages.
 //!
-//! [`Page::act`] adds an action to the scenario as a step, so a share link replays it. A change of the rules or of the
-//! text instead simulates the run again from its start. `page.tried` records the actions for the home page's tour.
+//! [`Page::act`] adds an action to the scenario as a step, so a share link replays it. `page.tried` records the actions
+//! for the home page's tour.
 
 use std::ops::Range;
 
 use leptos::prelude::*;
 use raft_core::{ServerId, Time};
 use raft_sim_classroom::whiteboard::has_bare_terms;
-use raft_sim_engine::timeline::Branch;
-use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::free_client::free_client;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::why::Step;
-use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{self as scenario, Action, Heal, Reconfiguration, Scenario, Select, Who};
+use raft_sim_scenario::{self as scenario, Action, Heal, Reconfiguration, Select, Who};
 
-use super::activity::{Layout, RunKind};
+use super::activity::Layout;
 use super::app_state::Page;
 use super::keymap::Command;
-use super::playback::undo::Checkpoint;
-use super::playback::{Pace, Playback};
-use super::tasks::Task;
-use super::{first_run, membership, undo};
-use crate::text::common;
-use crate::text::language::Say;
+use super::membership;
+use super::playback::{Edit, Playback};
 
 impl Page {
     /// Executes an action now. Returns false if it is impossible.
@@ -40,38 +33,20 @@ impl Page {
             return false;
         }
 
-        self.experiment_here();
-        // Undo returns to this checkpoint.
-        let before = self.read(Checkpoint::of);
-        if let Err(reason) = self.make_move(&|playback| playback.act_all(actions.clone())) {
-            self.refuse(reason);
-            return false;
-        }
-        undo::remember(*self, before);
-
         let cuts_links = actions
             .iter()
             .any(|action| matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. }));
+
+        // This can open the whiteboard, which makes its moves in a way of its own.
+        self.experiment();
+        if !self.make_move(Edit::Act(actions)) {
+            return false;
+        }
+
         self.tried.update(|tried| tried.wall |= cuts_links);
         // The action replaces the URL that opened the run, so offer a link back to it.
         self.keep_way_to_origin();
-
-        // The home page promises that the data is safe, so a fault such as a wiped disk moves the run to the sandbox.
-        let is_on_home_page = self.layout.get_untracked() == Layout::Start;
-        if is_on_home_page && first_run::kind_of(&self.scenario()) != RunKind::Home {
-            self.show_tools();
-        }
         true
-    }
-
-    /// Tells the user why an action is not possible.
-    pub fn refuse(&self, why: Text) {
-        self.inform(self.refusal_heading(), common::error(why));
-    }
-
-    /// Returns the heading of a refusal. It names the time, because the notice stays while the run goes on.
-    fn refusal_heading(&self) -> Text {
-        scenario::text!("This action was not possible at {time}.", time = common::moment(self.now()))
     }
 
     /// Executes one step of a solution. Returns false if it is impossible.
@@ -179,72 +154,15 @@ impl Page {
     pub fn reconfigure(&self, change: Reconfiguration) -> bool {
         let action = Action::Reconfigure { change, via: None };
         if let Some(reason) = self.world(|world| membership::rejection(world, &action)) {
-            self.inform(self.refusal_heading(), reason);
+            self.refuse_with(reason);
             return false;
         }
         self.act(action)
     }
 
-    /// Runs the same scenario without these rules, up to the present moment or to the first violation.
-    pub fn switch_rules(&self, off: Vec<Bug>) {
-        self.restart_run(|playback| playback.switch_rules(off));
-    }
-
-    /// Runs the same scenario with these edited rules, up to the present moment or to the first violation.
-    pub fn edit_rules(&self, rules: Vec<EditedRule>) {
-        let now = self.now();
-        let before = self.scenario();
-        if before.rules == rules {
-            return;
-        }
-
-        self.restart_run(|playback| {
-            playback.edit_rules(rules);
-            // The run with the earlier rules stays as a branch, so that the user can compare the two.
-            let branch =
-                Branch { scenario: before.clone(), from: Time::ZERO, end: now, name: common::EARLIER_RULES.said() };
-            playback.put_branch(0, branch);
-        });
-        self.dispatch(Task::ShowRuleChange(before));
-    }
-
-    /// Replaces the run, for example by that of an edited text, and goes to the same time.
-    pub fn rewrite(&self, scenario: Scenario) {
-        if self.embed_options.readonly {
-            return;
-        }
-        if !has_same_participants(&self.scenario(), &scenario) {
-            self.reset_selections();
-        }
-
-        self.restart_run(|playback| {
-            let old_pace = Pace::of_scenario(playback.scenario());
-            playback.replace(scenario);
-
-            // The user's choice of speed stays, unless the edit changes the scenario's own speed.
-            let new_pace = Pace::of_scenario(playback.scenario());
-            if new_pace != old_pace {
-                playback.pace = new_pace;
-            }
-        });
-        self.pace.set(self.read(|playback| playback.pace));
-    }
-
-    /// Simulates the run again from its start.
-    fn restart_run(&self, restart: impl FnOnce(&mut Playback)) {
-        let before = self.read(Checkpoint::of);
-        self.change(restart);
-        undo::remember(*self, before);
-
-        self.update(|model| model.painter.forget());
-        self.refresh();
-    }
-
     /// Makes a manual network automatic, and plays.
     pub fn let_flow(&self) {
-        let before = self.read(Checkpoint::of);
-        if self.change(Playback::let_flow) {
-            undo::remember(*self, before);
+        if self.read(Playback::can_flow) && self.apply(Edit::LetFlow) {
             self.keep_way_to_origin();
             self.play();
         }
@@ -288,15 +206,6 @@ fn last_written_value(playback: &Playback) -> Option<u16> {
 
     let initial_entries = scenario.starts.iter().flat_map(|start| &start.log);
     initial_entries.rev().find_map(|(_, operation)| value_of(operation.as_ref()?))
-}
-
-/// Returns true if two scenarios have the same servers and clients.
-fn has_same_participants(a: &Scenario, b: &Scenario) -> bool {
-    a.servers == b.servers
-        && a.learners == b.learners
-        && a.spares == b.spares
-        && a.newcomers() == b.newcomers()
-        && a.clients == b.clients
 }
 
 /// Returns the action for the key of a message.

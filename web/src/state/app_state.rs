@@ -51,7 +51,7 @@ pub use dialog::Dialog;
 pub use event_list::{EventLine, EventList};
 pub use links::link_to;
 pub use model::Model;
-pub use notice::Notice;
+pub use notice::{Notice, Topic};
 
 /// The id of the element that describes the picture in words.
 pub const PICTURE_SUMMARY: &str = "picture-summary";

@@ -53,12 +53,24 @@ pub fn all_differences(here: &Scenario, other: &Scenario) -> Option<Text> {
 fn setup_differences(here: &Scenario, other: &Scenario) -> Vec<Text> {
     let mut differences = Vec::new();
     if !here.has_same_rules(other) {
-        differences.push(text!("other rules"));
+        differences.push(other_rules(here, other));
     }
     if !here.has_same_settings(other) {
         differences.push(text!("other settings"));
     }
     differences
+}
+
+/// Names an expression that only one of two runs has, so that the branches of several edits differ in their names.
+fn other_rules(here: &Scenario, other: &Scenario) -> Text {
+    let only_in = |run: &Scenario, lacking: &Scenario| {
+        run.rules.iter().find(|rule| !lacking.rules.contains(rule)).map(|rule| Text::verbatim(format!("rule {rule}")))
+    };
+    match (only_in(other, here), only_in(here, other)) {
+        (Some(theirs), _) => theirs,
+        (None, Some(ours)) => text!("without “{action}”", action = ours),
+        (None, None) => text!("other rules"),
+    }
 }
 
 /// Names the steps that another run lacks. One click can make several actions, and the first stands for them.
@@ -120,6 +132,8 @@ mod tests {
         check_name("at 2s crash S1", "when leader crash S2", "without “crash S1”");
         check_name("at 1s heal\nat 2s crash S1", "at 1s heal\nat 1.5s stop Look.", "without “crash S1”");
         check_name("at 2s crash S1", "seed 9\nat 2s crash S1", "other settings");
+        check_name("rule majority = 2", "rule majority = 1", "rule majority = 1");
+        check_name("rule majority = 2", "", "without “rule majority = 2”");
         check_name("at 1s stop Look.", "", "the same actions");
     }
 }

@@ -67,11 +67,17 @@ fn stored_name(kind: DiagramKind) -> &'static str {
 }
 
 /// Stores that the user works with the tools, so that later visits load them at the start.
-pub fn remember_tools() {
+fn remember_tools() {
     browser::store(LAYOUT_KEY, Layout::Tools.name());
 }
 
 impl Page {
+    /// Shows the same run with all tools, and lets later visits load the tools from the start.
+    pub fn choose_all_tools(&self) {
+        remember_tools();
+        self.show_tools();
+    }
+
     /// Returns the arrangement of the servers, and subscribes to it.
     pub fn arrangement(&self) -> Arrangement {
         // A presentation can also show a sandbox, in which the user can write.

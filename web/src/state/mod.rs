@@ -20,6 +20,7 @@ pub mod lesson_files;
 pub mod lesson_text;
 pub mod open_game;
 pub mod open_lesson;
+pub mod open_run;
 pub mod paused_message;
 pub mod playback;
 pub mod quiz;
@@ -45,6 +46,8 @@ pub(crate) mod app_state;
 pub(crate) mod chapter_link;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod mode;
+#[cfg(target_arch = "wasm32")]
+mod editing;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod exam;
 #[cfg(target_arch = "wasm32")]

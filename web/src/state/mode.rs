@@ -24,7 +24,7 @@ use raft_sim_scenario::{Action, Scenario};
 
 use super::activity::{Activity, Layout, Sandbox};
 use super::app_state::Page;
-use super::playback::Playback;
+use super::playback::{Edit, Playback};
 use crate::dom::browser;
 
 /// The run in Auto, as the user left it for the whiteboard.
@@ -54,15 +54,12 @@ struct OriginalStory {
     visit: u32,
 }
 
-/// A change that appends a step to the run.
-pub type Move<'m> = &'m dyn Fn(&mut Playback) -> Result<(), Text>;
-
 type Warning = fn(Page) -> Option<Text>;
 
-type KeepDrafts = fn(Page) -> Result<(), Text>;
+type KeepDrafts = fn(Page) -> bool;
 
 /// A function that makes a move in a story.
-type MakeMove = fn(Page, Move<'_>) -> Result<(), Text>;
+type MakeMove = fn(Page, Edit) -> bool;
 
 /// The state of the switch. The whiteboard's code loads on demand, and then registers its functions here.
 #[derive(Default)]
@@ -81,11 +78,12 @@ pub struct ByHand {
 }
 
 impl Page {
-    /// Makes a move. The whiteboard keeps the later steps of its story, and elsewhere the move replaces them.
-    pub fn make_move(&self, change: Move<'_>) -> Result<(), Text> {
+    /// Applies an edit that appends a step. The whiteboard keeps the later steps of its story, and elsewhere the move
+    /// replaces them.
+    pub fn make_move(&self, edit: Edit) -> bool {
         match self.state::<ByHand>().make_move.get() {
-            Some(make_move) if self.layout.get_untracked() == Layout::Whiteboard => make_move(*self, change),
-            _ => self.change(change),
+            Some(make_move) if self.layout.get_untracked() == Layout::Whiteboard => make_move(*self, edit),
+            _ => self.apply(edit),
         }
     }
 
@@ -93,7 +91,7 @@ impl Page {
     /// them is refused.
     pub fn keep_typed_captions(&self) -> bool {
         let Some(keep_drafts) = self.state::<ByHand>().keep_drafts.get() else { return true };
-        untrack(|| keep_drafts(*self).map_err(|why| self.refuse(why)).is_ok())
+        untrack(|| keep_drafts(*self))
     }
 
     /// Stops the clock, and puts the run on the whiteboard.
@@ -149,8 +147,8 @@ impl Page {
         // A URL can come from anyone, so the replay gets about the effort that the open run has taken.
         replay.hurry_seek(self.world(|world| world.events()).max(MAX_LINKED_EVENT));
         let cursor = Cursor::of(replay.run());
-        replay.let_flow();
-        if raft_sim_scenario::format(replay.scenario()) != self.text() {
+        replay.apply(Edit::LetFlow).ok()?;
+        if raft_sim_scenario::format(&replay.shared_scenario()) != self.text() {
             return None;
         }
 
@@ -164,8 +162,7 @@ impl Page {
 
         self.enter(original.sandbox.into());
         self.reset_selections();
-        self.change(|playback| playback.show_cursor(&original.story, original.cursor));
-        self.relabel(&original.story);
+        self.apply(Edit::Story(original.story, original.cursor));
         self.mark_unedited();
 
         let visit = self.visit.get_untracked();
@@ -210,13 +207,7 @@ impl Page {
 
     fn continue_story_in_auto(&self) {
         // Starting the clock is the last move on the whiteboard, so the sandbox finds it in the saved story.
-        let start_clock = |playback: &mut Playback| {
-            playback.let_flow();
-            Ok(())
-        };
-        if let Err(why) = self.make_move(&start_clock) {
-            self.refuse(why);
-        }
+        self.make_move(Edit::LetFlow);
 
         self.enter(self.activity.with_untracked(Activity::to_sandbox).off_whiteboard().into());
         self.reset_selections();
@@ -231,11 +222,11 @@ impl Page {
         // An experiment keeps its link to the story that it began with, until it is saved as a story of its own.
         let route_to_story = (is_story && !whiteboard.is_what_if()).then(|| self.route_to_whiteboard());
 
-        // `let_flow` starts the clock and removes the later steps, so the links to the original are made before it.
+        // Starting the clock removes the later steps, so the links to the original are made before it.
         self.enter(whiteboard.clone().playing_copy(route_to_story).into());
         self.reset_selections();
         self.keep_way_to_later_steps();
-        self.change(Playback::let_flow);
+        self.apply(Edit::LetFlow);
         self.mark_unedited();
 
         // Any other run has lost nothing, so By hand simply continues its copy.

@@ -1,22 +1,22 @@
 //! Going from one [`Activity`] to another. Nothing else changes what is open.
 //!
-//! A place is an activity with its own entry in the browser's history: [`Page::enter`] adds an entry, and
-//! [`Page::advance`] replaces it. To experiment is to take the run of a lesson, a level or a story into the sandbox,
-//! where the user can change it.
+//! A place is an activity with its own entry in the browser's history. [`Page::enter`] and [`Page::enter_run`] add an
+//! entry, and [`Page::update_place`] replaces it. [`Page::experiment`] and [`Page::show_tools`] enter the sandbox with
+//! the run that is open.
 
+use std::mem::discriminant;
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
-use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_moment};
 use super::app_state::Page;
-use super::layout::remember_tools;
-use super::playback::{OpenStep, Playback};
+use super::open_run::{Extras, OpenRun, Servers};
+use super::playback::{Edit, OpenStep, Playback};
 use super::side_panel::first_tab;
 use super::tasks::Task;
 use super::workspace::STOPS;
@@ -32,6 +32,15 @@ impl Page {
     /// Opens a route, once the code for it has been downloaded. Returns false if it is refused at once.
     pub fn go(&self, route: impl Into<Route>) -> bool {
         self.dispatch(Task::Open(Box::new(route.into())))
+    }
+
+    /// Opens a link of the user's own work, with the parts of its run that the link lacks.
+    pub fn reopen(&self, link: &str, extras: Extras) -> bool {
+        self.dispatch(match Route::parse(link) {
+            Ok(route) => Task::Reopen(Box::new((route, extras))),
+            // This shows the error.
+            Err(_) => Task::OpenLink(link.into()),
+        })
     }
 
     /// Goes to another place, which adds an entry to the browser's history. Call it before the run changes.
@@ -60,9 +69,9 @@ impl Page {
 
         self.update(|model| release(&mut model.playback));
         self.mark_unedited();
-        self.advance(activity);
-        // This reads the new layout, so it follows `advance`.
+        self.activity.set(activity);
         self.adapt_playback();
+        debug_assert!(layout != Layout::Tools || !self.read(Playback::is_staged), "only the clock drives a sandbox");
     }
 
     /// Resets the side panel's tab, and closes the popover, the highlight, and any card but that of a message.
@@ -91,7 +100,8 @@ impl Page {
     }
 
     /// Goes on within the same place, such as to the next stop of a lesson. This replaces the entry of the history.
-    pub fn advance(&self, activity: Activity) {
+    pub fn update_place(&self, activity: Activity) {
+        debug_assert!(self.activity.with_untracked(discriminant) == discriminant(&activity), "that is another place");
         self.activity.set(activity);
     }
 
@@ -99,7 +109,7 @@ impl Page {
     pub fn change_sandbox(&self, change: impl FnOnce(&mut Sandbox)) {
         if let Activity::Sandbox(mut sandbox) = self.activity.get_untracked() {
             change(&mut sandbox);
-            self.advance(Activity::Sandbox(sandbox));
+            self.update_place(Activity::Sandbox(sandbox));
         }
     }
 
@@ -109,25 +119,9 @@ impl Page {
     }
 
     /// Opens a run at a time, as a new place with all tools.
-    pub fn load(&self, run: Arc<Scenario>, at: Time, playing: bool) {
+    pub fn enter_run(&self, run: OpenRun, at: Time, playing: bool) {
         self.enter(self.activity.with_untracked(Activity::with_new_run));
-        self.replace_run(run, at, playing);
-    }
-
-    /// Opens the present run with another seed or setting. If it comes from pasted logs, it still stays out of the URL.
-    pub fn load_variant(&self, scenario: Scenario, at: Time, playing: bool) {
-        let is_of_logs = self.read(|playback| playback.is_recording) && !scenario.programs.are_needed();
-        let is_writing_exercise = self.read(|playback| playback.is_writing_exercise);
-        let scenario = super::supplied_texts::after_change(&self.scenario(), scenario);
-        let variant = without_stale_choices(scenario).with_look_of(&self.scenario());
-        let variant = self.read(|playback| playback.mark_variant(variant));
-
-        self.load(variant.into(), at, playing);
-        self.update(|model| {
-            model.playback.is_recording = is_of_logs;
-            model.playback.is_writing_exercise = is_writing_exercise;
-        });
-        self.mark_edited();
+        self.open_run(run, at, playing);
     }
 
     /// Shows the same run with all tools, because the user has asked for one of them.
@@ -139,35 +133,32 @@ impl Page {
         }
     }
 
-    /// Takes the run of a lesson, a level or a story into the sandbox. A presentation continues.
+    /// Takes the run of a story, an answer, a lesson or a level into the sandbox, where the user can change it. A
+    /// presentation continues.
     pub fn experiment(&self) {
         if self.is_in_viewer() {
             self.experiment_with_story();
-        } else if self.has_lesson() || self.has_level() {
+        } else if self.layout.get_untracked() == Layout::Answer {
+            self.enter_tools();
+        } else {
+            self.leave_stage();
+        }
+    }
+
+    /// Takes the run of a lesson or a level into the sandbox. An answer stays, because its time moves freely.
+    pub(super) fn leave_stage(&self) {
+        if self.has_lesson() || self.has_level() {
             self.enter_tools();
         }
     }
 
-    /// Acts like [`Page::experiment`], and also leaves the layout of an answer, which has no controls for time.
-    pub fn experiment_here(&self) {
-        if self.layout.get_untracked() == Layout::Answer { self.enter_tools() } else { self.experiment() }
-    }
-
     fn enter_tools(&self) {
-        let is_chapter = self.lesson.with_untracked(|lesson| lesson.as_ref().is_some_and(|open| open.number.is_some()));
-        self.enter_with(self.activity.with_untracked(Activity::with_tools), &|playback| {
-            playback.release_to_clock();
-            if is_chapter {
-                playback.take_texts_as_supplied();
-            }
-        });
+        if self.lesson.with_untracked(|lesson| lesson.as_ref().is_some_and(|open| open.number.is_some())) {
+            // The texts of a chapter describe this very run.
+            self.apply(Edit::SupplyAll);
+        }
+        self.enter(self.activity.with_untracked(Activity::with_tools));
         self.refresh();
-    }
-
-    /// Shows the same run with all tools, and lets later visits load the tools from the start.
-    pub fn choose_all_tools(&self) {
-        remember_tools();
-        self.show_tools();
     }
 
     /// Opens a section of the library. The run waits behind it as it is, also that of a lesson, a level or a story.
@@ -228,8 +219,14 @@ impl Page {
         }
     }
 
-    /// Adapts the playback to the layout: its speed, the time to read captions, and the pause after the last step.
-    pub(super) fn adapt_playback(&self) {
+    /// Returns true if the texts around the run describe what the built-in Raft does.
+    pub fn is_about_built_in_raft(&self) -> bool {
+        self.has_lesson() || self.has_level() || self.answer.with_untracked(Option::is_some)
+    }
+
+    /// Adapts the playback to the place: its speed, the time to read captions, the pause after the last step, and the
+    /// program of `raftlab play`.
+    pub(crate) fn adapt_playback(&self) {
         let layout = self.layout.get_untracked();
         let has_own_texts = matches!(layout, Layout::Lesson | Layout::Level | Layout::Answer) || self.has_lesson();
         let has_caption = !has_own_texts && self.embed_options.has_caption;
@@ -240,6 +237,14 @@ impl Page {
             model.playback.adapt_to(layout, has_caption);
             model.playback.pause_at_script_end(pauses_at_end);
         });
+
+        let is_free =
+            |playback: &Playback| playback.servers() != Servers::Program && !playback.scenario().programs.are_needed();
+        // The hidden run behind the library keeps its servers.
+        let is_for_program = layout != Layout::Library && !self.is_about_built_in_raft();
+        if is_for_program && self.with(|model| model.has_served_program && is_free(&model.playback)) {
+            self.apply(Edit::DefaultToProgram);
+        }
     }
 
     /// Returns true if a lesson is open, and does not subscribe to that.

@@ -15,6 +15,7 @@ use raft_sim_scenario::{Network, text};
 
 use super::activity::{Activity, Mode, Sandbox, Tools, stop_name};
 use super::app_state::Page;
+use super::open_run::Servers;
 use super::playback::{CoverPhase, OpenStep, StoryCommand, is_story};
 use super::workspace::DiagramKind;
 use crate::dom::browser;
@@ -28,7 +29,8 @@ impl Page {
 
     /// Returns true if the run is a story, and this page or embed has the viewer.
     pub fn can_open_in_viewer(&self) -> bool {
-        self.embed_options.uses_viewer && self.read(|playback| !playback.is_recording && is_story(playback.scenario()))
+        self.embed_options.uses_viewer
+            && self.read(|playback| playback.servers() != Servers::Recording && is_story(playback.scenario()))
     }
 
     /// Shows the present run in the viewer, at a position.
@@ -162,7 +164,7 @@ impl Page {
                 stop,
                 diagram,
                 saved_story: untrack(|| self.saved_story()),
-                ..Place::Scenario(run.clone()).into()
+                ..Place::Scenario(model.playback.shared_scenario()).into()
             })
         })
     }

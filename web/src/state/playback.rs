@@ -6,6 +6,7 @@
 //!
 //! The engine's [`Timeline`] can go to any moment of a run. [`Playback`] adds what a media player has: play, pause and
 //! speed. This file has its state, and each submodule adds the methods for one job. None of them needs a browser.
+//! Only [`Playback::apply`] changes the run.
 
 // Moving through time.
 mod transport;
@@ -16,6 +17,7 @@ mod pace;
 mod auto_pace;
 mod load;
 mod reading;
+mod moves;
 mod seeking;
 mod long_seek;
 mod search;
@@ -35,13 +37,10 @@ mod answers;
 mod script_end;
 
 // Changing the run.
-mod editing;
+mod edit;
 mod exercise;
-mod branches;
 mod version;
-mod texts;
 mod captions;
-pub mod undo;
 
 // The drives other than the clock. The last five modules are the viewer's.
 mod by_hand;
@@ -56,7 +55,7 @@ mod printout;
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::timeline::{Branch, Timeline};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::run::Run;
@@ -64,14 +63,18 @@ use raft_sim_explain::storyboard::{first_shown_event, without_setup};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labels;
 
+use super::open_run::OpenRun;
 use crate::drawing::history::History;
 
 use auto_pace::AutoPace;
 use drive::Drive;
+use edit::GuardedTimeline;
+pub use edit::{Applied, BranchEdit, Cause, Edit, Travel, TypedCaptions, UndoHistory, for_program};
 use following::Following;
 use halts::Halts;
 use load::Speedometer;
 pub use long_seek::Seek;
+use moves::Move;
 use pace::FixedClock;
 pub use pace::Pace;
 pub use printout::Printout;
@@ -80,11 +83,9 @@ use program::ProgramWait;
 pub use reader::{Bookmark, CoverPhase, Reader};
 use reading::Reading;
 use script_end::AtScriptEnd;
-use search::OpenSearch;
 pub use search::{InVain, SearchEnd};
 pub use story::{Autoplay, OpenStep, StoryCommand, is_story};
 use transport::Transport;
-use undo::UndoHistory;
 use version::Version;
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
@@ -100,14 +101,12 @@ pub const MAX_EVENTS_PER_SEEK: usize = 8_000;
 
 /// A run with its playback state.
 pub struct Playback {
-    timeline: Timeline,
+    timeline: GuardedTimeline,
     version: Version,
     /// The summary of the records that the views draw. After a rewind, it includes the future.
     pub history: History,
     /// The versions before and after the present one.
     pub undo: UndoHistory,
-    /// True while the user writes the exercise, and does not solve it.
-    pub is_writing_exercise: bool,
 
     drive: Drive,
     transport: Transport,
@@ -120,20 +119,13 @@ pub struct Playback {
     shortfall: Time,
     /// The caption for which the automatic pace leaves reading time.
     reading: Option<Reading>,
-    /// A seek to a far moment, which continues in the next frame.
-    seek: Option<Seek>,
-    /// A search for a moment of the run, which continues in the next frame.
-    search: Option<OpenSearch>,
+    unfinished: Option<Move>,
     program: ProgramWait,
     following: Option<Following>,
 
     halts: Halts,
     at_script_end: AtScriptEnd,
 
-    /// True if the servers are the user's own program, which runs in the background and answers their inputs.
-    pub has_live_program: bool,
-    /// True if the run was opened from a log file or a recording, which no URL contains.
-    pub is_recording: bool,
     /// True in an inline embed, whose viewer skips the introduction and the questions.
     pub is_inline: bool,
 }
@@ -146,14 +138,17 @@ impl Default for Playback {
 }
 
 impl Playback {
-    /// Creates the playback of a run, paused at its start.
+    /// Creates the playback of a scenario, paused at its start.
     pub fn new(scenario: impl Into<Arc<Scenario>>) -> Playback {
-        let scenario = scenario.into();
-        let pace = Pace::of_scenario(&scenario);
-        let timeline = Timeline::new(Arc::unwrap_or_clone(scenario));
+        Playback::open(OpenRun::new(scenario))
+    }
+
+    /// Creates the playback of a run, paused at its start.
+    pub fn open(run: OpenRun) -> Playback {
+        let pace = Pace::of_scenario(&run.scenario);
+        let timeline = GuardedTimeline::open(run);
         let mut playback = Playback {
             version: Version::new(timeline.scenario()),
-            is_writing_exercise: false,
             timeline,
             history: History::default(),
             undo: UndoHistory::default(),
@@ -166,18 +161,14 @@ impl Playback {
             shortfall: Time::ZERO,
             at_script_end: AtScriptEnd::PlaysOn,
             reading: None,
-            seek: None,
-            search: None,
+            unfinished: None,
             program: ProgramWait::default(),
             following: None,
             halts: Halts::default(),
-            has_live_program: false,
-            is_recording: false,
             is_inline: false,
         };
 
-        playback.sync_history();
-        playback.halt_at_start();
+        playback.show_start();
         playback
     }
 
@@ -208,6 +199,22 @@ impl Playback {
     /// Returns the scenario.
     pub fn scenario(&self) -> &Arc<Scenario> {
         self.timeline.scenario()
+    }
+
+    /// Returns the scenario as it leaves the page in a link, an embed or an export. A story of the library lacks its line
+    /// `supplied` there while that hides nothing.
+    pub fn shared_scenario(&self) -> Arc<Scenario> {
+        self.version.shared()
+    }
+
+    /// Returns the name of this branch.
+    pub fn name(&self) -> &str {
+        self.timeline.name()
+    }
+
+    /// Returns the other branches, oldest first. An action in the past starts a new branch, and the old one is kept.
+    pub fn branches(&self) -> &[Branch] {
+        self.timeline.branches()
     }
 
     /// Returns a number that no other run has. It changes with the scenario, so with each action of the user. The
@@ -251,21 +258,13 @@ impl Playback {
         self.timeline.first_record()
     }
 
-    /// Updates the history and the version. Call it after each move of the timeline and each change of its scenario.
+    /// Updates the history and the version. Call it after each move of the timeline.
     fn sync_history(&mut self) {
-        if let Some(previous) = self.version.update(self.timeline.scenario()) {
-            self.begin_attempt(&previous);
-            if self.is_by_hand() {
-                // No move on the whiteboard may change the look of a story.
-                if previous.is_drawn() && !self.scenario().is_drawn() {
-                    self.timeline.adopt(Scenario::clone(self.scenario()).with_look_of(&previous));
-                    self.version.update(self.timeline.scenario());
-                }
-                // Undo in the sandbox would take back all moves of the whiteboard at once.
-                self.undo = UndoHistory::default();
-            }
+        if let Some(previous) = self.version.update(self.timeline.scenario())
+            && !previous.eq_without_labels(self.scenario())
+        {
             self.cancel_glide();
-            self.program = ProgramWait::default();
+            self.forget_wait();
         }
 
         if let Some(divergence) = self.timeline.take_divergence() {

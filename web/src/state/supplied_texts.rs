@@ -1,59 +1,36 @@
-//! Carries the origin of a run's texts through a change, so that those of the library or a search are hidden while the
-//! run differs. [`raft_sim_scenario::supplied`] defines the terms.
+//! The line `supplied` of a story of the library. [`raft_sim_scenario::supplied`] defines the terms.
 //!
-//! The result of a search lists its fingerprints from the start. A story of the library needs no list as long as its
-//! title leads to the library, and the library's fingerprints fit. So its text and its link stay as they are until then.
+//! The library's files and links lack this line, so a story gets it when it opens. From then on it is a part of the
+//! scenario like any other, and only a link omits it again.
+
+use std::sync::Arc;
 
 use raft_library::recognition::name_by_title;
-use raft_sim_scenario::supplied::Fingerprint;
 use raft_sim_scenario::{Action, Scenario, parse};
 
-/// Returns the fingerprints of a run's supplied texts.
-pub fn of(run: &Scenario) -> Vec<Fingerprint> {
-    let mut supplied = run.labels.supplied.clone();
-    if let Some(story) = story_with_title_of(run) {
-        let present = run.fingerprints(0);
-        supplied.extend(story.fingerprints(0).into_iter().filter(|fingerprint| present.contains(fingerprint)));
+/// Returns a run that lists those of its texts that the library's story with its title has in the same place. A run
+/// that has a list keeps it.
+pub fn with_list(run: Scenario) -> Scenario {
+    if !run.labels.supplied.is_empty() {
+        return run;
     }
-    supplied
+    let Some(story) = story_with_title_of(&run) else { return run };
+
+    let present = run.fingerprints(0);
+    let mut supplied = story.fingerprints(0);
+    supplied.retain(|fingerprint| present.contains(fingerprint));
+    run.with_supplied(&supplied)
 }
 
-/// Returns a changed run with the supplied texts of the version before it. The outdated ones are hidden.
-pub fn after_change(before: &Scenario, changed: Scenario) -> Scenario {
-    without_needless_list(changed.with_supplied(&of(before)))
-}
-
-/// Returns true if a run replaces another one, and is no version of it. A line such as `expect safe` can be in both,
-/// and then says nothing about its origin.
-pub fn is_other_story(old: &Scenario, new: &Scenario) -> bool {
-    let has_same_steps = || {
-        let [old, new] = [old, new].map(Scenario::without_labels);
-        old.steps.len() == new.steps.len() && old.common_steps(&new) == old.steps.len()
-    };
-    old.title != new.title && (old.servers != new.servers || !has_same_steps())
-}
-
-/// Like [`after_change`], for a run that has only got another stop.
-pub fn after_new_stop(before: &Scenario, annotated: Scenario) -> Scenario {
-    let before = before.clone().with_supplied(&of(before));
-    if before.labels.supplied.is_empty() {
-        return annotated;
+/// Returns a run for a link: without its list, if [`with_list`] brings that back.
+pub fn without_needless_list(run: &Arc<Scenario>) -> Arc<Scenario> {
+    if run.labels.supplied.is_empty() || run.actions().any(Action::is_hidden) {
+        return run.clone();
     }
-    without_needless_list(annotated.with_supplied_of_same_run(&before))
-}
 
-/// Removes the list of fingerprints if [`of`] finds all of them in the library.
-fn without_needless_list(mut run: Scenario) -> Scenario {
-    if !run.labels.supplied.is_empty()
-        && !run.actions().any(Action::is_hidden)
-        && let Some(story) = story_with_title_of(&run)
-    {
-        let of_library = story.fingerprints(0);
-        if run.labels.supplied.iter().all(|fingerprint| of_library.contains(fingerprint)) {
-            run.labels.supplied.clear();
-        }
-    }
-    run
+    let mut unlisted = Scenario::clone(run);
+    unlisted.labels.supplied.clear();
+    if with_list(unlisted.clone()) == **run { Arc::new(unlisted) } else { run.clone() }
 }
 
 /// Returns the story of the library that has the title of a run. The page has its text if the story was opened by its

@@ -12,6 +12,7 @@ use raft_sim_scenario::Scenario;
 use super::app_state::{Notice, Page};
 use super::comparison::GivenRuns;
 use super::keymap::Command;
+use super::open_run::Extras;
 use super::playback::SearchEnd;
 
 /// Something that another part of the page does.
@@ -25,6 +26,8 @@ pub enum Task {
     PreviousStop,
     /// Goes to a route.
     Open(Box<Route>),
+    /// Goes to the route of the user's own run, which gets the parts that a route lacks.
+    Reopen(Box<(Route, Extras)>),
     /// Writes the present moment into the browser's history, because the user is about to leave.
     LeavePlace,
     /// Opens a link.
@@ -53,12 +56,8 @@ pub enum Task {
     AskProgram,
     /// Lets the servers run the program in the editor, from the start.
     RunProgram,
-    /// Lets the stored program play the open run again after a reload.
-    ResumeProgram,
     /// Plays the same run again, because the program in the editor has changed.
     ProgramChanged,
-    /// Replaces the run by that of an edited text.
-    Rewrite(Box<Scenario>),
     /// Opens the recording of a program's run a little before its end.
     ShowRecording(String),
     /// Compares the run of a program with the Raft of this project.

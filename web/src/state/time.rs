@@ -204,13 +204,6 @@ impl Model {
         self.pending_micros = 0;
         has_moved
     }
-
-    /// Cancels a seek, a search, and a move that waits for a program.
-    pub(crate) fn cancel_seek(&mut self) {
-        self.playback.swap_seek(None);
-        self.playback.cancel_search();
-        self.playback.cancel_retry();
-    }
 }
 
 impl Page {
@@ -252,7 +245,9 @@ impl Page {
 
     /// Shows a notice if the run, which has reached the moment of its link, lacks the state of the link's digest.
     pub(crate) fn compare_with_link(&self, view: &View) {
-        if view.digest.is_some_and(|expected| expected != self.world(World::digest)) {
+        // The digest is that of the built-in Raft.
+        let is_comparable = !self.scenario().programs.are_needed();
+        if is_comparable && view.digest.is_some_and(|expected| expected != self.world(World::digest)) {
             self.inform(
                 "This run differs from the shared one.",
                 "The link was made with an earlier version of the playground. In this version, the same steps lead to \

@@ -6,8 +6,7 @@ use raft_sim_scenario::{MAX_TITLE, whole_clean_text};
 
 use super::app_state::Page;
 use super::course::Course;
-use super::playback::undo::Checkpoint;
-use super::undo;
+use super::playback::Edit;
 use crate::text::file_name::file_name;
 use crate::text::language::authored;
 
@@ -26,11 +25,6 @@ impl Page {
 
     /// Gives the run another title, and stays at its moment.
     pub fn set_title(&self, typed: &str) -> Result<(), Text> {
-        let title = whole_clean_text(typed, MAX_TITLE)?;
-
-        let before = self.read(Checkpoint::of);
-        self.during_seek(|| self.change(|playback| playback.set_title(title)));
-        undo::remember(*self, before);
-        Ok(())
+        self.try_apply(Edit::Title(whole_clean_text(typed, MAX_TITLE)?))
     }
 }

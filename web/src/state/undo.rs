@@ -1,16 +1,11 @@
-//! Undo on the page: the changes that count, and the notice. `playback/undo.rs` has the history.
-//!
-//! A change takes a [`Checkpoint`] first, and passes it to [`remember`] afterwards.
-
-use std::cell::Cell;
+//! Undo on the page: the edits that make one step, and the notice. `playback/edit/undo.rs` has the history.
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_classroom::whiteboard::Drawing;
 
 use super::activity::Layout;
 use super::app_state::Page;
-use super::playback::undo::{self, Checkpoint, Travel};
+use super::playback::{Applied, Edit, Travel};
 use crate::dom::signal::SetIfNew as _;
 
 /// A change of the run that the user may not expect.
@@ -29,31 +24,22 @@ pub enum Surprise {
 pub struct UndoState {
     /// The subject of the notice.
     pub notice: RwSignal<Option<Surprise>>,
-    /// True if the further changes of the present browser event get no checkpoint. Only [`skip`] writes it.
-    is_skipping: Cell<bool>,
 }
 
-/// Adds a checkpoint to the history if the run has changed since. The whiteboard's editor has the history of its moves.
-pub fn remember(page: Page, before: Checkpoint) {
-    let state = page.state::<UndoState>();
-    if state.is_skipping.get() || page.read(|playback| playback.is_by_hand() || !before.is_outdated(playback)) {
-        return;
+/// Takes note of an edit.
+pub(super) fn follow(page: Page, applied: Applied) {
+    if applied.is_undo_step {
+        page.state::<UndoState>().notice.set_if_new(applied.replaced_future.map(Surprise::Branched));
+        // One click can make several edits, such as the crash and the start of a restart.
+        join(page);
     }
-
-    // One click can make several steps, such as the crash and the start of a restart.
-    skip(page);
-
-    let has_branched = page.read(|playback| before.has_become_branch(playback));
-    state.notice.set_if_new(has_branched.then(|| Surprise::Branched(before.time())));
-    page.update(|model| model.playback.undo.remember(before));
 }
 
-/// Lets the further changes of the present browser event be undone together with the previous change.
-pub fn skip(page: Page) {
-    let state = page.state::<UndoState>();
-    state.is_skipping.set(true);
+/// Lets the further edits of the present browser event be undone together with the previous one.
+pub fn join(page: Page) {
+    page.update(|model| model.playback.undo.is_joining = true);
     // A spawned task runs only after the current event handler has returned.
-    leptos::task::spawn_local(async move { state.is_skipping.set(false) });
+    leptos::task::spawn_local(async move { page.update(|model| model.playback.undo.is_joining = false) });
 }
 
 /// Returns true in the sandbox if the history goes on in a direction, and subscribes to that.
@@ -63,15 +49,11 @@ pub fn is_possible(page: Page, travel: Travel) -> bool {
     is_sandbox && page.read(|playback| playback.undo.next(travel).is_some())
 }
 
-/// Takes one step in the history, and pauses. `story` is the present one, if the step changes a caption.
-pub fn travel(page: Page, travel: Travel, story: Option<Drawing>) {
-    let Some(time) = page.read(|playback| playback.undo.next(travel).map(Checkpoint::time)) else { return };
+/// Takes one step in the history, and pauses.
+pub fn travel(page: Page, travel: Travel) {
+    let Some(time) = page.read(|playback| Some(playback.undo.next(travel)?.time())) else { return };
+    page.apply(Edit::Travel(travel));
 
-    // The selected server or message can be missing in the other version.
-    page.reset_selections();
-    page.change(|playback| undo::travel(playback, travel, story));
-
-    page.repaint();
     let surprise = if travel == Travel::Undo { Surprise::Undone(time) } else { Surprise::Redone(time) };
     let can_redo = page.read(|playback| playback.undo.next(Travel::Redo).is_some());
     page.state::<UndoState>().notice.set(can_redo.then_some(surprise));

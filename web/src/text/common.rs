@@ -48,8 +48,6 @@ pub const WHY: &str = "Why?";
 pub const SEARCHING: &str = "Searching for steps …";
 /// The button that continues the run.
 pub const CONTINUE: &str = "Continue";
-/// The name of the branch with the rules before a change.
-pub const EARLIER_RULES: &str = "with the earlier rules";
 /// The warning about a story that the viewer cannot play to its last stop.
 pub const LATE_STOP: &str = "Readers will not reach the last stop.";
 /// The button that undoes the last action.

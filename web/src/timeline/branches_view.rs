@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use leptos::web_sys::{Event, HtmlInputElement};
 use raft_core::Time;
-use raft_sim_engine::timeline::{Branch, MOST_NAMED_BRANCHES, MOST_UNNAMED_BRANCHES};
+use raft_sim_engine::timeline::{Branch, MOST_UNNAMED_BRANCHES};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
@@ -16,13 +16,11 @@ use crate::dom::icons::ForkIcon;
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
 use crate::drawing::geometry::tenths;
-use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::app_state::{Dialog, use_page};
 use crate::state::branch_name::first_difference;
-use crate::state::playback::Playback;
-use crate::state::playback::undo::Checkpoint;
+use crate::state::playback::{BranchEdit, Edit, Playback};
 use crate::state::popover::Popover;
 use crate::state::tasks::Task;
-use crate::state::undo;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -103,7 +101,7 @@ fn DeletionNotice(deleted: RwSignal<LastDeleted>) -> impl IntoView {
     let page = use_page();
     let undo = move |_| {
         if let Some(DeletedBranch { index, branch, .. }) = deleted.try_update(Option::take).flatten() {
-            page.change(|playback| playback.put_branch(index, branch));
+            page.apply(Edit::Branch(BranchEdit::Restore(index, branch)));
         }
         browser::enter(".pop");
     };
@@ -169,16 +167,15 @@ fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDel
     };
     let rename = move |event: Event| {
         let field: HtmlInputElement = event_target(&event);
-        if !page.rename(index, &field.value()) {
+        if let Err(advice) = page.try_apply(Edit::Branch(BranchEdit::Rename(index, field.value()))) {
             field.set_value("");
-            let advice = text!("At most {n} branches can have a name. Delete one first.", n = MOST_NAMED_BRANCHES);
             page.inform(text!("This branch has no name."), advice);
         }
     };
     let open_button = |index: usize| {
         let open = move |_| {
             page.popover.set(None);
-            take_branch(page, index);
+            page.apply(Edit::TakeBranch(index));
             browser::focus("play");
         };
         let (from, end) = (common::moment(start), common::moment(end));
@@ -208,14 +205,6 @@ fn BranchRow(index: Option<usize>, from: Option<Time>, deleted: RwSignal<LastDel
     }
 }
 
-/// Switches to another branch, and goes to the time at which it separates.
-fn take_branch(page: Page, index: usize) {
-    let before = page.read(Checkpoint::of);
-    if page.change(|playback| playback.take_branch(index)) {
-        undo::remember(page, before);
-    }
-}
-
 /// The buttons that compare with another branch, and delete it.
 #[component]
 fn BranchButtons(index: usize, shown_name: String, deleted: RwSignal<LastDeleted>) -> impl IntoView {
@@ -224,7 +213,8 @@ fn BranchButtons(index: usize, shown_name: String, deleted: RwSignal<LastDeleted
     let delete_label = text!("Delete the branch “{name}”", name = Text::verbatim(&shown_name));
 
     let delete = move || {
-        let branch = page.change(|playback| playback.drop_branch(index));
+        let branch = page.read(|playback| playback.branches().get(index).cloned());
+        page.apply(Edit::Branch(BranchEdit::Delete(index)));
         deleted.set(branch.map(|branch| DeletedBranch { index, branch, shown_name: shown_name.clone() }));
         browser::focus_soon("branch-undo");
     };

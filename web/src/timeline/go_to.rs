@@ -105,7 +105,7 @@ pub fn go(page: Page, forward: bool) {
     let kind = page.state::<GoToState>().kind.get();
     let goal = if forward { Goal::Next(kind) } else { Goal::Previous(kind) };
     let what = Text::from(texts::kind(kind));
-    let has_program = page.read(|playback| playback.has_live_program);
+    let has_program = page.read(|playback| playback.has_live_program());
     let seconds = if has_program { PROGRAM_LIMIT_SECONDS } else { EVENT_LIMIT_SECONDS };
     let failing =
         if forward { texts::none_after(what.clone(), texts::limit(seconds)) } else { texts::none_before(what.clone()) };
@@ -326,7 +326,7 @@ fn SearchStatus() -> impl IntoView {
     };
 
     let cancel = move |_| {
-        page.change(Playback::cancel_search);
+        page.change(Playback::cancel_move);
         show_status(page, Find::Idle);
         browser::focus("until");
     };

@@ -12,7 +12,7 @@ use crate::dom::icons::UndoIcon;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::playback::undo::Travel;
+use crate::state::playback::Travel;
 use crate::state::undo::{self, Surprise, UndoState};
 use crate::text::common::{self, moment};
 use crate::text::language::t;

@@ -8,7 +8,6 @@
 
 use std::cell::RefCell;
 use std::rc::Rc;
-use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::web_sys::File;
@@ -22,6 +21,7 @@ use raft_sim_traces::{MOST_BYTES, Reading, Report, Sighting, TraceError};
 use super::{Walk, quote, text as texts};
 use crate::dom::{browser, scheduler, text_file};
 use crate::state::app_state::Page;
+use crate::state::open_run::{OpenRun, Servers};
 
 /// The part of a failed run that plays when its recording opens.
 const LEAD_IN: Time = Time::millis(50);
@@ -291,8 +291,7 @@ impl TraceDesk {
         let page = self.page;
         page.leave_dialog(move || {
             let is_playing = true;
-            page.load(Arc::new(scenario), at, is_playing);
-            page.update(|model| model.playback.is_recording = true);
+            page.enter_run(OpenRun::new(scenario).on(Servers::Recording), at, is_playing);
         });
     }
 }

@@ -13,7 +13,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::{Page, use_page};
-use crate::state::playback::{Playback, Reader, StoryCommand};
+use crate::state::playback::{Edit, Reader, StoryCommand};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -164,7 +164,7 @@ fn keep_running(page: Page) {
 
     if !page.embed_options.readonly && page.world(|world| world.settings().network() == Network::Manual) {
         let was_edited = page.is_edited();
-        page.change(Playback::let_flow);
+        page.apply(Edit::LetFlow);
         // Watching is no edit, so it must not replace the autosave.
         if !was_edited {
             page.mark_unedited();

@@ -10,15 +10,12 @@ use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_explain::storyboard::{Line, MAX_STORY_EVENTS};
 use raft_sim_scenario::Action;
-use raft_sim_scenario::Scenario;
 use raft_sim_scenario::pointer::Pointer;
-use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, Step};
 
 use super::{sandbox, session};
 use crate::state::app_state::Page;
-use crate::state::playback::Playback;
-use crate::state::playback::undo::Checkpoint;
-use crate::state::undo;
+use crate::state::playback::{Edit, Playback, TypedCaptions};
 use crate::text::common;
 
 /// A caption that the author can type.
@@ -94,20 +91,15 @@ impl Caption {
         let is_by_hand = page.read(Playback::is_by_hand);
 
         edit(page, |editor| {
-            // The sandbox's Undo restores the drafts too, see `sandbox::travel`.
-            let mut checkpoint = page.read(Checkpoint::of);
-            checkpoint.story = Some(editor.drawing().clone());
-
-            let result = page.change(|playback| match self.line() {
-                None => playback.add_stop(typed),
-                // This replaces the caption of the present moment.
-                Some(_) if is_by_hand => playback.keep_stop(typed),
-                Some(line) => playback.edit_caption(line, typed),
-            });
-            if let Err(why) = result {
-                return page.refuse(why);
+            let change = match self.line() {
+                None => Edit::AddStop(typed.into()),
+                Some(_) if is_by_hand => Edit::CaptionHere(typed.into()),
+                Some(line) => Edit::Caption(line, typed.into()),
+            };
+            keep_for_undo(page, editor);
+            if !page.apply(change) {
+                return;
             }
-            undo::remember(page, checkpoint);
 
             // Each arm gives the run to the editor, and discards this caption's draft.
             let story = page.scenario();
@@ -116,7 +108,7 @@ impl Caption {
                 Caption::New => editor.keep_stop(Scenario::clone(&story), cursor, selected.cloned()),
                 Caption::Stop(line, _) if is_by_hand => {
                     // `keep_stop` overwrites the pointer, so it gets the old one.
-                    let pointer = story.steps[line.step].pointer().cloned();
+                    let pointer = story.steps.get(line.step).and_then(Step::pointer).cloned();
                     editor.keep_stop(Scenario::clone(&story), cursor, pointer);
                 }
                 Caption::Stop(line, _) => editor.record_run(&story, cursor, Some(line.step)),
@@ -145,26 +137,29 @@ impl Caption {
     }
 }
 
-/// Keeps all drafts as one edit, because readers are about to get the story.
-pub(super) fn keep_drafts(page: Page) -> Result<(), Text> {
+/// Keeps all drafts as one edit, because readers are about to get the story. Returns false if one is refused.
+pub(super) fn keep_drafts(page: Page) -> bool {
     let has_drafts = untrack(|| session::ask(page, |editor| editor.drawing().has_typed_captions()));
     let is_refused = untrack(|| session::ask(page, |editor| editor.drawing().refusal.is_some()));
     if !session::is_current(page) || !has_drafts || is_refused {
-        return Ok(());
+        return true;
     }
 
-    let mut result = Ok(());
+    let mut is_kept = true;
     session::edit_caption(page, |editor| {
-        let mut checkpoint = page.read(Checkpoint::of);
-        checkpoint.story = Some(editor.drawing().clone());
-
-        result = page.change(|playback| playback.keep_typed_captions(editor));
-        if result.is_ok() {
-            undo::remember(page, checkpoint);
+        keep_for_undo(page, editor);
+        is_kept = page.apply(Edit::TypedCaptions(TypedCaptions::of(editor)));
+        if is_kept {
             editor.keep_typed_captions(&page.scenario(), session::cursor(page));
         }
     });
-    result
+    is_kept
+}
+
+/// Lets the sandbox's Undo restore the editor's drafts together with the run before the next edit: see
+/// [`sandbox::travel`].
+pub(super) fn keep_for_undo(page: Page, editor: &Editor) {
+    page.update(|model| model.playback.undo.story = Some(editor.drawing().clone()));
 }
 
 fn edit(page: Page, change: impl FnMut(&mut Editor)) {

@@ -140,10 +140,9 @@ fn begin_visit(page: Page, store: StoryStore) {
 
 /// Goes to the start, and opens its table.
 pub(super) fn open(page: Page) {
-    let scenario = Scenario::clone(&page.scenario());
-    let steps = steps_before_moves(&scenario);
+    let steps = steps_before_moves(&page.scenario());
     page.is_menu_open.set(false);
-    page.change(|playback| playback.show_steps(scenario, steps));
+    page.change(|playback| playback.show_steps(steps));
 
     draft(page).is_open.set(true);
     untrack(|| read_editor(page));

@@ -12,6 +12,7 @@ use crate::components::board::of_server;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::state::app_state::{Selection, use_page};
+use crate::state::playback::Edit;
 use crate::text::language::{t, verbatim};
 
 const ALL_MESSAGES: Select = Select { link: None, kind: None, which: Which::All };
@@ -94,9 +95,7 @@ pub(super) fn WhiteboardMoves(children: Children) -> impl IntoView {
     let wait = Memo::new(move |_| page.watch(|playback| Wait::of(playback.world())));
     let let_time_pass = move |_| {
         let Some(Wait { until, .. }) = wait.get_untracked() else { return };
-        if let Err(why) = page.make_move(&|playback| playback.wait_until(until)) {
-            page.refuse(why);
-        }
+        page.make_move(Edit::Wait(until));
     };
 
     view! {

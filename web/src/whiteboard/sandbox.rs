@@ -5,12 +5,12 @@ use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_engine::share_link::route::Frame;
 use raft_sim_scenario::text;
 
+use super::caption;
 use super::session::{self, Session, StoryStore};
 use crate::dom::signal::react;
 use crate::state::activity::Layout;
-use crate::state::app_state::Page;
-use crate::state::playback::Playback;
-use crate::state::playback::undo::Travel;
+use crate::state::app_state::{Page, Topic};
+use crate::state::playback::Travel;
 use crate::state::undo;
 use crate::state::workspace::STOPS;
 
@@ -23,10 +23,11 @@ pub fn travel(page: Page, travel: Travel) {
     match story_to_restore {
         Some(story) if session::is_current(page) => session::edit_caption(page, |editor| {
             // The present story goes into the history, for the step in the opposite direction.
-            undo::travel(page, travel, Some(editor.drawing().clone()));
+            caption::keep_for_undo(page, editor);
+            undo::travel(page, travel);
             editor.restore(story.clone(), session::cursor(page));
         }),
-        _ => undo::travel(page, travel, None),
+        _ => undo::travel(page, travel),
     }
 }
 
@@ -58,28 +59,28 @@ pub fn follow(page: Page, store: StoryStore) {
 fn warn_while_unsaved(page: Page) {
     let why_unsaved = Memo::new(move |_| session::read(page, Session::why_unsaved));
     react(move || {
-        let head = text!("This story is not saved.");
         match why_unsaved.get() {
             // The tab with the stops has the same warning.
             Some(_) if page.shows_panel(STOPS) => {}
-            Some(why) => page.inform(head, why),
-            None => page.notice.update(|notice| _ = notice.take_if(|notice| notice.head == head)),
+            Some(why) => page.inform_about(Topic::UnsavedStory, text!("This story is not saved."), why),
+            None => page.withdraw_notice(Topic::UnsavedStory),
         }
     });
 }
 
-/// Returns true if the run lacks captions of the editor's story. Rewording one in the Text tab is no loss.
+/// Returns true if the run lacks captions of the editor's story. Rewording one in the Text tab is no loss, and
+/// neither is a hidden one, which returns with its run.
 pub(super) fn loses_captions(page: Page, editor: &Editor) -> bool {
     let in_story: Vec<&str> = editor.drawing().captions().collect();
-    let in_run = page.read(Playback::captions);
-    let is_in_run = |caption: &str| in_run.iter().any(|(_, text)| text == caption);
-    let missing = in_story.iter().filter(|caption| !is_in_run(caption)).count();
+    let run = page.scenario();
+    let in_run: Vec<&str> = run.actions().filter_map(|action| action.revealed().caption()).collect();
+    let missing = in_story.iter().filter(|caption| !in_run.contains(caption)).count();
 
     // A rewording changes exactly one caption, keeps the number of steps, and leaves no branch behind.
     let story = editor.story();
     let is_other_branch =
         page.read(|playback| playback.branches().iter().any(|branch| branch.scenario.eq_without_labels(story)));
-    let is_reworded = missing == 1 && story.steps.len() == page.scenario().steps.len() && !is_other_branch;
+    let is_reworded = missing == 1 && story.steps.len() == run.steps.len() && !is_other_branch;
 
     in_run.len() < in_story.len() || (missing > 0 && !is_reworded)
 }

@@ -26,9 +26,10 @@ use super::{caption, sandbox, text as texts};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage;
 use crate::state::activity::{Layout, Sandbox};
-use crate::state::app_state::{Dialog, Model, Page};
-use crate::state::mode::{ByHand, Move};
-use crate::state::playback::Playback;
+use crate::state::app_state::{Dialog, Page};
+use crate::state::mode::ByHand;
+use crate::state::open_run::Servers;
+use crate::state::playback::{BranchEdit, Edit, Playback};
 use crate::state::scenarios;
 use crate::state::story_keys::{EMBEDS, StoryKeys};
 use crate::text::common;
@@ -190,7 +191,7 @@ fn name_of(editor: &Editor) -> String {
 
 /// Returns false in an embed, in an exercise, for a recording, and for a run that needs a program.
 pub(super) fn can_save(page: Page) -> bool {
-    let fits_link = !page.scenario().programs.are_needed() && !page.read(|playback| playback.is_recording);
+    let fits_link = !page.scenario().programs.are_needed() && page.read(Playback::servers) != Servers::Recording;
     !page.is_embed && page.scenario().goals.is_empty() && fits_link
 }
 
@@ -302,17 +303,20 @@ fn new_id() -> String {
 
 /// Returns true if the run is this story.
 fn is_shown(page: Page, story: &Arc<Scenario>) -> bool {
-    Arc::ptr_eq(story, &page.scenario()) || with_shown_programs(page, story) == *page.scenario()
+    Arc::ptr_eq(story, &page.scenario()) || completed_by_run(page, story) == *page.scenario()
 }
 
 /// Returns true if the run has the scenario of this story, apart from its labels.
 fn has_scenario_of(page: Page, story: &Arc<Scenario>) -> bool {
-    Arc::ptr_eq(story, &page.scenario()) || with_shown_programs(page, story).eq_without_labels(&page.scenario())
+    Arc::ptr_eq(story, &page.scenario()) || completed_by_run(page, story).eq_without_labels(&page.scenario())
 }
 
-/// Returns a story with the answers that a program has given in the run, which do not make it another story.
-fn with_shown_programs(page: Page, story: &Scenario) -> Scenario {
-    Scenario { programs: page.scenario().programs.clone(), ..story.clone() }
+/// Returns a story with what only the page has added to the run, which does not make it another story: the answers of
+/// a program, and the line `supplied`.
+fn completed_by_run(page: Page, story: &Scenario) -> Scenario {
+    let run = page.scenario();
+    let story = Scenario { programs: run.programs.clone(), ..story.clone() };
+    if story.labels.supplied.is_empty() { story.with_supplied(&run.labels.supplied) } else { story }
 }
 
 /// Makes a session the open one, and lets the run and the URL follow it.
@@ -320,12 +324,7 @@ fn show(page: Page, mut session: Session) {
     let story = session.editor.story().clone();
     let target = session.editor.cursor();
     if !is_shown(page, &story) || cursor(page) != target {
-        if is_on_whiteboard(page) {
-            page.change(|playback| playback.show_cursor(&story, target));
-        } else if !has_scenario_of(page, &story) || cursor(page) != target {
-            page.change(|playback| playback.show_version(Scenario::clone(&story), target));
-        }
-        page.relabel(&story);
+        page.apply(Edit::Story(story, target));
         session.editor.look_at(cursor(page));
     }
 
@@ -502,38 +501,43 @@ pub(super) fn inserts_moves(page: Page) -> bool {
 }
 
 /// Makes a move at the present moment, either before the later steps or in their place: see [`inserts_moves`].
-pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
+pub(super) fn make_move(page: Page, edit: Edit) -> bool {
     if !is_current(page) {
-        return page.change(change);
+        return page.apply(edit);
     }
 
     // The move meets the shown world, so the editor must not take the goal of an unfinished seek for the present.
-    page.update(Model::cancel_seek);
+    page.update(|model| model.playback.cancel_move());
     follow_run(page);
     if ask_untracked(page, |editor| editor.drawing().refusal.is_some()) {
-        return Err(text!("correct the start first"));
+        page.refuse(text!("correct the start first"));
+        return false;
     }
 
     let keeps_later_steps =
         untrack(|| inserts_moves(page)) && ask_untracked(page, |editor| !editor.later_steps().is_empty());
-    if keeps_later_steps { insert_move(page, change) } else { replace_later_steps(page, change) }
+    if keeps_later_steps { insert_move(page, edit) } else { replace_later_steps(page, edit) }
 }
 
 /// Makes the move in the run, which drops the later steps. The editor still has them, and puts them after the move.
-fn insert_move(page: Page, change: Move<'_>) -> Result<(), Text> {
+fn insert_move(page: Page, edit: Edit) -> bool {
     let story = page.scenario();
-    page.change(change)?;
-    page.change(|playback| playback.rejoin_branch(&story));
+    if !page.apply(edit) {
+        return false;
+    }
+    page.apply(Edit::Branch(BranchEdit::Rejoin(story)));
 
     let mut result = Ok(());
     apply(page, EditKind::Other, &mut |editor| result = editor.insert_move(&page.scenario(), cursor(page)));
     follow_run(page);
-    result
+    result.map_err(|why| page.refuse(why)).is_ok()
 }
 
-fn replace_later_steps(page: Page, change: Move<'_>) -> Result<(), Text> {
+fn replace_later_steps(page: Page, edit: Edit) -> bool {
     page.keep_way_to_later_steps();
-    page.change(change)?;
+    if !page.apply(edit) {
+        return false;
+    }
 
     // The editor still has the old story, until `follow_run` below.
     let loses_stops = ask_untracked(page, |editor| editor.later_steps().iter().any(|step| caption_of(step).is_some()));
@@ -542,7 +546,7 @@ fn replace_later_steps(page: Page, change: Move<'_>) -> Result<(), Text> {
         sessions(page).open.update(|open| *open = open.take().map(|session| Session::of(session.editor)));
     }
     follow_run(page);
-    Ok(())
+    true
 }
 
 /// Saves the story, and continues in a copy that ends at the present moment.

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_sim_picture::moment::Pointed;
-use raft_sim_scenario::{Scenario, text};
+use raft_sim_scenario::text;
 
 use super::session::{self, StoryStore};
 use super::{draft, stops};
@@ -28,10 +28,9 @@ pub(super) fn show_end(page: Page) {
 
 /// Goes to the moment after a number of steps.
 pub(super) fn show_steps(page: Page, steps: usize) {
-    let scenario = Scenario::clone(&page.scenario());
     draft::close(page);
     page.is_menu_open.set_if_new(false);
-    page.change(|playback| playback.show_steps(scenario, steps));
+    page.change(|playback| playback.show_steps(steps));
 }
 
 /// Removes a move of the story. The captions stay.

@@ -4,17 +4,15 @@ use leptos::task::spawn_local;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::Response;
 use raft_core::Time;
-use raft_sim_scenario::text::Text;
 use raft_sim_suite::recording;
 use raft_sim_suite::run::Played;
 use wasm_bindgen_futures::JsFuture;
 
-use super::servers::withdraw_notice;
 use super::{Failure, has_live_program, replay, runs_in_page, state};
 use crate::dom::{browser, js, scheduler};
 use crate::program::script as editor;
 use crate::program::text as texts;
-use crate::state::app_state::Page;
+use crate::state::app_state::{Notice, Page, Topic};
 use crate::text::common::NOT_LOADED;
 
 /// The time before another attempt after an error.
@@ -47,24 +45,25 @@ pub(super) fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page
 
         // The error of an earlier request no longer applies.
         editor::explain(page, "");
-        withdraw_notice(page, &[texts::CANNOT_CONTINUE]);
+        page.withdraw_notice(Topic::ProgramError);
         then(page, played);
     });
 }
 
 /// Shows an error beside the code, or else in a notice. `message` is `None` if no reply came.
 fn report_error(page: Page, message: Option<String>) {
+    let error = Notice { head: texts::CANNOT_CONTINUE.into(), topic: Topic::ProgramError, ..Notice::default() };
     if runs_in_page(page) {
         let is_shown_in_editor = editor::explain(page, message.as_deref().unwrap_or_default());
         if is_shown_in_editor {
             return;
         }
         if message.is_none() {
-            return page.show_error(texts::CANNOT_CONTINUE, NOT_LOADED, "");
+            return page.report(Notice { text: NOT_LOADED.into(), ..error });
         }
     }
 
-    page.show_error(texts::CANNOT_CONTINUE, Text::default(), message.unwrap_or("raftlab play has ended.".into()));
+    page.report(Notice { quote: message.unwrap_or("raftlab play has ended.".into()), ..error });
 }
 
 /// Polls `raftlab play` for the version of the program's files, and replays the run after each change.

@@ -140,7 +140,7 @@ fn add_lesson(deck: &mut Deck, title: Text, script: &LessonScript, page_url: &st
 }
 
 fn add_open_run(page: Page, deck: &mut Deck, page_url: &str) {
-    let run = page.scenario();
+    let run = page.shared_scenario();
     deck.set_library_story(page.is_library_story(&run));
 
     let link = if page.can_open_in_viewer() {

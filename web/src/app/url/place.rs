@@ -14,10 +14,9 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
 
 use super::refusal::Refusal;
-use super::request::{Download, Obstacle, Request, require_chunk, require_scenario, require_trial};
+use super::request::{Download, Kept, Obstacle, Request, require_chunk, require_scenario, require_trial};
 use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
-use crate::app::entry_state;
 use crate::app::history::Arrival;
 use crate::library::{Section, left_place};
 use crate::state::activity::{Activity, Layout};
@@ -51,7 +50,7 @@ fn show_logs_on_whiteboard(page: Page, request: &Request, link: &str) -> Result<
     let logs = (require_chunk(&WHITEBOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
     let route =
         Route { frame: Some(Frame::Board), back: request.route.back.clone(), ..Place::Scenario(logs.clone()).into() };
-    run::show(page, route, &logs, request.left.as_ref())
+    run::show(page, route, &logs, request.kept.as_ref())
 }
 
 fn show_with_dialog(page: Page, request: &Request, overlay: &Overlay) -> Result<(), Obstacle> {
@@ -63,7 +62,7 @@ fn show_with_dialog(page: Page, request: &Request, overlay: &Overlay) -> Result<
         run::show_paused(page, default_place(page, Some(overlay)));
     }
 
-    let is_return = request.left.is_some();
+    let is_return = matches!(request.kept, Some(Kept::Left(_)));
     let is_dialog_open = (tools.open_overlay)(page, overlay, is_return);
     if is_dialog_open { Ok(()) } else { Err(Obstacle::Refused(Refusal::OnlyDialog)) }
 }
@@ -107,7 +106,7 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     }
 
     if let Some(found) = find_run(page, &route, request)? {
-        return run::show(page, route, &found, request.left.as_ref());
+        return run::show(page, route, &found, request.kept.as_ref());
     }
 
     // Only another tab has the run.
@@ -121,17 +120,16 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Arc<S
     let is_only_an_id = matches!(route.place, Place::Large(_) | Place::Recording(_));
     // With another seed or size, the run must come from its source again: only the original is recognised as a story.
     let needs_original = run::changes_run(&route.view) && !is_only_an_id;
-    if let Some(left) = &request.left
+    if let Some(Kept::Left(left)) = &request.kept
         && !needs_original
     {
-        // The tab still has what the URL leaves out, such as the answers of a program.
-        return Ok(Some(left.run.clone()));
+        // The tab still has what the URL leaves out, such as the answers in a recording.
+        return Ok(Some(left.scenario.clone()));
     }
 
-    // A tab that wrote this URL has the program in its editor. A share link falls back on the built-in Raft.
-    let is_own_url = request.arrival == Arrival::Url && entry_state::is_own_entry();
+    // The user's own run finds its program in the editor. A share link falls back on the built-in Raft.
     // The key authorizes requests to `raftlab play`, and exists only if that command serves the page.
-    let has_program = program::script::key().is_some() || is_own_url;
+    let has_program = program::script::key().is_some() || request.kept.is_some();
     // The page's own URL for the run of a program always names its layout, the `frame`.
     let is_share_link = route.frame.is_none();
     let lacks_program = route.needs_program && !has_program && !is_share_link;

@@ -6,9 +6,10 @@ use raft_sim_engine::share_link::route::Route;
 
 use super::refusal::Refusal;
 use crate::app::chunks::TOOLS;
-use crate::app::history::{Arrival, LeftRun};
+use crate::app::history::Arrival;
 use crate::dom::loading::{Chunk, Lazy};
 use crate::state::app_state::Page;
+use crate::state::open_run::{Extras, OpenRun};
 use crate::state::scenarios::{self, Shipped};
 
 /// A route on its way to the screen.
@@ -19,8 +20,16 @@ pub(super) struct Request {
     pub request_id: u32,
     /// The text of a file or a paste. Unlike the text in a link, it is repaired if its meaning is clear.
     pub file: Option<String>,
-    /// The run that this tab showed under the same URL.
-    pub left: Option<LeftRun>,
+    /// `None` unless the route leads to the user's own run.
+    pub kept: Option<Kept>,
+}
+
+/// All that this browser knows of a run beyond its route.
+pub(super) enum Kept {
+    /// This tab has left the run under the same URL, and still has all of it, even a recording.
+    Left(OpenRun),
+    /// These parts are stored with a history entry or a saved run, or come along into a variant.
+    Stored(Extras),
 }
 
 /// The reason why a route is not on the screen.

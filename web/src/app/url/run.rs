@@ -18,17 +18,16 @@ use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::refusal::Refusal;
-use super::request::{Obstacle, require_chunk, require_scenario, require_trial};
+use super::request::{Kept, Obstacle, require_chunk, require_scenario, require_trial};
 use super::stop;
 use crate::app::chunks::{TOOLS, WHITEBOARD};
-use crate::app::history::LeftRun;
 use crate::dom::browser;
 use crate::program;
 use crate::state::activity::{Activity, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario};
-use crate::state::app_state::{Model, Page, Selection};
+use crate::state::app_state::{Model, Page, Selection, Topic};
 use crate::state::navigation::Origin;
+use crate::state::open_run::{OpenRun, Servers};
 use crate::state::playback::{Pace, Playback, is_story};
-use crate::state::tasks::Task;
 use crate::state::variant::OpenVariant;
 use crate::state::{first_run, scenarios, side_panel};
 use crate::text::language::{authored, in_language};
@@ -36,8 +35,8 @@ use crate::text::language::{authored, in_language};
 /// The initial length of the branch that shows the fix for a scenario. A comparison starts with this part.
 const FIX_BRANCH_LENGTH: Time = Time::seconds(5);
 
-/// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
-pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+/// Shows a run with all that its route names. `kept` has the parts that a route lacks.
+pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, kept: Option<&Kept>) -> Result<(), Obstacle> {
     let AdaptedRun { scenario, variant } = apply_seed_and_size(page, run, &route.view)?;
     if variant.is_some() {
         // The link's answer and stop refer to the original story, and not to its variant.
@@ -47,15 +46,33 @@ pub(super) fn show(page: Page, mut route: Route, run: &Arc<Scenario>, left: Opti
     let adapted = Arc::new(read_earlier_solution(page, scenario)?.with_look_of(run));
     let linked_end = route.compared_until.take().unwrap_or_default();
 
-    if opens_viewer(page, &route, &adapted) {
-        show_story(page, route, adapted, left)?;
+    let opens_viewer = opens_viewer(page, &route, &adapted);
+    let whole = with_extras(page, &route, adapted, kept)?;
+    if opens_viewer {
+        show_story(page, route, whole)?;
     } else {
-        show_run(page, route, adapted, left)?;
+        show_run(page, route, whole)?;
     }
 
     page.update(|model| model.linked_end = linked_end);
     page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(run) }));
     Ok(())
+}
+
+/// Returns the whole run of a route: with the parts that this browser has kept, or else with its fix as a branch.
+fn with_extras(page: Page, route: &Route, scenario: Arc<Scenario>, kept: Option<&Kept>) -> Result<OpenRun, Obstacle> {
+    Ok(match kept {
+        Some(Kept::Left(left)) => OpenRun { scenario, extras: left.extras.clone() },
+        Some(Kept::Stored(extras)) => {
+            let has_program = extras.wants_program(route.needs_program) && (require_chunk(&TOOLS)?.load_program)(page);
+            OpenRun::of_stored(scenario, extras.clone(), route.needs_program, has_program)
+        }
+        None => {
+            let mut run = OpenRun::new(scenario);
+            run.extras.branches.extend(fix_branch(page, route)?);
+            run
+        }
+    })
 }
 
 /// Gives a solution of 0.1.13 or earlier its `given` line, if it continues the built-in exercise with its title.
@@ -112,7 +129,8 @@ pub(super) fn changes_run(view: &View) -> bool {
 }
 
 /// Shows a run outside the viewer.
-fn show_run(page: Page, mut route: Route, run: Arc<Scenario>, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+fn show_run(page: Page, mut route: Route, whole: OpenRun) -> Result<(), Obstacle> {
+    let run = whole.scenario.clone();
     let sandbox = sandbox_of(page, &route)?;
     let mut linked_stop = Ok(None);
     if page.is_embed {
@@ -130,11 +148,10 @@ fn show_run(page: Page, mut route: Route, run: Arc<Scenario>, left: Option<&Left
     }
 
     page.notice.set(None);
-    let lacks_program = route.needs_program && !run.programs.are_needed() && program::script::key().is_none();
-    // Only the tab that has written a URL opens it with both a program and a layout: see `place::find_run`.
-    let is_own_run = route.frame.is_some() && !page.is_embed;
+    let lacks_program =
+        route.needs_program && whole.extras.servers != Servers::Program && program::script::key().is_none();
     let has_trial = sandbox.trial.is_some();
-    enter(page, route, sandbox, run, left);
+    enter(page, route, sandbox, whole);
 
     // The route has led to the end of the stop's step. The whiteboard stays there, because it moves by whole steps.
     if let Ok(Some(position)) = &linked_stop
@@ -154,10 +171,8 @@ fn show_run(page: Page, mut route: Route, run: Arc<Scenario>, left: Option<&Left
 
     if let Err(unknown) = linked_stop {
         unknown.show_as_ignored(page);
-    } else if lacks_program && is_own_run {
-        page.dispatch(Task::ResumeProgram);
     } else if lacks_program {
-        page.inform(program::text::MISSING, program::text::NOT_IN_LINK);
+        page.inform_about(Topic::MissingProgram, program::text::MISSING.into(), program::text::NOT_IN_LINK.into());
     } else if !page.with(Model::is_seeking) {
         page.compare_with_link(&view);
     }
@@ -169,23 +184,22 @@ fn opens_viewer(page: Page, route: &Route, run: &Scenario) -> bool {
     let is_embedded_whiteboard = page.is_embed && route.frame == Some(Frame::Board);
     let frame = if is_embedded_whiteboard { None } else { route.frame };
 
-    // Whoever runs a program opens a scenario to test it, and the captions are not about that program.
-    let has_program = program::script::key().is_some() || page.read(|playback| playback.has_live_program);
-    let is_possible = page.embed_options.uses_viewer && !has_program;
+    // The program of `raftlab play` plays every scenario, and the captions are not about that program.
+    let is_possible = page.embed_options.uses_viewer && program::script::key().is_none();
     is_possible && asks_for_story(&Route { frame, ..route.clone() }) && is_story(run)
 }
 
 /// Shows a story in the viewer, at the stop of its route.
-fn show_story(page: Page, route: Route, run: Arc<Scenario>, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+fn show_story(page: Page, route: Route, run: OpenRun) -> Result<(), Obstacle> {
     let route = Route { answer: None, frame: None, ..route };
     let sandbox = Sandbox { mode: Mode::Viewer, ..sandbox_of(page, &route)? };
-    let position = stop::linked_position(&route, &run).map_err(|unknown| Obstacle::Refused(Refusal::Stop(unknown)))?;
+    let position =
+        stop::linked_position(&route, &run.scenario).map_err(|unknown| Obstacle::Refused(Refusal::Stop(unknown)))?;
 
     page.notice.set(None);
     page.set_edits_story(false);
     page.enter(Activity::of_run(&route, sandbox, RunKind::Other, false));
-    page.replace_run(run, Time::ZERO, false);
-    restore_branches(page, left);
+    page.open_run(run, Time::ZERO, false);
 
     // The story's cover does the job of a poster, so there is none unless the embed asks for it.
     if browser::query("poster").is_none() {
@@ -203,8 +217,8 @@ fn show_story(page: Page, route: Route, run: Arc<Scenario>, left: Option<&LeftRu
 
 /// Shows the home page or the sandbox behind a dialog, an error or a download.
 pub(super) fn show_paused(page: Page, place: Place) {
-    let run = default_run(&place);
-    enter(page, place.into(), Sandbox::default(), run, None);
+    let run = OpenRun::new(default_run(&place));
+    enter(page, place.into(), Sandbox::default(), run);
     page.pause();
     page.update(|model| model.is_untouched = true);
 }
@@ -266,7 +280,8 @@ impl Opening {
 }
 
 /// Replaces the activity and the run, and applies the moment, the speed and the selection of the route.
-fn enter(page: Page, route: Route, sandbox: Sandbox, run: Arc<Scenario>, left: Option<&LeftRun>) {
+fn enter(page: Page, route: Route, sandbox: Sandbox, whole: OpenRun) {
+    let run = whole.scenario.clone();
     let view = route.view;
     let kind = first_run::kind_of(&run);
     let is_drawn = kind == RunKind::DrawnStory && sandbox.library_scenario.is_none();
@@ -281,9 +296,9 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Arc<Scenario>, left: O
         page.tried.update(|tried| tried.recall(&run));
     }
     page.set_edits_story(route.saved_story.is_some() && !run.is_drawn());
-    // `enter` writes the old run into the browser's history, so it comes before `replace_run`.
+    // `enter` writes the old run into the browser's history, so it comes before `open_run`.
     page.enter(Activity::of_run(&route, sandbox, kind, page.is_embed));
-    page.replace_run(run, at, starts_playing);
+    page.open_run(whole, at, starts_playing);
 
     go_to_moment(page, &view, is_drawn);
     if opening == Opening::Task && page.layout.get_untracked() != Layout::Whiteboard {
@@ -298,10 +313,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Arc<Scenario>, left: O
         });
     }
 
-    page.during_seek(|| {
-        restore_branches(page, left);
-        apply_speed_and_selection(page, &view);
-    });
+    apply_speed_and_selection(page, &view);
     page.update(|model| {
         model.is_untouched = !matches!(opening, Opening::Linked | Opening::Start);
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
@@ -345,20 +357,17 @@ fn go_to_moment(page: Page, view: &View, is_drawn: bool) {
     }
 }
 
-fn restore_branches(page: Page, left: Option<&LeftRun>) {
-    match left {
-        Some(left) => left.restore(page),
-        None => page.restore_branches("", fix_branch(page).into_iter()),
-    }
-}
+/// Returns the run with the fix for a route's scenario of the library, as another branch.
+fn fix_branch(page: Page, route: &Route) -> Result<Option<Branch>, Obstacle> {
+    let Some(name) = library_scenario(route) else { return Ok(None) };
+    // The fix arrives together with its story.
+    let story = require_scenario(page, name)?;
+    let fix = scenarios::fix_name(story.name).and_then(|name| scenario::parse(page.shipped(name)?.text).ok());
 
-/// Returns the run with the fix for the open scenario of the library, as another branch.
-fn fix_branch(page: Page) -> Option<Branch> {
-    if page.is_embed {
-        return None;
-    }
-
-    let name = scenarios::fix_name(page.library_scenario.get_untracked()?)?;
-    let fix = scenario::parse(page.shipped(name)?.text).ok()?.scenario;
-    Some(Branch { name: authored(&fix.title), scenario: Arc::new(fix), from: Time::ZERO, end: FIX_BRANCH_LENGTH })
+    Ok(match fix.map(|parsed| parsed.scenario) {
+        Some(fix) if !page.is_embed => {
+            Some(Branch { name: authored(&fix.title), scenario: fix.into(), from: Time::ZERO, end: FIX_BRANCH_LENGTH })
+        }
+        _ => None,
+    })
 }

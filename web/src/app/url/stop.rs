@@ -34,7 +34,13 @@ impl UnknownStop {
     /// success of the command `load` with such a link.
     pub(super) fn show_as_ignored(&self, page: Page) {
         let head = text!("This embed ignores the stop in its link.");
-        page.notice.set(Some(Notice { head, text: self.advice(), quote: self.quote(), is_info: true }));
+        page.notice.set(Some(Notice {
+            head,
+            text: self.advice(),
+            quote: self.quote(),
+            is_info: true,
+            ..Notice::default()
+        }));
     }
 }
 

@@ -4,6 +4,7 @@ use raft_core::Time;
 use raft_sim_scenario::{Action, Select, parse};
 
 use super::*;
+use crate::state::playback::Edit;
 use crate::state::reveal::Reveal;
 
 const ELECTION: &str = "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\n";
@@ -32,7 +33,7 @@ fn follow(playback: &mut Playback, frame_micros: u64) {
 
 fn act(playback: &mut Playback, action: fn(Select) -> Action) {
     let select = playback.followed_message().and_then(|id| playback.world().select(id)).expect("a message in flight");
-    playback.act_all(vec![action(select)]).expect("a possible action");
+    playback.apply(Edit::Act(vec![action(select)])).expect("a possible action");
 }
 
 fn position(playback: &Playback) -> (u64, Time) {

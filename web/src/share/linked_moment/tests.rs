@@ -24,13 +24,6 @@ const SCRIPTS: &[&str] = &[
     "drawn\nset network manual\nat 0ms timeout S1\nstop One.\nat 0ms set network auto\nat 100ms stop Two.\n",
 ];
 
-impl EmbedForm {
-    /// Returns the position of its preview if the author has chosen a time, for `playback/tests/surfaces.rs`.
-    pub(crate) fn preview_until(&self, at: Time, _: Until, story: &Scenario) -> Until {
-        self.linked_moment(LinkedMoment::at(at)).until(story)
-    }
-}
-
 fn open(text: &str) -> Playback {
     Playback::new(Arc::new(parse(text).expect(text).scenario))
 }

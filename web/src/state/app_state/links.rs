@@ -20,12 +20,13 @@ impl Page {
         if let Some(bookmark) = self.read(|playback| Some(playback.reader()?.bookmark())) {
             let stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
             let diagram = self.diagram_for_link();
-            return link_base::get() + &Route { stop, diagram, ..Place::Scenario(self.scenario()).into() }.to_string();
+            return link_base::get()
+                + &Route { stop, diagram, ..Place::Scenario(self.shared_scenario()).into() }.to_string();
         }
 
         if let Some((number, _)) = self.read(Playback::stop_inside_step) {
             let stop = Some(stop_name(number));
-            return link_base::get() + &Route { stop, ..Place::Scenario(self.scenario()).into() }.to_string();
+            return link_base::get() + &Route { stop, ..Place::Scenario(self.shared_scenario()).into() }.to_string();
         }
 
         if self.layout.get_untracked() == Layout::Whiteboard {

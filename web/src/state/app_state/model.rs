@@ -19,9 +19,11 @@ use crate::state::turns::RenderTurns;
 pub struct Model {
     /// The run.
     pub playback: Playback,
-    /// The number of calls of `Page::replace_run`, by which a feature notices another run.
+    /// The number of calls of `Page::show_new_run`, by which a feature notices another run.
     pub(crate) opened_runs: u64,
-    /// The number of calls of `Page::change`, by which a feature tells an action from the passing of time.
+    /// The number of calls of `Page::reset_selections`. It also grows when Undo or a branch brings another version.
+    pub(crate) resets: u64,
+    /// The number of moves and edits, by which a feature tells an action from the passing of time.
     pub(crate) changes: u64,
     /// The URL that opened the run, set by `app/url/run.rs`. It describes the run only while both have the same
     /// scenario.
@@ -68,8 +70,18 @@ pub struct Model {
     /// The time up to which the author of this run's link has compared it with another; zero if the link names none.
     pub(crate) linked_end: Time,
     /// True while a default run, a trial or a template is as `app/url/run.rs` opened it. It is then not autosaved, and
-    /// its URL has no moment. `Page::change` and `Page::replace_run` clear it.
+    /// its URL has no moment. Each move and each edit clears it.
     pub(crate) is_untouched: bool,
     /// True while an embed is not visible. It is then paused.
     pub(crate) is_away: bool,
+    /// True if `raftlab play` serves the page. Its program plays every run that has no texts about the built-in Raft.
+    pub(crate) has_served_program: bool,
+}
+
+impl Model {
+    /// Records that the user has moved or edited the run.
+    pub(crate) fn note_change(&mut self) {
+        self.is_untouched = false;
+        self.changes += 1;
+    }
 }

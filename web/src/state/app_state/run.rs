@@ -1,4 +1,4 @@
-//! Reading, changing and replacing the open run.
+//! Reading the open run, moving it, and opening another one. `state/editing.rs` changes it.
 //!
 //! A run is the execution of a scenario. Its labels only affect how it is shown: the names of the servers, the first
 //! column of the logs, and whether it looks like a story that was drawn on the whiteboard.
@@ -19,6 +19,7 @@ use crate::dom::{browser, js};
 use crate::state::activity::Layout;
 use crate::state::embed_options::rows_fit;
 use crate::state::fixed_times::is_arranged;
+use crate::state::open_run::OpenRun;
 use crate::state::playback::Playback;
 use crate::text::language;
 
@@ -44,9 +45,14 @@ impl Page {
         self.read(|playback| playback.scenario().clone())
     }
 
-    /// Returns the canonical text of the run.
+    /// Returns the scenario for a link, an embed or an export: see [`Playback::shared_scenario`].
+    pub fn shared_scenario(&self) -> Arc<Scenario> {
+        self.read(Playback::shared_scenario)
+    }
+
+    /// Returns the canonical text of the run, as it leaves the page.
     pub fn text(&self) -> String {
-        raft_sim_scenario::format(&self.scenario())
+        raft_sim_scenario::format(&self.shared_scenario())
     }
 
     /// Returns the title of the scenario, or another text if it has none. An exam hides the title.
@@ -60,58 +66,45 @@ impl Page {
         self.read(|playback| playback.labels().clone())
     }
 
-    /// Gives the run the labels and the pointers of another version of it. The run stays at its moment, because they
-    /// change no event.
-    pub fn relabel(&self, version: &Scenario) {
-        let shown = self.scenario();
-        if shown.relabelled(version) == *shown {
-            return;
-        }
-
-        self.update(|model| {
-            model.playback.relabel(version);
-            // The link that opened the run has the old labels.
-            model.origin = None;
-        });
-        self.refresh();
-        self.repaint();
+    /// Moves the run or changes how it plays, and shows the result. An unfinished move ends, because it would lead away
+    /// from that result.
+    pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
+        self.update(|model| model.playback.cancel_move());
+        self.adjust(change)
     }
 
-    /// Changes the run and shows the result.
-    pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
+    /// Like [`Page::change`], for a change that leaves the moment alone. An unfinished seek goes on.
+    pub(crate) fn adjust<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
         let result = self.update(|model| {
-            // An unfinished seek would move the run away from the result of this change.
-            model.cancel_seek();
-            model.is_untouched = false;
-            model.changes += 1;
+            model.playback.cancel_move_but_seek();
+            model.note_change();
             change(&mut model.playback)
         });
         self.refresh();
         result
     }
 
-    /// Makes changes that leave the moment alone, so an unfinished seek goes on after them.
-    pub(crate) fn during_seek(&self, changes: impl FnOnce()) {
-        let seek = self.update(|model| model.playback.swap_seek(None));
-        changes();
-        if seek.is_some() {
-            self.update(|model| model.playback.swap_seek(seek));
-            self.refresh();
-        }
+    /// Opens another run at a time, in the same activity.
+    pub fn open_run(&self, run: OpenRun, at: Time, playing: bool) {
+        self.reset_selections();
+        self.update(|model| {
+            model.playback = Playback::open(run);
+            model.playback.is_inline = self.embed_options.is_inline;
+        });
+        self.mark_unedited();
+        self.show_new_run(at, playing);
     }
 
-    /// Shows a run at a time, in the same activity.
-    pub fn replace_run(&self, run: Arc<Scenario>, at: Time, playing: bool) {
-        self.reset_selections();
-        self.needs_rows.set_if_new(self.opens_with_logs(&run));
+    /// Forgets what the page has shown of the previous run, and takes the new one from its start to a time.
+    pub(crate) fn show_new_run(&self, at: Time, playing: bool) {
+        self.needs_rows.set_if_new(self.opens_with_logs(&self.scenario()));
+        // An error can be the reason why this run opens.
+        self.notice.maybe_update(|notice| notice.take_if(|notice| notice.is_info).is_some());
 
         self.update(|model| {
             model.is_untouched = false;
             model.origin = None;
             model.linked_end = Time::ZERO;
-            model.playback = Playback::new(run);
-            model.playback.is_inline = self.embed_options.is_inline;
-            model.unedited = Some(model.playback.scenario().clone());
             model.painter.forget();
             model.cluster_screen.settle();
             model.cluster_screen.reset_scale();
@@ -119,6 +112,7 @@ impl Page {
         });
         self.adapt_playback();
         self.pace.set(self.read(|playback| playback.pace));
+        self.notify_branches();
 
         if at > Time::ZERO {
             self.seek(at);

@@ -1,17 +1,10 @@
-//! The captions of a whole run, which the sandbox lists. A change keeps all other steps and the present moment.
-//!
-//! A *stop* is a moment with a caption. The labels `starts_at_stop` and `ends_at_stop` make the viewer leave out the
-//! run before the first stop and after the last.
+//! The captions of the run, for the views that list and edit them. A *stop* is a moment with a caption.
 
-use raft_core::Time;
-use raft_sim_classroom::whiteboard::{Cursor, Editor};
-use raft_sim_explain::storyboard::{Line, keep_stops_apart, stops_in};
-use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, MAX_TEXT, Scenario, Step, whole_clean_text};
+use raft_sim_classroom::whiteboard::caption_of;
+use raft_sim_explain::storyboard::{Line, late_stop};
+use raft_sim_scenario::Step;
 
-use super::long_seek::OnReturn;
-use super::{Playback, Seek};
-use crate::state::supplied_texts;
+use super::Playback;
 
 impl Playback {
     /// Returns the text of each `note` and `stop`, in the order of the script.
@@ -27,216 +20,26 @@ impl Playback {
         captions
     }
 
-    /// Replaces one of [`Playback::captions`], or removes it for an empty text.
-    pub fn edit_caption(&mut self, line: Line, typed: &str) -> Result<(), Text> {
-        let text = Some(whole_clean_text(typed, MAX_TEXT)?).filter(|text| !text.is_empty());
-        let mut edited = self.scenario().with_caption(line.step, line.action, text).with_look_of(self.scenario());
+    /// Returns the step and the caption of the stop at the present moment.
+    pub fn caption_here(&self) -> Option<(usize, &str)> {
+        let step = self.step_with_text_here()?;
+        Some((step, caption_of(self.scenario().steps.get(step)?)?))
+    }
 
-        keep_stops_apart(self.scenario(), &mut edited, line.step);
-
-        let loses_last_step = line.step == edited.steps.len();
-        if stops_in(&edited).is_empty() {
-            edited.labels.starts_at_stop = false;
-            edited.labels.ends_at_stop = false;
-        } else if loses_last_step && !edited.is_drawn() {
-            // The viewer would play on after the stop that is now the last, and could contradict its caption.
-            edited.labels.ends_at_stop = true;
+    /// Returns the step that has just shown a text, such as a `stop` or a `note`.
+    pub fn step_with_text_here(&self) -> Option<usize> {
+        let step = self.run().steps_done().checked_sub(1)?;
+        // The stop is over as soon as the clock moves on, or another event happens.
+        if self.records().last()?.at != self.now() {
+            return None;
         }
 
-        self.show_edit_of_step(edited, line.step);
-        Ok(())
+        let mut of_this_event = self.records().iter().rev().take_while(|record| record.event == self.timeline.events());
+        of_this_event.any(|record| record.what.is_text()).then_some(step)
     }
 
-    /// Writes the half-typed captions of an editor of this run into the run, which stays at its moment. A caption that
-    /// is too long changes nothing.
-    pub fn keep_typed_captions(&mut self, editor: &Editor) -> Result<(), Text> {
-        let clean = |typed: Option<&str>| typed.map(|typed| whole_clean_text(typed, MAX_TEXT)).transpose();
-        let mut replacements = editor.drawing().replacements().into_iter().map(clean).collect::<Result<Vec<_>, _>>()?;
-        let new_caption = clean(editor.drawing().new_caption())?;
-
-        let mut present = self.cursor();
-        if let Some(caption) = new_caption {
-            // The field with the new caption is at every moment that has no caption yet.
-            let place = if self.step_with_text_here().is_some() { editor.typed_at() } else { present };
-            self.add_stop_at(place, &caption)?;
-
-            let new_step = self.run().steps_done().saturating_sub(1);
-            let earlier_captions = self.captions().iter().filter(|(line, _)| line.step < new_step).count();
-            replacements.insert(earlier_captions.min(replacements.len()), None);
-
-            // The new step is an event.
-            if place == present {
-                present = self.cursor();
-            } else if (place.now, place.event) < (present.now, present.event) {
-                present = Cursor { steps: present.steps + 1, event: present.event + 1, ..present };
-            }
-        }
-
-        let mut story = Scenario::clone(self.scenario());
-        let captions = story.steps.iter_mut().flat_map(|step| &mut step.actions).filter_map(|action| match action {
-            Action::Note(caption) | Action::Stop { caption, .. } => Some(caption),
-            _ => None,
-        });
-        for (caption, replacement) in captions.zip(replacements) {
-            if let Some(replacement) = replacement {
-                *caption = replacement;
-            }
-        }
-
-        if story != **self.scenario() || present != self.cursor() {
-            self.show_version(story, present);
-        }
-        Ok(())
-    }
-
-    fn add_stop_at(&mut self, place: Cursor, caption: &str) -> Result<(), Text> {
-        if place != self.cursor() {
-            self.show_version(Scenario::clone(self.scenario()), place);
-            self.hurry_seek(place.event);
-        }
-        self.add_stop(caption)
-    }
-
-    /// Gives the run the labels and the pointers of another version of it. Nothing else changes.
-    pub fn relabel(&mut self, version: &Scenario) {
-        self.timeline.adopt(self.scenario().relabelled(version));
-        // `sync_history` would take this for a move on the whiteboard, and keep the old look.
-        self.version.update(self.timeline.scenario());
-    }
-
-    /// Records that all texts describe this very run, as those of a chapter do. Nothing else changes.
-    pub fn take_texts_as_supplied(&mut self) {
-        self.timeline.adopt(Scenario::clone(self.scenario()).supplied_from(0));
-        self.version.update(self.timeline.scenario());
-    }
-
-    /// Gives the run another title. Nothing else changes.
-    pub fn set_title(&mut self, title: String) {
-        let titled = Scenario { title, ..Scenario::clone(self.scenario()) };
-        self.timeline.adopt(supplied_texts::after_change(self.scenario(), titled));
-        self.sync_history();
-    }
-
-    /// Shows a version in which one step has other texts, or is gone with its last text, at the present moment.
-    pub(super) fn show_edit_of_step(&mut self, edited: Scenario, step: usize) {
-        let mut cursor = self.cursor();
-        // Each step is an event, so removing a past step lowers the number of the current event.
-        if edited.steps.len() < self.scenario().steps.len() && step < cursor.steps {
-            cursor.steps -= 1;
-            cursor.event -= 1;
-        }
-        self.show_version(edited, cursor);
-    }
-
-    /// Shows another version of the run at a moment. The branch keeps its name, and the scrub bar its length.
-    pub fn show_version(&mut self, scenario: Scenario, cursor: Cursor) {
-        let on_return = if self.halt().is_some() { OnReturn::HaltAnew } else { OnReturn::Show(None) };
-        self.return_to(scenario, Seek::Return(cursor, on_return), self.end().max(cursor.now));
-    }
-
-    /// Replaces the scenario, pauses, and goes to a moment of a run that has been shown up to `end`.
-    pub(super) fn return_to(&mut self, scenario: Scenario, seek: Seek, end: Time) {
-        self.stand_still();
-        self.timeline.adopt(scenario);
-        self.start_seek(seek);
-        self.keep_end(end);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use raft_sim_explain::storyboard::Storyboard;
-    use raft_sim_scenario::{format, parse};
-
-    use super::*;
-
-    const STORY: &str = "raft 1\nservers 3\nat 0ms stop One.\nat 0ms timeout S1\nnote Two.\nwhen leader note Three.\n\
-                         after 200ms crash S1\nask \"Who?\" (\"S1\") \"S2\"\nbecause It led.\nat 400ms stop Four.\n";
-
-    /// Returns a run that has been at 1 s, and is now at 80 ms.
-    fn rewound(text: &str) -> Playback {
-        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
-        playback.seek(Time::seconds(1));
-        playback.seek(Time::millis(80));
-        playback
-    }
-
-    fn texts(playback: &Playback) -> Vec<String> {
-        playback.captions().into_iter().map(|(_, text)| text).collect()
-    }
-
-    fn last_digest(mut playback: Playback) -> u64 {
-        playback.seek(Time::seconds(1));
-        playback.world().digest()
-    }
-
-    #[test]
-    fn each_caption_changes_or_goes_and_the_run_stays() {
-        for (index, typed) in (0..4).flat_map(|index| [(index, "New."), (index, "")]) {
-            let mut playback = rewound(STORY);
-            let place = |it: &Playback| (it.now(), it.end(), it.world().digest(), it.branches().len());
-            let before = place(&playback);
-            playback.edit_caption(playback.captions()[index].0, typed).expect("a short text");
-            let mut expected = vec!["One.", "Two.", "Three.", "Four."];
-            expected[index] = typed;
-            expected.retain(|text| !text.is_empty());
-            assert_eq!(texts(&playback), expected);
-            assert_eq!(place(&playback), before, "{expected:?}");
-            let linked = rewound(&format(playback.scenario()));
-            assert_eq!(playback.history.listed, linked.history.listed, "{expected:?}");
-            assert_eq!(last_digest(linked), last_digest(rewound(STORY)), "{expected:?}");
-        }
-    }
-
-    #[test]
-    fn a_new_caption_keeps_its_messages_until_an_edit_stops_them() {
-        let mut playback = rewound("raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\n");
-        playback.seek(Time::millis(5));
-        playback.add_stop("S1 asks.").expect("a short text");
-        let text = |playback: &Playback| format(playback.scenario());
-        assert!(text(&playback).ends_with("  stop S1 asks.\n  point messages in-flight vote\n"), "{}", text(&playback));
-
-        let mut editor = Editor::new(playback.scenario().clone(), Cursor::of(playback.run()), String::from);
-        editor.remove_move(0).expect("the timeout is a move");
-        assert!(format(editor.story()).ends_with("\nat 5ms stop S1 asks.\n"), "{}", format(editor.story()));
-    }
-
-    #[test]
-    fn a_story_ends_at_the_stop_before_a_removed_one_unless_an_action_follows() {
-        for (action, plays_on) in [("", false), ("at 2s crash S3", true)] {
-            let start = "raft 1\nat 0ms timeout S1\nat 100ms write x=1\nat 105ms stop Not saved.";
-            let mut playback = rewound(&format!("{start}\n{action}\nat 3s stop Saved.\n"));
-            playback.edit_caption(playback.captions()[1].0, "").expect("an empty text");
-            assert_eq!(Storyboard::of(playback.scenario()).end.world().now() > Time::millis(105), plays_on);
-            playback.edit_caption(playback.captions()[0].0, "").expect("an empty text");
-            assert!(playback.labels().is_empty(), "a run without stops is no story");
-        }
-    }
-
-    #[test]
-    fn a_new_story_opens_at_its_first_stop_unless_it_has_an_introduction() {
-        for (header, position) in [("", 1), ("about An election.", 0)] {
-            let mut playback = rewound(&format!("raft 1\n{header}\n"));
-            playback.add_stop("Look.").expect("a short text");
-            playback.open_in_viewer(0, false);
-            let bookmark = playback.reader().expect("a story").bookmark();
-            assert_eq!((bookmark.position, bookmark.is_first), (position, true));
-        }
-    }
-
-    #[test]
-    fn a_seek_to_the_event_of_a_stop_returns_to_its_time() {
-        let mut playback = rewound("raft 1\nset election-timeout 5s..6s\nat 10ms stop Quiet.\n");
-        playback.seek_event(playback.world().events());
-        assert_eq!((playback.now(), playback.caption_here()), (Time::millis(10), Some((0, "Quiet."))));
-    }
-
-    #[test]
-    fn a_caption_keeps_the_clock_although_no_event_follows() {
-        let mut playback = rewound("raft 1\nservers 3\nset election-timeout 5s..6s\n");
-        playback.keep_stop("Quiet.").expect("a short text");
-        assert_eq!((playback.now(), playback.end()), (Time::millis(80), Time::seconds(1)));
-        assert!(playback.edit_caption(playback.captions()[0].0, &"x".repeat(MAX_TEXT + 1)).is_err());
-        assert_eq!(texts(&playback), ["Quiet."]);
+    /// Returns true if the run has a stop so late that the viewer ends the story before it. This plays the story.
+    pub fn has_stop_beyond_viewer(&self) -> bool {
+        late_stop(self.scenario()).is_some()
     }
 }

@@ -1,8 +1,8 @@
-//! The run of an exercise: the moment at which it opens, and the record of where its given steps end.
+//! The run of an exercise: the moment at which it opens, and the one at which the reader takes over.
 
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::world::event_log::Trace;
-use raft_sim_scenario::{Action, Scenario, Step};
+use raft_sim_scenario::{Action, Step};
 
 use super::Playback;
 
@@ -46,40 +46,5 @@ impl Playback {
         let (step, caption) = self.caption_here()?;
         let is_given = !self.scenario().goals.is_empty() && step < self.scenario().given_steps();
         (!is_given).then_some((step, caption))
-    }
-
-    /// Takes note of a text that the user has typed in place of the run. One that only adds steps to an exercise is an
-    /// attempt at it. After any other, the user is an author, until their next action on the run.
-    pub fn note_typed(&mut self, typed: &Scenario) {
-        let shown = self.scenario();
-        let has_same_task = shown.is_exercise()
-            && (&shown.goals, shown.allow, shown.given) == (&typed.goals, typed.allow, typed.given)
-            && typed.fits(shown.given_line());
-        self.is_writing_exercise |= !has_same_task;
-    }
-
-    /// Records the exercise in the run if the change from `previous` is the reader's first.
-    pub(super) fn begin_attempt(&mut self, previous: &Scenario) {
-        if self.begins_attempt(previous, self.scenario()) {
-            self.timeline.adopt(Scenario::clone(self.scenario()).into_attempt_at(previous));
-            self.version.update(self.timeline.scenario());
-        }
-    }
-
-    /// Records the open exercise in a variant of it, such as one with another seed. Without that record, the variant
-    /// would be an exercise of its own, whose solutions no teacher accepts.
-    pub fn mark_variant(&self, variant: Scenario) -> Scenario {
-        if self.begins_attempt(self.scenario(), &variant) { variant.into_attempt_at(self.scenario()) } else { variant }
-    }
-
-    fn begins_attempt(&self, previous: &Scenario, run: &Scenario) -> bool {
-        let is_exercise_itself = |run: &Scenario| run.is_exercise() && !run.is_attempt();
-        if self.is_writing_exercise || !is_exercise_itself(previous) || !is_exercise_itself(run) {
-            return false;
-        }
-
-        let is_only_reworded =
-            run.steps.len() == previous.steps.len() && run.rules == previous.rules && run.fits(previous.given_line());
-        !is_only_reworded
     }
 }

@@ -21,7 +21,7 @@ impl Playback {
 
     /// Returns the time, and the event if it is needed. An unfinished seek counts as finished.
     fn view_of_moment(&self, needs_event: bool) -> View {
-        if let Some(View { at, event, .. }) = self.seek.as_ref().map(Seek::view)
+        if let Some(View { at, event, .. }) = self.unfinished_seek().map(Seek::view)
             && (at.is_some() || event.is_some())
         {
             return View { at, event, ..View::default() };
@@ -47,14 +47,14 @@ impl Playback {
         // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
         let frame = self.is_drawn_story_live().then_some(Frame::Tools);
         let needs_program = self.scenario().programs.are_needed();
-        Route { view, frame, needs_program, ..Place::Scenario(self.scenario().clone()).into() }
+        Route { view, frame, needs_program, ..Place::Scenario(self.shared_scenario()).into() }
     }
 
     /// Returns the route that opens the present moment on the whiteboard.
     pub fn route_to_whiteboard(&self) -> Route {
         let view = self.view_of_moment(true);
         let needs_program = self.scenario().programs.are_needed();
-        Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.scenario().clone()).into() }
+        Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.shared_scenario()).into() }
     }
 
     /// Returns the route that opens the present moment in the present mode.
@@ -64,7 +64,7 @@ impl Playback {
 
     /// Returns the present moment as the end of an export. An unfinished seek counts as finished.
     pub fn until_present(&self) -> Until {
-        match self.seek.as_ref().map(Seek::view) {
+        match self.unfinished_seek().map(Seek::view) {
             Some(View { at: Some(at), event: Some(event), .. }) => return Until::Moment { at, event },
             Some(View { at: Some(at), .. }) => return Until::Time(at),
             _ => {}

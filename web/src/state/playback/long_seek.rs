@@ -7,9 +7,9 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::Cursor;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
-use raft_sim_engine::timeline::Timeline;
 
-use super::{MAX_EVENTS_PER_SEEK, Playback};
+use super::moves::Move;
+use super::{GuardedTimeline, MAX_EVENTS_PER_SEEK, Playback};
 use crate::state::quiz::Halt;
 
 /// The number of events after which the history reads their records. The timeline stores only its latest records, and
@@ -42,7 +42,7 @@ pub enum OnReturn {
 
 impl Seek {
     /// Returns true at the goal.
-    fn approach(&self, timeline: &mut Timeline, budget: usize) -> bool {
+    fn approach(&self, timeline: &mut GuardedTimeline, budget: usize) -> bool {
         match *self {
             Seek::Time(time) => timeline.approach(time, budget),
             Seek::Link(View { at: Some(time), event, .. }) => {
@@ -68,17 +68,20 @@ impl Seek {
 impl Playback {
     /// Returns the goal of an unfinished seek.
     pub fn unfinished_seek(&self) -> Option<&Seek> {
-        self.seek.as_ref()
+        match &self.unfinished {
+            Some(Move::Seek(seek) | Move::Start(seek)) => Some(seek),
+            _ => None,
+        }
     }
 
     /// Returns true if a seek continues in the next frame.
     pub fn is_seeking(&self) -> bool {
-        self.seek.is_some()
+        matches!(self.unfinished, Some(Move::Seek(_)))
     }
 
     /// Returns the time at which an unfinished seek will end.
     pub fn seek_goal(&self) -> Option<Time> {
-        self.seek.as_ref()?.view().at
+        self.unfinished_seek()?.view().at
     }
 
     /// Returns the time that the clock shows and that a link opens: the goal of an unfinished seek, or else the present.
@@ -88,42 +91,46 @@ impl Playback {
 
     /// Returns the present moment, or the one to which the run is returning.
     pub fn cursor(&self) -> Cursor {
-        if let Some(Seek::Return(cursor, _)) = self.seek { cursor } else { Cursor::of(self.run()) }
-    }
-
-    /// Replaces the unfinished seek, and returns it. `None` leaves the run at the moment that the seek has reached.
-    pub fn swap_seek(&mut self, seek: Option<Seek>) -> Option<Seek> {
-        std::mem::replace(&mut self.seek, seek)
+        if let Some(Seek::Return(cursor, _)) = self.unfinished_seek() { *cursor } else { Cursor::of(self.run()) }
     }
 
     /// Sets out for a goal, without waiting for the user on the way.
     pub(super) fn start_seek(&mut self, seek: Seek) {
         self.cancel_glide();
         self.halts.clear();
-        self.seek = Some(seek);
-        // The page tells a run that has just been opened only afterwards whether its program is live.
-        self.seek_on(true);
+        self.unfinished = None;
+        self.seek_on(seek);
+    }
+
+    /// Shows a run that is at its start, where a text or a question can wait for the user.
+    pub(super) fn show_start(&mut self) {
+        self.halts.clear();
+        self.unfinished = None;
+        self.sync_history();
+        self.halt_at_start();
     }
 
     /// Does the next part of an unfinished seek.
     pub fn continue_seek(&mut self) {
-        self.seek_on(self.can_ask_program());
+        if let Some(Move::Seek(seek)) = self.unfinished.take_if(|unfinished| matches!(unfinished, Move::Seek(_))) {
+            self.seek_on(seek);
+        }
     }
 
-    /// With `awaits_answers`, the seek stays unfinished at an input that the program has not answered.
-    fn seek_on(&mut self, awaits_answers: bool) {
-        let Some(seek) = self.seek.take() else { return };
+    /// The seek stays unfinished at an input that the program has not answered.
+    fn seek_on(&mut self, seek: Seek) {
         for _ in 0..MAX_EVENTS_PER_SEEK / EVENTS_PER_READ {
             let has_arrived = seek.approach(&mut self.timeline, EVENTS_PER_READ);
             self.sync_history();
-            if has_arrived && awaits_answers && self.run().world().question().is_some() {
+            if has_arrived && self.waits_here() {
                 break;
             }
             if has_arrived {
                 return self.arrive(seek);
             }
         }
-        self.seek = Some(seek);
+
+        self.unfinished = Some(if self.lacks_first_answers() { Move::Start(seek) } else { Move::Seek(seek) });
     }
 
     /// Continues an unfinished seek in one piece, unless it leads beyond this number of events or waits for a program.

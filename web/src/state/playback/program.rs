@@ -1,7 +1,7 @@
 //! Waiting for the user's program, whose *answers* to the inputs of the servers are known only up to some time.
 //!
 //! The run stands still at the first input without an answer, which is not its end. The page then asks the program, and
-//! passes the reply to [`Playback::take_answers`]. Meanwhile:
+//! applies the reply as `Edit::Answers`. Meanwhile:
 //!
 //! - play, a seek and a search stay unfinished, and go on with the new answers;
 //! - a move that looks ahead on a copy of the run does not happen, and is tried again as a [`Retry`].
@@ -12,14 +12,13 @@
 mod tests;
 
 use raft_core::Time;
-use raft_sim_classroom::whiteboard::Cursor;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
-use raft_sim_scenario::Scenario;
 
 use super::Playback;
+use super::moves::Move;
+use crate::state::open_run::Servers;
 use crate::state::quiz::{Halt, ProgramHalt};
-use crate::state::supplied_texts;
 
 /// The time that the program plays ahead of the user.
 pub const LOOKAHEAD: Time = Time::seconds(5);
@@ -29,7 +28,6 @@ pub const LOOKAHEAD: Time = Time::seconds(5);
 pub(super) struct ProgramWait {
     /// The answers that are missing later than the present moment.
     gap: Option<Gap>,
-    retry: Option<Retry>,
     /// True if the user's latest action has become a step, which cannot happen before the present event is complete.
     pub has_delayed_action: bool,
     /// True if the program was asked, and its run went no further.
@@ -42,6 +40,14 @@ pub(super) struct Gap {
     /// The time of the first input without an answer.
     from: Time,
     to: Time,
+}
+
+/// The state of a wait from before its answers arrived.
+pub(super) struct InterruptedWait {
+    first_missing: Time,
+    has_delayed_action: bool,
+    /// The number of the first record that the waiting event lacked.
+    first_new_record: usize,
 }
 
 /// A move that is tried again with the next answers.
@@ -57,14 +63,19 @@ pub(super) enum Retry {
 }
 
 impl Playback {
+    /// Returns true if the user's program is the servers of the open branch, and is asked for the answers that it lacks.
+    pub fn has_live_program(&self) -> bool {
+        self.servers() == Servers::Program && self.scenario().programs.are_needed()
+    }
+
+    /// Returns true if the run waits at its start for the user's program.
+    pub fn lacks_first_answers(&self) -> bool {
+        self.now() == Time::ZERO && self.waits_here()
+    }
+
     /// Returns true if the run, or a look at its future, waits for the user's program.
     pub fn needs_program(&self) -> bool {
         self.waits_here() || (self.can_ask_program() && self.program.gap.is_some())
-    }
-
-    /// Returns true if a move of the user goes on with the next answers.
-    pub fn has_unfinished_move(&self) -> bool {
-        self.is_seeking() || self.is_searching() || self.program.retry.is_some()
     }
 
     /// Returns the time up to which the program should play. It plays from the start for each request, so a far goal is
@@ -74,33 +85,45 @@ impl Playback {
         let goals = [self.seek_goal(), self.search_limit(), self.program.gap.map(|gap| gap.to)];
         let goal = goals.into_iter().flatten().fold(first_missing, Time::max);
 
-        goal.min(first_missing + first_missing).max(self.end()) + LOOKAHEAD
+        // The user has already been at the moment at which a run opens.
+        let limit = if self.is_starting() { goal } else { first_missing + first_missing };
+        goal.min(limit).max(self.end()) + LOOKAHEAD
     }
 
-    /// Replaces the scenario by the same one with more answers, and goes on with the move that has waited for them. The
-    /// moment, the end and the halts stay.
-    pub fn take_answers(&mut self, answered: Scenario) {
-        let first_missing = self.first_missing_answer();
-        let retry = self.program.retry.take();
-        let has_delayed_action = self.program.has_delayed_action;
-        let moment = Cursor::of(self.run());
-        let end = self.end();
-        let first_new_record = self.record_count();
+    /// Returns what [`Playback::resume_after_answers`] needs to know of the run without them.
+    pub(super) fn interrupted_wait(&self) -> InterruptedWait {
+        InterruptedWait {
+            first_missing: self.first_missing_answer(),
+            has_delayed_action: self.program.has_delayed_action,
+            first_new_record: self.record_count(),
+        }
+    }
 
-        let answered = supplied_texts::after_change(self.scenario(), answered.with_labels_of(self.scenario()));
-        self.timeline.begin_anew(answered);
-        self.jump_to_moment(moment);
-        self.program.is_exhausted = self.gap_until(first_missing, usize::MAX).is_some();
+    /// Forgets all that is known about missing answers, because the run or its answers have changed.
+    pub(super) fn forget_wait(&mut self) {
+        self.program = ProgramWait::default();
+    }
+
+    /// Lets the program play the run although its answers are known.
+    pub(super) fn ask_program_again(&mut self) {
+        self.program.gap.get_or_insert(Gap { from: self.now(), to: self.now() });
+    }
+
+    /// Goes on with the move that has waited for the answers, in a run that has been shown up to `end`.
+    pub(super) fn resume_after_answers(&mut self, wait: InterruptedWait, end: Time) {
+        self.program.is_exhausted = self.gap_until(wait.first_missing, usize::MAX).is_some();
         self.keep_end(end);
 
-        if self.is_searching() {
-            return self.resume_search();
+        match self.unfinished.take() {
+            Some(Move::Search(search)) => self.resume_search(search),
+            Some(Move::Seek(seek) | Move::Start(seek)) => self.unfinished = Some(Move::Seek(seek)),
+            Some(Move::Retry(retry)) => self.finish_waiting_event(&wait, Some(retry)),
+            None => self.finish_waiting_event(&wait, None),
         }
-        if self.is_seeking() {
-            return;
-        }
+    }
 
-        if has_delayed_action {
+    fn finish_waiting_event(&mut self, wait: &InterruptedWait, retry: Option<Retry>) {
+        if wait.has_delayed_action {
             self.timeline.finish_given(usize::MAX);
             self.sync_history();
         }
@@ -108,7 +131,7 @@ impl Playback {
         // The event that has waited is complete now, and can have ended with a halt.
         let had_halt = self.halt().is_some();
         if !had_halt {
-            self.halt_if_due(first_new_record);
+            self.halt_if_due(wait.first_new_record);
         }
         if let Some(retry) = retry
             && (had_halt || self.halt().is_none())
@@ -123,20 +146,6 @@ impl Playback {
         let Some(gap) = self.gap_until(time, budget) else { return false };
         self.program.gap = Some(gap);
         true
-    }
-
-    /// Forgets the move that waits for answers.
-    pub fn cancel_retry(&mut self) {
-        self.program.retry = None;
-    }
-
-    /// Returns another version of the run with the answers of the present one. Its own can come from a program that
-    /// the user has changed since. The program is asked for those that are missing.
-    pub(super) fn with_present_answers(&self, version: &Scenario) -> Scenario {
-        let present = &self.scenario().programs;
-        let is_of_program = self.has_live_program && version.programs == *present;
-        let programs = if is_of_program { present } else { &version.programs };
-        Scenario { programs: programs.clone(), ..version.clone() }
     }
 
     /// Returns true if the present event is unfinished, and the program will finish it.
@@ -157,7 +166,7 @@ impl Playback {
     pub(super) fn wait_for(&mut self, gap: Gap, retry: Retry) {
         self.stand_still();
         self.program.gap = Some(gap);
-        self.program.retry = Some(retry);
+        self.unfinished = Some(Move::Retry(retry));
     }
 
     /// Halts with the reason if a server needs an answer that no program will give.
@@ -168,14 +177,14 @@ impl Playback {
         let Some(question) = self.run().world().question() else { return };
 
         let reason = match self.run().failures().first() {
-            Some(failure) if self.has_live_program => ProgramHalt::Failed(Box::new(failure.clone())),
+            Some(failure) if self.has_live_program() => ProgramHalt::Failed(Box::new(failure.clone())),
             _ => ProgramHalt::Unanswered(question.clone()),
         };
         self.halt_with(Halt::Program(reason));
     }
 
     pub(super) fn can_ask_program(&self) -> bool {
-        self.has_live_program && !self.program.is_exhausted
+        self.has_live_program() && !self.program.is_exhausted
     }
 
     fn first_missing_answer(&self) -> Time {

@@ -6,6 +6,7 @@
 use raft_sim_scenario::{Action, Change, Network, Set};
 
 use super::Playback;
+use crate::state::open_run::Servers;
 
 /// The behaviour of play after the last step of the scenario.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,7 +28,8 @@ impl Playback {
     /// Returns true if nobody delivers messages any more, and the user can change that.
     pub fn is_stranded(&self) -> bool {
         // The network of an exercise or a recording is given, and a prediction still needs its result.
-        let may_change_network = self.scenario().goals.is_empty() && !self.is_recording && !self.halts.awaits_outcome();
+        let may_change_network =
+            self.scenario().goals.is_empty() && self.servers() != Servers::Recording && !self.halts.awaits_outcome();
         may_change_network && self.run().is_over() && self.world().settings().network() == Network::Manual
     }
 
@@ -68,6 +70,7 @@ mod tests {
 
     use super::super::Pace;
     use super::*;
+    use crate::state::playback::Edit;
 
     fn playback(lines: &str) -> Playback {
         let text = format!("raft 1\nservers 3\n{lines}\n");
@@ -101,7 +104,7 @@ mod tests {
         for has_text in [true, false] {
             assert_eq!((play(&mut playback), playback.halt().is_some()), (Some(Time::millis(7)), has_text));
         }
-        assert!(playback.let_flow());
+        playback.edit(Edit::LetFlow);
         assert_eq!(play(&mut playback), None);
         assert!(playback.world().leader().is_some());
     }

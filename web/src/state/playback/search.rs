@@ -5,6 +5,7 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::Cursor;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 
+use super::moves::Move;
 use super::{MAX_EVENTS_PER_FRAME, Playback};
 use crate::state::quiz::Halt;
 
@@ -53,19 +54,20 @@ impl Playback {
         self.halts.clear();
 
         let search = Search::new(&self.timeline, goal.clone(), within);
-        self.search = Some(OpenSearch { search, goal, in_vain, start: Cursor::of(self.run()), end: self.end(), halt });
+        let open = OpenSearch { search, goal, in_vain, start: Cursor::of(self.run()), end: self.end(), halt };
+        self.unfinished = Some(Move::Search(Box::new(open)));
     }
 
     /// Returns true while a search runs.
     pub fn is_searching(&self) -> bool {
-        self.search.is_some()
+        matches!(self.unfinished, Some(Move::Search(_)))
     }
 
     /// Continues the search. Returns its result when it has ended.
     pub fn continue_search(&mut self) -> Option<SearchEnd> {
-        let open = self.search.as_mut()?;
+        let Some(Move::Search(open)) = &mut self.unfinished else { return None };
         let is_forward = open.is_forward();
-        let progress = open.search.go_on(&mut self.timeline, MAX_EVENTS_PER_FRAME);
+        let progress = self.timeline.search(&mut open.search, MAX_EVENTS_PER_FRAME);
         self.sync_history();
 
         // Half an event proves nothing: a cluster looks quiet until the program has sent its replies.
@@ -80,7 +82,7 @@ impl Playback {
             Progress::Nowhere => SearchEnd::Nowhere,
         };
 
-        let open = self.search.take()?;
+        let Some(Move::Search(open)) = self.unfinished.take() else { return None };
         if result != SearchEnd::Found && open.in_vain == InVain::Return {
             self.timeline.shorten(open.end);
             self.jump_to_moment(open.start);
@@ -89,26 +91,23 @@ impl Playback {
         Some(result)
     }
 
-    /// Cancels the search, and leaves the run at the moment that the search has reached.
-    pub fn cancel_search(&mut self) {
-        self.search = None;
-    }
-
     /// Returns the time at which a search of the future gives up.
     pub(super) fn search_limit(&self) -> Option<Time> {
-        self.search.as_ref().filter(|open| open.is_forward()).map(|open| open.search.limit())
+        match &self.unfinished {
+            Some(Move::Search(open)) if open.is_forward() => Some(open.search.limit()),
+            _ => None,
+        }
     }
 
     /// Lets the search see the present event again, because the program has only now finished it.
-    pub(super) fn resume_search(&mut self) {
-        let Some(mut open) = self.search.take_if(|open| open.is_forward()) else { return };
-
-        let present = Cursor::of(self.run());
-        if present.event > open.start.event {
-            self.jump_to_moment(Cursor { event: present.event - 1, ..present });
+    pub(super) fn resume_search(&mut self, mut open: Box<OpenSearch>) {
+        if open.is_forward() {
+            let present = Cursor::of(self.run());
+            if present.event > open.start.event {
+                self.jump_to_moment(Cursor { event: present.event - 1, ..present });
+            }
+            open.search = Search::new(&self.timeline, open.goal.clone(), open.search.limit().since(self.now()));
         }
-
-        open.search = Search::new(&self.timeline, open.goal.clone(), open.search.limit().since(self.now()));
-        self.search = Some(open);
+        self.unfinished = Some(Move::Search(open));
     }
 }

@@ -16,7 +16,7 @@ use raft_sim_scenario::{Action, Answers};
 
 use super::reader::{CoverPhase, Reader};
 use super::reading::{MIN_READING_MICROS, NOTE_MICROS_PER_LETTER};
-use super::{Drive, EVENTS_PER_CLOCK_CHECK, Playback};
+use super::{Drive, EVENTS_PER_CLOCK_CHECK, Edit, Playback};
 use crate::state::quiz::Halt;
 
 /// The longest frame that counts, in microseconds. A slow device then still reaches each stop in time.
@@ -149,8 +149,8 @@ impl Playback {
     pub fn show_position(&mut self, position: &Walk) {
         self.stand_still();
         self.halts.clear();
-        self.seek = None;
-        position.show_in(&mut self.timeline);
+        self.unfinished = None;
+        self.timeline.show(position);
         self.sync_history();
 
         // The event can have earlier stops, whose halts come first.
@@ -238,10 +238,10 @@ impl Playback {
 
         self.stand_still();
         self.halts.clear();
-        walk.show_in(&mut self.timeline);
+        self.timeline.show(&walk);
         if self.timeline.open_step().is_some() {
             match open_step {
-                OpenStep::Cut => self.timeline.cut_script(),
+                OpenStep::Cut => _ = self.apply(Edit::CutOpenStep),
                 OpenStep::Finish => _ = self.timeline.step(),
             }
         }

@@ -4,18 +4,36 @@ mod calm;
 mod drawn;
 mod sandbox;
 mod sharing;
+pub(super) mod stand_in;
 mod stops;
 mod surfaces;
 mod user;
+mod whole_run;
 
-use super::*;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, format, parse};
 
+use super::*;
+
+/// Short forms of [`Playback::apply`], for the tests of all features.
 impl Playback {
-    /// Executes one action now, for the tests of all features.
-    pub(crate) fn act(&mut self, action: Action) -> Result<(), Text> {
-        self.act_all(vec![action])
+    #[track_caller]
+    pub(crate) fn edit(&mut self, edit: Edit) {
+        self.apply(edit).expect("a possible edit");
+    }
+
+    pub(crate) fn act(&mut self, action: Action) -> Result<Applied, Text> {
+        self.apply(Edit::Act(vec![action]))
+    }
+
+    pub(crate) fn switch_rules(&mut self, bugs: Vec<Bug>) {
+        self.edit(Edit::Rules { bugs, rules: self.scenario().rules.clone() });
+    }
+
+    pub(crate) fn edit_rules(&mut self, rules: Vec<EditedRule>) {
+        self.edit(Edit::Rules { bugs: self.scenario().bugs.clone(), rules });
     }
 }
 
@@ -54,7 +72,7 @@ fn each_run_has_its_own_version_at_all_its_moments() {
     versions.push(playback.version());
     playback.seek(Time::ZERO);
     assert_eq!(playback.version(), versions[2]);
-    assert!(playback.take_branch(0), "the action was in the past");
+    assert!(playback.apply(Edit::TakeBranch(0)).is_ok(), "the action was in the past");
     versions.push(playback.version());
     assert!(versions.is_sorted_by(|a, b| a < b), "{versions:?}");
 }

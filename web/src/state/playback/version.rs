@@ -1,9 +1,12 @@
 //! The version of a run, by which cached results notice that their scenario has changed.
 
+use std::cell::OnceCell;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use raft_sim_scenario::Scenario;
+
+use crate::state::supplied_texts::without_needless_list;
 
 /// All playbacks share the counter, so that a newly opened run never repeats a number.
 static NEXT_NUMBER: AtomicU64 = AtomicU64::new(1);
@@ -12,15 +15,22 @@ static NEXT_NUMBER: AtomicU64 = AtomicU64::new(1);
 pub(super) struct Version {
     number: u64,
     scenario: Arc<Scenario>,
+    shared: OnceCell<Arc<Scenario>>,
 }
 
 impl Version {
     pub fn new(scenario: &Arc<Scenario>) -> Version {
-        Version { number: NEXT_NUMBER.fetch_add(1, Ordering::Relaxed), scenario: scenario.clone() }
+        let number = NEXT_NUMBER.fetch_add(1, Ordering::Relaxed);
+        Version { number, scenario: scenario.clone(), shared: OnceCell::new() }
     }
 
     pub fn number(&self) -> u64 {
         self.number
+    }
+
+    /// Returns its scenario for a link. The URL needs it at every move, so it is computed only once.
+    pub fn shared(&self) -> Arc<Scenario> {
+        self.shared.get_or_init(|| without_needless_list(&self.scenario)).clone()
     }
 
     /// Takes a new number if the scenario has changed, and then returns the previous scenario.

@@ -6,11 +6,9 @@ use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::run::Run;
 use raft_sim_explain::storyboard::stops_in;
-use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::{Action, Scenario, Who, format, parse};
 
-use crate::state::playback::Playback;
-use crate::state::playback::undo::{Checkpoint, Travel, travel};
+use crate::state::playback::{Edit, Playback, Travel};
 use crate::state::scenarios::{self, BROKEN};
 
 fn read(text: &str) -> Scenario {
@@ -66,7 +64,7 @@ fn the_texts_of_each_broken_story_leave_with_its_bug_and_return_after_a_reload()
         if keeps_actions {
             let mut playback = reopened(&playback);
             playback.switch_rules(original.bugs.clone());
-            assert_eq!(**playback.scenario(), original, "{}", shipped.name);
+            assert_eq!(*playback.shared_scenario(), original, "{}", shipped.name);
         }
     }
 }
@@ -76,11 +74,15 @@ fn each_change_of_the_setup_hides_the_texts_of_the_library_until_undo() {
     let changes: [fn(&mut Playback); 6] = [
         |playback| playback.switch_rules(Vec::new()),
         |playback| playback.edit_rules(read("raft 1\nrule may-vote-for = false").rules),
-        |playback| playback.replace(Scenario { seed: 7, ..Scenario::clone(playback.scenario()) }),
-        |playback| playback.replace(read(&format(playback.scenario()).replace("servers 3", "servers 5"))),
-        |playback| playback.replace(read(&format(playback.scenario()).replace("5s..6s", "4s..6s"))),
+        |playback| playback.edit(Edit::Replace(Box::new(Scenario { seed: 7, ..Scenario::clone(playback.scenario()) }))),
         |playback| {
-            playback.set_title("Mine".into());
+            playback.edit(Edit::Replace(Box::new(read(&format(playback.scenario()).replace("servers 3", "servers 5")))))
+        },
+        |playback| {
+            playback.edit(Edit::Replace(Box::new(read(&format(playback.scenario()).replace("5s..6s", "4s..6s")))))
+        },
+        |playback| {
+            playback.edit(Edit::Title("Mine".into()));
             *playback = reopened(playback);
             playback.switch_rules(Vec::new());
         },
@@ -90,13 +92,11 @@ fn each_change_of_the_setup_hides_the_texts_of_the_library_until_undo() {
         let original = said(&mut playback);
         assert!(original.iter().any(|text| text.starts_with("S2 votes again")), "{original:?}");
 
-        let before = Checkpoint::of(&playback);
         change(&mut playback);
-        playback.undo.remember(before);
         assert_eq!(said(&mut playback), [""; 0]);
         assert_eq!(said(&mut reopened(&playback)), [""; 0]);
 
-        travel(&mut playback, Travel::Undo, None);
+        playback.edit(Edit::Travel(Travel::Undo));
         assert_eq!(said(&mut playback), original);
     }
 }
@@ -119,17 +119,24 @@ fn the_texts_of_a_search_leave_with_the_rule_that_it_blames() {
 #[test]
 fn the_texts_of_the_library_are_not_about_the_users_program() {
     let original = story("leader-crash");
-    let for_program = Scenario { programs: Answers::none(), ..original.clone() };
     let mut playback = Playback::new(original.clone());
-    playback.replace(for_program.clone());
-    assert!(stops_in(playback.scenario()).is_empty());
+    playback.edit(Edit::UseProgram);
+    assert!(playback.has_live_program() && stops_in(playback.scenario()).is_empty());
+    // Its link opens on the built-in Raft.
+    assert_eq!(*Playback::new(read(&format(&playback.shared_scenario()))).shared_scenario(), original);
 
-    // A program returns the text that it has played, which has no labels.
-    playback.take_answers(for_program);
-    assert!(stops_in(playback.scenario()).is_empty());
+    playback.edit(Edit::Travel(Travel::Undo));
+    assert_eq!(*playback.shared_scenario(), original);
+}
 
-    playback.replace(Scenario { programs: Answers::default(), ..Scenario::clone(playback.scenario()) });
-    assert_eq!(**playback.scenario(), original);
+#[test]
+fn each_story_of_the_library_opens_with_its_list_and_is_shared_without_it() {
+    for shipped in scenarios::SHIPPED.iter().chain(BROKEN) {
+        let original = read(shipped.text);
+        let playback = Playback::new(original.clone());
+        assert_eq!(playback.labels().supplied, original.fingerprints(0), "{}", shipped.name);
+        assert_eq!(*playback.shared_scenario(), original, "{}", shipped.name);
+    }
 }
 
 #[test]
@@ -154,7 +161,7 @@ fn a_stop_of_the_user_in_a_story_of_the_library_stays_and_hides_nothing() {
             playback.switch_rules(Vec::new());
         }
         playback.seek(Time::millis(5));
-        playback.add_stop("Mine.").expect("a short text");
+        playback.edit(Edit::AddStop("Mine.".into()));
         playback.switch_rules(Vec::new());
         assert_eq!(said(&mut playback), ["Mine."]);
 
@@ -177,7 +184,7 @@ fn an_action_hides_only_the_texts_about_the_future_that_it_replaces() {
     assert_eq!((playback.now(), playback.world().digest()), (Time::millis(120), replayed.world().digest()));
     assert_eq!(said(&mut playback), ["The leader is down."]);
 
-    assert!(playback.take_branch(0));
+    assert!(playback.apply(Edit::TakeBranch(0)).is_ok());
     assert_eq!(said(&mut playback).last().map(String::as_str), Some("It is back."));
     assert!(!playback.scenario().actions().any(Action::is_hidden));
 }

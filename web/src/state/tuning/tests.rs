@@ -7,7 +7,7 @@ use raft_sim_scenario::{Action, Set, parse};
 
 use super::scale::Thumb;
 use super::*;
-use crate::state::playback::Playback;
+use crate::state::playback::{Edit, Playback};
 use crate::text::setting_text;
 
 fn row(name: &str) -> &'static Setting {
@@ -113,7 +113,7 @@ fn the_first_load_brings_the_settings_that_the_run_does_not_set() {
     let mut playback = after_one_second("set snapshot-every 0\nat 5ms set ordered-links off");
     let mut sets = vec![Set { change: Change::Load(10), on: Scope::All }];
     sets.extend(load::companions(playback.run()));
-    playback.act_all(sets.into_iter().map(Action::Set).collect()).expect("a possible step");
+    playback.apply(Edit::Act(sets.into_iter().map(Action::Set).collect())).expect("a possible step");
     assert_eq!(playback.scenario().steps.len(), 2);
     let remark = load::remark(playback.run()).expect("a remark");
     assert_eq!(remark, "Also switched on for the load: group commit, log repair by term and a snapshot margin.");
@@ -128,7 +128,7 @@ fn the_first_load_of_a_preset_brings_what_its_system_has_and_says_what_differs()
     let mut playback = after_one_second("preset hashicorp-raft-1.7\nset backtrack entry");
     let mut sets = vec![Set { change: Change::Load(10), on: Scope::All }];
     sets.extend(load::companions(playback.run()));
-    playback.act_all(sets.into_iter().map(Action::Set).collect()).expect("a possible step");
+    playback.apply(Edit::Act(sets.into_iter().map(Action::Set).collect())).expect("a possible step");
     assert_eq!(
         load::remark(playback.run()).expect("a remark"),
         "Also switched on for the load: group commit, unlimited bytes in flight and unlimited bytes per message. \

@@ -1,11 +1,12 @@
 //! Properties of the switch and of the moves, on random runs and on all shipped ones.
 
-use raft_core::ServerId;
+use raft_core::{ServerId, Time};
 use raft_sim_explore::Chance;
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::{Who, format, parse};
+use raft_sim_scenario::{Action, Who, format, parse};
 
 use super::*;
+use crate::state::playback::{BranchEdit, Edit};
 
 fn step_of(words: &str) -> Action {
     let text = format!("raft 1\nat 0ms {words}");
@@ -40,7 +41,7 @@ fn a_switch_there_and_back_without_a_move_changes_nothing() {
         switched.play();
         assert!(!switched.tick(50_000, || true), "the clock stands still");
         switched.drive = Drive::FREE;
-        assert!(!switched.let_flow());
+        assert!(!switched.can_flow());
         for playback in [&mut switched, &mut untouched] {
             playback.seek(Time::seconds(2));
         }
@@ -61,10 +62,10 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
         playback.drive = Drive::ByHand;
         for _ in 0..12 {
             let world = playback.world();
-            let before = (Scenario::clone(playback.scenario()), playback.cursor(), world.digest());
+            let before = (playback.scenario().clone(), playback.cursor(), world.digest());
             let flight = world.flights().get(chance.below(4) as usize).and_then(|flight| world.select(flight.id));
             let done = match (chance.below(8), flight) {
-                (0, _) => playback.keep_stop("Look."),
+                (0, _) => playback.apply(Edit::CaptionHere("Look.".into())),
                 (1, _) => playback.act(step_of(chance.pick::<&str>(&["settle", "deliver all", "drop all"]))),
                 (2..6, Some(select)) => playback.act(Action::Deliver(select)),
                 _ => playback.act(step_of(&any_fault(chance))),
@@ -77,7 +78,7 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
         assert_eq!(replayed.world().digest(), playback.world().digest(), "{}", format(playback.scenario()));
         moves += earlier.len();
         for (scenario, cursor, digest) in earlier.into_iter().rev() {
-            playback.show_cursor(&scenario, cursor);
+            playback.edit(Edit::Story(scenario, cursor));
             assert_eq!((playback.cursor(), playback.world().digest()), (cursor, digest), "seed {seed}");
         }
     }
@@ -87,11 +88,9 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
 #[test]
 fn a_move_at_the_second_of_four_stops_lands_there() {
     let story = "raft 1\nservers 3\nset network manual\nat 0ms stop A\nat 0ms timeout S1\nat 0ms stop B\n";
-    let mut playback = Playback { drive: Drive::ByHand, ..Playback::default() };
-    playback.show_steps(
-        parse(&format!("{story}at 0ms settle\nat 0ms stop C\nat 0ms stop D")).expect("a story").scenario,
-        3,
-    );
+    let whole = parse(&format!("{story}at 0ms settle\nat 0ms stop C\nat 0ms stop D")).expect("a story").scenario;
+    let mut playback = Playback { drive: Drive::ByHand, ..Playback::new(whole) };
+    playback.show_steps(3);
     playback.act(step_of("crash S2")).expect("S2 is up");
     assert_eq!(**playback.scenario(), parse(&format!("{story}at 0ms crash S2")).expect("a story").scenario);
 }
@@ -101,13 +100,13 @@ fn taking_a_move_back_restores_the_end_and_the_name_of_the_run() {
     let mut playback = Playback::new(parse("raft 1\nat 2s crash S1").expect("a scenario").scenario);
     playback.seek(Time::seconds(3));
     playback.seek(Time::seconds(1));
-    playback.rename(None, "mine");
+    playback.edit(Edit::Branch(BranchEdit::Rename(None, "mine".into())));
     playback.drive = Drive::ByHand;
     let scenario = playback.scenario().clone();
     let cursor = playback.cursor();
 
     playback.act(step_of("crash S2")).expect("S2 is up");
-    playback.show_cursor(&scenario, cursor);
+    playback.edit(Edit::Story(scenario, cursor));
     assert_eq!((playback.end(), playback.name(), playback.branches().len()), (Time::seconds(3), "mine", 0));
 }
 
@@ -119,7 +118,7 @@ fn in_an_exercise_only_the_given_steps_come_before_an_action_or_a_caption() {
 
     playback.act(step_of("crash S2")).expect("S2 is up");
     playback.step(-2);
-    playback.add_stop("Look.").expect("there is room");
+    playback.edit(Edit::AddStop("Look.".into()));
     assert_eq!(down(&playback), 1);
 
     playback.step(-2);
@@ -137,14 +136,14 @@ fn check_goes_on(mut playback: Playback, place: &str) {
         playback.act(Action::Heartbeat(Who::Server(id))).or_else(|_| playback.act(Action::Timeout(Who::Server(id))));
     moved.unwrap_or_else(|why| panic!("{place}: {why}"));
     playback.drive = Drive::FREE;
-    playback.let_flow();
+    playback.edit(Edit::LetFlow);
     let world = playback.world();
     let now = playback.now();
     assert!(!playback.run().is_halted() && playback.run().steps_done() == playback.scenario().steps.len(), "{place}");
     assert!(world.ids().all(|id| world.stretched_timers(id).is_empty()), "{place}");
     let longest = world.ids().map(|id| world.settings().election_timeout(id).end).max().unwrap_or_default();
     assert!(
-        longest <= Time::seconds(5) || playback.scenario().preset.is_some() || playback.is_solution(),
+        longest <= Time::seconds(5) || playback.scenario().preset.is_some() || !playback.scenario().goals.is_empty(),
         "{place}: {longest}"
     );
     playback.seek(now + longest);
@@ -162,8 +161,8 @@ fn at_each_stop_of_each_shipped_run_a_move_and_a_return_to_auto_lets_everything_
     for text in scenarios.chain(lessons) {
         let document = Document::parse(&text).expect("a shipped text");
         for scenario in document.runs().iter().map(|run| &run.scenario).filter(|it| !it.programs.are_needed()) {
-            let mut whole = Playback::default();
-            whole.show_steps(scenario.clone(), scenario.steps.len());
+            let mut whole = Playback::new(scenario.clone());
+            whole.show_steps(scenario.steps.len());
             let mut moments: Vec<(Time, u64)> =
                 whole.records().iter().filter(|it| it.what.is_text()).map(|it| (it.at, it.event)).collect();
             moments.dedup();

@@ -1,107 +1,15 @@
 //! Each move must end where it ends in a run whose answers are all known in advance.
 
-use std::collections::BTreeMap;
-
 use raft_core::{RoleName, ServerId, Term};
 use raft_sim_engine::timeline::go_to::{Goal, Stop};
-use raft_sim_scenario::{Action, Who, parse, parse_condition};
+use raft_sim_scenario::{Action, Scenario, Who, parse, parse_condition};
 use raft_sim_suite::run::{Until, play_on};
 use raft_sim_suite::{Answer, Effect, Input, InputContext, Programs, Reply, Report};
 
 use super::*;
-use crate::program::{Setting, for_program};
-use crate::state::playback::undo::{self, Checkpoint, Travel};
-use crate::state::playback::{InVain, SearchEnd};
-
-/// A user's program that has only Raft's election. Its messages are texts such as `ask 3`.
-#[derive(Default)]
-struct Election(BTreeMap<ServerId, Voter>);
-
-#[derive(Default)]
-struct Voter {
-    peers: Vec<ServerId>,
-    term: u64,
-    has_voted: bool,
-    /// The votes for this server in its term.
-    votes: usize,
-}
-
-impl Voter {
-    fn leads(&self) -> bool {
-        2 * self.votes > self.peers.len() + 1
-    }
-
-    fn send(&self, to: ServerId, kind: &str) -> Effect {
-        Effect::Send { to, kind: None, body: format!("{kind} {}", self.term).into() }
-    }
-
-    /// Sends a message to all peers, and restarts the timer.
-    fn broadcast(&self, kind: &str) -> Vec<Effect> {
-        self.peers.iter().map(|peer| self.send(*peer, kind)).chain([self.timer()]).collect()
-    }
-
-    fn timer(&self) -> Effect {
-        let millis = if self.leads() { 90..100 } else { 150..300 };
-        Effect::SetTimer { timer: "timer".into(), after: Time::millis(millis.start)..Time::millis(millis.end) }
-    }
-
-    fn receive(&mut self, from: ServerId, body: &str) -> Vec<Effect> {
-        let (kind, term) = body.split_once(' ').expect("a kind and a term");
-        let term: u64 = term.parse().expect("a term");
-        if term > self.term {
-            self.term = term;
-            self.has_voted = false;
-            self.votes = 0;
-        }
-
-        match kind {
-            _ if term < self.term => Vec::new(),
-            "ask" if !self.has_voted => {
-                self.has_voted = true;
-                vec![self.send(from, "yes"), self.timer()]
-            }
-            "yes" => {
-                self.votes += 1;
-                if self.leads() { self.broadcast("beat") } else { Vec::new() }
-            }
-            "beat" => vec![self.timer()],
-            _ => Vec::new(),
-        }
-    }
-}
-
-impl Programs for Election {
-    fn step(&mut self, server: ServerId, input: &Input, _: InputContext) -> Reply {
-        let voter = self.0.entry(server).or_default();
-        let effects = match input {
-            Input::Start(start) => {
-                voter.peers = start.voters.iter().copied().filter(|id| *id != server).collect();
-                vec![voter.timer()]
-            }
-            Input::Timer(_) if voter.leads() => voter.broadcast("beat"),
-            Input::Timer(_) => {
-                voter.term += 1;
-                voter.has_voted = true;
-                voter.votes = 1;
-                voter.broadcast("ask")
-            }
-            Input::Message { from, body } => voter.receive(*from, body),
-            _ => Vec::new(),
-        };
-
-        let role = match voter.votes {
-            0 => RoleName::Follower,
-            _ if voter.leads() => RoleName::Leader,
-            _ => RoleName::Candidate,
-        };
-        let report = Report { role: Some(role), term: Some(Term(voter.term)), ..Report::default() };
-        Ok(Answer { effects, report, ..Answer::default() })
-    }
-
-    fn stop(&mut self, server: ServerId) {
-        self.0.remove(&server);
-    }
-}
+use crate::state::open_run::OpenRun;
+use crate::state::playback::tests::stand_in::{answered, settle};
+use crate::state::playback::{BranchEdit, Edit, InVain, SearchEnd, Travel};
 
 const OWN_STORY: &str = "raft 1\ntitle Mine\nservers 3\nwhen leader\nnote We have a leader.\n";
 
@@ -110,33 +18,21 @@ fn scenario(text: &str) -> Scenario {
 }
 
 fn library_story() -> Scenario {
-    let story = scenario(raft_library::scenarios::find("first-election").expect("a story").text);
-    for_program(&story, Setting { is_played: true, is_recording: false, is_explained: false, is_shipped: true })
+    scenario(raft_library::scenarios::find("first-election").expect("a story").text)
 }
 
-fn answered(scenario: &Scenario, until: Time) -> Scenario {
-    play_on(scenario, &mut Until(until), &mut Election::default()).scenario
+/// Opens a run on the user's program, which has given some answers.
+fn with_answers(story: &Scenario, answered: Scenario) -> Playback {
+    let mut playback = Playback::open(OpenRun::new(story.clone()).on(Servers::Program));
+    playback.edit(Edit::NewProgram(answered.programs));
+    playback
 }
 
 /// Opens a run as the page does, with the first answers of a live program.
 fn live(story: &Scenario) -> Playback {
-    let mut playback = Playback::new(answered(story, LOOKAHEAD));
-    playback.has_live_program = true;
+    let mut playback = Playback::open(OpenRun::new(story.clone()).on(Servers::Program));
+    settle(&mut playback);
     playback
-}
-
-/// Does the work of the page's frames until nothing waits. Returns the result of a search.
-fn settle(playback: &mut Playback) -> Option<SearchEnd> {
-    for _ in 0..100 {
-        playback.continue_seek();
-        let result = playback.continue_search();
-        if playback.needs_program() {
-            playback.take_answers(answered(playback.scenario(), playback.time_to_ask_for()));
-        } else if !playback.has_unfinished_move() {
-            return result;
-        }
-    }
-    panic!("the move never ends");
 }
 
 fn seek(playback: &mut Playback, millis: u64) {
@@ -212,19 +108,19 @@ impl Programs for Idle {
 
 #[test]
 fn a_branch_and_undo_show_the_present_program() {
-    let ways_back: [Move; 2] =
-        [|playback| assert!(playback.take_branch(0)), |playback| undo::travel(playback, Travel::Undo, None)];
+    let ways_back: [Move; 2] = [
+        |playback| assert!(playback.apply(Edit::TakeBranch(0)).is_ok()),
+        |playback| playback.edit(Edit::Travel(Travel::Undo)),
+    ];
     let story = scenario("raft 1\nservers 3\n");
 
     for go_back in ways_back {
-        let mut playback = Playback::new(play_on(&story, &mut Until(LOOKAHEAD), &mut Idle).scenario);
-        playback.has_live_program = true;
+        let mut playback = with_answers(&story, play_on(&story, &mut Until(LOOKAHEAD), &mut Idle).scenario);
         playback.seek(Time::millis(100));
-        playback.copy_to_branch();
-        let before = Checkpoint::of(&playback);
-        playback.undo.remember(before);
+        playback.edit(Edit::Branch(BranchEdit::Copy));
 
-        playback.replace(answered(&Scenario { seed: story.seed + 1, ..story.clone() }, LOOKAHEAD));
+        playback.edit(Edit::Replace(Box::new(Scenario { seed: story.seed + 1, ..story.clone() })));
+        playback.edit(Edit::NewProgram(answered(playback.scenario(), LOOKAHEAD).programs));
         go_back(&mut playback);
         seek(&mut playback, 1_000);
 
@@ -254,7 +150,7 @@ fn an_action_during_the_wait_happens_with_the_answers() {
     playback.act(Action::Crash(Who::Server(leader))).expect("it runs");
     playback.step(100);
     assert!(playback.needs_program());
-    playback.cancel_retry();
+    playback.cancel_move();
     playback.act(Action::Crash(Who::Server(follower))).expect("it runs");
     assert!(playback.act(Action::Restart(Who::Server(leader))).is_err(), "it would replace the second crash");
 
@@ -294,7 +190,7 @@ fn a_move_ends_with_the_reason_where_no_answer_can_come() {
             Some(Halt::Program(reason)) => matches!(reason, ProgramHalt::Failed(_)),
             other => panic!("{other:?}"),
         };
-        assert_eq!(is_failure, playback.has_live_program);
+        assert_eq!(is_failure, playback.has_live_program());
         assert!(playback.end() < Time::seconds(6), "{}", playback.end());
     }
 }
@@ -303,9 +199,7 @@ fn a_move_ends_with_the_reason_where_no_answer_can_come() {
 fn a_prediction_waits_for_the_program_and_keeps_its_question() {
     let story = scenario("raft 1\nservers 3\nat 10ms ask \"Will there be a leader?\" = leader\nat 3s stop Done.\n");
     // The program has answered only up to the question.
-    let programs = answered(&scenario("raft 1\nservers 3\n"), Time::millis(20)).programs;
-    let mut playback = Playback::new(Scenario { programs, ..story });
-    playback.has_live_program = true;
+    let mut playback = with_answers(&story, answered(&scenario("raft 1\nservers 3\n"), Time::millis(20)));
     playback.step(100);
 
     playback.answer(0);
@@ -322,12 +216,10 @@ fn the_timeline_is_whole_again_after_undo() {
     let mut playback = live(&scenario(OWN_STORY));
     seek(&mut playback, 12_000);
     seek(&mut playback, 2_000);
-    let before = Checkpoint::of(&playback);
     playback.act(Action::Crash(Who::Leader)).expect("a server leads");
-    playback.undo.remember(before);
     seek(&mut playback, 3_000);
 
-    undo::travel(&mut playback, Travel::Undo, None);
+    playback.edit(Edit::Travel(Travel::Undo));
     settle(&mut playback);
     assert_eq!((playback.now(), playback.end()), (Time::seconds(2), Time::seconds(12)));
     assert!(playback.timeline().glance(Time::seconds(11), usize::MAX).is_some(), "the preview of a later time");
@@ -345,4 +237,61 @@ fn an_export_gets_the_answers_up_to_its_end() {
     }
     assert_eq!(playback.cursor(), moment);
     assert!(playback.timeline().glance(Time::seconds(30), usize::MAX).is_some());
+}
+
+#[test]
+fn a_pause_before_the_first_answers_keeps_the_moment_at_which_a_run_opens() {
+    let mut playback = Playback::open(OpenRun::new(scenario(OWN_STORY)).on(Servers::Program));
+    playback.seek(Time::seconds(12));
+    playback.cancel_move();
+    assert_eq!((playback.goal_or_now(), playback.time_to_ask_for()), (Time::seconds(12), Time::seconds(17)));
+
+    settle(&mut playback);
+    assert_eq!(playback.now(), Time::seconds(12));
+}
+
+#[test]
+fn the_built_in_raft_stands_in_only_while_a_rule_is_off() {
+    let mut playback = live(&scenario(OWN_STORY));
+    seek(&mut playback, 2_000);
+    let digest = playback.world().digest();
+
+    playback.switch_rules(Vec::from_iter(raft_sim_engine::world::broken_rules::Bug::find("double-vote")));
+    let mut built_in = Playback::new(scenario(&OWN_STORY.replace("servers 3", "servers 3\nbug double-vote")));
+    seek(&mut built_in, 2_000);
+    assert_eq!((playback.has_live_program(), playback.world().digest()), (false, built_in.world().digest()));
+
+    playback.switch_rules(Vec::new());
+    settle(&mut playback);
+    assert_eq!((playback.has_live_program(), playback.world().digest()), (true, digest));
+}
+
+#[test]
+fn an_edited_recording_plays_on_the_built_in_raft_until_undo() {
+    let mut playback = Playback::new(answered(&scenario(OWN_STORY), LOOKAHEAD));
+    seek(&mut playback, 2_000);
+    let digest = playback.world().digest();
+
+    playback.edit(Edit::Title("Other words".into()));
+    assert_eq!(playback.world().digest(), digest);
+    playback.edit(Edit::Type(Box::new(Scenario { seed: 9, ..scenario(OWN_STORY) })));
+    assert!(!playback.scenario().programs.are_needed() && playback.now() == Time::seconds(2));
+
+    playback.edit(Edit::Travel(Travel::Undo));
+    assert_eq!((playback.servers(), playback.world().digest()), (Servers::Recording, digest));
+}
+
+#[test]
+fn a_typed_expectation_that_fails_ends_the_run_as_it_does_after_a_reload() {
+    let failing = scenario(&format!("{OWN_STORY}at 1s expect no leader\n"));
+    let mut reloaded = live(&failing);
+    seek(&mut reloaded, 3_000);
+
+    let mut edited = live(&scenario(OWN_STORY));
+    seek(&mut edited, 3_000);
+    edited.edit(Edit::Type(Box::new(failing)));
+    settle(&mut edited);
+
+    assert!(matches!(edited.halt(), Some(Halt::Program(ProgramHalt::Failed(_)))), "{:?}", edited.halt());
+    assert_eq!(edited.cursor(), reloaded.cursor());
 }

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use super::*;
 use crate::state::activity::END;
 use crate::state::paused_message;
+use crate::state::playback::Edit;
 use crate::state::playback::changes::state_digest;
 use crate::state::playback::reader::Bookmark;
 use crate::state::reveal::Checks;
@@ -128,13 +129,13 @@ fn at_a_stop_inside_a_step_only_a_possible_action_replaces_the_rest() {
     };
 
     let mut playback = at_stop();
-    assert!(playback.act_all(action("deliver S1->S2 #99").actions).is_err());
+    assert!(playback.apply(Edit::Act(action("deliver S1->S2 #99").actions)).is_err());
     assert_eq!((are_up(&playback), playback.stop_inside_step().map(|(number, _)| number)), ([true, true], Some(1)));
     playback.next_change();
     assert_eq!((are_up(&playback), playback.now()), ([false, true], Time::seconds(1)));
 
     let mut playback = at_stop();
-    playback.act_all(action("crash S2").actions).expect("a possible action");
+    playback.apply(Edit::Act(action("crash S2").actions)).expect("a possible action");
     assert_eq!(are_up(&playback), [true, false]);
 }
 
@@ -351,7 +352,7 @@ fn a_question_is_still_answered_after_a_step_back() {
 fn a_written_answer_stays_in_the_story() {
     let mut playback = told("raft 1\nat 5ms ask text \"Why?\"\nat 9ms note So.\n");
     playback.turn(StoryCommand::To(1));
-    playback.write_answer("Terms.");
+    playback.edit(Edit::Answer { text: "Terms.".into(), is_final: true });
     playback.turn(StoryCommand::To(2));
     playback.turn(StoryCommand::Back);
     assert!(matches!(playback.halt(), Some(Halt::Asked(asked)) if asked.written() == Some("Terms.")));

@@ -17,7 +17,7 @@ use raft_sim_scenario::{Scenario, format, parse};
 use crate::drawing::history::last_line;
 use crate::highlights::safety;
 use crate::inspector::heading::of_entry;
-use crate::state::playback::{Drive, Playback, Reader};
+use crate::state::playback::{Drive, Edit, Playback, Reader};
 
 const SIZE: (f64, f64) = (1_100.0, 500.0);
 
@@ -45,7 +45,8 @@ fn drawn(start: &str, moves: &[&str]) -> Arc<Scenario> {
 
 fn whiteboard_after(story: &Scenario, steps: usize) -> Playback {
     let mut author = Playback { drive: Drive::ByHand, ..Playback::default() };
-    author.show_steps(story.clone(), steps);
+    author.edit(Edit::Story(story.clone().into(), author.cursor()));
+    author.show_steps(steps);
     author
 }
 
@@ -71,14 +72,14 @@ fn any_work(author: &mut Playback, chance: &mut Chance) {
     let words: String = match chance.below(12) {
         0..4 => {
             let caption = *chance.pick(&["Look.", "See nextIndex.", "See commitIndex."]);
-            return author.keep_stop(caption).expect("a short caption");
+            return author.edit(Edit::CaptionHere(caption.into()));
         }
         4..7 => "deliver all".into(),
         7 => (*chance.pick(&["settle", "drop all"])).into(),
         _ => format!("{} S{server}", chance.pick(&["timeout", "heartbeat", "write x=1 to", "crash", "restart"])),
     };
     let mut scenario = parse(&format!("raft 1\nat 0ms {words}")).expect("a move").scenario;
-    _ = author.act_all(scenario.steps.remove(0).actions);
+    _ = author.apply(Edit::Act(scenario.steps.remove(0).actions));
 }
 
 /// Compares the pictures of a stop, apart from the messages and their checks, for which the whiteboard has cards.

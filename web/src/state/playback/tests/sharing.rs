@@ -16,7 +16,7 @@ use super::user::{Shown, User, settle};
 use crate::saved::{SavedBranch, SavedRun, SavedRunList};
 use crate::state::activity::Layout;
 use crate::state::diagram_link::{named_in_link, opened_by_link};
-use crate::state::playback::Playback;
+use crate::state::playback::{Edit, Playback};
 use crate::state::workspace::DiagramKind;
 
 /// Settings under which many events have the same time, or none.
@@ -107,7 +107,7 @@ fn check_saved_work(user: &User) {
 
     let editor = Editor::reopen(&list.runs[1].story().expect("a story"), String::from).expect("a readable story");
     let mut opened = Playback::new(editor.story().clone());
-    opened.show_version(Scenario::clone(editor.story()), editor.cursor());
+    opened.edit(Edit::Story(Scenario::clone(editor.story()).into(), editor.cursor()));
     settle(&mut opened);
     check_opened(user, &opened, "the saved story");
 }

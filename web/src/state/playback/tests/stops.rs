@@ -16,7 +16,7 @@ use raft_sim_scenario::{Action, Scenario, format, parse};
 use super::user::settle;
 use crate::share::inline_embed::{InlineChoice, InlineEmbed};
 use crate::state::activity::Layout;
-use crate::state::playback::Playback;
+use crate::state::playback::{Edit, Playback, TypedCaptions};
 
 const MOVES: &[&str] = &["timeout S1", "timeout S2", "heal", "isolate S3"];
 
@@ -57,14 +57,14 @@ impl Author {
     fn show(&mut self) {
         settle(&mut self.playback);
         if self.playback.scenario() != self.editor.story() {
-            self.playback.show_cursor(self.editor.story(), self.editor.cursor());
+            self.playback.edit(Edit::Story(self.editor.story().clone(), self.editor.cursor()));
             settle(&mut self.playback);
         }
         self.editor.look_at(self.playback.cursor());
     }
 
     fn go_to_step(&mut self, steps: usize) {
-        self.playback.show_steps(Scenario::clone(self.playback.scenario()), steps);
+        self.playback.show_steps(steps);
         self.show();
     }
 
@@ -76,7 +76,7 @@ impl Author {
 
         let words = self.chance.pick::<&str>(MOVES);
         let actions = parse(&format!("raft 1\nat 0ms {words}")).expect("a move").scenario.steps.remove(0).actions;
-        if self.playback.act_all(actions).is_ok() {
+        if self.playback.apply(Edit::Act(actions)).is_ok() {
             self.editor.record_run(self.playback.scenario(), self.playback.cursor(), None);
         }
     }
@@ -84,7 +84,7 @@ impl Author {
     fn keep_stop(&mut self) {
         let words = self.new_words();
         self.captions.insert(self.captions_passed(), words.clone());
-        self.playback.add_stop(&words).expect("a short caption");
+        self.playback.edit(Edit::AddStop(words.clone()));
         self.editor.keep_stop(Scenario::clone(self.playback.scenario()), self.playback.cursor(), None);
     }
 
@@ -100,7 +100,7 @@ impl Author {
         if self.playback.is_by_hand() {
             self.editor.remove_stop(line.step);
         } else {
-            self.playback.edit_caption(line, "").expect("an empty caption");
+            self.playback.apply(Edit::Caption(line, "".into())).expect("an empty caption");
             settle(&mut self.playback);
             self.editor.record_run(self.playback.scenario(), self.playback.cursor(), Some(line.step));
         }
@@ -137,7 +137,7 @@ impl Author {
             self.go_to_step(line.step + 1);
         }
 
-        self.playback.keep_typed_captions(&self.editor).expect("short captions");
+        self.playback.apply(Edit::TypedCaptions(TypedCaptions::of(&self.editor))).expect("short captions");
         self.editor.keep_typed_captions(self.playback.scenario(), self.playback.cursor());
         self.show();
         assert!(!self.editor.drawing().has_typed_captions());

@@ -15,9 +15,9 @@ use raft_sim_picture::{Arrangement, Picture, picture};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::parse;
 
-use crate::share::embed_form::EmbedForm;
+use crate::share::linked_moment::LinkedMoment;
 use crate::share::preview::Preview;
-use crate::state::playback::{Playback, Printout, Reader};
+use crate::state::playback::{Edit, Playback, Printout, Reader};
 
 /// A size at which few columns fold, so that each surface can show the whole subject.
 const SIZE: (f64, f64) = (1_400.0, 600.0);
@@ -126,16 +126,15 @@ fn each_key_stop_has_the_same_subject_on_each_surface() {
 fn a_story_of_the_sandbox_previews_its_first_stop_and_prints_all() {
     let mut author = Playback::new(parsed("raft 1\nservers 3\nat 0ms timeout S1\n"));
     author.seek(Time::millis(5));
-    author.add_stop("S1 asks.").expect("a short text");
+    author.edit(Edit::AddStop("S1 asks.".into()));
     author.open_card(author.world().flights()[0].id);
     author.find_leg();
     author.follow(false);
-    author.add_stop("S2 votes.").expect("a short text");
+    author.edit(Edit::AddStop("S2 votes.".into()));
     let story = author.scenario().clone();
     let in_embed = |position| draw(&reader_at(&story, position), Surface::Embed, Arrangement::Rows);
 
-    let form = EmbedForm { is_story: true, ..EmbedForm::default() };
-    let preview = preview(&story, form.preview_until(author.now(), Until::End, &story), Arrangement::Rows);
+    let preview = preview(&story, LinkedMoment::Beginning.until(&story), Arrangement::Rows);
     assert_eq!(preview.world().now(), Time::millis(5));
     assert_eq!(loud_things(&preview.picture(SIZE.0, String::from)), loud_things(&in_embed(0)));
 
@@ -162,7 +161,7 @@ fn only_a_story_of_the_library_loses_its_logs_because_of_its_captions() {
 fn a_reply_that_a_new_wall_has_stopped_ends_at_that_wall_for_the_reader_too() {
     let mut author = Playback::new(parsed("raft 1\nseed 3\nat 270ms partition S1 S3 | S2 S4 S5\n"));
     author.seek(Time::millis(270));
-    author.add_stop("A wall.").expect("a short text");
+    author.edit(Edit::AddStop("A wall.".into()));
     let reader = reader_at(author.scenario(), 1);
     let moment = author.moment();
     assert!(moment.messages.iter().any(|message| message.is_routine && message.cut_at.is_some()));

@@ -8,8 +8,8 @@ use raft_sim_engine::world::rng::Chance;
 use raft_sim_scenario::{Action, Scenario, parse};
 
 use crate::state::activity::Layout;
-use crate::state::playback::undo::{Checkpoint, Travel, travel};
-use crate::state::playback::{MAX_EVENTS_PER_SEEK, Pace, Playback, Seek};
+use crate::state::playback::moves::Move;
+use crate::state::playback::{Edit, MAX_EVENTS_PER_SEEK, Pace, Playback, Seek, Travel};
 
 const FAULTS: &[&str] = &["crash", "crash", "restart", "restart", "pause", "resume", "isolate", "timeout"];
 const OTHER_ACTIONS: &[&str] = &["write x=1", "write y=2", "read x", "heal", "crash leader", "set loss 10%"];
@@ -122,7 +122,7 @@ impl User {
         self.playback.seek(Time(self.chance.below(goal.0 + 1)));
         settle(&mut self.playback);
         // A short run would arrive at once.
-        self.playback.swap_seek(Some(Seek::Time(goal)));
+        self.playback.unfinished = Some(Move::Seek(Seek::Time(goal)));
 
         self.playback.pause();
         let link = self.playback.route_to_moment().to_string();
@@ -195,7 +195,7 @@ impl User {
         let mut expected = shown.clone();
         let is_possible = expected.act(&action, &mut Trace::silent()).is_ok();
 
-        if !self.change(|playback| playback.act_all(vec![action]).is_ok()) {
+        if !self.change(|playback| playback.apply(Edit::Act(vec![action])).is_ok()) {
             let after = (Shown::of(self.playback.world()), self.playback.scenario(), self.playback.branches().len());
             assert_eq!(after, (Shown::of(&shown), &scenario, branches), "a refusal has moved\n{}", self.report());
             assert!(!is_possible || has_due_events(&shown), "a possible action was refused\n{}", self.report());
@@ -226,28 +226,24 @@ impl User {
     fn let_time_pass(&mut self) {
         self.note("let time pass");
         let until = self.playback.now() + Time::millis(1 + self.chance.below(200));
-        self.change(|playback| playback.wait_until(until).is_ok());
+        self.change(|playback| playback.apply(Edit::Wait(until)).is_ok());
     }
 
     pub fn switch_mode(&mut self) {
         self.note("switch the mode");
         if self.playback.is_by_hand() {
             self.playback.adapt_to(Layout::Tools, true);
-            self.change(Playback::let_flow);
+            self.change(|playback| playback.apply(Edit::LetFlow).is_ok());
         } else {
             self.playback.adapt_to(Layout::Whiteboard, true);
         }
     }
 
-    /// Makes a change that can be undone, and checks that it loses no step.
+    /// Makes a change, and checks that it loses no step.
     fn change(&mut self, change: impl FnOnce(&mut Playback) -> bool) -> bool {
-        let before = Checkpoint::of(&self.playback);
         let scenario = self.playback.scenario().clone();
         let is_changed = change(&mut self.playback);
         settle(&mut self.playback);
-        if before.is_outdated(&self.playback) && !self.playback.is_by_hand() {
-            self.playback.undo.remember(before);
-        }
 
         let keeps_steps = moves_of(self.playback.scenario()).starts_with(&moves_of(&scenario));
         let is_branch = self.playback.branches().iter().any(|branch| branch.scenario == scenario);
@@ -282,9 +278,9 @@ impl User {
         let caption = format!("Caption {}.", self.log.len());
         if self.playback.run().is_halted() {
             // The script has ended at its failed step, so the stop takes the place of that step.
-            self.change(|playback| playback.add_stop(&caption).is_ok());
+            self.change(|playback| playback.apply(Edit::AddStop(caption.clone())).is_ok());
         } else {
-            self.change_text(|playback| playback.add_stop(&caption).expect("there is room"));
+            self.change_text(|playback| playback.edit(Edit::AddStop(caption.clone())));
         }
     }
 
@@ -297,13 +293,13 @@ impl User {
         let (line, old) = self.chance.pick(&captions).clone();
         let typed = *self.chance.pick(&["", "Corrected."]);
         self.note(&format!("replace “{old}” by “{typed}”"));
-        self.change_text(|playback| playback.edit_caption(line, typed).expect("a short text"));
+        self.change_text(|playback| playback.edit(Edit::Caption(line, typed.into())));
     }
 
     fn set_title(&mut self) {
         self.note("set the title");
         let title = format!("Title {}", self.log.len());
-        self.change_text(|playback| playback.set_title(title));
+        self.change_text(|playback| playback.edit(Edit::Title(title)));
     }
 
     fn undo_or_redo(&mut self) {
@@ -324,7 +320,7 @@ impl User {
 
     fn travel(&mut self, way: Travel) {
         self.note(&format!("{way:?}"));
-        travel(&mut self.playback, way, None);
+        self.playback.edit(Edit::Travel(way));
         settle(&mut self.playback);
     }
 
@@ -334,7 +330,7 @@ impl User {
             let index = self.chance.below(count) as usize;
             self.note(&format!("take branch {index}"));
             let end = self.playback.branches()[index].end;
-            self.change(|playback| playback.take_branch(index));
+            self.change(|playback| playback.apply(Edit::TakeBranch(index)).is_ok());
             assert_eq!(self.playback.end(), end, "a branch has lost its end\n{}", self.report());
         }
     }

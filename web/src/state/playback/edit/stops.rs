@@ -10,17 +10,23 @@ use raft_sim_classroom::whiteboard::with_caption;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::exchange::PresentMessages;
-use raft_sim_explain::storyboard::{has_aftermath, keep_stops_apart, late_stop, point_at_flights, stops_in};
+use raft_sim_explain::storyboard::{has_aftermath, keep_stops_apart, point_at_flights, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Quiz, Scenario, Step, clean_text, whole_clean_text};
 
 use super::Playback;
 use crate::state::quiz::{Asked, Halt};
-use crate::state::supplied_texts;
 
 impl Playback {
-    /// Writes the user's answer to the current question into the scenario.
-    pub fn write_answer(&mut self, answer: &str) {
+    pub(super) fn write_answer(&mut self, answer: &str, is_final: bool) {
+        let was_given = matches!(self.halt(), Some(Halt::Asked(asked)) if asked.given);
+        self.put_answer(answer);
+        if let Some(Halt::Asked(asked)) = &mut self.halts.shown {
+            asked.given &= is_final || was_given;
+        }
+    }
+
+    fn put_answer(&mut self, answer: &str) {
         // In the viewer, the timeline can lag behind the picture, and may not have reached the question yet.
         self.catch_up(usize::MAX);
 
@@ -40,27 +46,24 @@ impl Playback {
         self.reload_story();
     }
 
-    /// Writes an answer that the user is still typing. The question stays open, so its reason stays hidden.
-    pub fn type_answer(&mut self, answer: &str) {
-        let was_given = matches!(self.halt(), Some(Halt::Asked(asked)) if asked.given);
-        self.write_answer(answer);
-        if let Some(Halt::Asked(asked)) = &mut self.halts.shown {
-            asked.given &= was_given;
+    /// A caption that is too long changes nothing.
+    pub(super) fn set_caption_here(&mut self, typed: &str) -> Result<(), Text> {
+        let caption = whole_clean_text(typed, MAX_TEXT)?;
+        match self.own_caption_here() {
+            None if caption.is_empty() => {}
+            None => self.add_stop(&caption)?,
+            Some((step, _)) if caption.is_empty() => {
+                self.show_edit_of_step(with_caption(self.scenario(), step, None), step);
+            }
+            Some((step, _)) => {
+                self.stand_still();
+                self.revise(with_caption(self.scenario(), step, Some(caption)), self.timeline.events());
+            }
         }
-    }
-
-    /// Adds or replaces the caption of the present moment. A caption that is too long changes nothing.
-    pub fn keep_stop(&mut self, typed: &str) -> Result<(), Text> {
-        let Some((step, _)) = self.own_caption_here() else { return self.add_stop(typed) };
-        let edited = with_caption(self.scenario(), step, Some(whole_clean_text(typed, MAX_TEXT)?));
-
-        self.stand_still();
-        self.revise(edited, self.timeline.events());
         Ok(())
     }
 
-    /// Adds a stop at the present moment, even right after another one.
-    pub fn add_stop(&mut self, typed: &str) -> Result<(), Text> {
+    pub(super) fn add_stop(&mut self, typed: &str) -> Result<(), Text> {
         let caption = whole_clean_text(typed, MAX_TEXT)?;
         self.stand_still();
 
@@ -72,11 +75,13 @@ impl Playback {
         // The steps of an exercise must come before those of its solution.
         if is_exercise {
             self.timeline.finish_given(self.scenario().given_steps());
-            self.is_writing_exercise = false;
+            self.end_authorship();
         }
         let before = self.scenario().clone();
-        let end = self.timeline.annotate_here(Action::stop(caption)).map_err(|error| error.text())?;
-        self.timeline.adopt(supplied_texts::after_new_stop(&before, Scenario::clone(self.scenario())));
+        let end = self.timeline.inner.annotate_here(Action::stop(caption)).map_err(|error| error.text())?;
+        if !before.labels.supplied.is_empty() {
+            self.receive(Scenario::clone(self.scenario()).with_supplied_of_same_run(&before));
+        }
 
         // Nobody reads a solution as a story.
         if !is_exercise {
@@ -110,7 +115,7 @@ impl Playback {
         if followed.is_none() || !self.world().flights().is_empty() {
             actions.extend(point_at_flights(self.world()));
         }
-        self.timeline.revise(scenario, self.timeline.events());
+        self.timeline.inner.revise(scenario, self.timeline.events());
     }
 
     /// Keeps the new stop from joining the texts of the same moment, which the reader would get as one stop.
@@ -119,7 +124,7 @@ impl Playback {
         let mut scenario = Scenario::clone(self.scenario());
         keep_stops_apart(before, &mut scenario, step);
         if scenario != **self.scenario() {
-            self.timeline.revise(scenario, self.timeline.events());
+            self.timeline.inner.revise(scenario, self.timeline.events());
         }
     }
 
@@ -134,26 +139,15 @@ impl Playback {
 
         scenario.labels.starts_at_stop |= is_excerpt;
         scenario.labels.ends_at_stop |= is_excerpt || would_play_on;
-        self.timeline.adopt(scenario);
-    }
-
-    /// Removes the caption of the present moment.
-    pub fn remove_stop(&mut self) {
-        let Some((step, _)) = self.own_caption_here() else { return };
-        self.show_edit_of_step(with_caption(self.scenario(), step, None), step);
+        self.receive(scenario);
     }
 
     /// Replaces the texts of the step that happens at an event.
     fn revise(&mut self, scenario: Scenario, event: u64) {
         let present = self.timeline.events();
-        let end = self.timeline.revise(scenario, event);
-        self.timeline.seek_event(present);
+        let end = self.timeline.inner.revise(scenario, event);
+        self.timeline.inner.seek_event(present);
         self.keep_end(end);
-    }
-
-    /// Returns true if the run has a stop so late that the viewer ends the story before it. This plays the story.
-    pub fn has_stop_beyond_viewer(&self) -> bool {
-        late_stop(self.scenario()).is_some()
     }
 }
 
@@ -172,6 +166,7 @@ mod tests {
     use raft_sim_scenario::{format, parse};
 
     use super::*;
+    use crate::state::playback::Edit;
 
     const TEXT: &str = "raft 1\nservers 3\nset speed 10\nat 0ms timeout S1\nwhen leader ask text \"Why S1?\"\n\
                         after 100ms crash leader\n";
@@ -187,7 +182,7 @@ mod tests {
     fn an_answer_becomes_part_of_the_scenario_and_play_goes_on() {
         let mut playback = playback();
         let (now, events) = (playback.now(), playback.timeline.events());
-        playback.write_answer("  Its timer\nwas \u{202E}first.\t");
+        playback.edit(Edit::Answer { text: "  Its timer\nwas \u{202E}first.\t".into(), is_final: true });
         let Some(Halt::Asked(asked)) = playback.halt() else { panic!("{:?}", playback.halt()) };
         assert!(asked.given && asked.quiz.answers == Answers::Text("Its timer was  first.".into()), "{asked:?}");
         assert_eq!((playback.now(), playback.timeline.events(), playback.branches().len()), (now, events, 0));
@@ -211,7 +206,7 @@ mod tests {
             let mut playback = Playback::new(parse(&text).expect("a scenario").scenario);
             playback.seek(Time::millis(millis));
             let digest = playback.world().digest();
-            playback.keep_stop("Look.").expect("there is room");
+            playback.edit(Edit::CaptionHere("Look.".into()));
             assert_eq!(playback.world().digest(), digest);
             assert!(!playback.labels().starts_at_stop);
             playback.labels().ends_at_stop
@@ -229,9 +224,9 @@ mod tests {
         let (story, steps) = (playback.history.listed.len(), playback.scenario().steps.len());
         playback.seek(Time::millis(80));
         assert_eq!(playback.caption_here(), None);
-        playback.keep_stop("S1 leads.").expect("there is room");
-        playback.keep_stop("S1 leads\nnow.").expect("there is room");
-        assert!(playback.keep_stop(&"x".repeat(MAX_TEXT + 1)).is_err());
+        playback.edit(Edit::CaptionHere("S1 leads.".into()));
+        playback.edit(Edit::CaptionHere("S1 leads\nnow.".into()));
+        assert!(playback.apply(Edit::CaptionHere("x".repeat(MAX_TEXT + 1))).is_err());
         assert_eq!(playback.caption_here().map(|(_, caption)| caption), Some("S1 leads now."));
         assert_eq!(
             (playback.now(), playback.end(), playback.branches().len()),
@@ -239,7 +234,7 @@ mod tests {
         );
         assert_eq!(playback.history.listed.len(), story + 1, "the later part is still there");
         assert!(format(playback.scenario()).contains("at 80ms\n  stop S1 leads now.\n  point messages "));
-        playback.remove_stop();
+        playback.edit(Edit::CaptionHere(String::new()));
         assert_eq!((playback.caption_here(), playback.now()), (None, Time::millis(80)));
         assert!(!format(playback.scenario()).contains("stop"));
         playback.seek(Time::seconds(1));

@@ -1,0 +1,232 @@
+//! The one way to change the open run: [`Playback::apply`] with an [`Edit`].
+//!
+//! An edit only says what changes. `apply` then makes the *repairs*, which keep the other features true of the changed
+//! run (`repairs.rs`), and takes the checkpoint for Undo. Outside this module, the timeline can only move
+//! (`guarded.rs`), so no other code can change the run and forget one of these.
+//!
+//! A new kind of edit needs a variant, a row in [`Edit::treatment`], and an arm in `execute`.
+
+mod guarded;
+mod repairs;
+
+mod acting;
+mod replays;
+mod stops;
+mod captions;
+mod servers;
+mod branches;
+mod undo;
+
+use std::sync::Arc;
+
+use raft_core::Time;
+use raft_sim_classroom::whiteboard::Cursor;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_explain::storyboard::Line;
+use raft_sim_scenario::programs::answers::Answers;
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Scenario};
+
+pub use self::branches::BranchEdit;
+pub use self::captions::TypedCaptions;
+pub(super) use self::guarded::GuardedTimeline;
+pub use self::servers::for_program;
+use self::undo::{Checkpoint, UndoStep};
+pub use self::undo::{Travel, UndoHistory};
+use super::{Pace, Playback};
+use crate::state::open_run::Role;
+
+/// A change of the open run.
+#[derive(Debug)]
+pub enum Edit {
+    /// Executes actions now, as one step. In the past this starts a new branch, and the old one is kept.
+    Act(Vec<Action>),
+    /// Makes a manual network automatic, if [`Playback::can_flow`].
+    LetFlow,
+    /// Lets time pass without the later steps. An empty step records this.
+    Wait(Time),
+    /// Ends the script at the stop inside a step at which the reader has left the viewer.
+    CutOpenStep,
+
+    /// Plays another version of the scenario up to the same time. If only words differ, the moment and the end stay.
+    Replace(Box<Scenario>),
+    /// Like `Replace`, for a text that the user has typed. Only this makes them the author of an exercise.
+    Type(Box<Scenario>),
+    /// Replays the run with exactly these bugs and edited rules, up to the present time or the first violation.
+    Rules { bugs: Vec<Bug>, rules: Vec<EditedRule> },
+    /// Puts a variant at its start, such as the run with another seed.
+    Variant(Box<Scenario>),
+
+    /// Gives the run another title.
+    Title(String),
+    /// Adds a stop at the present moment, even right after another one.
+    AddStop(String),
+    /// Adds, replaces or, for an empty text, removes the user's caption of the present moment.
+    CaptionHere(String),
+    /// Replaces one of [`Playback::captions`], or removes it for an empty text.
+    Caption(Line, String),
+    /// Keeps all captions that an author has only typed.
+    TypedCaptions(TypedCaptions),
+    /// Writes the user's answer to the shown question. Until it is final, the question's reason stays hidden.
+    Answer { text: String, is_final: bool },
+    /// Shows the story of an editor at the editor's moment.
+    Story(Arc<Scenario>, Cursor),
+
+    /// Lists the library's texts as supplied, if the page lacked the library when the run opened.
+    SupplyFromLibrary,
+    /// Lists all texts as supplied, as those of a chapter are.
+    SupplyAll,
+
+    /// Lets the user's program be the servers, from the start of the run.
+    UseProgram,
+    /// Lets the program of `raftlab play` take over at the present time. Nobody has asked for it, so it is no step.
+    DefaultToProgram,
+    /// Takes more answers of the program, and goes on with the move that has waited for them.
+    Answers(Answers),
+    /// Takes the answers of a changed program, and plays them up to the present time.
+    NewProgram(Answers),
+
+    /// Switches to another branch, and goes to the time at which it separates. The open branch is kept.
+    TakeBranch(usize),
+    /// Changes the list of branches.
+    Branch(BranchEdit),
+    /// Takes one step in the history, and pauses.
+    Travel(Travel),
+}
+
+/// The meaning of an edit for the repairs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Cause {
+    /// The user acts on the world that is shown, so an unfinished move ends.
+    Action,
+    /// The user changes the run in another way. Like an action, this begins an attempt at an exercise.
+    Change,
+    /// A story editor changes the run. This begins an attempt too, but the editor decides about the look.
+    Editor,
+    /// A version returns that the user has had before.
+    Return,
+    /// The page completes the run, and the user sees no change.
+    Page,
+}
+
+/// The differences in how [`Playback::apply`] treats the edits.
+#[derive(Clone, Copy)]
+struct Treatment {
+    cause: Cause,
+    undo: UndoStep,
+}
+
+/// The consequences of an edit that the user must be told.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Applied {
+    /// True if Undo has another step now.
+    pub is_undo_step: bool,
+    /// The time of an action that has turned the later run into a branch.
+    pub replaced_future: Option<Time>,
+    /// True if the user has turned the exercise that they were solving into another one.
+    pub is_other_exercise: bool,
+}
+
+impl Edit {
+    /// Returns its meaning.
+    pub fn cause(&self) -> Cause {
+        self.treatment().cause
+    }
+
+    fn treatment(&self) -> Treatment {
+        let (cause, undo) = match self {
+            Edit::Act(_) | Edit::LetFlow | Edit::Wait(_) | Edit::AddStop(_) => (Cause::Action, UndoStep::Own),
+            Edit::Replace(_) | Edit::Type(_) | Edit::Rules { .. } | Edit::Variant(_) => (Cause::Change, UndoStep::Own),
+            Edit::Title(_) | Edit::Caption(..) | Edit::TypedCaptions(_) => (Cause::Change, UndoStep::Own),
+            Edit::UseProgram => (Cause::Change, UndoStep::Own),
+            Edit::TakeBranch(_) => (Cause::Return, UndoStep::Own),
+            // Their fields save while the user types.
+            Edit::CaptionHere(_) | Edit::Answer { .. } => (Cause::Action, UndoStep::Typing),
+            // The way back is the link to the story's stop.
+            Edit::CutOpenStep => (Cause::Action, UndoStep::None),
+            // An editor has a history of its own, and also sends this edit to follow an Undo.
+            Edit::Story(..) => (Cause::Editor, UndoStep::None),
+            Edit::Travel(_) => (Cause::Return, UndoStep::None),
+            // Names outlast Undo, and a deleted branch has a button that restores it.
+            Edit::Branch(_) => (Cause::Page, UndoStep::None),
+            Edit::SupplyFromLibrary | Edit::SupplyAll => (Cause::Page, UndoStep::None),
+            Edit::DefaultToProgram | Edit::Answers(_) | Edit::NewProgram(_) => (Cause::Page, UndoStep::None),
+        };
+        Treatment { cause, undo }
+    }
+}
+
+impl Playback {
+    /// Makes an edit with all its repairs. The error says why the edit is impossible, and the run is then unchanged.
+    pub fn apply(&mut self, edit: Edit) -> Result<Applied, Text> {
+        let Treatment { cause, undo } = edit.treatment();
+        let before = Checkpoint::of(self);
+        if cause == Cause::Action {
+            self.unfinished = None;
+        }
+
+        let result = self.execute(edit);
+        self.undo.story = None;
+        result?;
+        self.repair(&before.run.scenario, cause);
+        self.sync_history();
+        if cause != Cause::Action {
+            self.confirm_answers(&before.run.scenario);
+        }
+        self.follow_speed_of_scenario(&before.run.scenario);
+        debug_assert!(
+            self.timeline.is_consistent(),
+            "the scenario disagrees with the servers or with its `supplied` line"
+        );
+
+        let becomes_author = before.run.extras.role != Role::Author && *self.role() == Role::Author;
+        let was_exercise = before.run.scenario.is_exercise();
+        Ok(Applied {
+            is_other_exercise: cause == Cause::Change
+                && becomes_author
+                && was_exercise
+                && self.scenario().is_exercise(),
+            replaced_future: (cause == Cause::Action && before.has_become_branch(self)).then(|| before.time()),
+            is_undo_step: self.remember(before, cause, undo),
+        })
+    }
+
+    fn execute(&mut self, edit: Edit) -> Result<(), Text> {
+        match edit {
+            Edit::Act(actions) => self.act_now(actions)?,
+            Edit::LetFlow => self.let_flow()?,
+            Edit::Wait(until) => self.wait_until(until)?,
+            Edit::CutOpenStep => self.cut_open_step(),
+            Edit::Replace(scenario) => self.replace(*scenario),
+            Edit::Type(scenario) => self.replace_by_typed(*scenario),
+            Edit::Rules { bugs, rules } => self.change_rules(bugs, rules),
+            Edit::Variant(scenario) => self.begin_variant(*scenario),
+            Edit::Title(title) => self.receive(Scenario { title, ..Scenario::clone(self.scenario()) }),
+            Edit::AddStop(typed) => self.add_stop(&typed)?,
+            Edit::CaptionHere(typed) => self.set_caption_here(&typed)?,
+            Edit::Caption(line, typed) => self.edit_caption(line, &typed)?,
+            Edit::TypedCaptions(typed) => self.keep_typed_captions(typed)?,
+            Edit::Answer { text, is_final } => self.write_answer(&text, is_final),
+            Edit::Story(story, cursor) => self.show_story(&story, cursor),
+            Edit::SupplyFromLibrary => self.supply_from_library(),
+            Edit::SupplyAll => self.receive(Scenario::clone(self.scenario()).supplied_from(0)),
+            Edit::UseProgram => self.use_program(Time::ZERO),
+            Edit::DefaultToProgram => self.use_program(self.goal_or_now()),
+            Edit::Answers(answers) => self.take_answers(answers),
+            Edit::NewProgram(answers) => self.take_new_program(answers),
+            Edit::TakeBranch(index) => self.take_branch(index)?,
+            Edit::Branch(edit) => self.edit_branches(edit)?,
+            Edit::Travel(travel) => self.travel(travel),
+        }
+        Ok(())
+    }
+
+    /// The user's choice of speed stays, unless an edit changes the scenario's own speed.
+    fn follow_speed_of_scenario(&mut self, previous: &Scenario) {
+        let pace = Pace::of_scenario(self.scenario());
+        if pace != Pace::of_scenario(previous) {
+            self.pace = pace;
+        }
+    }
+}
