@@ -57,6 +57,7 @@ const MAIN_FILES: &[&str] = &[
     "learn-first-minute",
     "learn-quiz",
     "message-card",
+    "open-run",
     "program",
     "program-time",
     "readme",
