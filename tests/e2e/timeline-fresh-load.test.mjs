@@ -1,19 +1,21 @@
-// The page shows a run, and not the way to it: after any actions, steps back and branches, it looks like a fresh load of
-// its link. `WALKS=100` takes more random walks, and `WALK=7` only the walk of one seed.
+// The page shows a run, and not the way to it: after any actions, steps back, branches, Undo and reloads, it looks like a
+// fresh load of its link. `WALKS=100` takes more random walks, and `WALK=7` only the walk of one seed.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { count } from "./lib/effort.mjs";
 import { frames } from "./lib/frames.mjs";
-import { command, state } from "./lib/play.mjs";
+import { changed, NO_EMPTY_ENTRY } from "./lib/mistakes.mjs";
+import { settled } from "./lib/place.mjs";
+import { button, command, openTab, state, until } from "./lib/play.mjs";
+import { run as runProgram, write } from "./lib/program.mjs";
 import { shown } from "./lib/shown.mjs";
+import { turn } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
-
-const { WALK, WALKS = count({ quick: 1, thorough: 4 }) } = process.env;
-const SEEDS = WALK ? [Number(WALK)] : Array.from({ length: Number(WALKS) }, (_, n) => n);
 
 /** The comparisons in a walk. Each one has another view. */
 const ROUNDS = 4;
@@ -25,6 +27,43 @@ const RUNS = [
   // The last step is impossible, and the first action of the reader replaces it.
   ["servers 3", "set loss 10%", "at 0ms timeout S2", "at 120ms write x=1", "at 200ms restart S1"],
 ];
+
+const DRAWN_STORY = readFileSync(new URL("../stories/drawn.raft", import.meta.url), "utf8").replace(/^#.*/gm, "");
+const PROGRAM = changed(NO_EMPTY_ENTRY);
+
+const textLink = (text) => `#text=${encodeURIComponent(text)}`;
+const linkWithSeed = ([servers, ...rest], seed) => textLink(["raft 1", servers, `seed ${seed}`, ...rest, ""].join("\n"));
+
+/**
+ * The starts of the walks, which take turns. `link` gets the seed, and `begin` leads from that link to the start. A text
+ * that `hasOwnLayout` is formatted before a comparison.
+ */
+const STARTS = [
+  ...RUNS.map((lines) => ({ name: "a sandbox", link: (seed) => linkWithSeed(lines, seed) })),
+  { name: "a story of the library", link: () => "#demo=leader-crash", hasOwnLayout: true },
+  {
+    name: "a drawn story",
+    link: () => textLink(DRAWN_STORY),
+    hasOwnLayout: true,
+    // The switch to Auto plays a copy of the story.
+    frame: "board",
+    begin: (page) => turn(page, false),
+  },
+  { name: "an exercise", link: () => "#demo=two-leaders", hasOwnLayout: true },
+  {
+    name: "the finding of a search",
+    link: (seed) => linkWithSeed(["servers 3", "bug double-vote"], seed),
+    async begin(page) {
+      await openTab(page, "Rules");
+      await button(page, "Search for a violation").click();
+      await button(page, "Open it").click({ timeout: 90_000 });
+    },
+  },
+  { name: "a program", link: (seed) => linkWithSeed(RUNS[0], seed), begin: startProgram },
+];
+
+const { WALK, WALKS = count({ quick: 1, thorough: STARTS.length }) } = process.env;
+const SEEDS = WALK ? [Number(WALK)] : Array.from({ length: Number(WALKS) }, (_, n) => n);
 
 /** Returns a function that gives the same whole numbers below a limit for the same seed (mulberry32). */
 function dice(seed) {
@@ -71,6 +110,32 @@ const fill = (field, value) =>
 const timers = (page) => page.evaluate(() => new Promise((later) => setTimeout(later, 260)));
 
 const seek = (page, t) => command(page, "seek", { t });
+
+/** Lets the program play the open run, and waits for its first answers. */
+async function startProgram(page) {
+  await write(page, PROGRAM);
+  await runProgram(page);
+  await command(page, "pause");
+}
+
+/** Returns all that Undo, Redo and a reload must bring back, except for the moment. */
+const wholeRun = async (page) => ({
+  link: (await linkOf(page)).split("&").filter((part) => !/^(at|event|digest)=/.test(part)),
+  branches: await page.locator("#open-branches").allTextContents(),
+});
+
+/** Makes a detour, after which the run and its moment are the same. Returns false if there is no way out. */
+async function leaveAndReturn(page, detour) {
+  const { t, digest } = await state(page);
+  const before = await wholeRun(page);
+  if ((await detour()) === false) return false;
+  await until(page, `the moment at ${t}us`, (now) => now.t === t && now.digest === digest);
+  assert.deepEqual(await wholeRun(page), before);
+  return true;
+}
+
+const undo = (page) => click(page, "#undo[aria-disabled=false]");
+const redo = (page) => page.locator("body").dispatchEvent("keydown", { key: "y", ctrlKey: true });
 
 /** Lets all events of the present time happen. The known part of a run then ends at a time, which a link can name. */
 const finishInstant = async (page) => seek(page, (await state(page)).t);
@@ -184,7 +249,35 @@ const MOVES = {
     await frames(page);
     return n;
   },
+  // Undo and Redo end the selection, so the view opens again.
+  async undo({ page, view }) {
+    const isPossible = await undo(page);
+    await open(page, view);
+    return isPossible;
+  },
+  async "act, undo and redo"({ page, roll, view }) {
+    const key = anyAction(roll);
+    await act(page, key);
+    const isPossible = await leaveAndReturn(page, async () => (await undo(page)) && redo(page));
+    await open(page, view);
+    return `${key}, ${isPossible}`;
+  },
+  async redo({ page, view }) {
+    await redo(page);
+    await open(page, view);
+    return "if possible";
+  },
+  async reload({ page, view }) {
+    await leaveAndReturn(page, async () => {
+      await settled(page);
+      await page.reload();
+      await settled(page);
+    });
+    await open(page, view);
+    return new URL(page.url()).hash;
+  },
   async "open another seed at the same time"({ page, roll, view, run }) {
+    if (!run) return "no link";
     const link = `${run}&seed=${roll(50)}&at=${(await state(page)).t}us`;
     await command(page, "load", { link });
     await open(page, view);
@@ -203,7 +296,8 @@ const MOVES_OF_VIEWS = {
   async "edit the text"({ page, view }) {
     const field = page.locator("#editor-text");
     const servers = `servers ${Math.max(6, (await state(page)).servers.length + 1)}`;
-    await fill(field, (await field.inputValue()).replace(/^servers .*/m, servers));
+    const text = await field.inputValue();
+    await fill(field, /^servers /m.test(text) ? text.replace(/^servers .*/m, servers) : text.replace("\n", `\n${servers}\n`));
     await timers(page);
     await open(page, view);
     return servers;
@@ -226,9 +320,19 @@ async function move(walk) {
 
 // ---- The comparison ------------------------------------------------------------------------------------
 
+/** Sorts the lines of the picture's messages, because those that the previous picture lacked fade in as a group. */
+function withSortedMessages(lines) {
+  const first = lines.findIndex((line) => line.includes('class="messages"'));
+  const end = lines.findIndex((line, n) => n > first && line.includes("aria-label="));
+  return first < 0 ? lines : [...lines.slice(0, first), ...lines.slice(first, end).sort(), ...lines.slice(end)];
+}
+
 /** Returns what the page shows once it has come to rest. */
-async function look(page, view) {
+async function look(page, view, start) {
   if (view.last) await keys(page, ...view.last);
+  if (start.hasOwnLayout && (await page.locator("#editor-text").count())) await button(page, /^Format$/).dispatchEvent("click");
+  // A notice is about the reader's last move.
+  while (await click(page, ".notice.calm > [aria-label=Dismiss]")) await frames(page);
   // A typed text that a move has replaced belongs to this browser, and not to the run.
   while (await click(page, ".editor-card .with > code ~ button:last-child")) await frames(page);
   await frames(page);
@@ -238,14 +342,14 @@ async function look(page, view) {
     await timers(page);
     await frames(page);
     const now = await shown(page);
-    if (now.join("\n") === before.join("\n")) return now;
+    if (now.join("\n") === before.join("\n")) return withSortedMessages(now);
     before = now;
   }
   return assert.fail("the page does not come to rest");
 }
 
 /** Returns what a fresh load shows to a reader who has seen the run as far as on `page`, and is at the same moment. */
-async function lookAfresh(page, fresh, view) {
+async function lookAfresh(page, fresh, view, start) {
   const now = await leaveMoment(page);
   await keys(page, "End");
   const hash = await linkOf(page);
@@ -253,26 +357,41 @@ async function lookAfresh(page, fresh, view) {
   await fresh.goto("about:blank");
   await fresh.goto(openPage.server.url(hash));
   await fresh.locator("html[data-boot=ready]").waitFor({ state: "attached" });
+  if (hash.includes("&program=missing")) {
+    const { t: end } = await state(fresh);
+    await startProgram(fresh);
+    await seek(fresh, end);
+    await until(fresh, "the end of the program's run", ({ t }) => t === end);
+  }
   await goToMoment(fresh, now);
   await open(fresh, view);
-  return { hash, lines: await look(fresh, view) };
+  // A link lacks the exercise as it was before the reader changed its settings.
+  const asWithExercise = (line) => (line.startsWith("span To start over,") ? 'button class="primary" Start over' : line);
+  const lines = (await look(fresh, view, start)).map(asWithExercise);
+  // The way back belongs to the reader, and takes the place of this button.
+  const hasWayBack = (await page.locator(".way-back").count()) > 0;
+  return { hash, lines: hasWayBack ? lines.filter((line) => !line.includes("Read from the start")) : lines };
 }
 
 for (const seed of SEEDS) {
-  test(`after random moves the page shows the same as a fresh load of its link: walk ${seed}`, async (t) => {
+  const start = STARTS[seed % STARTS.length];
+  test(`after random moves the page shows the same as a fresh load of its link: walk ${seed}, from ${start.name}`, async (t) => {
     const roll = dice(seed);
-    const [servers, ...rest] = RUNS[seed % RUNS.length];
-    const run = `#text=${encodeURIComponent(["raft 1", servers, `seed ${seed}`, ...rest, ""].join("\n"))}`;
-    const [page, fresh] = await Promise.all([openPage(t, { stored: ["tools", "panel", "diagram"], hash: `${run}&at=400ms` }), openPage(t, { stored: ["tools", "panel", "diagram"], wait: null })]);
-    const moves = [`open ${run}&at=400ms`];
+    const hash = `${start.link(seed)}&at=400ms&in=${start.frame ?? "tools"}`;
+    // No link opens a start that needs more steps.
+    const run = start.begin ? null : start.link(seed);
+    const [page, fresh] = await Promise.all([openPage(t, { stored: ["tools", "panel", "diagram"], hash }), openPage(t, { stored: ["tools", "panel", "diagram"], wait: null })]);
+    const moves = [`open ${hash}`];
     try {
+      await start.begin?.(page);
+      await command(page, "pause");
       for (let round = 0; round < ROUNDS; round += 1) {
         const view = VIEWS[(seed * ROUNDS + round) % VIEWS.length];
         await open(page, view);
         moves.push(`look at ${view.name}`);
         for (let left = 3 + roll(5); left > 0; left -= 1) moves.push(`  ${await move({ page, roll, view, run })}`);
-        const used = await look(page, view);
-        const { hash, lines } = await lookAfresh(page, fresh, view);
+        const used = await look(page, view, start);
+        const { hash, lines } = await lookAfresh(page, fresh, view, start);
         moves.push(`  compare with ${hash}`);
         assert.ok(used.length > 100, "the page shows something");
         assert.ok(used.join("\n") === lines.join("\n"), difference(used, lines));
