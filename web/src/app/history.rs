@@ -264,8 +264,7 @@ fn update(page: Page) {
         return write(page, route, WriteMode::Push);
     }
 
-    // A run that waits for a program has not reached its moment yet.
-    if entry.is_up_to_date(page, &route) || page.read(Playback::needs_program) {
+    if entry.is_up_to_date(page, &route) {
         return set_url_outdated(false);
     }
     replace_debounced(page, route);
