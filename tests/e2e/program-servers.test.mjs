@@ -73,7 +73,7 @@ test("the program of the tab Code keeps its own runs, and the page says when the
   await button(page.getByRole("dialog", { name: "Other branches" }), /played until/).click();
   await tabSays(page, "The servers run your program.");
   await expectEntries(page, 0, "the branch with all rules");
-  await openShipped(page, "First election");
+  await openLink(page, "#demo=first-election&in=tools");
   await expectBuiltIn(page, /Your program plays this run after/);
   await run(page);
   await expectEntries(page, 0, "the scenario of the library");

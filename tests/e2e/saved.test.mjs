@@ -256,7 +256,7 @@ test("who comes again is quietly asked whether to go on, and may say no", async 
 
 test("nobody is asked on a first visit, with a link, or in a figure", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  await page.keyboard.press("c");
+  await page.keyboard.press("w");
   for (const rest of ["#demo=figure-8", "?embed=1"]) {
     await page.goto("about:blank");
     await page.goto(openPage.server.url(rest));

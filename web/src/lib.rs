@@ -16,9 +16,9 @@
 //!
 //! # How it works
 //!
-//! - **Data flow.** A click calls a method of `Page`, which changes the `Timeline`. Then `render` updates the signals
-//!   that differ, and asks `raft-sim-picture` for the picture of the world. A `canvas` writes its differences directly
-//!   to the elements, without signals.
+//! - **Data flow.** A click moves the run with `page.change`, or edits it with `page.apply`. Then `render` updates
+//!   the signals that differ, and asks `raft-sim-picture` for the picture of the world. A `canvas` writes its
+//!   differences directly to the elements, without signals.
 //! - **Subscriptions.** `page.watch(…)` subscribes to the present moment, which also changes with the run. `with`,
 //!   `read`, `world`, `scenario`, `labels` and `text` do not subscribe: a view that uses them must track a signal,
 //!   such as `page.moment` or `page.version`. Readers such as `write_label` say in their docs that they subscribe.
@@ -51,8 +51,8 @@
 //!   test`. `web/program` has the JavaScript interpreter and the editor, which the build bundles from npm packages. The
 //!   page loads them when the panel opens, and the page as one file does not contain them. `SECURITY.md` says why it is
 //!   an interpreter.
-//! - **The servers of a run** are the built-in Raft, the reader's program, or a recording. A feature that opens a run
-//!   does not choose them: `app/own_program.rs` does, before the next frame, with `Servers::of`.
+//! - **The servers of a run** are the built-in Raft, the reader's program, or a recording. They are a part of the open
+//!   run (`state/open_run.rs`), and `app/own_program.rs` fetches the program's answers.
 //! - **Chunks.** A release downloads the course, the game, the details, the diagrams and the tools on demand
 //!   (`dom/loading.rs`). A new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs
 //!   a row in a table of `app/chunks.rs`. The texts of scenarios come from `Page::shipped`.

@@ -27,7 +27,6 @@ use super::url;
 use crate::dom::{browser, scheduler};
 use crate::program::{script as editor, stored, text as texts};
 use crate::rules::text::first_difference;
-use crate::state::activity::RunKind;
 use crate::state::app_state::Page;
 use crate::state::comparison::{SideRun, SideRuns};
 use crate::state::first_run;
@@ -169,13 +168,12 @@ pub fn run(page: Page) {
 
     // The servers change only once the code has proved that it runs.
     let first = choose_run(page).unwrap_or_else(|_| new_cluster());
-    let played_text = text_for_program(&for_program(&first).unwrap_or(first));
-    play(page, played_text, LOOKAHEAD, move |page, played| {
+    play(page, text_for_program(&first), LOOKAHEAD, move |page, played| {
         adopt_code(page);
         editor::forget(page);
         // The user may have done something meanwhile.
         match choose_run(page) {
-            Ok(scenario) => take_over(page, scenario),
+            Ok(_) => take_over(page),
             Err(reason) => open_new_cluster(page, reason),
         }
         page.apply(Edit::NewProgram(played.scenario.programs));
@@ -192,32 +190,26 @@ fn adopt_code(page: Page) {
 /// Returns the version of the open run that the program plays. If it gets a new cluster instead, returns the reason
 /// that the user needs.
 fn choose_run(page: Page) -> Result<Scenario, Option<Text>> {
-    let mut scenario = Scenario::clone(&page.scenario());
+    let scenario = Scenario::clone(&page.scenario());
     if state(page).test_run.borrow().as_ref().is_some_and(|test| test.eq_without_labels(&scenario)) {
         return Err(None);
     }
-
-    // The user has chosen their steps, but not the logs and the settings of the home page's cluster.
-    if first_run::kind_of(&scenario) == RunKind::Home {
-        scenario.starts.clear();
-        scenario.settings.clear();
-    }
-    if scenario.title.is_empty() || is_default_title(&scenario.title) {
-        scenario.title = texts::FIRST_RUN.into();
-    }
-    for_program(&scenario)?;
-    Ok(scenario)
+    for_program(&first_run::without_value(scenario)).map_err(Some)
 }
 
 /// Makes the program the servers of the open run. Undo and Back return to the previous ones.
-fn take_over(page: Page, scenario: Scenario) {
+fn take_over(page: Page) {
     if !has_live_program(page) {
         // The run no longer is the story, the trial or the saved story of its place.
         page.enter(untrack(|| page.activity()).with_new_run());
         page.reset_selections();
     }
-    page.apply(Edit::Replace(Box::new(scenario)));
     page.apply(Edit::UseProgram);
+
+    let title = &page.scenario().title;
+    if title.is_empty() || is_default_title(title) {
+        page.apply(Edit::Title(texts::FIRST_RUN.into()));
+    }
 }
 
 fn new_cluster() -> Scenario {

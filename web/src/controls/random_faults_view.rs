@@ -155,7 +155,7 @@ fn take_next_step(page: Page) {
 
 /// Returns a value that changes with each visit, with each run that opens, and with Undo.
 fn open_run_id(page: Page) -> (u32, u64) {
-    (page.visit.get_untracked(), page.with(|model| model.resets))
+    (page.visit.get_untracked(), page.with(|model| model.opened_runs + model.returns))
 }
 
 /// Returns true if the run has neither a step left nor a played future, so that a new step starts no branch.

@@ -47,7 +47,6 @@ impl Playing {
             Servers::Program if has_answers && playback.lacks_first_answers() => Playing::Starting,
             Servers::Program if has_answers => Playing::Program,
             Servers::Recording if has_answers => Playing::Recording,
-            Servers::Recording => Playing::BuiltIn(text::ONLY_RECORDED.into()),
             _ if is_explained || playback.scenario().is_exercise() => Playing::BuiltIn(text::EXPLAINED.into()),
             _ => Playing::BuiltIn(
                 for_program(playback.scenario()).map_or_else(text::cannot_play, |_| text::NOT_STARTED.into()),
@@ -117,7 +116,7 @@ mod tests {
             ("servers 3", Servers::Program, false, Playing::Starting),
             ("servers 3", Servers::BuiltIn, false, built_in(text::NOT_STARTED)),
             ("servers 3", Servers::BuiltIn, true, built_in(text::EXPLAINED)),
-            ("servers 3", Servers::Recording, false, built_in(text::ONLY_RECORDED)),
+            ("servers 3", Servers::Recording, false, built_in(text::NOT_STARTED)),
             ("goal leader", Servers::Program, false, built_in(text::EXPLAINED)),
             ("bug double-vote", Servers::Program, false, Playing::BuiltIn(has_bug)),
         ];

@@ -1,6 +1,7 @@
 //! [`Page::apply`], by which every feature changes the open run. [`Playback::apply`] repairs the run itself, and this
 //! file adapts the page around it: the layout, the selection and the notices.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
 use leptos::prelude::*;
@@ -9,7 +10,6 @@ use raft_sim_scenario::{Scenario, text};
 
 use super::activity::{Layout, RunKind};
 use super::app_state::{Model, Page, Topic};
-use super::open_run::Role;
 use super::playback::{Applied, Cause, Edit};
 use super::{first_run, undo};
 use crate::dom::signal::SetIfNew as _;
@@ -18,6 +18,10 @@ use crate::text::common;
 /// Fires when the branches or their names may have changed. `Page::branches` would rebuild the field with a name.
 #[derive(Default)]
 struct BranchChanges(Trigger);
+
+/// The run that the user has last turned into another exercise.
+#[derive(Default)]
+struct OriginalExercise(RefCell<Option<Arc<Scenario>>>);
 
 impl Page {
     /// Makes an edit. If it is impossible, a notice says why, and the result is false.
@@ -36,12 +40,17 @@ impl Page {
 
         let cause = edit.cause();
         let is_supply = matches!(edit, Edit::SupplyFromLibrary);
+        let is_travel = matches!(edit, Edit::Travel(_));
         let before = self.scenario();
         let result = self.update(|model| model.playback.apply(edit));
         if is_supply {
             self.update(|model| model.keep_origin(&before));
         }
 
+        // The selected server or message can be missing in the other version.
+        if is_travel || (cause == Cause::Change && !has_same_participants(&before, &self.scenario())) {
+            self.reset_selections();
+        }
         if let Ok(applied) = result
             && cause != Cause::Page
         {
@@ -53,33 +62,35 @@ impl Page {
         result.map(|_| ())
     }
 
-    fn follow_users_edit(&self, before: &Scenario, cause: Cause, applied: Applied) {
+    fn follow_users_edit(&self, before: &Arc<Scenario>, cause: Cause, applied: Applied) {
         self.update(|model| {
             model.note_change();
+            model.returns += u64::from(cause == Cause::Return);
             if cause != Cause::Action {
                 model.painter.forget();
-                model.is_stale = true;
             }
         });
 
-        // The selected server or message can be missing in the other version.
-        if cause == Cause::Return || (cause == Cause::Change && !has_same_participants(before, &self.scenario())) {
-            self.reset_selections();
-        }
-
         self.withdraw_notice(Topic::Refusal);
-        if applied.is_other_exercise {
-            let consequence = text!("Its solutions do not count for the original one. Undo takes your change back.");
-            self.inform_about(Topic::OtherExercise, text!("This is now another exercise."), consequence);
-        } else if self.read(|playback| *playback.role() != Role::Author) && cause == Cause::Return {
-            self.withdraw_notice(Topic::OtherExercise);
-        }
+        self.follow_exercise(before, applied.is_other_exercise);
         undo::follow(*self, applied);
 
         // The home page promises that the data is safe, so a fault such as a wiped disk moves the run to the sandbox.
         let is_on_home_page = self.layout.get_untracked() == Layout::Start;
         if is_on_home_page && first_run::kind_of(&self.scenario()) != RunKind::Home {
             self.show_tools();
+        }
+    }
+
+    /// Says that the run is another exercise, until the original one returns.
+    fn follow_exercise(&self, before: &Arc<Scenario>, is_other_exercise: bool) {
+        let OriginalExercise(original) = self.state();
+        if is_other_exercise {
+            original.replace(Some(before.clone()));
+            let consequence = text!("Its solutions do not count for the original one. Undo takes your change back.");
+            self.inform_about(Topic::OtherExercise, text!("This is now another exercise."), consequence);
+        } else if original.borrow().as_ref().is_some_and(|original| original.eq_without_labels(&self.scenario())) {
+            self.withdraw_notice(Topic::OtherExercise);
         }
     }
 

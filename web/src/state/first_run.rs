@@ -30,6 +30,12 @@ pub fn with_value() -> Scenario {
     Scenario { starts, settings, seed: SEED, ..scenario }
 }
 
+/// Returns a run of the home page without its logs and settings, which no program can play and which the user has not
+/// chosen. Any other run stays as it is.
+pub fn without_value(run: Scenario) -> Scenario {
+    if fits_home_page(&run) { Scenario { starts: Vec::new(), settings: Vec::new(), ..run } } else { run }
+}
+
 /// Returns the kind of a run, which decides in which layouts it can appear.
 pub fn kind_of(scenario: &Scenario) -> RunKind {
     if !scenario.goals.is_empty() {

@@ -307,7 +307,6 @@ impl Page {
         self.focus.set(Focus::default());
         self.logs_from.set(None);
         self.highlight.set(None);
-        self.update(|model| model.resets += 1);
         self.dispatch(Task::ForgetRun);
     }
 

@@ -60,6 +60,8 @@ impl CaptionState {
 
         let pointer = if session::can_save(page) { self.selected.get_untracked() } else { None };
         self.caption.get_untracked().keep(page, &untrack(|| self.field_text()), pointer.as_ref());
+        // A refused text stays as a draft, which keeps the field open.
+        self.mode.set_if_new(Mode::Read);
         browser::focus_soon("kept-caption");
     }
 }

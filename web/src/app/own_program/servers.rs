@@ -1,10 +1,12 @@
 //! Names the servers of the run in the Code tab, and in a notice if they are not the ones that the user expects.
 
+use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
 use super::{runs_in_page, state};
 use crate::program::script as editor;
 use crate::program::{Playing, text as texts};
+use crate::state::activity::Layout;
 use crate::state::app_state::{Page, Topic};
 use crate::state::open_run::Servers;
 
@@ -49,19 +51,21 @@ pub(super) fn follow(page: Page) {
 
 fn announce(page: Page, before: Option<&Named>, servers: &Playing, basis: Basis) {
     let was_program = before.is_some_and(|before| before.servers.is_program());
+    let is_same_run = before.is_some_and(|before| before.basis.opened_runs == basis.opened_runs);
+    let was_recording = is_same_run && before.is_some_and(|before| before.servers == Playing::Recording);
     let (head, why) = match servers {
         Playing::Starting | Playing::Program => return announce_program(page, before.is_some() && !was_program),
         Playing::Recording => (texts::RECORDING, texts::NOT_ASKED.into()),
+        Playing::BuiltIn(_) if was_recording => (texts::BUILT_IN, texts::ONLY_RECORDED.into()),
         Playing::BuiltIn(why) => (texts::BUILT_IN, why.clone()),
     };
 
-    let is_same_run = before.is_some_and(|before| before.basis.opened_runs == basis.opened_runs);
     let has_changed = before.is_none_or(|before| before.servers != *servers);
     let needs_notice = if runs_in_page(page) {
-        // The editor's program plays only its own runs, so only leaving it or a recording needs a notice. The notice
-        // that a link lacks its program says more, and must stay.
-        let was_recording = is_same_run && before.is_some_and(|before| before.servers == Playing::Recording);
-        has_changed && (was_program || was_recording) && !page.has_notice(Topic::MissingProgram)
+        // The editor's program plays only its own runs, so only leaving it or a recording needs a notice, and only beside
+        // the Code tab. The notice that a link lacks its program says more, and must stay.
+        let has_code_tab = page.layout.get_untracked() == Layout::Tools;
+        has_changed && (was_program || was_recording) && has_code_tab && !page.has_notice(Topic::MissingProgram)
     } else {
         // The program of `raftlab play` is expected in every run. One notice is enough for all runs of a lesson.
         has_changed || (!is_same_run && !basis.is_explained)

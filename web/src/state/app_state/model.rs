@@ -21,8 +21,8 @@ pub struct Model {
     pub playback: Playback,
     /// The number of calls of `Page::show_new_run`, by which a feature notices another run.
     pub(crate) opened_runs: u64,
-    /// The number of calls of `Page::reset_selections`. It also grows when Undo or a branch brings another version.
-    pub(crate) resets: u64,
+    /// The number of times that Undo, Redo or a branch has brought another version of a run.
+    pub(crate) returns: u64,
     /// The number of moves and edits, by which a feature tells an action from the passing of time.
     pub(crate) changes: u64,
     /// The URL that opened the run, set by `app/url/run.rs`. It describes the run only while both have the same

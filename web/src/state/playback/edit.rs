@@ -35,7 +35,7 @@ pub use self::servers::for_program;
 use self::undo::{Checkpoint, UndoStep};
 pub use self::undo::{Travel, UndoHistory};
 use super::{Pace, Playback};
-use crate::state::open_run::Role;
+use crate::state::open_run::{OpenRun, Role};
 
 /// A change of the open run.
 #[derive(Debug)]
@@ -180,16 +180,10 @@ impl Playback {
             "the scenario disagrees with the servers or with its `supplied` line"
         );
 
-        let becomes_author = before.run.extras.role != Role::Author && *self.role() == Role::Author;
-        let was_exercise = before.run.scenario.is_exercise();
-        Ok(Applied {
-            is_other_exercise: cause == Cause::Change
-                && becomes_author
-                && was_exercise
-                && self.scenario().is_exercise(),
-            replaced_future: (cause == Cause::Action && before.has_become_branch(self)).then(|| before.time()),
-            is_undo_step: self.remember(before, cause, undo),
-        })
+        let is_other_exercise = cause == Cause::Change && self.has_made_other_exercise(&before.run);
+        let replaced_future = (cause == Cause::Action && before.has_become_branch(self)).then(|| before.time());
+        let is_undo_step = self.remember(before, cause, undo);
+        Ok(Applied { is_undo_step, replaced_future, is_other_exercise })
     }
 
     fn execute(&mut self, edit: Edit) -> Result<(), Text> {
@@ -211,8 +205,8 @@ impl Playback {
             Edit::Story(story, cursor) => self.show_story(&story, cursor),
             Edit::SupplyFromLibrary => self.supply_from_library(),
             Edit::SupplyAll => self.receive(Scenario::clone(self.scenario()).supplied_from(0)),
-            Edit::UseProgram => self.use_program(Time::ZERO),
-            Edit::DefaultToProgram => self.use_program(self.goal_or_now()),
+            Edit::UseProgram => self.use_program(),
+            Edit::DefaultToProgram => self.hand_to_program(Scenario::clone(self.scenario()), self.goal_or_now()),
             Edit::Answers(answers) => self.take_answers(answers),
             Edit::NewProgram(answers) => self.take_new_program(answers),
             Edit::TakeBranch(index) => self.take_branch(index)?,
@@ -220,6 +214,11 @@ impl Playback {
             Edit::Travel(travel) => self.travel(travel),
         }
         Ok(())
+    }
+
+    fn has_made_other_exercise(&self, before: &OpenRun) -> bool {
+        let was_solving = before.scenario.is_exercise() && before.extras.role != Role::Author;
+        was_solving && *self.role() == Role::Author
     }
 
     /// The user's choice of speed stays, unless an edit changes the scenario's own speed.

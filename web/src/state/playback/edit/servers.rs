@@ -10,6 +10,7 @@ use raft_sim_suite::refused;
 
 use super::Playback;
 use super::repairs::as_played_by;
+use crate::state::first_run;
 use crate::state::open_run::Servers;
 use crate::state::supplied_texts::with_list;
 
@@ -36,12 +37,17 @@ pub fn for_program(scenario: &Scenario) -> Result<Scenario, Text> {
 }
 
 impl Playback {
+    pub(super) fn use_program(&mut self) {
+        self.map_branches(&first_run::without_value);
+        self.hand_to_program(first_run::without_value(Scenario::clone(self.scenario())), Time::ZERO);
+    }
+
     /// Lets the program play all branches, and goes to a time of the open one.
-    pub(super) fn use_program(&mut self, time: Time) {
-        let scenario = as_played_by(Servers::Program, Scenario::clone(self.scenario()), None);
+    pub(super) fn hand_to_program(&mut self, scenario: Scenario, time: Time) {
         self.timeline.servers = Servers::Program;
         self.map_branches(&|branch| as_played_by(Servers::Program, branch, None));
 
+        let scenario = as_played_by(Servers::Program, scenario, None);
         if scenario.programs.are_needed() {
             self.play_anew(scenario, time);
         }

@@ -11,6 +11,7 @@ use raft_sim_scenario::Scenario;
 
 use super::repairs::as_played_by;
 use super::{Cause, Playback};
+use crate::state::first_run;
 use crate::state::open_run::{Extras, OpenRun, Servers};
 use crate::state::playback::long_seek::{OnReturn, Seek};
 use crate::state::quiz::Halt;
@@ -199,10 +200,10 @@ impl Playback {
 
 /// Returns true if two scenarios are the same branch, whichever servers play them.
 fn is_same_branch(a: &Scenario, b: &Scenario) -> bool {
-    if a.programs == b.programs {
+    if a.programs == b.programs && a.starts == b.starts {
         return a.eq_without_labels(b);
     }
-    let [a, b] = [a, b].map(|run| as_played_by(Servers::BuiltIn, run.clone(), None));
+    let [a, b] = [a, b].map(|run| as_played_by(Servers::BuiltIn, first_run::without_value(run.clone()), None));
     a.eq_without_labels(&b)
 }
 

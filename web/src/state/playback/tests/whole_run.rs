@@ -18,7 +18,7 @@ use crate::editor::Draft;
 use crate::saved::{SavedRun, SavedRunList};
 use crate::state::open_run::{OpenRun, Role, Servers};
 use crate::state::playback::{BranchEdit, Edit, Playback, Travel};
-use crate::state::scenarios;
+use crate::state::{first_run, scenarios};
 
 const OPERATIONS_PER_WALK: usize = 10;
 
@@ -68,6 +68,7 @@ impl Start {
     fn scenario(self, chance: &mut Chance) -> (Scenario, bool) {
         match self {
             Start::Program if chance.once_in(2) => (story("first-election"), true),
+            Start::Sandbox if chance.once_in(3) => (first_run::with_value(), false),
             Start::Sandbox | Start::Program => (read(&format!("raft 1\nservers 3\nseed {}", chance.below(99))), false),
             Start::LibraryStory => (story(chance.pick::<&str>(STORIES)), true),
             Start::DrawnStory => (read(DRAWN_STORY), false),
