@@ -301,6 +301,19 @@ impl Run {
             *wait = wait.since(passed);
         }
 
+        // A step behind a `when` can be overdue. It happens as late as before, but a script's times must not go back.
+        let mut earliest = self.world.now;
+        for later in &mut scenario.steps[self.cursor.step..] {
+            match &mut later.trigger {
+                Trigger::At(time) => {
+                    earliest = earliest.max(*time);
+                    *time = earliest;
+                }
+                Trigger::After(wait) => earliest = earliest + *wait,
+                Trigger::When { .. } => {}
+            }
+        }
+
         let step = Step { trigger: Trigger::At(self.world.now), actions: Vec::from([action]) };
         scenario.steps.insert(self.cursor.step, step);
         scenario

@@ -240,4 +240,17 @@ mod tests {
         playback.seek(Time::seconds(1));
         assert!(playback.run().is_over() && playback.run().steps_done() >= steps, "the crash still happens");
     }
+
+    #[test]
+    fn a_stop_before_an_overdue_step_leaves_a_script_that_opens() {
+        let text = "raft 1\nservers 3\nwhen leader\nafter 10ms heal\nat 20ms write x=1\n";
+        let [mut captioned, mut plain] = [0; 2].map(|_| Playback::new(parse(text).expect("a scenario").scenario));
+        captioned.seek(Time::millis(50));
+        captioned.edit(Edit::AddStop("No leader yet.".into()));
+
+        let mut linked = Playback::new(parse(&format(captioned.scenario())).expect("its own text").scenario);
+        linked.seek(Time::seconds(1));
+        plain.seek(Time::seconds(1));
+        assert_eq!(linked.world().digest(), plain.world().digest());
+    }
 }
