@@ -1,5 +1,5 @@
 //! A law: whatever kind of run is open and however the user changes it, Undo, Back, a link and *Saved work* each bring
-//! back all of it, and nothing that the user has made is lost.
+//! back all of it, and nothing that the user has made is lost. `FIRST_SEED=7` begins with that walk.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
@@ -319,7 +319,7 @@ impl Walk {
 
         let saved = SavedRun { name: "Run".into(), ..SavedRun::of(link.clone(), self.playback.open_run().extras) };
         let stored = SavedRunList { runs: vec![saved], ..SavedRunList::default() }.text();
-        let saved = SavedRunList::read(&stored).expect("the saved work").runs.remove(0);
+        let saved = SavedRunList::read(&stored).unwrap_or_else(|why| panic!("{why}\n{}", self.report())).runs.remove(0);
         let (scenario, route) = read_link(&saved.link);
         let reopened =
             open(OpenRun::of_stored(scenario.clone(), saved.extras(), route.needs_program, true), route.view);
@@ -359,7 +359,8 @@ impl Walk {
 
 #[test]
 fn every_way_back_brings_the_whole_run_and_nothing_is_lost() {
-    for seed in 0..effort::runs(2_000) {
+    let first = std::env::var("FIRST_SEED").map_or(0, |seed| seed.parse().expect("a number"));
+    for seed in first..first + effort::runs(2_000) {
         let mut walk = Walk::begin(seed);
         for _ in 0..OPERATIONS_PER_WALK {
             walk.operate();
