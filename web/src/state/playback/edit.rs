@@ -55,7 +55,7 @@ pub enum Edit {
     Type(Box<Scenario>),
     /// Replays the run with exactly these bugs and edited rules, up to the present time or the first violation.
     Rules { bugs: Vec<Bug>, rules: Vec<EditedRule> },
-    /// Puts a variant at its start, such as the run with another seed.
+    /// Like `Replace`, but stays at the start. `Page::enter_variant` uses it for a version that gets its own place.
     Variant(Box<Scenario>),
 
     /// Gives the run another title.
