@@ -55,6 +55,7 @@ mod verdicts;
 mod views;
 mod whiteboard;
 mod why;
+mod wrapped_links;
 
 /// The allocator of `raftlab`. With that of the system, random runs spend a tenth of their time on memory.
 #[global_allocator]

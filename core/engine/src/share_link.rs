@@ -19,6 +19,7 @@ pub mod route;
 mod short;
 #[cfg(test)]
 mod tests;
+mod wrapped;
 
 use alloc::borrow::Cow;
 use alloc::boxed::Box;

@@ -3,7 +3,6 @@
 use alloc::boxed::Box;
 
 use raft_sim_engine::share_link::exam::read_sheet;
-use raft_sim_engine::share_link::percent_decode;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
@@ -48,8 +47,7 @@ impl Assignment {
 
 /// Returns true for a link whose form has no work in it: to the library, a file, a level, or a blank sheet.
 pub(super) fn is_task_by_form(link: &str) -> bool {
-    let link = percent_decode(link).unwrap_or_else(|| link.into());
-    let is_blank_sheet = read_sheet(&link).is_ok_and(|sheet| sheet.answers.iter().all(Option::is_none));
+    let is_blank_sheet = read_sheet(link).is_ok_and(|sheet| sheet.answers.iter().all(Option::is_none));
     let is_unplayed_level = link.contains(LEVEL_LINK) && !link.contains("moves=");
     link.contains("#demo=") || link.contains("#src=") || is_blank_sheet || is_unplayed_level
 }

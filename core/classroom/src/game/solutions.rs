@@ -23,8 +23,7 @@ pub struct Solutions(Vec<(String, String)>);
 impl Solutions {
     /// Reads the link with all solutions, or the URL of one level with its moves. Characters after it do no harm.
     pub fn read(link: &str) -> Result<Solutions, Text> {
-        let link = link.replace("%23", "#").replace("%3D", "=").replace("%26", "&").replace("&amp;", "&");
-        if let (Some(name), Some(moves)) = (Solutions::part(&link, LEVEL_LINK), Solutions::part(&link, "&moves=")) {
+        if let (Some(name), Some(moves)) = (Solutions::part(link, LEVEL_LINK), Solutions::part(link, "&moves=")) {
             return Ok(Solutions(Vec::from([(name.into(), moves.into())])));
         }
 

@@ -109,9 +109,9 @@ pub fn read_exam(link: &str) -> Result<(Form, u32), String> {
     Ok((form.read()?, seed))
 }
 
-/// Reads a student's link, also one that a mail filter has percent-encoded.
+/// Reads a student's link.
 pub fn read_sheet(link: &str) -> Result<SheetLink, String> {
-    let Some((_, given)) = link.split_once("sheet=").or_else(|| link.split_once("sheet%3D")) else {
+    let Some((_, given)) = link.split_once("sheet=") else {
         return Err(format!("\"{}\" is no link to exam questions: such a link contains {SHEET_LINK}", shown(link)));
     };
 

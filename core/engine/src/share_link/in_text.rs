@@ -1,13 +1,13 @@
-//! Finds share links in a text, including links that a mail program broke over several lines.
+//! Finds and decodes the links in a text, including those that a mail program has wrapped or broken over several lines.
 //!
 //! The search goes word by word. If a word starts an incomplete link, the next words are appended as its *pieces*.
 
-use alloc::borrow::Cow;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::ops::Range;
 
 use super::exam::{SHEET_LINK, read_sheet};
+use super::wrapped::{find_fragment, plain_link};
 use super::{SOLVED_END, SOLVED_LINK};
 
 /// A share link in a text.
@@ -17,13 +17,10 @@ pub struct Found {
     pub start: usize,
     /// The byte after its last one.
     pub end: usize,
-    /// The link on one line.
+    /// The link on one line, and without the URL around it.
     pub link: String,
 }
 
-/// The forms of a link, without `#`.
-const FORMS: [&str; 10] =
-    ["s2.", "s1.", "demo=", "src=", "text=", "sheet=", "sheet%3D", "solved=", "solved%3D", "level="];
 /// The forms that are also found without a `#`, in a word of at least [`MIN_BARE_LINK`] bytes.
 const BARE_FORMS: [&str; 2] = ["s2.", "s1."];
 const MIN_BARE_LINK: usize = 13;
@@ -54,14 +51,7 @@ pub fn find_link(text: &str) -> Option<Found> {
     loop {
         let start = from + text[from..].find(|c| !ends_word(c))?;
         let end = end_of_word(text, start);
-        let word = &text[start..end];
-
-        let link_start = match unwrapped(word) {
-            Cow::Borrowed(word) => start_in(word),
-            // Positions in the unwrapped URL differ from those in the text, so the link starts with its wrapper.
-            Cow::Owned(url) => start_in(&url).and_then(|_| word.find("http")),
-        };
-        match link_start {
+        match start_in(&text[start..end]) {
             Some(at) => return Some(joined_link(text, start + at, end)),
             None => from = end,
         }
@@ -91,32 +81,15 @@ fn end_of_word(text: &str, start: usize) -> usize {
     text[start..].find(ends_word).map_or(text.len(), |length| start + length)
 }
 
-/// Returns the original URL of a link that a mail filter or a learning platform has wrapped. A `#` that is only
-/// percent-encoded needs no change here.
-fn unwrapped(link: &str) -> Cow<'_, str> {
-    // A second filter has percent-encoded the URL of Proofpoint, whose own data follows a `;`.
-    if link.contains("%2Furldefense") {
-        let mut url = link.split('&').next().unwrap_or_default().to_string();
-        for (code, sign) in [("%2F", "/"), ("%3F", "?"), ("%3D", "="), ("%26", "&"), ("%2A", "*")] {
-            url = url.replace(code, sign);
-        }
-        return Cow::Owned(unwrapped(url.split("%3B").next().unwrap_or_default()).into_owned());
-    }
-    if let Some((_, url)) = link.split_once("urldefense.com/v3/__") {
-        // A `*` stands for the `#`, or for each `%` in the URL of another filter.
-        return Cow::Owned(if url.contains("*23") { url.replace('*', "%") } else { url.replacen('*', "#", 1) });
-    }
-    if let Some((_, url)) = link.split_once("urldefense.proofpoint.com/v2/url?u=") {
-        let url = url.split('&').next().unwrap_or_default();
-        return Cow::Owned(url.replace('-', "%").replace('_', "/"));
-    }
-    // `%2523` is a `#` that was encoded twice.
-    if link.contains("%2523") { Cow::Owned(link.replace("%25", "%")) } else { Cow::Borrowed(link) }
+/// Returns the link in a word. A bare link has no `#`, and one that is cut may lack its form, so these stay as they are.
+fn unwrapped(word: &str) -> String {
+    plain_link(word).unwrap_or_else(|| word.into())
 }
 
 /// Returns the start of the link in a word: the start of its URL, or the `#` after other letters.
 fn start_in(word: &str) -> Option<usize> {
-    if let Some(fragment) = find_fragment(word, "#").or_else(|| find_fragment(word, "%23")) {
+    if plain_link(word).is_some() {
+        let fragment = find_fragment(word, "#").or_else(|| word.find(['#', '%'])).unwrap_or(word.len());
         let before = &word[..fragment];
         return Some(match before.find("http") {
             Some(scheme) => scheme,
@@ -134,12 +107,6 @@ fn start_in(word: &str) -> Option<usize> {
     (word.contains('#') && is_cut(&word[scheme..])).then_some(scheme)
 }
 
-/// Returns the position of the first `hash_sign` that one of the [`FORMS`] follows.
-fn find_fragment(word: &str, hash_sign: &str) -> Option<usize> {
-    let precedes_form = |at: &usize| FORMS.iter().any(|form| word[at + hash_sign.len()..].starts_with(form));
-    word.match_indices(hash_sign).map(|(at, _)| at).find(precedes_form)
-}
-
 /// Adds the next lines to a link until it is complete. If it stays incomplete, returns only its first line.
 fn joined_link(text: &str, start: usize, end: usize) -> Found {
     let mut joined = text[start..end].to_string();
@@ -147,7 +114,7 @@ fn joined_link(text: &str, start: usize, end: usize) -> Found {
     for _ in 0..MAX_PIECES {
         let link = unwrapped(&joined);
         if !is_cut(&link) {
-            return Found { start, end: joined_end, link: link.into_owned() };
+            return Found { start, end: joined_end, link };
         }
 
         let Some(piece) = next_piece(text, joined_end) else { break };
@@ -159,7 +126,7 @@ fn joined_link(text: &str, start: usize, end: usize) -> Found {
         joined.push_str(&text[piece]);
     }
 
-    Found { start, end, link: unwrapped(&text[start..end]).into_owned() }
+    Found { start, end, link: unwrapped(&text[start..end]) }
 }
 
 /// Returns the next word if it can continue a link. The `>` of a quoted mail can be before it.

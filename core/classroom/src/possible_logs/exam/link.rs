@@ -51,7 +51,7 @@ impl Sheet {
             .to_string()
     }
 
-    /// Reads a link, also one that a mail filter has percent-encoded.
+    /// Reads a student's link.
     pub fn read(link: &str) -> Result<Sheet, String> {
         let SheetLink { form, student, answers, code } = read_sheet(link)?;
         // A sheet does not know the exam's seed, because `code` determines its questions.
