@@ -126,6 +126,40 @@ test("the work of every part of the page is in a fresh browser after an export a
   assert.match(await (await write(other)).innerText(), /Mine: "二"/);
 });
 
+/** Runs in the page: from now on, the storage refuses each value. */
+function fillStorage() {
+  Storage.prototype.setItem = () => {
+    throw new DOMException("full", "QuotaExceededError");
+  };
+}
+
+test("the work of every part of the page is in the backup although the storage has refused it", {
+  timeout: 180_000,
+}, async (t) => {
+  const page = await openPage(t, SANDBOX);
+  await write(page, "// Stored.\n");
+  await page.evaluate(fillStorage);
+  await page.getByLabel("Open a file").setInputFiles({ name: "raft.mjs", mimeType: "", buffer: Buffer.from(PROGRAM) });
+  await page.getByText("The storage of this browser is full.").waitFor();
+  for (const name of ["draft", "embeds", "done", "chapter", "levels", "homework"]) await PARTS[name](page);
+  await page.getByRole("dialog").getByRole("alert").getByText("The storage of this browser is full.").waitFor();
+  for (const name of ["practice", "sheet."]) await PARTS[name](page);
+  await visit(page, "#tools&at=2s");
+  await keepStop(page, "A story.");
+  await openSaved(page);
+
+  const { runs, done, values } = JSON.parse(await exported(page));
+  assert.deepEqual(values.program, [PROGRAM, "// Stored.\n"]);
+  assert.match(values.draft[0], /Unfinished/);
+  assert.deepEqual([values.homework, runs.map((run) => run.name), done], [["3-4"], ["A story."], ["still-lost"]]);
+  for (const start of ["embeds", "chapter", "levels", "practice", "exam", "sheet.", "last"]) {
+    assert.ok(
+      Object.keys(values).some((name) => name.startsWith(start)),
+      start,
+    );
+  }
+});
+
 test("an import replaces no work of this browser, and changes no preference", async (t) => {
   const page = await openPage(t, SANDBOX);
   await write(page, PROGRAM);

@@ -4,8 +4,8 @@
 //! stored at this moment, so a tab that has missed an event loses nothing either. A change that the browser refuses
 //! stays *pending*, and each later read tries to store it again.
 //!
-//! Two edits of a text cannot be merged, so `versions` keeps both. A setting needs none of this, because the last
-//! choice counts (`browser::store`).
+//! Two edits of a text cannot be merged, so `versions` keeps both. Where the last choice counts, work uses
+//! [`replace`], so that a backup has it even if the browser refuses, and a setting uses `browser::store`.
 //!
 //! `stored_values` lists all values.
 //!
@@ -82,6 +82,19 @@ pub fn read(name: &str) -> Value {
 pub fn change(name: &str, change: impl Fn(&str) -> String + 'static) -> Value {
     PENDING.with_borrow_mut(|pending| pending.push(PendingChange { name: name.to_owned(), apply: Box::new(change) }));
     read(name)
+}
+
+/// Replaces a value whose last choice counts, or removes it for `None`. A refused text stays pending, until this tab or
+/// another one chooses again.
+pub fn replace(name: &str, text: Option<&str>) -> Option<Refusal> {
+    PENDING.with_borrow_mut(|pending| pending.retain(|change| change.name != name));
+    let refusal = set(name, text).err()?;
+
+    if let Some(new) = text.map(String::from) {
+        let old = browser::stored(name).unwrap_or_default();
+        change(name, move |stored| if stored == old { new.clone() } else { stored.to_owned() });
+    }
+    Some(refusal)
 }
 
 /// Overwrites a value, or removes it for `None`. Unlike [`change`], it does not try again after a refusal, and the

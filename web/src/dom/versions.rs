@@ -3,6 +3,7 @@
 //!
 //! The latest version is stored under the name of the text, and the others as a JSON array under `NAME.others`.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use js_sys::{Array, JSON};
@@ -14,6 +15,11 @@ use super::signal::{SetIfNew as _, WithSome as _};
 use super::storage::{self, Refusal};
 use super::{browser, storage_text as texts};
 use crate::text::language::t;
+
+thread_local! {
+    /// The versions that the browser has refused, each with the name of its text. Only a backup can keep them.
+    static UNSTORED: RefCell<Vec<(&'static str, String)>> = const { RefCell::new(Vec::new()) };
+}
 
 /// The versions of a text, as this tab knows them.
 #[derive(Clone, Copy)]
@@ -70,6 +76,9 @@ impl Versions {
     pub fn write(self, text: &str) {
         let own = self.own.get_untracked();
         if text != own || self.refused.with_untracked(Option::is_some) {
+            if let Some((replaced, _)) = self.refused.get_untracked() {
+                self.forget_unstored(&replaced);
+            }
             self.replace(&own, text);
         }
     }
@@ -108,10 +117,17 @@ impl Versions {
         all.insert(0, new.to_owned());
 
         let refusal = self.store(all).err();
+        self.forget_unstored(new);
         if refusal.is_none() {
             self.own.set_if_new(new.to_owned());
+        } else {
+            UNSTORED.with_borrow_mut(|all| all.insert(0, (self.name, new.to_owned())));
         }
         self.refused.set_if_new(refusal.map(|why| (new.to_owned(), why)));
+    }
+
+    fn forget_unstored(self, text: &str) {
+        UNSTORED.with_borrow_mut(|all| all.retain(|(name, version)| *name != self.name || version != text));
     }
 
     fn discard(self, old: &str) {
@@ -141,6 +157,11 @@ impl Versions {
 pub fn all_of(name: &str) -> Vec<String> {
     let others = browser::stored(&others_key(name)).and_then(|json| read_texts(&json));
     browser::stored(name).into_iter().chain(others.unwrap_or_default()).collect()
+}
+
+/// Returns the versions that the browser has refused, the latest first, each with the name of its text.
+pub fn unstored() -> Vec<(&'static str, String)> {
+    UNSTORED.with_borrow(Clone::clone)
 }
 
 /// Adds the versions of another browser behind the stored ones, or changes nothing.

@@ -66,7 +66,7 @@ impl Practice {
         }
 
         self.round.update(change);
-        browser::store(&storage_key(), &self.round.with_untracked(Round::write));
+        storage::replace(&storage_key(), Some(&self.round.with_untracked(Round::write)));
         self.known_texts.set(stored_texts());
     }
 
@@ -83,11 +83,11 @@ fn storage_key() -> String {
 
 /// Returns the texts under the round's name and its spare names. Unlike [`stored_round`], it draws no questions.
 fn stored_texts() -> Vec<String> {
-    storage::names_of(STORED).iter().filter_map(|name| browser::stored(name)).collect()
+    storage::names_of(STORED).iter().map(|name| storage::read(name).text).collect()
 }
 
 fn stored_round() -> Option<Round> {
-    Round::read(&browser::stored(&storage_key())?)
+    Round::read(&storage::read(&storage_key()).text)
 }
 
 fn random_round(level: Level) -> Round {

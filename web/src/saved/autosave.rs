@@ -6,7 +6,6 @@ use leptos::prelude::*;
 use raft_sim_engine::share_link::decode;
 use raft_sim_engine::share_link::route::{Place, Route};
 
-use crate::dom::browser;
 use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
 use crate::state::chapter_link;
@@ -18,12 +17,12 @@ const WATCHED_KEY: &str = "last.watched";
 
 /// Returns the stored link, if this version can open it.
 pub(super) fn link() -> Option<String> {
-    browser::stored(&storage::usable_name(LAST_KEY, can_open))
+    Some(storage::read(&storage::usable_name(LAST_KEY, can_open)).text).filter(|link| !link.is_empty())
 }
 
 /// Returns the stored link if the user has edited its run.
 pub(super) fn edited_link() -> Option<String> {
-    link().filter(|link| browser::stored(WATCHED_KEY).as_ref() != Some(link))
+    link().filter(|link| storage::read(WATCHED_KEY).text != *link)
 }
 
 /// Stores the edited run of another browser, unless this one has an edited run.
@@ -59,7 +58,7 @@ pub fn store(page: Page) {
     let mut is_edited = page.is_edited();
 
     if let Some(old_link) = link() {
-        let was_edited = browser::stored(WATCHED_KEY).as_ref() != Some(&old_link);
+        let was_edited = storage::read(WATCHED_KEY).text != old_link;
 
         // Release 0.1.4 kept a whiteboard drawing only under this key. A story with an id does not overwrite that
         // single copy, because it is also among the saved runs.
@@ -79,8 +78,8 @@ pub fn store(page: Page) {
     }
 
     // If this fails, the next visit starts like the first one.
-    browser::store(&storage::usable_name(LAST_KEY, can_open), &new_link);
-    _ = storage::set(WATCHED_KEY, (!is_edited).then_some(&new_link));
+    storage::replace(&storage::usable_name(LAST_KEY, can_open), Some(&new_link));
+    storage::replace(WATCHED_KEY, (!is_edited).then_some(&new_link));
 }
 
 /// Returns the link that continues the open run; `None` if there is nothing to continue.

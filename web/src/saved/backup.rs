@@ -49,9 +49,10 @@ fn merge_of(name: &str) -> Option<Merge> {
 }
 
 impl Values {
-    /// Returns the work in this browser.
+    /// Returns the work in this browser, including what its storage has refused.
     pub fn of_browser() -> Values {
-        let stored_names = storage::names();
+        let mut stored_names = storage::names();
+        stored_names.extend(versions::unstored().into_iter().map(|(name, _)| name.into()));
         let names: BTreeSet<&str> = stored_names.iter().filter_map(|name| Some(stored_values::find(name)?.0)).collect();
 
         let mut values = BTreeMap::new();
@@ -117,7 +118,12 @@ fn copies_of(name: &str, merge: Merge) -> Vec<String> {
     let mut copies = match merge {
         // The file has fields of their own for these.
         Merge::Runs | Merge::Progress => Vec::new(),
-        Merge::Versions => versions::all_of(name),
+        Merge::Versions => {
+            let stored = versions::all_of(name);
+            let unstored =
+                versions::unstored().into_iter().filter(|(own, text)| *own == name && !stored.contains(text));
+            [unstored.map(|(_, text)| text).collect(), stored].concat()
+        }
         Merge::Autosave => Vec::from_iter(autosave::edited_link()),
         Merge::Wins | Merge::Answers | Merge::Lines | Merge::FillIn => {
             storage::names_of(name).iter().map(|name| storage::read(name).text).collect()

@@ -23,7 +23,7 @@
 
 use core::fmt;
 
-use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::{self, LinkError};
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::value::Value;
 
@@ -130,8 +130,10 @@ pub(super) fn run_texts(text: &str) -> Vec<&str> {
 fn read_without_runs(text: &str) -> Result<SavedRunList, ReadError> {
     let json = Value::read(text).map_err(ReadError::NotJson)?;
     let version = json.field("raftPlayground").and_then(Value::count);
-    if version != Some(1) {
-        return Err(ReadError::NotOurs);
+    match version {
+        Some(1) => {}
+        Some(2..) => return Err(ReadError::Newer),
+        _ => return Err(ReadError::NotOurs),
     }
     let Some(Value::List(items)) = json.field("runs") else { return Err(ReadError::NotOurs) };
 
@@ -224,7 +226,7 @@ pub(super) fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
     if !link.starts_with('#') {
         return Err(SavedRunError::Link("it begins with #".into()));
     }
-    share_link::decode(link).map_err(|error| SavedRunError::Link(error.text()))?;
+    share_link::decode(link).map_err(|error| SavedRunError::Link(link_error(&error)))?;
 
     let branches = saved_branch::read(raw_json::field(text, "futures")).map_err(SavedRunError::Futures)?;
     let branch = string_field("future").map(clean).unwrap_or_default();
@@ -232,7 +234,7 @@ pub(super) fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
     let [servers, role, exercise] =
         ["servers", "role", "exercise"].map(|name| string_field(name).unwrap_or_default().to_owned());
     if !exercise.is_empty() {
-        share_link::decode(&exercise).map_err(|error| SavedRunError::Link(error.text()))?;
+        share_link::decode(&exercise).map_err(|error| SavedRunError::Link(link_error(&error)))?;
     }
 
     let other_fields = raw_json::other_fields(text, &RUN_FIELDS);
@@ -240,6 +242,18 @@ pub(super) fn read_run(text: &str) -> Result<SavedRun, SavedRunError> {
     let run =
         SavedRun { name, at, link, branch, branches, servers, role, exercise, other_fields, ..SavedRun::default() };
     run.with_story_of(&item).ok_or(SavedRunError::Story)
+}
+
+/// Returns the reason why a saved link does not open. The page has written it, so its text has no typing mistake.
+pub(super) fn link_error(error: &LinkError) -> Text {
+    match error {
+        LinkError::Scenario(error) => raft_sim_scenario::text!(
+            "it needs a newer version of the playground, or is damaged (line {line}: {error})",
+            line = error.line,
+            error = error.text()
+        ),
+        _ => error.text(),
+    }
 }
 
 /// Reads the completed scenarios and chapters of a file. It omits unknown names.
@@ -271,6 +285,8 @@ pub enum ReadError {
     NotJson(usize),
     /// The file is JSON of another program.
     NotOurs,
+    /// The file has the format of a later release.
+    Newer,
     /// The file has too many runs.
     TooMany(usize),
     /// This run, counted from 1, has an error.
@@ -305,6 +321,7 @@ impl ReadError {
             }
             ReadError::NotJson(at) => raft_sim_scenario::text!("the file is not valid JSON at byte {n}", n = at),
             ReadError::NotOurs => "the file contains no saved work of this playground".into(),
+            ReadError::Newer => "the file needs a newer version of the playground".into(),
             ReadError::TooMany(count) => {
                 raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MAX_RUNS)
             }

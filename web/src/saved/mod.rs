@@ -305,7 +305,7 @@ mod tests {
         check_refused("{\"raftPlayground\": 1, \"runs\": [", "the file is not valid JSON at byte 31");
         check_refused(&"[".repeat(100_000), "the file is not valid JSON at byte 17");
         check_refused("{\"runs\": []}", "the file contains no saved work of this playground");
-        check_refused("{\"raftPlayground\": 2, \"runs\": []}", "the file contains no saved work of this playground");
+        check_refused("{\"raftPlayground\": 2, \"runs\": []}", "the file needs a newer version of the playground");
         check_refused("{\"raftPlayground\": 1, \"runs\": {}}", "the file contains no saved work of this playground");
         check_refused(&" ".repeat(MAX_FILE_BYTES + 1), "the file is larger than 16 MiB");
         check_refused(&file(&vec![good; 201].join(",")), "the file has 201 runs, but at most 200 fit");

@@ -55,7 +55,15 @@ fn unknown_fields_outlast_a_change() {
 fn an_export_with_such_a_run_can_be_imported() {
     let list = read(&stored(&[KNOWN, NEWER]));
     assert_eq!(SavedRunList::read(&list.text()), Ok(list));
-    assert!(SavedRunList::read(&stored(&[KNOWN, NEWER])).is_err(), "a newer release's own file is refused");
+}
+
+#[test]
+fn the_own_file_of_a_newer_release_asks_for_that() {
+    let branch = r##", "futures": [{"name": "", "from": 0, "link": "#text=raft%201%0Alater%20on"}]}"##;
+    for run in [NEWER, &KNOWN.replace('}', branch)] {
+        let message = SavedRunList::read(&stored(&[KNOWN, run])).expect_err("a refusal").to_string();
+        assert!(message.contains("run 2") && message.contains("needs a newer version"), "{message}");
+    }
 }
 
 #[test]

@@ -118,7 +118,14 @@ pub(crate) fn read(list: &str) -> Result<Vec<SavedBranch>, Text> {
     let mut branches = Vec::new();
     for (n, item) in (1u64..).zip(items) {
         let Some(branch) = SavedBranch::read(item) else {
-            return Err(text!("branch {n} needs a name, a time and the link of a run", n));
+            let link =
+                Value::read(item).ok().and_then(|item| Some(share_link::decode(read_string(item.field("link")?)?)));
+            return Err(match link {
+                Some(Err(error)) => {
+                    text!("the link of branch {n} cannot be opened: {why}", n, why = super::json::link_error(&error))
+                }
+                _ => text!("branch {n} needs a name, a time and the link of a run", n),
+            });
         };
         branches.push(branch);
     }

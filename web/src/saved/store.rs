@@ -166,6 +166,26 @@ pub(super) fn change_list<T>(page: Page, change: impl Fn(&mut SavedRunList) -> T
     Some(result)
 }
 
+/// The stories whose last edit the storage has refused: `page.state::<RefusedStories>()`.
+#[derive(Default)]
+struct RefusedStories(RefCell<Vec<RefusedStory>>);
+
+struct RefusedStory {
+    edited: SavedRun,
+    /// The stored version that it was to replace.
+    earlier: Option<SavedRun>,
+}
+
+/// Returns the runs for a backup: those of a list, with the edits of stories that the storage has refused.
+pub(super) fn with_refused_stories(page: Page, mut list: SavedRunList) -> SavedRunList {
+    for RefusedStory { edited, earlier } in page.state::<RefusedStories>().0.borrow().iter() {
+        let listed = edited.id.as_ref().and_then(|id| list.story(id));
+        // A version that was changed since stays, too. A file can have no more runs than the list.
+        _ = if listed == earlier.as_ref() { list.save_story(edited.clone()) } else { list.add(edited.clone()) };
+    }
+    list
+}
+
 /// Returns a saved story.
 pub fn load_story(page: Page, id: &str) -> Option<StoredStory> {
     load(page, Scope::Stories).story(id)?.story()
@@ -174,8 +194,6 @@ pub fn load_story(page: Page, id: &str) -> Option<StoredStory> {
 /// Saves a story, or says why not. It leaves no pending change in `storage`, because the whiteboard keeps a refused
 /// version and tries again.
 pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Result<(), Text> {
-    let no_room = || text!("The storage of this browser is full.");
-
     let StoredStory { link, draft, .. } = story.clone();
     let run =
         SavedRun { name: clean(name), at: Date::now() as u64, link, id: Some(id.into()), draft, ..SavedRun::default() };
@@ -187,17 +205,22 @@ pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Resu
         recover(page);
     }
     let mut list = load(page, Scope::Stories);
-    list.save_story(run).map_err(|_| texts::full())?;
+    let earlier = list.story(id).cloned();
+    list.save_story(run.clone()).map_err(|_| texts::full())?;
+
+    let mut refused = page.state::<RefusedStories>().0.borrow_mut();
+    refused.retain(|story| story.edited.id != run.id);
 
     let text = list.stored_text();
-    if text.len() > MAX_LIST_BYTES {
-        return Err(no_room());
-    }
     let mut cache = page.state::<RefCell<Cache>>().borrow_mut();
-    storage::set(&cache.name, Some(&text)).map_err(|why| match why {
-        Refusal::Full => no_room(),
-        Refusal::Forbidden => text!("This browser does not let the page store data."),
-    })?;
+    let stored = if text.len() > MAX_LIST_BYTES { Err(Refusal::Full) } else { storage::set(&cache.name, Some(&text)) };
+    if let Err(why) = stored {
+        refused.push(RefusedStory { edited: run, earlier });
+        return Err(match why {
+            Refusal::Full => text!("The storage of this browser is full."),
+            Refusal::Forbidden => text!("This browser does not let the page store data."),
+        });
+    }
 
     cache.text = text;
     cache.list = list;

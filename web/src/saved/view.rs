@@ -535,7 +535,8 @@ fn SavedRunFiles(state: DialogState) -> impl IntoView {
         state.list.with(|list| !list.runs.is_empty()) || state.values.with(|values| *values != Values::default())
     };
     let export = move || {
-        let mut list = SavedRunList { done: state.done.get(), ..state.list.get() };
+        let mut list =
+            SavedRunList { done: state.done.get(), ..store::with_refused_stories(state.page, state.list.get()) };
         list.other_fields += &state.values.with(Values::field);
         (list != SavedRunList::default()).then(|| {
             let url = file_url(&list.text());

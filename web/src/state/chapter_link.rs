@@ -126,7 +126,7 @@ pub fn remember(lesson: &OpenLesson) {
 fn store_stop(name: &str, stop: Option<&Route>) {
     let url = stop.map(Route::to_string);
     // If the browser refuses, the reader loses only this position.
-    _ = storage::set(&storage_key(name), url.as_deref());
+    storage::replace(&storage_key(name), url.as_deref());
 }
 
 fn route_to(number: usize) -> Route {

@@ -375,7 +375,7 @@ fn apply(page: Page, kind: EditKind, change: &mut dyn FnMut(&mut Editor)) {
 fn inherit_embeds(original: &Scenario, id: &str) {
     if let Some(text) = StoryKeys::of(original, None).passed_on(&storage::read(EMBEDS).text, id) {
         // With a full storage, the story itself is not saved, and has a warning.
-        _ = storage::set(EMBEDS, Some(&text));
+        storage::replace(EMBEDS, Some(&text));
     }
 }
 

@@ -9,6 +9,7 @@ use super::{TaskCard, text as texts};
 use crate::components::modal::DialogButton;
 use crate::dom::copy_and_save::CopyButton;
 use crate::dom::fields::Labelled;
+use crate::dom::versions::StorageWarning;
 use crate::library::Section;
 use crate::state::app_state::{Dialog, use_page};
 use crate::state::homework::AssignedLevels;
@@ -74,6 +75,7 @@ pub fn HomeworkTask() -> impl IntoView {
                     </small>
                 </div>
             </div>
+            <StorageWarning refusal=move || assigned.refusal() />
         </TaskCard>
     }
 }
