@@ -29,6 +29,7 @@ mod play;
 mod rule;
 mod run;
 mod setup;
+mod signals;
 mod slides;
 mod source;
 mod suite;

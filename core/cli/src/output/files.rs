@@ -3,11 +3,16 @@
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use raft_sim_explain::export::is_exported;
 use tempfile::TempPath;
 
+use crate::signals;
 use crate::source::is_input;
+
+/// The temporary names of all files that were staged. Those of the committed ones no longer exist.
+static STAGED: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
 
 /// Writes a whole file, unless it is an input.
 pub fn write_file(path: &Path, text: &str) -> io::Result<()> {
@@ -111,9 +116,14 @@ impl StagedFile {
     }
 
     fn write(target: PathBuf, mut content: impl Read) -> io::Result<StagedFile> {
+        signals::clean_up_at_end();
+        let mut staged = STAGED.lock().unwrap_or_else(PoisonError::into_inner);
         // `create_new` gives the usual permissions, whereas temporary files are private by default.
         let mut file =
             tempfile::Builder::new().prefix(".raftlab-").make_in(folder_of(&target), |path| File::create_new(path))?;
+        staged.push(file.path().to_owned());
+        drop(staged);
+
         if target.exists() {
             // Renaming would ignore that the file is read-only.
             let old = File::options().write(true).open(&target)?;
@@ -125,6 +135,17 @@ impl StagedFile {
     }
 
     pub(super) fn commit(self) -> io::Result<()> {
+        // After a signal has removed the file, the process must end without an error about it.
+        let _staged = STAGED.lock().unwrap_or_else(PoisonError::into_inner);
         self.temporary.persist(&self.target).map_err(|failure| in_file(&self.target)(failure.error))
     }
+}
+
+/// Removes the files that are not committed yet, and returns the lock that keeps further ones from being staged.
+pub fn remove_staged_files() -> MutexGuard<'static, Vec<PathBuf>> {
+    let staged = STAGED.lock().unwrap_or_else(PoisonError::into_inner);
+    for path in staged.iter() {
+        let _ = fs::remove_file(path);
+    }
+    staged
 }

@@ -20,7 +20,7 @@ mod lab;
 mod memory;
 mod pipes;
 mod process;
-mod process_tree;
+pub mod process_tree;
 mod program;
 #[cfg(any(test, not(unix)))]
 mod read_ahead;
@@ -115,7 +115,7 @@ pub struct TestSuite {
 
 /// Plays a scenario with a program, for the page. A director can add steps.
 pub fn play_until(program: &Program, scenario: &Scenario, director: &mut dyn Director) -> Result<Answered, String> {
-    process_tree::end_with_signals();
+    crate::signals::clean_up_at_end();
     let run = program.inspect(scenario, director);
     check_start(&run)?;
     Ok(run)
@@ -150,7 +150,7 @@ impl TestSuite {
             return Err("--stage lab checks the rules of a Go lab: name its folder with --lab".into());
         }
 
-        process_tree::end_with_signals();
+        crate::signals::clean_up_at_end();
         let report = match &self.replay {
             Some(file) => self.replay(file, out)?,
             None => self.run_stages(out)?,

@@ -7,12 +7,9 @@ use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
 use std::io;
 use std::process::{ChildStderr, ChildStdin, ChildStdout, ExitStatus, Stdio};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use process_wrap::std::{ChildWrapper, CommandWrap};
-
-/// The exit code by which shells report Ctrl+C.
-const INTERRUPTED: i32 = 130;
 
 /// The first processes of all running trees.
 static RUNNING: Mutex<BTreeSet<u32>> = Mutex::new(BTreeSet::new());
@@ -79,19 +76,15 @@ impl Drop for ProcessTree {
     }
 }
 
-/// Ends all trees when a signal ends this process. Their process groups get no Ctrl+C of the terminal.
-pub fn end_with_signals() {
-    // An error means that the handler is there already.
-    let _ = ctrlc::set_handler(|| {
-        #[cfg(unix)]
-        let running = RUNNING.lock().unwrap_or_else(PoisonError::into_inner);
-        #[cfg(unix)]
-        for group in running.iter().copied().filter_map(pid) {
-            // An error means that the group has ended already.
-            let _ = rustix::process::kill_process_group(group, rustix::process::Signal::KILL);
-        }
-        std::process::exit(INTERRUPTED);
-    });
+/// Ends all trees, whose process groups get no Ctrl+C of the terminal. Returns the lock on their list.
+pub fn kill_all() -> MutexGuard<'static, BTreeSet<u32>> {
+    let running = RUNNING.lock().unwrap_or_else(PoisonError::into_inner);
+    #[cfg(unix)]
+    for group in running.iter().copied().filter_map(pid) {
+        // An error means that the group has ended already.
+        let _ = rustix::process::kill_process_group(group, rustix::process::Signal::KILL);
+    }
+    running
 }
 
 #[cfg(unix)]
