@@ -94,7 +94,17 @@ test("a class list gives the results of the command line, with answers as text, 
   await axe(page);
   await dialog.getByRole("button", { name: "Back to the results" }).click();
 
-  await dialog.getByRole("button", { name: "Open the run of Student 1", exact: true }).click();
+  const students = dialog.getByRole("table", { name: "Results" }).getByRole("rowheader");
+  assert.equal(await students.count(), 50);
+  await dialog.getByRole("button", { name: "Next rows" }).click();
+  await students.first().getByText("Student 51").waitFor();
+  const part = dialog.getByRole("combobox", { name: "Show rows" });
+  await part.and(page.locator(":focus")).waitFor();
+  await part.selectOption({ label: "201–201" });
+  await students.getByText("Last").waitFor();
+  await part.selectOption({ label: "151–200" });
+
+  await dialog.getByRole("button", { name: "Open the run of Student 151", exact: true }).click();
   await page.getByText("Your task").waitFor();
   assert.match(await (await openClass(page)).innerText(), /200 of 201 solved[^]*Student 200/, "the results are still there");
   const task = dialog.getByRole("combobox", { name: /^Exercise/ }).locator("option:checked");
@@ -217,7 +227,8 @@ test("the results follow the task, and an error leaves none of the class before"
   await task.selectOption({ label: "Write a rule: the size of a majority" });
   await dialog.getByText("0 of 3 solved the exercise.").waitFor();
   await task.selectOption({ label: "Levels of the game" });
-  await dialog.getByText("0 of 3 have won all levels.").waitFor();
+  await dialog.getByRole("alert").getByText("These links are solutions of an exercise. Choose it").waitFor();
+  await noMarks(dialog);
   await dialog.getByRole("textbox", { name: "Level numbers" }).fill("1-99");
   await dialog.getByRole("alert").getByText("names no levels").waitFor();
   await noMarks(dialog);
@@ -237,6 +248,43 @@ test("the results follow the task, and an error leaves none of the class before"
 
   await files.setInputFiles([csv(list(2)), workbook]);
   await dialog.getByText("2 of 4 solved the exercise.").waitFor();
+});
+
+test("chosen files keep their names, and one click makes the header a student, as on the command line", async (t) => {
+  const page = await openPage(t, { hash: link(EXERCISE) });
+  const dialog = await openClass(page);
+  const files = dialog.getByLabel("Class list, or files");
+  const students = dialog.getByRole("table", { name: "Results" }).getByRole("rowheader");
+  const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+  await files.setInputFiles([
+    file("ada_12_text.html", `<h1>Homework</h1><p>My link: ${link(solution(1))}</p>`),
+    file("ben_13_answer.txt", `Dear teacher,\nBen,\ngroup, 6\nmy link, ${link(solution(2))}`),
+  ]);
+  await dialog.getByText("2 of 2 solved the exercise.").waitFor();
+  assert.deepEqual(await students.allTextContents(), ["ada_12_text.html", "ben_13_answer.txt"]);
+
+  const text = `Ada,sorry\nBen,${link(solution(1))}\n`;
+  await files.setInputFiles(csv(text));
+  await dialog.getByText("1 of 1 solved the exercise.").waitFor();
+  const header = dialog.getByRole("checkbox", { name: "Grade the header “Ada, sorry” as a student" });
+  await header.check();
+  await dialog.getByText("1 of 2 solved the exercise.").waitFor();
+  await header.and(page.locator(":focus")).waitFor();
+  await axe(page);
+  await withFolder(async (folder) => {
+    writeFileSync(join(folder, "class.csv"), text);
+    assert.equal(await saved(page, dialog), graded(folder, "class.csv", "--no-header"));
+  });
+});
+
+test("after a reload, the note about the missing list goes with the next list", async (t) => {
+  const page = await openPage(t, { hash: "#grade" });
+  const dialog = page.getByRole("dialog", { name: "Grade solutions" });
+  const note = dialog.getByText("A link never contains a class list.");
+  await note.waitFor();
+  await dialog.getByLabel("Class list, or files").setInputFiles(csv("Ada,#solved=half.w11s12t3s34.end\n"));
+  await dialog.getByText("0 of 1 have won all levels.").waitFor();
+  assert.equal(await note.count(), 0);
 });
 
 test("a dropped scenario in another encoding is refused, and one with a byte-order mark opens", async (t) => {

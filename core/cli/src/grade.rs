@@ -9,7 +9,8 @@ use std::io::Write;
 
 use clap::{Args, ValueEnum, ValueHint};
 use encoding_rs::Encoding;
-use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Latest, Obstacle, Results};
+use raft_sim_classroom::class_list::steps::finish;
+use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Header, Latest, Obstacle, Results};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::possible_logs::exam::Exam;
 use raft_sim_engine::share_link::route::{Overlay, Route};
@@ -42,6 +43,9 @@ pub struct Grade {
     /// Say whether a student's latest attempt comes first or last in the input
     #[arg(long, value_name = "PLACE")]
     latest: Option<LatestPlace>,
+    /// Grade the first rows of a table as students, even if they look like a header
+    #[arg(long)]
+    no_header: bool,
     /// Print a table for a spreadsheet
     #[arg(long)]
     csv: bool,
@@ -61,7 +65,9 @@ impl Grade {
     pub fn run(self, encoding: Option<&'static Encoding>, out: &mut Output) -> Outcome {
         let assignment = self.assignment()?;
         use_encoding(encoding);
-        let list = ClassList::new(&inputs::read(&self.solutions)?, &assignment).map_err(String::from)?;
+        let header = if self.no_header { Header::IsStudent } else { Header::NamesColumns };
+        let list =
+            finish(ClassList::new(&inputs::read(&self.solutions)?, &assignment, header)).map_err(String::from)?;
 
         let choices = self.choices(&list)?;
         let which_column = column_question(&list);
@@ -75,14 +81,14 @@ impl Grade {
         }
 
         if self.csv {
-            out.write_all(results.csv().as_bytes())?;
+            out.write_all(finish(results.csv()).as_bytes())?;
         } else if self.json {
             print::json(&results, out)?;
         } else {
-            print::text(&results, out)?;
+            print::text(&results, header, out)?;
         }
         if (self.csv || self.json)
-            && let Some(reading) = print::reading(&results)
+            && let Some(reading) = print::reading(&results, header)
         {
             note(reading);
         }

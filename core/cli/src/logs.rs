@@ -114,18 +114,24 @@ pub fn read_table(file: &str) -> Result<String, String> {
         return checked_text(file, decode(&bytes));
     }
 
-    let mut sheets = workbook::read(file, &bytes, workbook::MergedCells::InFirstRow)
-        .map_err(|what| format!("{file} is {what}"))?
-        .into_iter();
-    let (_, rows) = sheets.next().ok_or_else(|| format!("{file}: the workbook is empty"))?;
+    let mut sheets = workbook::Workbook::open(file, &bytes, workbook::MergedCells::InFirstRow)
+        .map_err(|what| format!("{file} is {what}"))?;
+    let (name, sheet) = sheets.next().ok_or_else(|| format!("{file}: the workbook is empty"))?;
+    let refusal = |what: workbook::Fault| format!("{file}: the sheet \"{name}\" is {what}");
+    let sheet = sheet.map_err(refusal)?;
     for (name, _) in sheets {
         note(format!("{file}: the sheet \"{name}\" is skipped: only the first one is read"));
     }
 
     let mut text = String::new();
-    for row in rows {
+    let width = sheet.width();
+    for mut row in sheet.rows() {
+        row.resize(width, String::new());
         text.extend(row.iter().map(|cell| cell.replace(['\t', '\r', '\n'], " ") + "\t"));
         text.push('\n');
+        if text.len() > 4 * MAX_BYTES {
+            return Err(refusal(workbook::Fault::TooLarge));
+        }
     }
     Ok(text)
 }

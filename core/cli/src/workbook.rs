@@ -1,18 +1,45 @@
-//! Reads the visible sheets of a workbook as rows of text.
+//! Reads the visible sheets of a workbook as rows of text, one sheet at a time.
 //!
 //! A cell can show "my solution" and hide a link behind these words, so a share link is appended to its cell's text.
 //! URLs come from the hyperlinks of an XLSX sheet, from `HYPERLINK` formulas, and from the XML of an OpenDocument file.
+//!
+//! A file of 2 KB can have a cell in the last row and column, and calamine's ranges take memory for all the empty cells
+//! before it. So XLSX and XLSB are read cell by cell, and the area of the other formats is limited before they are read.
 
 mod open_document;
+mod sheet;
 
+use std::collections::BTreeMap;
 use std::io::Cursor;
+use std::path::Path;
 
-use calamine::{Data, Dimensions, Ods, OdsError, Range, Reader, SheetVisible, Sheets, Xls, XlsError, Xlsx, XlsxError};
-use raft_sim_engine::share_link::find_link;
+use calamine::{
+    Data, Ods, OdsError, Range, Reader, SheetType, SheetVisible, Sheets, Style, Xls, XlsError, XlsOptions, Xlsb, Xlsx,
+    XlsxError,
+};
+use zip::ZipArchive;
 
 use crate::output::note;
+use crate::source::extension;
+use open_document::Extras;
+pub use sheet::Sheet;
 
-type Rows = Vec<Vec<String>>;
+/// The limit for the cells of a sheet, and for the area of all sheets where the format needs that.
+const MAX_CELLS: usize = 2_000_000;
+/// The limit for the unpacked size of a workbook, and for the text in a sheet.
+const MAX_BYTES: usize = 128 * 1024 * 1024;
+
+type File<'a> = Cursor<&'a [u8]>;
+
+/// An open workbook. It yields the name and the content of each visible sheet that is not empty.
+pub struct Workbook<'a> {
+    book: Sheets<File<'a>>,
+    /// The visible sheets that are not read yet.
+    names: std::vec::IntoIter<String>,
+    /// The additions to each sheet of an OpenDocument file.
+    extras: BTreeMap<String, Extras>,
+    merged: MergedCells,
+}
 
 /// The rows in which a cell appears that covers several rows.
 #[derive(Clone, Copy, PartialEq)]
@@ -21,68 +48,183 @@ pub enum MergedCells {
     InEachRow,
 }
 
-/// Returns true if a workbook opens only with a password.
-fn has_password(bytes: &[u8]) -> bool {
-    let file = || Cursor::new(bytes);
-    matches!(Xlsx::new(file()), Err(XlsxError::Password))
-        || matches!(Xls::new(file()), Err(XlsError::Password))
-        || matches!(Ods::new(file()), Err(OdsError::Password))
+/// The reason why a workbook or a sheet is not read. Its text completes "it is …".
+#[derive(Clone, Copy)]
+pub enum Fault {
+    Damaged,
+    TooLarge,
+    Password,
+    OtherDocument,
 }
 
-/// Returns the name and the rows of each visible sheet with content. The error says what the file is instead.
-pub fn read(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, Rows)>, &'static str> {
-    sheets(file, bytes, merged).map_err(|_| match has_password(bytes) {
-        true => "a document with a password: save it without one",
-        false => "a document of an office program: save it as text",
-    })
+impl std::fmt::Display for Fault {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(match self {
+            Fault::Damaged => "damaged or incomplete: download or save it again",
+            Fault::TooLarge => "too large: delete the rows and columns beyond the table, or save the table as CSV",
+            Fault::Password => "a document with a password: save it without one",
+            Fault::OtherDocument => "a document of an office program: save it as text",
+        })
+    }
 }
 
-fn sheets(file: &str, bytes: &[u8], merged: MergedCells) -> Result<Vec<(String, Rows)>, calamine::Error> {
-    let content = open_document::content(bytes);
-    let mut book = calamine::open_workbook_auto_from_rs(Cursor::new(bytes))?;
-    let hidden = book.sheets_metadata().iter().filter(|sheet| sheet.visible != SheetVisible::Visible);
-    let hidden: Vec<String> = hidden.map(|sheet| sheet.name.clone()).collect();
-
-    let mut sheets = Vec::new();
-    for (name, cells) in book.worksheets() {
-        if hidden.contains(&name) {
-            note(format!("{file}: the sheet \"{name}\" is hidden and is not read"));
-            continue;
+impl<E: Into<calamine::Error>> From<E> for Fault {
+    fn from(error: E) -> Fault {
+        use calamine::Error;
+        match error.into() {
+            Error::Xls(XlsError::Password) | Error::Xlsx(XlsxError::Password) | Error::Ods(OdsError::Password) => {
+                Fault::Password
+            }
+            Error::Xls(XlsError::CellLimitExceeded { .. }) => Fault::TooLarge,
+            _ => Fault::Damaged,
         }
+    }
+}
 
-        let mut sheet = Sheet {
-            rows: cells.rows().map(|row| row.iter().map(text_of).collect()).collect(),
-            start: cells.start().unwrap_or_default(),
+impl<'a> Workbook<'a> {
+    /// Opens a workbook, and prints a note about each hidden sheet.
+    pub fn open(file: &str, bytes: &'a [u8], merged: MergedCells) -> Result<Workbook<'a>, Fault> {
+        let mut extras = BTreeMap::new();
+        let book = if bytes.starts_with(b"PK") {
+            let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| Fault::Damaged)?;
+            if archive.decompressed_size().is_some_and(|size| size > MAX_BYTES as u128) {
+                return Err(Fault::TooLarge);
+            }
+            extras = open_document::extras(&mut archive)?;
+            open_zipped(bytes)
+        } else {
+            open_compound(bytes)
         };
-        let open_document::Extras { links, merged_cells } =
-            open_document::extras(content.as_deref().unwrap_or_default(), &name);
-        for (region, url) in links {
-            sheet.append_url(region, &url);
-        }
-        if let Sheets::Xlsx(book) = &mut book {
-            for link in book.hyperlinks_by_sheet_name(&name)? {
-                // XLSX stores the part after `#` separately.
-                let fragment = link.location.map(|location| format!("#{location}")).unwrap_or_default();
-                let url = link.target.map(|target| target + &fragment).unwrap_or_default();
-                sheet.append_url(link.range, &url);
+
+        // Word and PowerPoint use the same containers.
+        let is_named_workbook = ["xlsx", "xlsm", "xlsb", "xls", "ods"].contains(&&*extension(Path::new(file)));
+        let book = book.map_err(|fault| match fault {
+            Fault::Damaged if !is_named_workbook => Fault::OtherDocument,
+            fault => fault,
+        })?;
+
+        let mut names = Vec::new();
+        for sheet in book.sheets_metadata().iter().filter(|sheet| sheet.typ == SheetType::WorkSheet) {
+            if sheet.visible == SheetVisible::Visible {
+                names.push(sheet.name.clone());
+            } else {
+                note(format!("{file}: the sheet \"{}\" is hidden and is not read", sheet.name));
             }
         }
-        if let Ok(formulas) = book.worksheet_formula(&name) {
-            sheet.append_formula_urls(&formulas);
-        }
-        if merged == MergedCells::InEachRow {
-            let regions = match &mut book {
-                Sheets::Xlsx(book) => book.merge_cells_by_sheet_name(&name)?,
-                Sheets::Xls(book) => book.merge_cells_by_sheet_name(&name)?,
-                _ => merged_cells,
-            };
-            regions.into_iter().for_each(|region| sheet.repeat_downwards(region));
-        }
-        sheets.push((name, sheet.rows));
+        Ok(Workbook { book, names: names.into_iter(), extras, merged })
     }
 
-    sheets.retain(|(_, rows)| !rows.is_empty());
-    Ok(sheets)
+    fn read_sheet(&mut self, name: &str) -> Result<Sheet, Fault> {
+        let Extras { padded_numbers, links, merged_cells } = self.extras.remove(name).unwrap_or_default();
+        let mut sheet = match &mut self.book {
+            Sheets::Xlsx(book) => read_xlsx(book, name)?,
+            Sheets::Xlsb(book) => read_xlsb(book, name)?,
+            book => read_ranges(&book.worksheet_range(name)?, &book.worksheet_formula(name)?)?,
+        };
+
+        for (region, text) in padded_numbers {
+            sheet.replace(region, &text)?;
+        }
+        for (region, url) in links {
+            sheet.append_url(region, &url)?;
+        }
+        if self.merged == MergedCells::InEachRow {
+            let regions = match &mut self.book {
+                Sheets::Xlsx(book) => book.merge_cells_by_sheet_name(name)?,
+                Sheets::Xlsb(book) => book.merge_cells_by_sheet_name(name)?,
+                Sheets::Xls(book) => book.merge_cells_by_sheet_name(name)?,
+                Sheets::Ods(_) => merged_cells,
+            };
+            regions.into_iter().try_for_each(|region| sheet.repeat_downwards(region))?;
+        }
+        Ok(sheet)
+    }
+}
+
+impl Iterator for Workbook<'_> {
+    type Item = (String, Result<Sheet, Fault>);
+
+    fn next(&mut self) -> Option<Self::Item> {
+        loop {
+            let name = self.names.next()?;
+            let sheet = self.read_sheet(&name);
+            if !sheet.as_ref().is_ok_and(Sheet::is_empty) {
+                return Some((name, sheet));
+            }
+        }
+    }
+}
+
+fn open_zipped(bytes: &[u8]) -> Result<Sheets<File<'_>>, Fault> {
+    let file = || Cursor::new(bytes);
+    let excel = Xlsx::new(file()).map(Sheets::Xlsx).or_else(|_| Xlsb::new(file()).map(Sheets::Xlsb));
+    Ok(excel.or_else(|_| Ods::new(file()).map(Sheets::Ods))?)
+}
+
+/// Opens an XLS file. An XLSX file with a password has the same container.
+fn open_compound(bytes: &[u8]) -> Result<Sheets<File<'_>>, Fault> {
+    if matches!(Xlsx::new(Cursor::new(bytes)), Err(XlsxError::Password)) {
+        return Err(Fault::Password);
+    }
+
+    let mut options = XlsOptions::default();
+    options.max_cells = MAX_CELLS;
+    Ok(Sheets::Xls(Xls::new_with_options(Cursor::new(bytes), options)?))
+}
+
+fn read_xlsx(book: &mut Xlsx<File>, name: &str) -> Result<Sheet, Fault> {
+    let mut sheet = Sheet::default();
+
+    let mut cells = book.worksheet_cells_reader(name)?;
+    while let Some((cell, style)) = cells.next_cell_with_style_id()? {
+        let value = Data::from(cell.get_value().clone());
+        let padded = cells.styles().get(style).and_then(|style| padded_number(&value, style));
+        sheet.set(cell.get_position(), padded.unwrap_or_else(|| text_of(&value)))?;
+    }
+    drop(cells);
+
+    for link in book.hyperlinks_by_sheet_name(name)? {
+        // XLSX stores the part after `#` separately.
+        let fragment = link.location.map(|location| format!("#{location}")).unwrap_or_default();
+        let url = link.target.map(|target| target + &fragment).unwrap_or_default();
+        sheet.append_url(link.range, &url)?;
+    }
+
+    let mut formulas = book.worksheet_cells_reader(name)?;
+    while let Some(formula) = formulas.next_formula()? {
+        sheet.append_formula_url(formula.get_position(), formula.get_value())?;
+    }
+    Ok(sheet)
+}
+
+fn read_xlsb(book: &mut Xlsb<File>, name: &str) -> Result<Sheet, Fault> {
+    let mut sheet = Sheet::default();
+
+    let mut cells = book.worksheet_cells_reader(name)?;
+    while let Some(cell) = cells.next_cell()? {
+        sheet.set(cell.get_position(), text_of(&cell.get_value().clone().into()))?;
+    }
+    drop(cells);
+
+    for formula in book.worksheet_cells_reader(name)?.formulas()? {
+        sheet.append_formula_url(formula.get_position(), formula.get_value())?;
+    }
+    Ok(sheet)
+}
+
+fn read_ranges(values: &Range<Data>, formulas: &Range<String>) -> Result<Sheet, Fault> {
+    let mut sheet = Sheet::default();
+
+    let (top, left) = values.start().unwrap_or_default();
+    for (row, column, value) in values.used_cells() {
+        sheet.set((top + row as u32, left + column as u32), text_of(value))?;
+    }
+
+    let (top, left) = formulas.start().unwrap_or_default();
+    for (row, column, formula) in formulas.used_cells() {
+        sheet.append_formula_url((top + row as u32, left + column as u32), formula)?;
+    }
+    Ok(sheet)
 }
 
 /// Returns the text of a cell. A workbook stores a date as a number of days, which no reader would recognise.
@@ -96,94 +238,11 @@ fn text_of(cell: &Data) -> String {
     }
 }
 
-/// The used part of a sheet.
-struct Sheet {
-    rows: Rows,
-    /// The row and column of `rows[0][0]` in the whole sheet.
-    start: (u32, u32),
-}
+/// Returns a whole number with the leading zeros of a format such as `0000000`, which student numbers often have.
+fn padded_number(cell: &Data, style: &Style) -> Option<String> {
+    let format = &style.number_format.as_ref()?.format_code;
+    let Data::Float(number) = cell else { return None };
 
-impl Sheet {
-    fn cell_mut(&mut self, (row, column): (u32, u32)) -> Option<&mut String> {
-        let (top, left) = self.start;
-        let cells = self.rows.get_mut(row.checked_sub(top)? as usize)?;
-        cells.get_mut(column.checked_sub(left)? as usize)
-    }
-
-    /// Appends a share link to each used cell of a region. Other URLs, such as `mailto:`, would only change the text.
-    fn append_url(&mut self, Dimensions { start, end }: Dimensions, url: &str) {
-        if find_link(url).is_none() {
-            return;
-        }
-
-        // A region can be a whole column, so it is cut to the used part of the sheet.
-        let (top, left) = self.start;
-        let rows = (top..).zip(&mut self.rows).skip(start.0.saturating_sub(top) as usize);
-        for (_, cells) in rows.take_while(|(row, _)| *row <= end.0) {
-            for (column, cell) in (left..).zip(cells) {
-                if (start.1..=end.1).contains(&column) && !cell.is_empty() {
-                    append(cell, url);
-                }
-            }
-        }
-    }
-
-    fn repeat_downwards(&mut self, Dimensions { start: (top, column), end: (bottom, _) }: Dimensions) {
-        let Some(text) = self.cell_mut((top, column)).cloned() else { return };
-        for row in top..=bottom {
-            let Some(cell) = self.cell_mut((row, column)) else { break };
-            cell.clone_from(&text);
-        }
-    }
-
-    fn append_formula_urls(&mut self, formulas: &Range<String>) {
-        let (top, left) = formulas.start().unwrap_or_default();
-        for (row, column, formula) in formulas.used_cells() {
-            if let Some(url) = formula_url(formula).filter(|url| find_link(url).is_some()) {
-                // A script writes a formula without its value, so the cell can be empty, and outside the used part.
-                append(self.grow_to((top + row as u32, left + column as u32)), &url);
-            }
-        }
-    }
-
-    /// Extends the used part to a cell, and returns that cell.
-    fn grow_to(&mut self, (row, column): (u32, u32)) -> &mut String {
-        let (top, left) = self.start;
-        if column < left {
-            for cells in &mut self.rows {
-                cells.splice(..0, vec![String::new(); (left - column) as usize]);
-            }
-        }
-        self.rows.splice(..0, vec![Vec::new(); top.saturating_sub(row) as usize]);
-        self.start = (top.min(row), left.min(column));
-
-        let row = (row - self.start.0) as usize;
-        let column = (column - self.start.1) as usize;
-        self.rows.resize(self.rows.len().max(row + 1), Vec::new());
-        let cells = &mut self.rows[row];
-        cells.resize(cells.len().max(column + 1), String::new());
-        &mut cells[column]
-    }
-}
-
-fn append(cell: &mut String, url: &str) {
-    if !cell.contains(url) {
-        cell.push_str(&format!(" {url}"));
-    }
-}
-
-/// Returns the URL in `HYPERLINK("https://…","my solution")`. It can consist of several strings: `"https://…#s2."&"…"`.
-fn formula_url(formula: &str) -> Option<String> {
-    let (_, arguments) = formula.split_once("HYPERLINK(")?;
-
-    // The parts are alternately outside and inside quotes.
-    let mut parts = arguments.split('"');
-    let mut url = String::new();
-    while let (Some(separator), Some(string)) = (parts.next(), parts.next()) {
-        if !url.is_empty() && separator.trim() != "&" {
-            break;
-        }
-        url.push_str(string);
-    }
-    Some(url)
+    let is_padded = number.fract() == 0.0 && *number >= 0.0 && format.bytes().all(|byte| byte == b'0');
+    is_padded.then(|| format!("{}{number}", "0".repeat(format.len().saturating_sub(number.to_string().len()))))
 }

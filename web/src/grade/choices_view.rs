@@ -1,7 +1,7 @@
 //! The decisions that only the instructor can make: who is who, which links count, and which attempt is the latest.
 
 use leptos::prelude::*;
-use raft_sim_classroom::class_list::{Latest, Results};
+use raft_sim_classroom::class_list::{Header, Latest, Results};
 
 use super::grading::Grading;
 use super::text as texts;
@@ -17,7 +17,14 @@ pub fn ChoiceFields() -> impl IntoView {
     let &Grading { columns, answers, results, .. } = use_page().state();
     let is_order_unclear = move || results.with_some(|results| results.is_over() && !results.unclear().is_empty());
 
+    let has_header = move || {
+        columns.with(|columns| !columns.header_rows.is_empty()) || answers.with(|it| it.header == Header::IsStudent)
+    };
+
     view! {
+        <When holds=has_header>
+            <HeaderField />
+        </When>
         <Anew view=move || {
             let columns = columns.get();
             view! {
@@ -28,6 +35,24 @@ pub fn ChoiceFields() -> impl IntoView {
         <When holds=move || answers.with(|answers| answers.latest.is_some()) || is_order_unclear()>
             <LatestQuestion />
         </When>
+    }
+}
+
+/// The rows that were taken for the header, which can be a student who wrote words instead of a link.
+#[component]
+fn HeaderField() -> impl IntoView {
+    let &Grading { columns, answers, .. } = use_page().state();
+    let is_student = move || answers.with(|answers| answers.header == Header::IsStudent);
+    let toggle = move |event| {
+        let header = if event_target_checked(&event) { Header::IsStudent } else { Header::NamesColumns };
+        answers.update(|answers| answers.header = header);
+    };
+
+    view! {
+        <label class="header-choice">
+            <input type="checkbox" prop:checked=is_student on:change=toggle />
+            <span>{move || t(columns.with(|columns| texts::header_as_student(&columns.header_rows)))}</span>
+        </label>
     }
 }
 

@@ -6,6 +6,7 @@ use raft_sim_classroom::exam_files;
 
 use super::grading::with_results;
 use super::results_view::{SaveResults, input_cells, input_heads};
+use super::table_view::StudentTable;
 use super::text as texts;
 use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::NamedTable;
@@ -20,7 +21,6 @@ pub fn ExamResults() -> impl IntoView {
     with_results(use_page(), |results| {
         let Assignment::Exam(_) = results.assignment() else { return None };
         let misconceptions = results.misconceptions().into_iter().map(misconception_row);
-        let students = (0..results.rows().len()).map(|index| student_row(results, index));
         let heads = [texts::EXAM_COLUMNS.map(String::from).into(), input_heads(results)].concat();
 
         Some(view! {
@@ -30,7 +30,9 @@ pub fn ExamResults() -> impl IntoView {
                     heads=texts::COUNTS.map(String::from).into()
                     rows=misconceptions.collect()
                 />
-                <FilledTable name=texts::RESULTS heads rows=students.collect() />
+                <div>
+                    <StudentTable heads row=student_row />
+                </div>
                 <SaveResults />
                 // Each report links to the proofs of its answers.
                 <LinkNotice />

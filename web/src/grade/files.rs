@@ -1,7 +1,7 @@
 //! The files that an instructor has chosen or dropped, in the form and the order in which `raftlab grade` reads them.
 
 use raft_core::compact;
-use raft_sim_classroom::class_list::{Origin, Part, binary_format, is_system_file, is_workbook};
+use raft_sim_classroom::class_list::{Given, Origin, Part, binary_format, is_system_file, is_workbook};
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::decode::Decoded;
 
@@ -22,10 +22,12 @@ pub fn select<F>(mut files: Vec<(String, F)>) -> Selection<F> {
     let first_folder = files.first().and_then(|(path, _)| Some(path[..=path.find('/')?].to_owned()));
     let only_folder = first_folder.filter(|folder| files.iter().all(|(path, _)| path.starts_with(folder)));
     let prefix_length = only_folder.map_or(0, |folder| folder.len());
+    let outside_folder = if files.len() > 1 { Given::AmongFiles } else { Given::Alone };
 
     let mut selection = Selection { files: Vec::new(), notes: Vec::new() };
     for (path, file) in files {
-        let origin = Origin { path: path[prefix_length..].into(), is_in_folder: path.contains('/') };
+        let given = if path.contains('/') { Given::InFolder } else { outside_folder };
+        let origin = Origin { path: path[prefix_length..].into(), given };
         if origin.path.split('/').any(is_system_file) {
             continue;
         }
@@ -45,10 +47,10 @@ fn hidden_part(path: &str) -> Option<&str> {
 }
 
 /// Returns the content of a file, from its bytes and their text.
-pub fn part(origin: Origin, bytes: &[u8], decoded: &Decoded) -> Part {
+pub async fn part(origin: Origin, bytes: &[u8], decoded: &Decoded) -> Part {
     match binary_format(bytes).or(is_workbook(bytes).then_some(texts::WORKBOOK)) {
         Some(reason) => Part::unreadable(origin, reason.into()),
-        None => Part::of_text(origin, &decoded.text, decoded.bad_line().map(common::not_utf_8)),
+        None => Part::of_text(origin, &decoded.text, decoded.bad_line().map(common::not_utf_8)).await,
     }
 }
 
@@ -56,20 +58,24 @@ pub fn part(origin: Origin, bytes: &[u8], decoded: &Decoded) -> Part {
 mod tests {
     use super::*;
 
-    fn selected(paths: &[&str]) -> Vec<(String, bool)> {
+    fn selected(paths: &[&str]) -> Vec<(String, Given)> {
         let files = select(paths.iter().map(|path| (path.to_string(), ())).collect()).files;
-        files.into_iter().map(|(origin, ())| (origin.path, origin.is_in_folder)).collect()
+        files.into_iter().map(|(origin, ())| (origin.path, origin.given)).collect()
     }
 
     #[test]
     fn a_folder_is_read_in_the_order_of_the_command_line_without_hidden_files() {
         let paths = ["in/Ada.txt", "in/Ada/b.txt", "in/Ada-x/a.txt", "in/.x/a.txt", "in/Ada/.DS_Store"];
-        assert_eq!(selected(&paths), ["Ada/b.txt", "Ada-x/a.txt", "Ada.txt"].map(|path| (path.into(), true)));
+        assert_eq!(
+            selected(&paths),
+            ["Ada/b.txt", "Ada-x/a.txt", "Ada.txt"].map(|path| (path.into(), Given::InFolder))
+        );
     }
 
     #[test]
     fn the_files_of_two_folders_keep_their_folders() {
-        let expected = [("A/x.txt".into(), true), ("B/x.txt".into(), true), ("c.csv".into(), false)];
-        assert_eq!(selected(&["B/x.txt", "c.csv", "A/x.txt"]), expected);
+        let expected = [("A/x.txt", Given::InFolder), ("B/x.txt", Given::InFolder), ("c.csv", Given::AmongFiles)];
+        assert_eq!(selected(&["B/x.txt", "c.csv", "A/x.txt"]), expected.map(|(path, given)| (path.into(), given)));
+        assert_eq!(selected(&["c.txt"]), [("c.txt".into(), Given::Alone)]);
     }
 }

@@ -3,14 +3,19 @@
 //! The results are a function of the fields above them: the task, the input and the choices. [`Grading::follow_fields`]
 //! is the only place that starts a grading, which then proceeds in slices after each frame.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_library::levels;
-use raft_sim_classroom::class_list::{Assignment, Choices, ClassList, Homework, Latest, Obstacle, Part, Results};
+use raft_sim_classroom::class_list::{
+    Assignment, Choices, ClassList, Header, Homework, Latest, Obstacle, Origin, Part, Parts, Results,
+};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
 
-use super::{are_games, are_sheets, files, has_sheet_of, text as texts};
+use super::slices::{in_slices, slice};
+use super::{are_games, are_runs, are_sheets, files, has_sheet_of, text as texts};
 use crate::dom::dropped::{Located, MAX_FILES};
 use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::SetIfNew as _;
@@ -50,6 +55,7 @@ pub struct Answers {
     pub by: Option<String>,
     pub links: Vec<String>,
     pub latest: Option<Latest>,
+    pub header: Header,
 }
 
 /// The headings from which the instructor chooses.
@@ -57,6 +63,8 @@ pub struct Answers {
 pub struct Columns {
     pub all: Vec<String>,
     pub with_links: Vec<String>,
+    /// The rows that look like a title or a header.
+    pub header_rows: Vec<String>,
 }
 
 /// The input, as far as it is read.
@@ -64,8 +72,9 @@ pub struct Columns {
 enum Input {
     #[default]
     None,
+    Reading,
     Refused(Text),
-    Read(Vec<Part>),
+    Read(Arc<[Part]>),
 }
 
 /// The state of the dialog: `page.state::<Grading>()`.
@@ -81,7 +90,12 @@ pub struct Grading {
     pub notes: RwSignal<Vec<Text>>,
     pub answers: RwSignal<Answers>,
 
+    /// The first row of the results that the table shows.
+    pub first_shown: RwSignal<usize>,
+
     // `follow_fields` derives the rest.
+    /// The fields of the grading that has started for this input.
+    started: RwSignal<Option<(Assignment, Answers)>>,
     /// True once the input has given a list.
     pub has_list: RwSignal<bool>,
     pub columns: RwSignal<Columns>,
@@ -144,7 +158,20 @@ impl Grading {
         self.notes.set(Vec::new());
         self.answers.set(Answers::default());
         self.has_list.set(false);
+        self.stop();
+    }
+
+    /// Ends the grading, and forgets its results.
+    fn stop(&self) {
+        JUDGE.end();
+        self.started.set(None);
         self.results.set(None);
+        self.first_shown.set(0);
+    }
+
+    /// Returns true if the instructor has chosen some input, and subscribes to this.
+    pub fn has_input(&self) -> bool {
+        self.input.with(|input| !matches!(input, Input::None))
     }
 
     /// Reads files, which replace the input. A file that cannot be read is one row.
@@ -160,26 +187,44 @@ impl Grading {
             return self.input.set(Input::Refused(texts::TOO_LARGE.into()));
         }
 
+        self.input.set(Input::Reading);
         let number = self.input_number.get_untracked();
         leptos::task::spawn_local(async move {
             let selection = files::select(chosen);
-            let mut parts = Vec::new();
+            let mut parts = Parts::default();
             for (origin, file) in selection.files {
-                parts.push(match browser::read_bytes(&file).await.zip(text_file::decode(&file).await) {
-                    Some((bytes, decoded)) => files::part(origin, &bytes, &decoded),
+                let part = match browser::read_bytes(&file).await.zip(text_file::decode(&file).await) {
+                    Some((bytes, decoded)) => in_slices(files::part(origin, &bytes, &decoded)).await,
                     None => Part::unreadable(origin, common::NO_ACCESS.into()),
-                });
+                };
+                if self.input_number.get_untracked() != number {
+                    return;
+                }
+                if let Err(reason) = parts.add(part) {
+                    return self.input.set(Input::Refused(common::error(reason)));
+                }
             }
 
+            self.take(page, parts.into_vec());
+            self.notes.set(selection.notes);
+        });
+    }
+
+    /// Reads a pasted text, which replaces the input.
+    pub fn read_text(&'static self, page: Page, text: String) {
+        self.clear();
+        self.input.set(Input::Reading);
+        let number = self.input_number.get_untracked();
+        leptos::task::spawn_local(async move {
+            let part = in_slices(Part::of_text(Origin::default(), &text, None)).await;
             if self.input_number.get_untracked() == number {
-                self.take(page, parts);
-                self.notes.set(selection.notes);
+                self.take(page, vec![part]);
             }
         });
     }
 
     /// Replaces the input. If most solutions are exam sheets or games, the task follows them.
-    pub fn take(&self, page: Page, parts: Vec<Part>) {
+    fn take(&self, page: Page, parts: Vec<Part>) {
         self.clear();
         if are_sheets(&parts) {
             self.task.set(Task::Exam);
@@ -192,7 +237,7 @@ impl Grading {
         } else if are_games(&parts) && !matches!(untrack(|| self.assignment(page)), Ok(Assignment::Levels(_))) {
             self.task.set(Task::Levels);
         }
-        self.input.set(Input::Read(parts));
+        self.input.set(Input::Read(parts.into()));
     }
 
     /// Returns the chosen work, or the mistake in the numbers of its levels. Subscribes to the fields that it reads.
@@ -220,33 +265,28 @@ impl Grading {
             _ => false,
         }));
 
-        let listed = self.input.with(|input| match input {
-            Input::None => Err(Text::default()),
+        let work = self.input.with(|input| match input {
+            Input::None | Input::Reading => Err(Text::default()),
             Input::Refused(reason) => Err(reason.clone()),
-            Input::Read(parts) => self.list(page, parts),
+            Input::Read(parts) => Ok((self.fitting_assignment(page, parts)?, parts.clone())),
         });
         let answers = self.answers.get();
 
-        self.columns.set_if_new(listed.as_ref().map(|(_, list)| Columns::of(list)).unwrap_or_default());
-        if listed.is_ok() {
-            self.has_list.set_if_new(true);
+        match work {
+            Ok((assignment, parts)) => self.make_list(assignment, parts, answers),
+            Err(message) => {
+                self.stop();
+                self.refuse(message);
+            }
         }
-
-        let results = listed.and_then(|(assignment, list)| {
-            let choices = answers.choices(&list);
-            Results::new(assignment, list, choices).map_err(|obstacle| match obstacle {
-                // Its checkboxes ask this question.
-                Obstacle::WhichLinks => Text::default(),
-                Obstacle::Join(reason) => common::error(reason),
-            })
-        });
-        self.error.set(results.as_ref().err().cloned().unwrap_or_default());
-        self.start(results.ok());
     }
 
-    /// Returns the work and the rows to grade, or the message that takes the place of the results.
-    fn list(&self, page: Page, parts: &[Part]) -> Result<(Assignment, ClassList), Text> {
+    /// Returns the chosen work, or the message that the solutions are not those of this work.
+    fn fitting_assignment(&self, page: Page, parts: &[Part]) -> Result<Assignment, Text> {
         let assignment = self.assignment(page)?;
+        if !matches!(assignment, Assignment::Exercise(_)) && are_runs(parts) {
+            return Err(texts::CHOOSE_EXERCISE.into());
+        }
         if let Assignment::Exam(exam) = &assignment
             && self.lacks_exam.get_untracked()
         {
@@ -254,32 +294,62 @@ impl Grading {
             let is_stored = untrack(|| page.state::<ChosenExam>().stored.has(&exam.link()));
             return Err(if is_stored { texts::OTHER_EXAM } else { texts::NO_EXAM }.into());
         }
-
-        let list = ClassList::new(parts, &assignment).map_err(common::error)?;
-        Ok((assignment, list))
+        Ok(assignment)
     }
 
-    /// Replaces the results, unless they are already those of the same fields.
-    fn start(&'static self, new: Option<Results>) {
-        let is_same = self.results.with_untracked(|old| {
-            old.as_ref().zip(new.as_ref()).is_some_and(|(old, new)| {
-                old.assignment() == new.assignment() && old.choices() == new.choices() && old.list() == new.list()
-            })
-        });
-        if is_same {
+    /// Shows a message in place of a list.
+    fn refuse(&self, message: Text) {
+        self.columns.set_if_new(Columns::default());
+        self.error.set(message);
+    }
+
+    /// Begins to put the rows under common headings, unless the results are already those of the same fields.
+    fn make_list(&'static self, assignment: Assignment, parts: Arc<[Part]>, answers: Answers) {
+        let fields = Some((assignment.clone(), answers.clone()));
+        if self.started.with_untracked(|started| *started == fields) {
             return;
         }
+        self.stop();
+        self.started.set(fields);
+        self.error.set(Text::default());
 
-        self.results.set(new);
-        JUDGE.start(move || {
-            let mut is_over = true;
-            if self.results.with_untracked(Option::is_some) {
-                self.results.update(|results| {
-                    is_over = results.as_mut().is_none_or(|it| scheduler::work(|| it.grade_next(), |is_over| !is_over));
-                });
+        let mut work = Box::pin(async move {
+            match ClassList::new(&parts, &assignment, answers.header).await {
+                Ok(list) => self.grade(assignment, list, &answers),
+                Err(reason) => self.refuse(common::error(reason)),
             }
-            is_over
         });
+        JUDGE.start(move || slice(work.as_mut()).is_some());
+    }
+
+    /// Begins to grade the rows, unless the instructor has to choose first.
+    fn grade(&'static self, assignment: Assignment, list: ClassList, answers: &Answers) {
+        self.columns.set_if_new(Columns::of(&list));
+        self.has_list.set_if_new(true);
+
+        let choices = answers.choices(&list);
+        match Results::new(assignment, list, choices) {
+            Ok(results) => self.results.set(Some(results)),
+            // Its checkboxes ask this question.
+            Err(Obstacle::WhichLinks) => return,
+            Err(Obstacle::Join(reason)) => return self.error.set(common::error(reason)),
+        }
+
+        JUDGE.start(move || {
+            let grade_some = |results: &mut Results| {
+                let mut has_time = scheduler::time(scheduler::AWAITED_SLICE_MICROS);
+                while !results.grade_next() && has_time() {}
+                results.is_over()
+            };
+            self.results.try_update(|results| results.as_mut().is_none_or(grade_some)).unwrap_or(true)
+        });
+    }
+
+    /// Returns true until the input has given rows to grade or a message, and subscribes to this.
+    pub fn is_reading(&self) -> bool {
+        let awaits_list =
+            self.started.with(Option::is_some) && !self.has_list.get() && self.error.with(|it| it.is_empty());
+        awaits_list || self.input.with(|input| matches!(input, Input::Reading))
     }
 }
 
@@ -299,7 +369,7 @@ impl Answers {
 impl Columns {
     fn of(list: &ClassList) -> Columns {
         let with_links = list.link_columns().iter().map(|column| list.headings()[*column].clone()).collect();
-        Columns { all: list.headings().into(), with_links }
+        Columns { all: list.headings().into(), with_links, header_rows: list.header_rows().into() }
     }
 }
 

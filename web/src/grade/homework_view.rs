@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_library::levels;
-use raft_sim_classroom::class_list::{Assignment, LevelMark};
+use raft_sim_classroom::class_list::{Assignment, LevelMark, Results};
 use raft_sim_classroom::game::Move;
 use raft_sim_classroom::level::Level;
 use raft_sim_engine::share_link::route::{Place, Route};
@@ -12,8 +12,8 @@ use raft_sim_scenario::text::Text;
 
 use super::grading::with_results;
 use super::results_view::{SaveResults, input_cells, input_heads};
+use super::table_view::StudentTable;
 use super::text as texts;
-use crate::dom::charts::NamedTable;
 use crate::state::app_state::use_page;
 use crate::text::language::t;
 
@@ -21,45 +21,45 @@ use crate::text::language::t;
 #[component]
 pub fn HomeworkResults() -> impl IntoView {
     with_results(use_page(), |results| {
-        let Assignment::Levels(homework) = results.assignment() else { return None };
+        let Assignment::Levels(_) = results.assignment() else { return None };
 
         let [student, result, reason, _same_run] = texts::COLUMNS;
         let mut heads: Vec<String> = [student, result, reason].map(String::from).into();
         heads.extend(results.levels());
         heads.extend(input_heads(results));
 
-        let students = results.rows().iter().enumerate().map(|(row_index, row)| {
-            let cell = |(column, (heading, level)): (usize, &(String, Arc<Level>))| {
-                let mark = row.levels.get(column).cloned();
-                let name = texts::show_level(&super::name(results, row_index), heading);
-                let level_number = levels::number(level.name());
-                view! { <LevelCell mark level_number name /> }
-            };
-            let cells = homework.levels().iter().enumerate().map(cell).collect_view();
-
-            view! {
-                <tr>
-                    <th scope="row">{super::name(results, row_index)}</th>
-                    <td class="result">{t(texts::result(row.word()))}</td>
-                    <td class="reason">{row.reason().to_string()}</td>
-                    {cells}
-                    {input_cells(results, row)}
-                </tr>
-            }
-        });
-        let students = students.collect_view();
-
         Some(view! {
-            <div class="wide" tabindex="0">
-                <div>
-                    <NamedTable name=texts::RESULTS heads>
-                        {students}
-                    </NamedTable>
-                </div>
+            <div>
+                <StudentTable heads row=student_row />
             </div>
             <SaveResults />
         })
     })
+}
+
+fn student_row(results: &Results, index: usize) -> AnyView {
+    let Assignment::Levels(homework) = results.assignment() else { return ().into_any() };
+    let row = &results.rows()[index];
+    let student = super::name(results, index);
+
+    let cell = |(column, (heading, level)): (usize, &(String, Arc<Level>))| {
+        let mark = row.levels.get(column).cloned();
+        let name = texts::show_level(&student, heading);
+        let level_number = levels::number(level.name());
+        view! { <LevelCell mark level_number name /> }
+    };
+    let cells = homework.levels().iter().enumerate().map(cell).collect_view();
+
+    view! {
+        <tr>
+            <th scope="row">{student}</th>
+            <td class="result">{t(texts::result(row.word()))}</td>
+            <td class="reason">{row.reason().to_string()}</td>
+            {cells}
+            {input_cells(results, row)}
+        </tr>
+    }
+    .into_any()
 }
 
 /// The mark of a level. The number of moves opens the win in a shipped level, which has a number.

@@ -15,13 +15,18 @@ mod homework_view;
 #[cfg(target_arch = "wasm32")]
 mod results_view;
 #[cfg(target_arch = "wasm32")]
+mod slices;
+#[cfg(target_arch = "wasm32")]
+mod table_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub mod text;
 
 use raft_sim_classroom::class_list::{Assignment, Part, Results, Row, Solution};
-use raft_sim_classroom::game::Solutions;
+use raft_sim_classroom::game::{LEVEL_LINK, Solutions};
 use raft_sim_classroom::possible_logs::exam::Exam;
-use raft_sim_engine::share_link::exam::{DAMAGED, read_sheet};
+use raft_sim_engine::share_link::SOLVED_LINK;
+use raft_sim_engine::share_link::exam::{DAMAGED, SHEET_LINK, read_sheet};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::{self as scenario, Scenario};
@@ -69,12 +74,19 @@ pub fn text_of(results: &Results, row: Option<usize>) -> String {
 
 /// Returns true if most solutions are sheets of an exam.
 pub fn are_sheets(parts: &[Part]) -> bool {
-    are_most(parts, |link| read_sheet(link).is_ok())
+    are_most(parts, |link| link.starts_with(SHEET_LINK) && read_sheet(link).is_ok())
 }
 
 /// Returns true if most solutions are those of levels.
 pub fn are_games(parts: &[Part]) -> bool {
     are_most(parts, |link| Solutions::read(link).is_ok())
+}
+
+/// Returns true if there are solutions, and all are runs, which only an exercise can grade.
+pub fn are_runs(parts: &[Part]) -> bool {
+    let is_run = |link: &str| ![SHEET_LINK, SOLVED_LINK, LEVEL_LINK].iter().any(|form| link.starts_with(form));
+    let mut solutions = parts.iter().flat_map(Part::solutions).peekable();
+    solutions.peek().is_some() && solutions.all(|solution| is_run(solution.as_str()))
 }
 
 /// Returns true if a solution is a sheet of this exam.
@@ -89,7 +101,8 @@ fn are_most(parts: &[Part], fits: fn(&str) -> bool) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim_classroom::class_list::{Choices, ClassList, Origin};
+    use raft_sim_classroom::class_list::steps::finish;
+    use raft_sim_classroom::class_list::{Choices, ClassList, Header, Origin};
     use raft_sim_classroom::exercise::Exercise;
     use raft_sim_scenario::parse;
 
@@ -106,7 +119,8 @@ mod tests {
 
         let link = LINKS.lines().next().expect("a link");
         let text = format!("name,link\nAda,{link} #s2.broken\nBen,#s2.broken\nEve,\n");
-        let list = ClassList::new(&[Part::of_text(Origin::default(), &text, None)], &assignment).expect("a list");
+        let parts = [finish(Part::of_text(Origin::default(), &text, None))];
+        let list = finish(ClassList::new(&parts, &assignment, Header::NamesColumns)).expect("a list");
         let mut results = Results::new(assignment, list, Choices::default()).expect("one column with links");
         while !results.grade_next() {}
 

@@ -8,8 +8,9 @@ use raft_sim_scenario::characters::shown;
 
 use super::beside_view::{ChosenRows, ChosenTexts, CompareButton};
 use super::grading::with_results;
+use super::slices::in_slices;
+use super::table_view::StudentTable;
 use super::text as texts;
-use crate::dom::charts::NamedTable;
 use crate::dom::copy_and_save::save_file;
 use crate::state::app_state::{Page, use_page};
 use crate::state::tasks::Task;
@@ -21,7 +22,7 @@ const MAX_EVENTS: usize = 300_000;
 /// The table of the students, and the comparison of their texts; nothing unless the class has an exercise.
 #[component]
 pub fn ExerciseResults() -> impl IntoView {
-    let (heads, count) = with_results(use_page(), |results| {
+    let heads = with_results(use_page(), |results| {
         let Assignment::Exercise(_) = results.assignment() else { return None };
 
         let mut heads: Vec<String> = texts::COLUMNS.map(String::from).into();
@@ -29,20 +30,15 @@ pub fn ExerciseResults() -> impl IntoView {
         heads.extend(results.has_explanations().then(|| texts::EXPLANATIONS.into()));
         heads.extend([texts::COMPARE.into(), texts::RUN.into()]);
         heads.extend(input_heads(results));
-        Some((heads, results.rows().len()))
+        Some(heads)
     })?;
     let chosen = ChosenRows::default();
+    let row = move |_: &Results, row: usize| view! { <StudentRow chosen row /> }.into_any();
 
     Some(view! {
         <div>
             <div hidden=move || chosen.is_open()>
-                <div class="wide">
-                    <div>
-                        <NamedTable name=texts::RESULTS heads>
-                            {(0..count).map(|row| view! { <StudentRow chosen row /> }).collect_view()}
-                        </NamedTable>
-                    </div>
-                </div>
+                <StudentTable heads row />
                 <SaveResults />
             </div>
             <ChosenTexts chosen />
@@ -78,8 +74,11 @@ pub fn input_cells(results: &Results, row: &Row) -> AnyView {
 #[component]
 pub fn SaveResults() -> impl IntoView {
     let page = use_page();
-    let save =
-        move |_| save_file("results.csv", &with_results(page, |results| Some(results.csv())).unwrap_or_default());
+    let save = move |_| {
+        if let Some(table) = with_results(page, |results| Some(results.csv())) {
+            leptos::task::spawn_local(async { save_file("results.csv", &in_slices(table).await) });
+        }
+    };
     view! {
         <div class="row">
             <button class="small" on:click=save>

@@ -34,6 +34,14 @@ pub const OTHER_EXAM: &str =
     "No link belongs to this exam. Paste your link to the right one, which is printed on its key.";
 /// The message for sheets before the instructor has chosen an exam.
 pub const NO_EXAM: &str = "The page needs your exam, because a student's link does not contain its seed. Paste your link to the exam, which is printed on its key.";
+/// The message for runs while levels or an exam are chosen.
+pub const CHOOSE_EXERCISE: &str = "These links are solutions of an exercise. Choose it under “Exercise”. If it is your own, open it first, and then this dialog.";
+/// The status until the input has given its rows.
+pub const READING: &str = "Reading the solutions …";
+/// The label of the choice of the rows that the table shows.
+pub const SHOWN_ROWS: &str = "Show rows";
+/// The button below the table that shows the next ones.
+pub const NEXT_ROWS: &str = "Next rows";
 /// The label of the field for this link.
 pub const EXAM_LINK: &str = "Your link to the exam";
 /// The button beside it.
@@ -120,6 +128,11 @@ pub fn result(word: &str) -> &'static str {
 /// The note about a file or folder whose name starts with a dot.
 pub fn hidden(path: &str) -> Text {
     text!("“{path}” is skipped, because it is hidden.", path = Text::verbatim(path))
+}
+
+/// The label of the checkbox that counts the rows at the top of a table.
+pub fn header_as_student(rows: &[String]) -> Text {
+    text!("Grade the header “{rows}” as a student", rows = Text::verbatim(rows.join(" / ")))
 }
 
 /// The explanation of the question about the order, with the rows that depend on it.

@@ -5,7 +5,7 @@
 use leptos::attr::custom::custom_attribute;
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File, HtmlInputElement};
-use raft_sim_classroom::class_list::{Assignment, Origin, Part, Results};
+use raft_sim_classroom::class_list::{Assignment, Results};
 use raft_sim_classroom::possible_logs::exam::Exam;
 use raft_sim_scenario::text::Text;
 
@@ -15,12 +15,13 @@ use super::grading::{ALL_LEVELS, Grading, Task};
 use super::homework_view::HomeworkResults;
 use super::results_view::ExerciseResults;
 use super::text as texts;
-use crate::components::modal::Modal;
+use crate::components::modal::{MissingContent, Modal};
 use crate::dom::dropped::{Located, entries, files};
 use crate::dom::fields::{Labelled, PasteField, SubmitButton};
 use crate::dom::flow::{Each, When};
 use crate::dom::js;
 use crate::dom::signal::{WithSome as _, react};
+use crate::dom::versions::StorageWarning;
 use crate::state::app_state::{Page, use_page};
 use crate::state::exam::ChosenExam;
 use crate::state::homework::AssignedLevels;
@@ -45,11 +46,19 @@ pub fn GradeDialog(
     react(move || grading.follow_fields(page));
 
     let &Grading { task, has_list, notes, lacks_exam, error, results, .. } = grading;
-    let grade_pasted = move |text: String| grading.take(page, vec![Part::of_text(Origin::default(), &text, None)]);
+    let grade_pasted = move |text: String| grading.read_text(page, text);
+    let status = move || t(if grading.is_reading() { texts::READING.into() } else { results.with_some(progress) });
+    // The frame of the dialog would show this note to the end.
+    let missing = page.state::<MissingContent>().0.take();
 
     view! {
         <Modal title=texts::TITLE>
             <div class="compare grade">
+                <When holds=move || missing.is_some() && !grading.has_input()>
+                    <p class="warm" role="status">
+                        {missing.map(t)}
+                    </p>
+                </When>
                 <TaskField />
                 <div hidden=move || task.get() != Task::Levels>
                     <Labelled name=texts::WHICH_LEVELS>
@@ -61,6 +70,7 @@ pub fn GradeDialog(
                             on:input=move |event| levels.set(event_target_value(&event))
                         />
                     </Labelled>
+                    <StorageWarning refusal=move || levels.refusal() />
                 </div>
                 // The form folds away once there is a list, to make room for the results.
                 <details class="class-source" open=move || !has_list.get()>
@@ -86,7 +96,7 @@ pub fn GradeDialog(
                     <ExamLinkField />
                 </When>
                 <ChoiceFields />
-                <p role="status">{move || t(results.with_some(progress))}</p>
+                <p role="status">{status}</p>
                 <Each items=move || notes.get() children=|note: Text| view! { <p role="note">{t(note)}</p> } />
                 <When holds=move || results.with_some(has_marks)>
                     <ExamResults />

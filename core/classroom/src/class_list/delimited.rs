@@ -6,24 +6,45 @@
 //! The instructor is then asked for the column, whereas a text of lines would count a link in the feedback. A short row
 //! is nothing but a link, unless the file's name says that it is a table.
 
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
-use alloc::vec;
 use alloc::vec::Vec;
 
-use csv_core::{ReadRecordResult, ReaderBuilder};
+use csv_core::{ReadFieldResult, Reader, ReaderBuilder};
 use raft_sim_engine::share_link::only_link;
 use raft_sim_scenario::text::Text;
 
 use super::Solution;
 use super::assignment::is_task_by_form;
+use super::limits::{MAX_COLUMNS, MAX_TABLE_ROWS};
+use super::steps::pause;
+
+/// The rows of a text, which are split one at a time. Empty lines are left out.
+pub struct Records<'a> {
+    text: &'a str,
+    position: usize,
+    reader: Reader,
+}
 
 /// A row, and the text from which it was read.
-struct Record<'a> {
+pub struct Record<'a> {
+    /// The cells. In a row that is too wide, one more cell has the text of all the rest.
     cells: Vec<String>,
     source: &'a str,
-    /// The position of `source` in the whole text.
-    start: usize,
+    /// The whole text before `source`.
+    before: &'a str,
+}
+
+/// The rows with some kind of link, as far as they decide whether a delimiter fits.
+#[derive(Default)]
+struct LinkRows {
+    /// The width of the first one that is not short.
+    width: Option<usize>,
+    has_short_row: bool,
+    has_short_row_with_words: bool,
+    /// True if a link is in another column than the first.
+    has_later_link: bool,
 }
 
 /// The quality of a delimiter that fits. Field order matters: the derived ordering compares from the top.
@@ -38,28 +59,23 @@ struct Fit {
     width: usize,
 }
 
-/// Returns the rows of a text, or the mistake in them; `None` if it is no table.
-pub fn rows(text: &str, is_named_table: bool) -> Option<Result<Vec<Vec<String>>, Text>> {
-    let records = match declared_delimiter(text) {
-        Some((delimiter, start)) => split(text, start, delimiter),
-        None => {
-            let fitting = b",;\t".iter().copied().filter_map(|delimiter| {
-                let records = split(text, 0, delimiter);
-                Some((fit(&records, is_named_table)?, records))
-            });
-            // Of equal ones, the last wins: a comma is the most likely to be part of a name.
-            fitting.max_by(|(one, _), (other, _)| one.cmp(other))?.1
-        }
-    };
-
-    // A stray quote at the start of a cell would take in the rows of other students.
-    let swallows_rows = |record: &&Record| record.cells.iter().any(|cell| cell.contains('\n') && !record.quotes(cell));
-    if let Some(record) = records.iter().find(swallows_rows) {
-        let start = record.start + record.source.len() - record.source.trim_start_matches(['\r', '\n']).len();
-        let line = text[..start].matches('\n').count() + 1;
-        return Some(Err(text!("line {line}: a quotation mark starts a cell, but none ends it: remove it", line)));
+/// Returns the rows of a text; `None` if it is no table.
+pub async fn records(text: &str, is_named_table: bool) -> Option<Records<'_>> {
+    if let Some((delimiter, start)) = declared_delimiter(text) {
+        return Some(Records::new(text, start, delimiter));
     }
-    Some(Ok(records.into_iter().map(|record| record.cells).collect()))
+
+    let mut best = None;
+    for delimiter in *b",;\t" {
+        if text.as_bytes().contains(&delimiter)
+            && let Some(fit) = fit(Records::new(text, 0, delimiter), is_named_table).await
+            // Of equal ones, the last wins: a comma is the most likely to be part of a name.
+            && best.as_ref().is_none_or(|(best, _)| fit >= *best)
+        {
+            best = Some((fit, delimiter));
+        }
+    }
+    best.map(|(_, delimiter)| Records::new(text, 0, delimiter))
 }
 
 /// Reads a first line such as `sep=;`, as Excel does. Returns the delimiter and the position after this line.
@@ -69,80 +85,114 @@ fn declared_delimiter(text: &str) -> Option<(u8, usize)> {
 }
 
 /// Returns `None` if the delimiter of these rows does not fit.
-fn fit(records: &[Record], is_named_table: bool) -> Option<Fit> {
-    let mut with_attempt = Vec::new();
-    let mut with_task = Vec::new();
+async fn fit(records: Records<'_>, is_named_table: bool) -> Option<Fit> {
+    let mut with_attempt = None;
+    let mut with_task = None;
+    let mut rows_by_width: BTreeMap<usize, usize> = BTreeMap::new();
+    let mut has_regular_quotes = true;
+    let mut filled_rows = 0;
+
     for record in records {
-        let solutions: Vec<Solution> = record.cells.iter().flat_map(|cell| Solution::all_in(cell)).collect();
-        if solutions.iter().any(|solution| !is_task_by_form(solution.as_str())) {
-            with_attempt.push(&record.cells);
-        } else if !solutions.is_empty() {
-            with_task.push(&record.cells);
+        let solutions: Vec<Vec<Solution>> = record.cells.iter().map(|cell| Solution::all_in(cell)).collect();
+        if solutions.iter().any(|in_cell| !in_cell.is_empty()) {
+            let has_attempt = solutions.iter().flatten().any(|solution| !is_task_by_form(solution.as_str()));
+            let kind = if has_attempt { &mut with_attempt } else { &mut with_task };
+            kind.get_or_insert_with(LinkRows::default).add(&record.cells, &solutions);
         }
+
+        *rows_by_width.entry(record.cells.len()).or_default() += 1;
+        has_regular_quotes &= record.cells.iter().all(|cell| !cell.contains('"') || record.quotes(cell));
+
+        // With this delimiter, the text is too long in any case.
+        filled_rows += usize::from(record.cells.iter().any(|cell| !cell.trim().is_empty()));
+        if filled_rows > MAX_TABLE_ROWS {
+            break;
+        }
+        pause().await;
     }
 
     // A title above the table can link to the task, and has no delimiter.
-    let with_link = if with_attempt.is_empty() { with_task } else { with_attempt };
-    let (short, wide): (Vec<&Vec<String>>, Vec<&Vec<String>>) = with_link.into_iter().partition(|row| row.len() == 1);
-    let width = wide.first()?.len();
+    let LinkRows { width, has_short_row, has_short_row_with_words, has_later_link } = with_attempt.or(with_task)?;
+    let width = width?;
+    let allows_short_rows = has_later_link && (is_named_table || !has_short_row_with_words);
+    if has_short_row && !allows_short_rows {
+        return None;
+    }
+    Some(Fit { has_no_short_row: !has_short_row, has_regular_quotes, rows: rows_by_width[&width], width })
+}
 
-    if !short.is_empty() {
-        let can_be_rows = is_named_table || short.iter().all(|row| only_link(&row[0]).is_some());
-        let has_later_link = wide.iter().flat_map(|row| &row[1..]).any(|cell| !Solution::all_in(cell).is_empty());
-        if !can_be_rows || !has_later_link {
-            return None;
+impl LinkRows {
+    /// Adds a row, with the solutions in each of its cells.
+    fn add(&mut self, cells: &[String], solutions: &[Vec<Solution>]) {
+        if let [only_cell] = cells {
+            self.has_short_row = true;
+            self.has_short_row_with_words |= only_link(only_cell).is_none();
+        } else {
+            self.width.get_or_insert(cells.len());
+            self.has_later_link |= solutions[1..].iter().any(|in_cell| !in_cell.is_empty());
         }
     }
-
-    let is_regular = |record: &Record| record.cells.iter().all(|cell| !cell.contains('"') || record.quotes(cell));
-    let rows = records.iter().filter(|record| record.cells.len() == width).count();
-    Some(Fit { has_no_short_row: short.is_empty(), has_regular_quotes: records.iter().all(is_regular), rows, width })
 }
 
 impl Record<'_> {
+    /// Returns its cells. Fails if a stray quote at the start of a cell has taken in the rows of other students.
+    pub fn into_cells(self) -> Result<Vec<String>, Text> {
+        if self.cells.iter().take(MAX_COLUMNS).any(|cell| cell.contains('\n') && !self.quotes(cell)) {
+            let empty_lines = &self.source[..self.source.len() - self.source.trim_start_matches(['\r', '\n']).len()];
+            let line = self.before.matches('\n').count() + empty_lines.matches('\n').count() + 1;
+            return Err(text!("line {line}: a quotation mark starts a cell, but none ends it: remove it", line));
+        }
+        Ok(self.cells)
+    }
+
     /// Returns true if the source has one of its cells in quotes, as RFC 4180 writes it.
     fn quotes(&self, cell: &str) -> bool {
         self.source.contains(&format!("\"{}\"", cell.replace('"', "\"\"")))
     }
 }
 
-/// Splits a text into rows and cells, from the position `start` on. Empty lines are left out.
-fn split(text: &str, mut start: usize, delimiter: u8) -> Vec<Record<'_>> {
-    let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
+impl<'a> Records<'a> {
+    fn new(text: &'a str, start: usize, delimiter: u8) -> Records<'a> {
+        Records { text, position: start, reader: ReaderBuilder::new().delimiter(delimiter).build() }
+    }
 
-    // The reader writes the cells of a row into `bytes`, and the offset of each cell's end into `ends`. Both can grow.
-    let mut bytes = vec![0; 1_024];
-    let mut ends = vec![0; 16];
-    let mut byte_count = 0;
-    let mut cell_count = 0;
+    /// Returns the next cell, and whether it ends its row.
+    fn next_cell(&mut self) -> Option<(String, bool)> {
+        let mut cell = Vec::new();
+        let mut piece = [0; 256];
+        loop {
+            let rest = &self.text.as_bytes()[self.position..];
+            let (result, consumed, length) = self.reader.read_field(rest, &mut piece);
+            self.position += consumed;
+            cell.extend_from_slice(&piece[..length]);
 
-    let mut position = start;
-    let mut records = Vec::new();
-    loop {
-        let (result, consumed, new_bytes, new_cells) =
-            reader.read_record(&text.as_bytes()[position..], &mut bytes[byte_count..], &mut ends[cell_count..]);
-        position += consumed;
-        byte_count += new_bytes;
-        cell_count += new_cells;
-
-        match result {
-            // The next call has an empty input, which ends the text.
-            ReadRecordResult::InputEmpty => {}
-            ReadRecordResult::OutputFull => bytes.resize(2 * bytes.len(), 0),
-            ReadRecordResult::OutputEndsFull => ends.resize(2 * ends.len(), 0),
-            ReadRecordResult::Record => {
-                let cells = cells(&bytes, &ends[..cell_count]);
-                records.push(Record { cells, source: &text[start..position], start });
-                start = position;
-                byte_count = 0;
-                cell_count = 0;
+            match result {
+                // After `InputEmpty`, the next call has an empty input, which ends the text.
+                ReadFieldResult::InputEmpty | ReadFieldResult::OutputFull => {}
+                ReadFieldResult::Field { record_end } => {
+                    return Some((String::from_utf8_lossy(&cell).into_owned(), record_end));
+                }
+                ReadFieldResult::End => return None,
             }
-            ReadRecordResult::End => return records,
         }
     }
 }
 
-fn cells(bytes: &[u8], ends: &[usize]) -> Vec<String> {
-    let starts = [0].into_iter().chain(ends.iter().copied());
-    starts.zip(ends).map(|(start, end)| String::from_utf8_lossy(&bytes[start..*end]).into_owned()).collect()
+impl<'a> Iterator for Records<'a> {
+    type Item = Record<'a>;
+
+    fn next(&mut self) -> Option<Record<'a>> {
+        let start = self.position;
+        let mut cells: Vec<String> = Vec::new();
+        loop {
+            let (cell, ends_row) = self.next_cell()?;
+            match cells.get_mut(MAX_COLUMNS) {
+                Some(rest) => rest.extend([" ", &cell]),
+                None => cells.push(cell),
+            }
+            if ends_row {
+                return Some(Record { cells, source: &self.text[start..self.position], before: &self.text[..start] });
+            }
+        }
+    }
 }

@@ -6,6 +6,10 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 use raft_sim_engine::share_link::find_link;
+use raft_sim_scenario::text::Text;
+
+use super::limits::check_table;
+use super::steps::pause;
 
 /// The limit is high because a tag can contain a share link.
 const MAX_TAG_BYTES: usize = 32 * 1024;
@@ -57,7 +61,7 @@ pub fn text(html: &str) -> Cow<'_, str> {
 
 /// Returns the rows of all tables on a page; `None` if no cell has a link. A line outside the tables is a row with one
 /// cell if it has a link, so that no work is dropped.
-pub fn rows(html: &str) -> Option<Vec<Vec<String>>> {
+pub async fn rows(html: &str) -> Result<Option<Vec<Vec<String>>>, Text> {
     let mut table = Table::default();
     // The tag of the cell in which the text from `done` on lies. HTML may omit the tags that end cells and rows.
     let mut cell_tag = None;
@@ -78,10 +82,12 @@ pub fn rows(html: &str) -> Option<Vec<Vec<String>>> {
             "/td" | "/th" => {}
             _ => table.end_row(),
         }
+        check_table(table.rows.len(), table.row.len())?;
+        pause().await;
     }
     table.add(cell_tag, &html[done..]);
     table.end_row();
-    table.has_link_in_cell.then_some(table.rows)
+    Ok(table.has_link_in_cell.then_some(table.rows))
 }
 
 /// The rows so far. HTML leaves out the cells that a merged cell covers, so later ones would slip into other columns.
@@ -136,7 +142,10 @@ impl Table {
 
         let rest = self.spans.iter().skip(self.row.len());
         self.row.extend(rest.map(|span| if span.rows > 0 { span.text.clone() } else { String::new() }));
-        self.rows.push(core::mem::take(&mut self.row));
+        let row = core::mem::take(&mut self.row);
+        if row.iter().any(|cell| !cell.is_empty()) {
+            self.rows.push(row);
+        }
 
         for span in &mut self.spans {
             span.rows = span.rows.saturating_sub(1);

@@ -1,6 +1,6 @@
 //! The rows of all inputs under common headings, and the instructor's choices about them.
 
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec;
@@ -10,15 +10,14 @@ use raft_sim_engine::share_link::find_link;
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::text::Text;
 
-use super::folders::Nesting;
+use super::folders::{Folders, Nesting};
+use super::limits::{MAX_COLUMNS, MAX_ROWS, too_many_columns, too_many_rows};
 use super::part::{Cell, Content};
+use super::steps::pause;
 use super::table::Table;
-use super::{Assignment, Origin, Part, Solution, html};
+use super::{Assignment, Given, Header, Origin, Part, Solution, html};
 
-const MAX_ROWS: usize = 10_000;
-const MAX_COLUMNS: usize = 1_000;
-
-/// The heading whose cells are the names in the results.
+/// The heading whose cells are the names in the results, in any case.
 pub(super) const NAME: &str = "name";
 
 // The headings of the columns that the grader adds.
@@ -33,7 +32,8 @@ const WORKSHEET: &str = "worksheet";
 pub struct ClassList {
     headings: Vec<String>,
     link_columns: Vec<usize>,
-    nesting: Option<Nesting>,
+    header_rows: Vec<String>,
+    folders: Folders,
     pub(super) rows: Vec<ListRow>,
 }
 
@@ -76,49 +76,69 @@ enum Work {
     Unreadable(String),
 }
 
+/// The rows of a part, before they come under the common headings.
+enum Source<'a> {
+    /// A table, with the column of each of its headings.
+    Table(Table<'a>, Vec<usize>),
+    Lines(&'a [Cell]),
+    Single(&'a [Solution]),
+    Unreadable(Text),
+}
+
 /// A solution, or the reason why a cell or a file has none.
 pub(super) type Submitted<'a> = Result<&'a Solution, String>;
 
 impl ClassList {
     /// Puts the rows of all parts under common headings. The only input must be readable, but among several, an
     /// unreadable one is a row.
-    pub fn new(parts: &[Part], assignment: &Assignment) -> Result<ClassList, Text> {
-        refuse_unreadable(parts)?;
-        refuse_oversized(parts)?;
+    pub async fn new(parts: &[Part], assignment: &Assignment, header: Header) -> Result<ClassList, Text> {
+        let folders = Folders::of(parts);
+        let added = added_headings(parts, &folders);
+        let mut list = ClassList { folders, ..ClassList::default() };
 
-        let nesting = Nesting::of(parts);
-        let added = added_headings(parts, nesting.as_ref());
-        let mut list = ClassList { nesting, ..ClassList::default() };
-        let mut tables = Vec::new();
+        let mut sources = Vec::new();
         for part in parts {
-            tables.push(match &part.content {
-                Content::Table(rows) => {
-                    let table = Table::new(rows, assignment).map_err(|reason| refusal(&part.origin, reason))?;
-                    let columns = list.add_headings(&table.headings, &added)?;
-                    Some((table, columns))
-                }
-                _ => None,
+            sources.push(match &part.content {
+                Content::Table(rows) => match Table::new(rows, assignment, header).await {
+                    Ok(table) => {
+                        let columns = list.add_headings(&table.headings, &added)?;
+                        Source::Table(table, columns)
+                    }
+                    Err(reason) => Source::Unreadable(reason),
+                },
+                Content::Lines(lines) => Source::Lines(lines),
+                Content::Single(solutions) => Source::Single(solutions),
+                Content::Unreadable(reason) => Source::Unreadable(reason.clone()),
             });
         }
-        list.headings.extend(added.iter().map(|heading| String::from(*heading)));
+        refuse_unreadable(parts, &sources)?;
 
-        let has_attempts = tables.iter().flatten().any(|(table, _)| table.has_attempts);
-        for (table, columns) in tables.iter().flatten().filter(|(table, _)| table.has_attempts == has_attempts) {
+        list.headings.extend(added.iter().map(|heading| String::from(*heading)));
+        list.describe_tables(&sources);
+        for (part, source) in parts.iter().zip(&sources) {
+            list.add_rows(source, part, &added).await?;
+        }
+        Ok(list)
+    }
+
+    /// Notes the link columns and the header rows of all tables, each only once.
+    fn describe_tables(&mut self, sources: &[Source]) {
+        let has_attempts = sources.iter().any(|source| matches!(source, Source::Table(table, _) if table.has_attempts));
+        let mut known_rows = BTreeSet::new();
+
+        for source in sources {
+            let Source::Table(table, columns) = source else { continue };
             for column in table.link_columns.iter().map(|own| columns[*own]) {
-                if !list.link_columns.contains(&column) {
-                    list.link_columns.push(column);
+                if table.has_attempts == has_attempts && !self.link_columns.contains(&column) {
+                    self.link_columns.push(column);
+                }
+            }
+            for row in &table.header_rows {
+                if known_rows.insert(row) {
+                    self.header_rows.push(row.clone());
                 }
             }
         }
-
-        for (part, table) in parts.iter().zip(&tables) {
-            let rows = match table {
-                Some((table, columns)) => table.body.iter().map(|row| ListRow::of_cells(row, columns)).collect(),
-                None => ListRow::all_outside_table(part),
-            };
-            list.add_rows(rows, part, &added);
-        }
-        if list.rows.len() > MAX_ROWS { Err(too_many_rows()) } else { Ok(list) }
     }
 
     /// Returns the column of each heading of a table. Equal headings of several tables share a column.
@@ -138,14 +158,18 @@ impl ClassList {
     }
 
     /// Adds the rows of a part, and fills their added columns.
-    fn add_rows(&mut self, rows: Vec<ListRow>, part: &Part, added: &[&str]) {
+    async fn add_rows(&mut self, source: &Source<'_>, part: &Part, added: &[&str]) -> Result<(), Text> {
         let path = &part.origin.path;
-        let folder = part.origin.folder();
-        let top_folder = self.nesting.as_ref().map_or("", |nesting| nesting.top_folder(folder));
+        let folder = self.folders.folder(&part.origin);
+        let top_folder = self.folders.top_folder(&part.origin);
         let first_added = self.headings.len() - added.len();
-        let is_one_row = rows.len() == 1;
+        let count = source.row_count();
+        if self.rows.len() + count > MAX_ROWS {
+            return Err(too_many_rows());
+        }
 
-        for mut row in rows {
+        for index in 0..count {
+            let mut row = source.row(index, part);
             for (column, heading) in (first_added..).zip(added) {
                 let text = match (*heading, &row.work) {
                     (TEXT, Work::InLine(line)) => &*line.text,
@@ -159,11 +183,13 @@ impl ClassList {
                     row.cells.insert(column, text.into());
                 }
             }
-            if is_one_row {
+            if count == 1 {
                 row.own_file.clone_from(path);
             }
             self.rows.push(row);
+            pause().await;
         }
+        Ok(())
     }
 
     /// Returns the headings of the tables, and then those that the grader adds, such as `file`. No two are equal.
@@ -182,16 +208,22 @@ impl ClassList {
         &self.link_columns
     }
 
+    /// Returns the text of each row that looks like a title or a header. See [`Header`].
+    pub fn header_rows(&self) -> &[String] {
+        &self.header_rows
+    }
+
     /// Fails if a column cannot tell the students apart, or if it could give one student several rows.
     pub(super) fn check_join(&self, by: usize) -> Result<(), Text> {
         let heading = &self.headings[by];
         if heading == FOLDER
-            && let Some(Nesting { example: [one, other], .. }) = &self.nesting
+            && let Some(Nesting { example: [one, other], least_deep_file, .. }) = &self.folders.nesting
         {
             return Err(text!(
-                "if the folders \"{one}\" and \"{other}\" belong to one student, join by the column top_folder. If not, put the folders of all students side by side",
+                "if the folders \"{one}\" and \"{other}\" belong to one student, join by the column top_folder. If not, put the folders of all students side by side, and remove \"{file}\" if it is no student's",
                 one = Text::verbatim(shown(one)),
-                other = Text::verbatim(shown(other))
+                other = Text::verbatim(shown(other)),
+                file = Text::verbatim(least_deep_file)
             ));
         }
 
@@ -226,7 +258,9 @@ impl ClassList {
 
     /// Returns the caption of a row. It decides nothing, and is empty if the input has no text for it.
     pub(super) fn caption(&self, row: &ListRow, choices: &Choices) -> String {
-        if let Some(name) = [choices.by, self.column(NAME)].iter().flatten().find_map(|column| row.cells.get(column)) {
+        let name_columns = row.cells.keys().copied().filter(|column| self.headings[*column].eq_ignore_ascii_case(NAME));
+        let mut columns = choices.by.into_iter().chain(self.column(NAME)).chain(name_columns);
+        if let Some(name) = columns.find_map(|column| row.cells.get(&column)) {
             return name.clone();
         }
 
@@ -250,6 +284,27 @@ impl ClassList {
     }
 }
 
+impl Source<'_> {
+    fn row_count(&self) -> usize {
+        match self {
+            Source::Table(table, _) => table.body.len(),
+            Source::Lines(lines) => lines.len(),
+            Source::Single(_) | Source::Unreadable(_) => 1,
+        }
+    }
+
+    fn row(&self, index: usize, part: &Part) -> ListRow {
+        match self {
+            Source::Table(table, columns) => ListRow::of_cells(&table.body[index], columns),
+            Source::Lines(lines) => ListRow::new(Work::InLine(lines[index].clone())),
+            Source::Single(solutions) => ListRow::new(Work::InFile(solutions.to_vec())),
+            Source::Unreadable(reason) => {
+                ListRow::new(Work::Unreadable(format!("cannot read {}: {reason}", part.label())))
+            }
+        }
+    }
+}
+
 impl ListRow {
     fn new(work: Work) -> ListRow {
         ListRow { cells: BTreeMap::new(), work, own_file: String::new() }
@@ -267,17 +322,6 @@ impl ListRow {
             }
         }
         ListRow { cells: texts, ..ListRow::new(Work::InColumns(solutions)) }
-    }
-
-    fn all_outside_table(part: &Part) -> Vec<ListRow> {
-        match &part.content {
-            Content::Table(_) => Vec::new(),
-            Content::Lines(lines) => lines.iter().map(|line| ListRow::new(Work::InLine(line.clone()))).collect(),
-            Content::Single(solutions) => vec![ListRow::new(Work::InFile(solutions.clone()))],
-            Content::Unreadable(reason) => {
-                vec![ListRow::new(Work::Unreadable(format!("cannot read {}: {reason}", part.origin.label())))]
-            }
-        }
     }
 
     pub(super) fn cell(&self, column: usize) -> &str {
@@ -327,23 +371,23 @@ fn words_beside_link(line: &str) -> &str {
 }
 
 /// Returns the headings of the columns that say where each row is from.
-fn added_headings(parts: &[Part], nesting: Option<&Nesting>) -> Vec<&'static str> {
-    let has_folder = parts.iter().any(|part| part.origin.is_in_folder);
+fn added_headings(parts: &[Part], folders: &Folders) -> Vec<&'static str> {
+    let has_folder = parts.iter().any(|part| part.origin.given == Given::InFolder);
     let headings = [
         (TEXT, parts.iter().any(|part| matches!(part.content, Content::Lines(_)))),
         (FILE, has_folder || parts.iter().any(|part| part.origin != parts[0].origin)),
         (FOLDER, has_folder),
-        (TOP_FOLDER, nesting.is_some()),
+        (TOP_FOLDER, folders.nesting.is_some()),
         (WORKSHEET, parts.iter().filter(|part| !part.worksheet.is_empty()).count() > 1),
     ];
     headings.into_iter().filter_map(|(heading, is_needed)| is_needed.then_some(heading)).collect()
 }
 
 /// Fails without any input, and if the only file cannot be read.
-fn refuse_unreadable(parts: &[Part]) -> Result<(), Text> {
-    match parts {
-        [] => Err(text!("there is no file to grade")),
-        [Part { origin, content: Content::Unreadable(reason), .. }] if !origin.is_in_folder => {
+fn refuse_unreadable(parts: &[Part], sources: &[Source]) -> Result<(), Text> {
+    match (parts, sources) {
+        ([], _) => Err(text!("there is no file to grade")),
+        ([Part { origin, .. }], [Source::Unreadable(reason)]) if origin.given != Given::InFolder => {
             Err(refusal(origin, reason.clone()))
         }
         _ => Ok(()),
@@ -355,25 +399,4 @@ fn refusal(origin: &Origin, reason: Text) -> Text {
         "" => text!("the input cannot be graded: {reason}", reason),
         path => text!("\"{file}\" cannot be graded: {reason}", file = Text::verbatim(path), reason),
     }
-}
-
-/// Fails before the slow steps, if a part is far too large.
-fn refuse_oversized(parts: &[Part]) -> Result<(), Text> {
-    for part in parts {
-        match &part.content {
-            Content::Table(rows) if rows.iter().any(|row| row.len() > MAX_COLUMNS) => return Err(too_many_columns()),
-            Content::Table(rows) if rows.len() > 2 * MAX_ROWS => return Err(too_many_rows()),
-            Content::Lines(lines) if lines.len() > MAX_ROWS => return Err(too_many_rows()),
-            _ => {}
-        }
-    }
-    Ok(())
-}
-
-fn too_many_rows() -> Text {
-    text!("the input has more than {limit} rows: grade it in parts", limit = MAX_ROWS)
-}
-
-fn too_many_columns() -> Text {
-    text!("the input has more than {limit} columns: delete some", limit = MAX_COLUMNS)
 }

@@ -7,7 +7,8 @@
 //! 3. If the input allows two marks, the instructor must choose, or change it: see [`Choices`] and [`Obstacle`].
 //!
 //! Each file or worksheet becomes a [`Part`]. A [`ClassList`] has the rows of all parts under common headings, and
-//! [`Results`] grades them. An *attempt* is any solution except a link to the unchanged task.
+//! [`Results`] grades them. An *attempt* is any solution except a link to the unchanged task. Whatever takes longer
+//! with each row proceeds in [`steps`].
 
 mod assignment;
 mod delimited;
@@ -15,9 +16,11 @@ mod files;
 mod folders;
 mod homework;
 mod html;
+mod limits;
 mod list;
 mod part;
 mod results;
+pub mod steps;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -31,8 +34,9 @@ pub use assignment::Assignment;
 pub use files::{binary_format, is_system_file, is_workbook};
 pub use homework::{Homework, LevelMark};
 pub use list::{Choices, ClassList, Latest};
-pub use part::{Origin, Part};
+pub use part::{Given, Origin, Part, Parts};
 pub use results::{Count, Obstacle, Results, Row};
+pub use table::Header;
 
 /// A solution that a student has handed in.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]

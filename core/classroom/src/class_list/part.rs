@@ -1,12 +1,16 @@
 //! The content of one input: a file, a worksheet, a pasted text or a link.
 
 use alloc::borrow::Cow;
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::iter;
 
 use raft_sim_engine::share_link::{find_link, only_link};
 use raft_sim_scenario::text::Text;
 
+use super::limits::{MAX_HEADER_ROWS, MAX_ROWS, check_table, too_many_rows};
+use super::steps::pause;
 use super::{Solution, delimited, files, html, is_scenario};
 
 /// One input of the grader.
@@ -23,8 +27,28 @@ pub struct Part {
 pub struct Origin {
     /// The path, with `/` between the names in a folder; empty for a link, a pasted text and standard input.
     pub path: String,
-    /// True if the instructor has named a folder or ZIP file around it, and not the file itself.
-    pub is_in_folder: bool,
+    /// The way in which the instructor has chosen it.
+    pub given: Given,
+}
+
+/// The way in which an input is chosen. Among other files, a text is the work of one student, and no list of many.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Given {
+    /// As the only file, or as no file at all.
+    #[default]
+    Alone,
+    /// As one of several files.
+    AmongFiles,
+    /// Through a folder or ZIP file around it.
+    InFolder,
+}
+
+/// The parts that are read so far.
+#[derive(Default)]
+pub struct Parts {
+    all: Vec<Part>,
+    /// The fewest rows that they can give.
+    rows: usize,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,18 +74,47 @@ impl Cell {
     fn new(text: &str) -> Cell {
         Cell { text: text.trim().into(), solutions: Solution::all_in(text) }
     }
+
+    /// Returns true if it has a link, and no words beside it.
+    pub fn is_only_link(&self) -> bool {
+        // HTML shows a pasted link as its own text, so it can be there twice.
+        let plain = html::text(&self.text);
+        !self.solutions.is_empty()
+            && plain.split_whitespace().all(|word| find_link(word).is_some_and(|it| it.start == 0))
+    }
+}
+
+impl Parts {
+    /// Adds a part. Fails once the input is too long, so that the rest need not be read.
+    pub fn add(&mut self, part: Part) -> Result<(), Text> {
+        self.rows += match &part.content {
+            Content::Table(rows) => rows.len().saturating_sub(MAX_HEADER_ROWS).max(1),
+            Content::Lines(lines) => lines.len(),
+            Content::Single(_) | Content::Unreadable(_) => 1,
+        };
+        self.all.push(part);
+        if self.rows > MAX_ROWS { Err(too_many_rows()) } else { Ok(()) }
+    }
+
+    /// Returns them in the order of the input.
+    pub fn into_vec(self) -> Vec<Part> {
+        self.all
+    }
 }
 
 impl Part {
     /// Takes a link that has no file.
     pub fn of_link(link: &str) -> Part {
-        Part::new(Origin::default(), Content::Single([Solution::Link(link.into())].into()))
+        let link = link.replace("&amp;", "&");
+        // It is one link even with signs that would end it in a text. Only a wrapper hides its `#`.
+        let found = if link.contains('#') { only_link(&link) } else { find_link(&link).map(|found| found.link) };
+        Part::new(Origin::default(), Content::Single([Solution::Link(found.unwrap_or(link))].into()))
     }
 
     /// Reads a text. If some of its bytes were malformed, `damage` is the message about them. It refuses a list, whose
     /// names would be wrong. A single row is graded anyway, because links are ASCII.
-    pub fn of_text(origin: Origin, text: &str, damage: Option<Text>) -> Part {
-        let content = Content::of_text(&origin, text);
+    pub async fn of_text(origin: Origin, text: &str, damage: Option<Text>) -> Part {
+        let content = Content::of_text(&origin, text).await;
         let is_single_row = match &content {
             Content::Table(rows) => rows.len() == 1,
             Content::Lines(lines) => lines.len() == 1,
@@ -76,9 +129,17 @@ impl Part {
         }
     }
 
-    /// Reads the cells of a worksheet. Returns `None` if they have no link.
-    pub fn of_worksheet(origin: Origin, name: &str, rows: &[Vec<String>]) -> Option<Part> {
-        Some(Part { origin, worksheet: name.into(), content: Content::of_rows(rows)? })
+    /// Reads the rows of a worksheet, or takes the reason why it has none.
+    pub async fn of_worksheet(
+        origin: Origin,
+        name: &str,
+        rows: Result<impl Iterator<Item = Vec<String>>, Text>,
+    ) -> Part {
+        let content = match rows {
+            Ok(rows) => Content::of_rows(&mut rows.map(Ok)).await,
+            Err(reason) => Err(reason),
+        };
+        Part { origin, worksheet: name.into(), content: Content::or_unreadable(content) }
     }
 
     /// Stands for a file that cannot be read.
@@ -88,6 +149,12 @@ impl Part {
 
     fn new(origin: Origin, content: Content) -> Part {
         Part { origin, worksheet: String::new(), content }
+    }
+
+    /// Returns its name in a message.
+    pub(super) fn label(&self) -> String {
+        let file = if self.origin.path.is_empty() { "the input" } else { &self.origin.path };
+        if self.worksheet.is_empty() { file.into() } else { format!("the sheet \"{}\" of {file}", self.worksheet) }
     }
 
     /// Returns all its solutions, in any column.
@@ -102,15 +169,10 @@ impl Part {
 }
 
 impl Origin {
-    /// Returns the name of the input in a message.
-    pub(super) fn label(&self) -> &str {
-        if self.path.is_empty() { "the input" } else { &self.path }
-    }
-
     /// Returns the path without the file's name; empty for a file that the instructor has named.
     pub(super) fn folder(&self) -> &str {
         match self.path.rsplit_once('/') {
-            Some((folder, _)) if self.is_in_folder => folder,
+            Some((folder, _)) if self.given == Given::InFolder => folder,
             _ => "",
         }
     }
@@ -121,7 +183,7 @@ impl Origin {
 }
 
 impl Content {
-    fn of_text(origin: &Origin, text: &str) -> Content {
+    async fn of_text(origin: &Origin, text: &str) -> Content {
         // Some programs end a line with only a carriage return.
         let text = if text.contains('\n') { Cow::Borrowed(text) } else { Cow::Owned(text.replace('\r', "\n")) };
 
@@ -141,42 +203,60 @@ impl Content {
         }
 
         let is_named_table = origin.has_extension("csv") || origin.has_extension("tsv");
-        if origin.is_in_folder && !is_named_table {
+        if origin.given != Given::Alone && !is_named_table {
             let solutions = Solution::all_in(&text);
             return if solutions.is_empty() { Content::without_link() } else { Content::Single(solutions) };
         }
-        Content::of_list(&text, is_named_table).unwrap_or_else(Content::without_link)
+        Content::or_unreadable(Content::of_list(&text, is_named_table).await)
     }
 
     /// Reads a table, or else lines. Returns `None` if the text has no link.
-    fn of_list(text: &str, is_named_table: bool) -> Option<Content> {
+    async fn of_list(text: &str, is_named_table: bool) -> Result<Option<Content>, Text> {
         if html::is_page(text) {
-            let table = html::rows(text).and_then(|rows| Content::of_rows(&rows));
-            return table.or_else(|| Content::of_lines(&html::text(text)));
+            let rows = html::rows(text).await?.unwrap_or_default();
+            return match Content::of_rows(&mut rows.into_iter().map(Ok)).await? {
+                Some(table) => Ok(Some(table)),
+                None => Content::of_lines(&html::text(text)).await,
+            };
         }
 
-        match delimited::rows(text, is_named_table) {
-            Some(Ok(rows)) => Content::of_rows(&rows),
-            Some(Err(reason)) => Some(Content::Unreadable(reason)),
-            None => Content::of_lines(text),
+        match delimited::records(text, is_named_table).await {
+            Some(records) => Content::of_rows(&mut records.map(delimited::Record::into_cells)).await,
+            None => Content::of_lines(text).await,
         }
     }
 
-    fn of_rows(rows: &[Vec<String>]) -> Option<Content> {
-        let without_empty_end = |row: &Vec<String>| {
-            let last = row.iter().rposition(|cell| !cell.trim().is_empty())?;
-            Some(row[..=last].iter().map(|cell| Cell::new(cell)).collect())
-        };
-        let rows: Vec<Vec<Cell>> = rows.iter().filter_map(without_empty_end).collect();
+    async fn of_rows(input: &mut dyn Iterator<Item = Result<Vec<String>, Text>>) -> Result<Option<Content>, Text> {
+        let mut rows: Vec<Vec<Cell>> = Vec::new();
+        for row in input {
+            let row = row?;
+            if let Some(last) = row.iter().rposition(|cell| !cell.trim().is_empty()) {
+                check_table(rows.len() + 1, last + 1)?;
+                rows.push(row[..=last].iter().map(|cell| Cell::new(cell)).collect());
+            }
+            pause().await;
+        }
 
         let has_link = rows.iter().flatten().any(|cell| !cell.solutions.is_empty());
-        has_link.then_some(Content::Table(rows))
+        Ok(has_link.then_some(Content::Table(rows)))
     }
 
-    fn of_lines(text: &str) -> Option<Content> {
-        let lines: Vec<Cell> = lines(text).into_iter().filter(|line| !line.trim().is_empty()).map(Cell::new).collect();
-        let has_link = lines.iter().any(|line| !line.solutions.is_empty());
-        has_link.then_some(Content::Lines(lines))
+    async fn of_lines(text: &str) -> Result<Option<Content>, Text> {
+        let mut cells = Vec::new();
+        for line in lines(text).filter(|line| !line.trim().is_empty()) {
+            if cells.len() == MAX_ROWS {
+                return Err(too_many_rows());
+            }
+            cells.push(Cell::new(line));
+            pause().await;
+        }
+
+        let has_link = cells.iter().any(|line| !line.solutions.is_empty());
+        Ok(has_link.then_some(Content::Lines(cells)))
+    }
+
+    fn or_unreadable(list: Result<Option<Content>, Text>) -> Content {
+        list.map_or_else(Content::Unreadable, |list| list.unwrap_or_else(Content::without_link))
     }
 
     fn without_link() -> Content {
@@ -185,21 +265,23 @@ impl Content {
 }
 
 /// Splits a text at each line break, except inside a link that some program has wrapped.
-fn lines(text: &str) -> Vec<&str> {
-    let link_after = |from: usize| find_link(&text[from..]).map(|found| from + found.start..from + found.end);
+fn lines(text: &str) -> impl Iterator<Item = &str> {
+    let link_after = move |from: usize| find_link(&text[from..]).map(|found| from + found.start..from + found.end);
 
-    let mut lines = Vec::new();
-    let mut start = 0;
     let mut next_link = link_after(0);
-    for (line_break, _) in text.match_indices('\n') {
-        while let Some(passed) = next_link.take_if(|link| link.end <= line_break) {
-            next_link = link_after(passed.end);
+    let mut line_ends = text.match_indices('\n').map(|(at, _)| at).chain([text.len()]);
+    let mut start = 0;
+    iter::from_fn(move || {
+        loop {
+            let end = line_ends.next()?;
+            while let Some(passed) = next_link.take_if(|link| link.end <= end) {
+                next_link = link_after(passed.end);
+            }
+            if !next_link.as_ref().is_some_and(|link| link.contains(&end)) {
+                let line = &text[start..end];
+                start = end + 1;
+                return Some(line);
+            }
         }
-        if !next_link.as_ref().is_some_and(|link| link.contains(&line_break)) {
-            lines.push(&text[start..line_break]);
-            start = line_break + 1;
-        }
-    }
-    lines.push(&text[start..]);
-    lines
+    })
 }

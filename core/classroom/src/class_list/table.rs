@@ -9,12 +9,25 @@ use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::text::Text;
 
 use super::part::Cell;
+use super::steps::pause;
 use super::{Assignment, Solution};
+
+/// The instructor's word on the row that looks like the header. A student who wrote words instead of a link does, too.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Header {
+    /// It names the columns.
+    #[default]
+    NamesColumns,
+    /// It is a student, and so is a title above it.
+    IsStudent,
+}
 
 /// A table with a name for each column.
 pub struct Table<'a> {
     /// No two are equal. A column without a heading has its number, from 1.
     pub headings: Vec<String>,
+    /// The text of each row that looks like the title or the header, even if it counts as a student.
+    pub header_rows: Vec<String>,
     /// The rows below the header.
     pub body: &'a [Vec<Cell>],
     /// The columns with attempts, or with any link if the table has no attempt.
@@ -23,47 +36,64 @@ pub struct Table<'a> {
 }
 
 impl<'a> Table<'a> {
-    /// The header is the first row that fills a link column and another cell. If an attempt is in or above that row,
-    /// there is no header, so no work is dropped. Fails if more than a title is above the header.
-    pub fn new(rows: &'a [Vec<Cell>], assignment: &Assignment) -> Result<Table<'a>, Text> {
-        let attempts = first_rows(rows, &|solution| assignment.is_attempt(solution));
+    /// The header is the first row that fills a link column and another cell. If an attempt is in or above that row, or
+    /// if one of its cells is only a link, there is no header, so no work is dropped. Fails if more than a title is
+    /// above the header.
+    pub async fn new(rows: &'a [Vec<Cell>], assignment: &Assignment, choice: Header) -> Result<Table<'a>, Text> {
+        let attempts = first_rows(rows, &|solution| assignment.is_attempt(solution)).await;
         let has_attempts = !attempts.is_empty();
-        let links = if has_attempts { attempts } else { first_rows(rows, &|_| true) };
+        let links = if has_attempts { attempts } else { first_rows(rows, &|_| true).await };
 
-        let is_filled = |cell: &Cell| !cell.text.is_empty();
         let can_be_header = |row: &Vec<Cell>| {
-            links.keys().any(|column| row.get(*column).is_some_and(is_filled))
-                && row.iter().filter(|cell| is_filled(cell)).count() > 1
+            links.keys().any(|column| row.get(*column).is_some_and(|cell| !cell.text.is_empty()))
+                && filled_cells(row).count() > 1
         };
         let first_link = links.values().min().copied().unwrap_or_default();
-        let (header, body) = match rows[..first_link].iter().position(can_be_header) {
-            Some(header) => {
-                refuse_rows_above(&rows[header], &rows[..header])?;
-                (&*rows[header], &rows[header + 1..])
+        let position = rows[..first_link].iter().position(can_be_header);
+        let position = position.filter(|position| !rows[*position].iter().any(Cell::is_only_link));
+
+        let (head, rest) = rows.split_at(position.map_or(0, |position| position + 1));
+        let (header, body) = match (head.split_last(), choice) {
+            (Some((header, above)), Header::NamesColumns) => {
+                refuse_rows_above(header, above)?;
+                (&**header, rest)
             }
-            None => (&[][..], rows),
+            _ => (&[][..], rows),
         };
 
         let width = body.iter().map(Vec::len).fold(header.len(), usize::max);
-        Ok(Table { headings: headings(header, width), body, link_columns: links.into_keys().collect(), has_attempts })
+        Ok(Table {
+            headings: headings(header, width),
+            header_rows: head.iter().map(|row| shown_row(row)).collect(),
+            body,
+            link_columns: links.into_keys().collect(),
+            has_attempts,
+        })
     }
+}
+
+fn filled_cells(row: &[Cell]) -> impl Iterator<Item = &str> {
+    row.iter().map(|cell| &*cell.text).filter(|text| !text.is_empty())
+}
+
+fn shown_row(row: &[Cell]) -> String {
+    shown(&Vec::from_iter(filled_cells(row)).join(", "))
 }
 
 /// Accepts one cell above a header, as its title. More could be students without a link, in a table that has no header.
 fn refuse_rows_above(header: &[Cell], above: &[Vec<Cell>]) -> Result<(), Text> {
-    if above.iter().flatten().filter(|cell| !cell.text.is_empty()).count() <= 1 {
+    if above.iter().flat_map(|row| filled_cells(row)).count() <= 1 {
         return Ok(());
     }
 
-    let cells = Vec::from_iter(header.iter().map(|cell| &*cell.text).filter(|text| !text.is_empty()));
     Err(text!(
         "if \"{row}\" is the header, delete the rows above it. If it is a student, add a header as the first row",
-        row = Text::verbatim(shown(&cells.join(", ")))
+        row = Text::verbatim(shown_row(header))
     ))
 }
 
 /// Returns each column that has a solution which counts, with the first row of such a solution.
-fn first_rows(rows: &[Vec<Cell>], counts: &dyn Fn(&Solution) -> bool) -> BTreeMap<usize, usize> {
+async fn first_rows(rows: &[Vec<Cell>], counts: &dyn Fn(&Solution) -> bool) -> BTreeMap<usize, usize> {
     // Unpacking a link is slow, and each row can repeat the link to the task.
     let mut known: BTreeMap<&Solution, bool> = BTreeMap::new();
     let mut first = BTreeMap::new();
@@ -75,6 +105,7 @@ fn first_rows(rows: &[Vec<Cell>], counts: &dyn Fn(&Solution) -> bool) -> BTreeMa
                 }
             }
         }
+        pause().await;
     }
     first
 }

@@ -6,7 +6,9 @@ use alloc::vec::Vec;
 
 use raft_sim_engine::share_link::{View, encode, encode_text};
 use raft_sim_scenario::parse;
+use raft_sim_scenario::text::Text;
 
+use super::steps::{finish, step};
 use super::*;
 use crate::exercise::Exercise;
 
@@ -24,7 +26,7 @@ fn assignment(text: &str) -> Assignment {
 
 /// Returns the results, or the message or question that takes their place.
 fn graded(exercise: &str, parts: &[Part], by: Option<&str>) -> Result<Results, String> {
-    let list = ClassList::new(parts, &assignment(exercise))?;
+    let list = finish(ClassList::new(parts, &assignment(exercise), Header::NamesColumns))?;
     let choices = Choices { by: by.map(|by| list.column(by).expect("a heading")), ..Choices::default() };
     let columns = Vec::from_iter(list.link_columns().iter().map(|column| list.headings()[*column].clone()));
     let mut results = Results::new(assignment(exercise), list, choices).map_err(|obstacle| match obstacle {
@@ -35,8 +37,12 @@ fn graded(exercise: &str, parts: &[Part], by: Option<&str>) -> Result<Results, S
     Ok(results)
 }
 
+fn part(origin: Origin, text: &str, damage: Option<Text>) -> Part {
+    finish(Part::of_text(origin, text, damage))
+}
+
 fn pasted(text: &str) -> [Part; 1] {
-    [Part::of_text(Origin::default(), text, None)]
+    [part(Origin::default(), text, None)]
 }
 
 /// The links that stand for `{win}`, `{loss}` and `{task}`. They are created once, because packing takes time.
@@ -94,6 +100,13 @@ const LISTS: &[(&str, &str, &str)] = &[
         "Eve,e1,\nBen,b2,sorry\nAda,a3,{win}\n",
         "the input cannot be graded: if \"Ben, b2, sorry\" is the header",
     ),
+    ("no header, and the task in the first row", "Eve,{task}\nAda,{win}\n", "Eve: not-reached | Ada: solved"),
+    (
+        "no header, and words below the task",
+        "Eve,<p>{task}</p>\nBen,sorry\nAda,{win}\n",
+        "Eve: not-reached | Ben: unreadable | Ada: solved",
+    ),
+    ("the heading of the names in capitals", "id,Name,link\n1,Ada,{win}\n2,Eve,\n", ADA_AND_EVE),
     ("links without names", "{win}\n{loss} at last, really\nEve\n", ": solved | at last, really: not-reached | Eve: "),
     ("equal names", "Name,Link\nAda,{win}\nAda,{loss}\n", "Ada: solved | Ada: not-reached"),
     ("the links first", "Link;Name\n{win};Ada\n;Eve\n", ADA_AND_EVE),
@@ -166,7 +179,7 @@ fn a_column_with_one_value_for_everybody_is_refused() {
 #[test]
 fn a_short_row_leaves_a_csv_file_a_table() {
     let text = Links::new().fill("Name,Link,Feedback\nAda,,{win}\nBen {loss}\n");
-    let parts = [Part::of_text(Origin { path: "class.csv".into(), is_in_folder: false }, &text, None)];
+    let parts = [part(Origin { path: "class.csv".into(), given: Given::Alone }, &text, None)];
     assert_eq!(graded(EXERCISE, &parts, None).expect_err("a question"), "which of [\"Name\", \"Feedback\"]");
 }
 
@@ -175,7 +188,7 @@ fn only_the_instructor_says_whether_a_subfolder_is_another_student() {
     let links = Links::new();
     let joined = |paths: [&str; 3], by: &str| {
         let file = |(path, text): (&str, &str)| {
-            Part::of_text(Origin { path: path.into(), is_in_folder: true }, &links.fill(text), None)
+            part(Origin { path: path.into(), given: Given::InFolder }, &links.fill(text), None)
         };
         let parts = Vec::from_iter(paths.into_iter().zip(["{loss}", "{win}", "{loss}"]).map(file));
         graded(EXERCISE, &parts, Some(by)).map_or_else(|message| message, |results| summary(&results))
@@ -189,6 +202,15 @@ fn only_the_instructor_says_whether_a_subfolder_is_another_student() {
         assert!(message.contains(folders) && message.contains("top_folder"), "{message}");
         assert_eq!(joined(paths, "top_folder"), ADA_AND_BEN);
     }
+    // An overview above the folders of the students belongs to none of them.
+    let with_overview = ["All/list.txt", "All/Files/Ada/a.txt", "All/Files/Ben/a.txt"];
+    assert_eq!(
+        joined(with_overview, "folder"),
+        "All/list.txt: not-reached | All/Files/Ada: solved | All/Files/Ben: not-reached"
+    );
+    let message = joined(["Info/list.txt", "Files/Ada/a.txt", "Files/Ben/a.txt"], "folder");
+    assert!(message.contains("remove \"Info/list.txt\""), "{message}");
+
     assert_eq!(joined(["Ada/src/a.txt", "Ada/src/b.txt", "Ben/a.txt"], "folder"), "Ada/src: solved | Ben: not-reached");
 }
 
@@ -196,7 +218,7 @@ fn only_the_instructor_says_whether_a_subfolder_is_another_student() {
 fn a_file_in_a_folder_is_one_row_unless_it_is_a_table() {
     let links = Links::new();
     let file = |path: &str, text: &str, damage: Option<&'static str>| {
-        Part::of_text(Origin { path: path.into(), is_in_folder: true }, &links.fill(text), damage.map(Into::into))
+        part(Origin { path: path.into(), given: Given::InFolder }, &links.fill(text), damage.map(Into::into))
     };
     let parts = [
         file("Ada/both.txt", "Gr\u{FFFD}\u{FFFD}e,\nBen: {loss}\nEve: {win}", Some("malformed")),
@@ -207,7 +229,7 @@ fn a_file_in_a_folder_is_one_row_unless_it_is_a_table() {
     ];
 
     let results = graded(EXERCISE, &parts, None).expect("results");
-    let rest = "Cem, x: not-reached | Dan, y: missing | old.csv: unreadable";
+    let rest = "Cem: not-reached | Dan: missing | old.csv: unreadable";
     assert_eq!(
         summary(&results),
         format!("Ada/both.txt: solved | Ada/notes.txt: unreadable | Ben/link.txt: not-reached | {rest}")
@@ -283,7 +305,7 @@ fn equal_runs_name_each_other() {
 #[test]
 fn a_spreadsheet_opens_the_table_and_calculates_nothing() {
     let list = format!("name;verdict;=Link\n=1+1;@x;{}\n\"Zoe;=1+1\";\"a \"\"b\"\"\";\n", link("at 1ms timeout S1"));
-    let csv = graded(EXERCISE, &pasted(&list), None).expect("results").csv();
+    let csv = finish(graded(EXERCISE, &pasted(&list), None).expect("results").csv());
     let lines = Vec::from_iter(csv.lines());
     assert_eq!(lines[0], "\u{FEFF}number,name,verdict,solved_at_us,reason,same_run_as,input_verdict,\"'=Link\"");
     assert!(lines[1].starts_with("1,\"'=1+1\",solved,") && lines[1].contains(",\"'@x\",https://"), "{csv}");
@@ -295,9 +317,9 @@ fn answers_and_explanations_are_text_in_the_table() {
     let text = "raft 1\nservers 3\ngoal S1 is leader\nat 0ms ask text \"=Why, S1?\"";
     let solutions =
         [" = =HYPERLINK(\"x\"), <b>שלום</b>\nat 1ms timeout S1", "\nat 1ms timeout S1\nat 9ms\n mark +1\n note Look."];
-    let parts = solutions.map(|solution| Part::of_text(Origin::default(), &format!("{text}{solution}\n"), None));
+    let parts = solutions.map(|solution| part(Origin::default(), &format!("{text}{solution}\n"), None));
 
-    let csv = graded(text, &parts, None).expect("results").csv();
+    let csv = finish(graded(text, &parts, None).expect("results").csv());
     let lines = Vec::from_iter(csv.lines().map(ToString::to_string));
     assert!(lines[0].ends_with("same_run_as,\"'=Why, S1?\",explanations"), "{csv}");
     assert!(lines[1].ends_with(",number 2,\"'=HYPERLINK(\"\"x\"\"), <b>שלום</b>\","), "{csv}");
@@ -312,4 +334,51 @@ fn an_oversized_list_is_refused() {
         let message = graded(EXERCISE, &pasted(&list), None).expect_err("too large");
         assert!(message.replace([',', '\u{202f}'], "").contains(limit), "{message}");
     }
+}
+
+#[test]
+fn a_table_with_the_most_rows_is_read_in_short_steps() {
+    let text = format!("Title\nName,Link\nAda,#s2.broken\n{}", "Eve,\n".repeat(9_999));
+    let mut reading = core::pin::pin!(Part::of_text(Origin::default(), &text, None));
+    assert!((0..10_000).all(|_| step(reading.as_mut()).is_none()));
+    assert_eq!(graded(EXERCISE, &[finish(reading)], None).expect("results").size(), 10_000);
+}
+
+#[test]
+fn the_row_that_looks_like_a_header_is_shown_and_can_be_a_student() {
+    let parts = pasted(&Links::new().fill("Eve,\nBen,sorry\nAda,{win}\n"));
+    for (header, rows) in [(Header::NamesColumns, 1), (Header::IsStudent, 3)] {
+        let list = finish(ClassList::new(&parts, &assignment(EXERCISE), header)).expect("a list");
+        assert_eq!(list.header_rows(), ["Eve", "Ben, sorry"]);
+        assert_eq!(list.rows.len(), rows);
+    }
+}
+
+#[test]
+fn among_several_files_a_text_is_one_row_and_a_doubt_costs_one() {
+    let links = Links::new();
+    let doubtful = "Dear teacher,\nmy name is Zoe, group 6\nThanks, and regards\nMy link, {win}\n";
+    let long = format!("{{win}},\n{}", "Eve,\n".repeat(20_000));
+    let files =
+        [("ada.txt", doubtful), ("ben.html", "<p>My link</p><p>6: {loss}</p>"), ("cem.csv", "a,\nb,\nc,d\ne,{win}")];
+    let parts = Vec::from_iter(
+        files
+            .into_iter()
+            .chain([("dan.csv", &*long)])
+            .map(|(path, text)| part(Origin { path: path.into(), given: Given::AmongFiles }, &links.fill(text), None)),
+    );
+
+    let results = graded(EXERCISE, &parts, None).expect("results");
+    assert_eq!(
+        summary(&results),
+        "ada.txt: solved | ben.html: not-reached | cem.csv: unreadable | dan.csv: unreadable"
+    );
+    assert_eq!(results.list().headings(), ["file"]);
+}
+
+#[test]
+fn an_answer_with_a_comma_stays_as_it_is() {
+    let list = format!("name,Link,Note\nAda,{},\"first, = 2 votes\"\n", link("at 1ms timeout S1"));
+    let csv = finish(graded(EXERCISE, &pasted(&list), None).expect("results").csv());
+    assert!(csv.ends_with(",\"first, = 2 votes\"\n"), "{csv}");
 }

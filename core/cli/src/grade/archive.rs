@@ -2,20 +2,24 @@
 
 use std::fs;
 use std::io::{self, Cursor, Read};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use raft_sim_classroom::class_list::is_system_file;
 use zip::ZipArchive;
 
 use crate::output::note;
-use crate::source::read_maybe_empty;
+use crate::source::{extension, read_maybe_empty};
 
-/// The most bytes of a file, and of all files in a ZIP file.
-pub const MAX_BYTES: usize = 32 * 1024 * 1024;
+/// The limit for a file, and for all files in a ZIP file.
+const MAX_MIB: usize = 32;
+const MAX_BYTES: usize = MAX_MIB * 1024 * 1024;
 /// The most files in a ZIP file.
 const MAX_FILES: usize = 20_000;
 
-/// A file in a folder or a ZIP file.
+/// The way out for a ZIP file that is too large.
+const UNPACK: &str = "unpack it, and give the folder";
+
+/// A file in a ZIP file.
 pub struct File {
     /// Its relative path, with `/` between the parts.
     pub path: String,
@@ -33,8 +37,8 @@ fn skip_hidden(name: &str, path: &str) -> bool {
     is_hidden || is_of_system
 }
 
-/// Reads the files in and below a folder, in the order of their names.
-pub fn read_folder(folder: &Path) -> io::Result<Vec<File>> {
+/// Lists the files in and below a folder in the order of their names, each with its relative path.
+pub fn list_folder(folder: &Path) -> io::Result<Vec<(String, PathBuf)>> {
     let mut entries = folder.read_dir()?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_key(fs::DirEntry::file_name);
 
@@ -47,15 +51,21 @@ pub fn read_folder(folder: &Path) -> io::Result<Vec<File>> {
         }
 
         if path.is_dir() {
-            for file in read_folder(&path)? {
-                files.push(File { path: format!("{name}/{}", file.path), ..file });
-            }
+            files.extend(list_folder(&path)?.into_iter().map(|(inner, path)| (format!("{name}/{inner}"), path)));
         } else {
-            let bytes = read_maybe_empty(&path, MAX_BYTES).map_err(|error| error.to_string());
-            files.push(File { path: name, bytes });
+            files.push((name, path));
         }
     }
     Ok(files)
+}
+
+/// Reads a file on the disk.
+pub fn read(path: &Path) -> Result<Vec<u8>, String> {
+    let is_too_long = path.metadata().is_ok_and(|metadata| metadata.len() > MAX_BYTES as u64);
+    if is_too_long && extension(path) == "zip" {
+        return Err(format!("more than {MAX_MIB} MiB: {UNPACK}"));
+    }
+    read_maybe_empty(path, MAX_BYTES).map_err(|error| error.to_string())
 }
 
 /// Opens a ZIP file. Returns `None` for other files, and for office documents, which use ZIP as their container.
@@ -96,9 +106,9 @@ pub fn unpack(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec
         let mut bytes = Vec::new();
         // Reading one byte more than the limit shows whether the limit is exceeded.
         let read = file.by_ref().take(bytes_left + 1).read_to_end(&mut bytes);
-        bytes_left = bytes_left.checked_sub(bytes.len() as u64).ok_or_else(|| {
-            format!("more than {} MiB when it is unpacked: unpack it, and give the folder", MAX_BYTES / 1024 / 1024)
-        })?;
+        bytes_left = bytes_left
+            .checked_sub(bytes.len() as u64)
+            .ok_or_else(|| format!("more than {MAX_MIB} MiB when it is unpacked: {UNPACK}"))?;
         files.push(File { path, bytes: read.map(|_| bytes).map_err(|error| error.to_string()) });
     }
 

@@ -1,102 +1,122 @@
 //! Reads the solutions on the command line. An argument is a link, a file, a folder or a ZIP file.
+//!
+//! Only one file or worksheet is in memory at a time, and only its rows are kept.
 
 use std::path::Path;
 
-use raft_sim_classroom::class_list::{Origin, Part, binary_format, is_workbook};
+use raft_sim_classroom::class_list::steps::finish;
+use raft_sim_classroom::class_list::{Given, Origin, Part, Parts, binary_format, is_workbook};
 
-use super::archive::{self, File, MAX_BYTES};
+use super::archive::{self, File};
 use crate::document::is_link;
-use crate::output::note;
-use crate::source::{STDIN, decode, empty_error, encoding_error, is_blank, read_maybe_empty};
-use crate::workbook::{self, MergedCells};
+use crate::source::{STDIN, decode, empty_error, encoding_error, is_blank};
+use crate::workbook::{MergedCells, Sheet, Workbook};
 
 /// Reads all arguments. A path that does not exist is an error, and nothing is graded.
 pub fn read(arguments: &[String]) -> Result<Vec<Part>, String> {
-    let mut parts = Vec::new();
+    let paths = arguments.iter().filter(|argument| Path::new(argument).exists()).count();
+    let mut reader = Reader {
+        parts: Parts::default(),
+        has_one_argument: arguments.len() == 1,
+        files: if paths > 1 { Given::AmongFiles } else { Given::Alone },
+    };
     for argument in arguments {
-        parts.extend(read_argument(argument, arguments.len() == 1)?);
+        reader.read_argument(argument)?;
     }
-    Ok(parts)
+    Ok(reader.parts.into_vec())
 }
 
-fn read_argument(argument: &str, is_sole_argument: bool) -> Result<Vec<Part>, String> {
-    let path = Path::new(argument);
-    if argument != STDIN && !path.exists() {
-        let is_link = is_link(argument) || argument.contains("://");
-        return if is_link {
-            Ok(vec![Part::of_link(argument)])
-        } else {
-            Err(format!("{argument}: no such file, and no link"))
+struct Reader {
+    parts: Parts,
+    has_one_argument: bool,
+    /// The way in which the files among the arguments are given.
+    files: Given,
+}
+
+impl Reader {
+    fn read_argument(&mut self, argument: &str) -> Result<(), String> {
+        let path = Path::new(argument);
+        if argument != STDIN && !path.exists() {
+            let is_link = is_link(argument) || argument.contains("://");
+            return if is_link {
+                self.add(Part::of_link(argument))
+            } else {
+                Err(format!("{argument}: no such file, and no link"))
+            };
+        }
+
+        if path.is_dir() {
+            let files = archive::list_folder(path).map_err(|error| format!("{argument}: {error}"))?;
+            let files = files.into_iter().map(|(path, on_disk)| File { path, bytes: archive::read(&on_disk) });
+            return self.read_archive(argument, files);
+        }
+
+        let origin =
+            if argument == STDIN { Origin::default() } else { Origin { path: argument.into(), given: self.files } };
+        let bytes = match archive::read(path) {
+            Ok(bytes) => bytes,
+            Err(error) if argument == STDIN => return Err(format!("{argument}: {error}")),
+            Err(error) => return self.add(Part::unreadable(origin, error.into())),
         };
-    }
+        if is_blank(&bytes) && (self.has_one_argument || argument == STDIN) {
+            return Err(empty_error(argument));
+        }
 
-    // The files of two folders can have the same names, and must not be joined by them.
-    let prefix = if is_sole_argument { String::new() } else { format!("{}/", argument.trim_end_matches(['/', '\\'])) };
-    let in_argument = |error: String| format!("{argument}: {error}");
-    if path.is_dir() {
-        let files = archive::read_folder(path).map_err(|error| in_argument(error.to_string()))?;
-        return Ok(read_archive(&prefix, files));
-    }
-
-    let origin = Origin { path: if argument == STDIN { String::new() } else { argument.into() }, is_in_folder: false };
-    let bytes = match read_maybe_empty(path, MAX_BYTES) {
-        Ok(bytes) => bytes,
-        Err(error) if argument == STDIN => return Err(in_argument(error.to_string())),
-        Err(error) => return Ok(vec![Part::unreadable(origin, error.to_string().into())]),
-    };
-    if is_blank(&bytes) && (is_sole_argument || argument == STDIN) {
-        return Err(empty_error(argument));
-    }
-
-    Ok(match archive::open_zip(&bytes).map(|mut zip| archive::unpack(argument, &mut zip)) {
-        Some(Ok(files)) => read_archive(&prefix, files),
-        Some(Err(reason)) => vec![Part::unreadable(origin, reason.into())],
-        None => read_file(origin, &bytes),
-    })
-}
-
-fn read_archive(prefix: &str, files: Vec<File>) -> Vec<Part> {
-    let mut parts = Vec::new();
-    for File { path, bytes } in files {
-        let origin = Origin { path: format!("{prefix}{path}"), is_in_folder: true };
-        match bytes {
-            Ok(bytes) => parts.extend(read_file(origin, &bytes)),
-            Err(reason) => parts.push(Part::unreadable(origin, reason.into())),
+        match archive::open_zip(&bytes).map(|mut zip| archive::unpack(argument, &mut zip)) {
+            Some(Ok(files)) => self.read_archive(argument, files.into_iter()),
+            Some(Err(reason)) => self.add(Part::unreadable(origin, reason.into())),
+            None => self.read_file(origin, &bytes),
         }
     }
-    parts
-}
 
-/// Returns a part for a text, or one for each sheet of a workbook.
-fn read_file(origin: Origin, bytes: &[u8]) -> Vec<Part> {
-    if let Some(reason) = binary_format(bytes) {
-        return vec![Part::unreadable(origin, reason.into())];
-    }
-    if !is_workbook(bytes) {
-        let decoded = decode(bytes);
-        let damage = decoded.bad_line().map(|line| encoding_error(line).into());
-        return vec![Part::of_text(origin, &decoded.text, damage)];
-    }
+    fn read_archive(&mut self, argument: &str, files: impl Iterator<Item = File>) -> Result<(), String> {
+        // The files of two folders can have the same names, and must not be joined by them.
+        let prefix =
+            if self.has_one_argument { String::new() } else { format!("{}/", argument.trim_end_matches(['/', '\\'])) };
 
-    let reason = match workbook::read(&origin.path, bytes, MergedCells::InEachRow) {
-        Ok(sheets) => match sheets_with_links(&origin, sheets) {
-            parts if parts.is_empty() => "it has no link".into(),
-            parts => return parts,
-        },
-        Err(_) if archive::open_zip(bytes).is_some() => "it is a packed file: unpack it first".into(),
-        Err(what) => format!("it is {what}"),
-    };
-    vec![Part::unreadable(origin, reason.into())]
-}
-
-/// Skips the other sheets with a note: a workbook often has one with instructions or dates.
-fn sheets_with_links(origin: &Origin, sheets: Vec<(String, Vec<Vec<String>>)>) -> Vec<Part> {
-    let mut parts = Vec::new();
-    for (name, rows) in sheets {
-        match Part::of_worksheet(origin.clone(), &name, &rows) {
-            Some(part) => parts.push(part),
-            None => note(format!("{}: the sheet \"{name}\" is skipped: it has no link", origin.path)),
+        for File { path, bytes } in files {
+            let origin = Origin { path: format!("{prefix}{path}"), given: Given::InFolder };
+            match bytes {
+                Ok(bytes) => self.read_file(origin, &bytes)?,
+                Err(reason) => self.add(Part::unreadable(origin, reason.into()))?,
+            }
         }
+        Ok(())
     }
-    parts
+
+    /// Adds a part for a text, or one for each sheet of a workbook.
+    fn read_file(&mut self, origin: Origin, bytes: &[u8]) -> Result<(), String> {
+        if let Some(reason) = binary_format(bytes) {
+            return self.add(Part::unreadable(origin, reason.into()));
+        }
+        if !is_workbook(bytes) {
+            let decoded = decode(bytes);
+            let damage = decoded.bad_line().map(|line| encoding_error(line).into());
+            return self.add(finish(Part::of_text(origin, &decoded.text, damage)));
+        }
+
+        let reason = match Workbook::open(&origin.path, bytes, MergedCells::InEachRow) {
+            Ok(book) => return self.read_sheets(origin, book),
+            Err(_) if archive::open_zip(bytes).is_some() => "it is a packed file: unpack it first".into(),
+            Err(what) => format!("it is {what}"),
+        };
+        self.add(Part::unreadable(origin, reason.into()))
+    }
+
+    fn read_sheets(&mut self, origin: Origin, book: Workbook) -> Result<(), String> {
+        let mut sheets = book.peekable();
+        if sheets.peek().is_none() {
+            return self.add(Part::unreadable(origin, "it is empty".into()));
+        }
+
+        for (name, sheet) in sheets {
+            let rows = sheet.as_ref().map(Sheet::rows).map_err(|what| format!("it is {what}").into());
+            self.add(finish(Part::of_worksheet(origin.clone(), &name, rows)))?;
+        }
+        Ok(())
+    }
+
+    fn add(&mut self, part: Part) -> Result<(), String> {
+        self.parts.add(part).map_err(String::from)
+    }
 }

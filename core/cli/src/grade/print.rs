@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use raft_sim_classroom::class_list::{Count, LevelMark, Results, Row};
+use raft_sim_classroom::class_list::{Count, Header, LevelMark, Results, Row};
 use raft_sim_classroom::exercise::Verdict;
 use raft_sim_scenario::characters::{shown, without_escape_codes};
 use serde::Serialize;
@@ -108,19 +108,19 @@ fn answers(results: &Results, row: &Row) -> impl Iterator<Item = StudentAnswer> 
 }
 
 /// Prints each row, and a summary.
-pub fn text(results: &Results, out: &mut Output) -> io::Result<()> {
+pub fn text(results: &Results, header: Header, out: &mut Output) -> io::Result<()> {
     for (index, row) in results.rows().iter().enumerate() {
         print_row(results, index, row, out)?;
     }
     writeln!(out, "{} of {} solved", results.solved(), results.with_verdict())?;
-    if let Some(reading) = reading(results) {
+    if let Some(reading) = reading(results, header) {
         writeln!(out, "{reading}")?;
     }
     print_misconceptions(results, out)
 }
 
-/// Says which links were graded, and whether rows were joined; `None` if the input has no columns.
-pub fn reading(results: &Results) -> Option<String> {
+/// Says which rows were the header, which links were graded, and whether rows were joined; `None` if the input has no columns.
+pub fn reading(results: &Results, header: Header) -> Option<String> {
     let headings = results.list().headings();
     if headings.is_empty() {
         return None;
@@ -135,13 +135,20 @@ pub fn reading(results: &Results) -> Option<String> {
             format!("The links are from the columns {}. ", Vec::from_iter(columns.iter().map(quoted)).join(", "))
         }
     };
-    Some(match choices.by {
+    let joins = match choices.by {
         Some(by) => {
             let rows = count(results.rows().iter().map(|row| row.joined.len() as u64).sum(), "row");
             format!("{links}Equal values in {} have joined {rows} into {}.", quoted(&by), results.size())
         }
         None => format!("{links}Each row is graded by itself: --by COLUMN joins the rows of one student."),
-    })
+    };
+
+    let header_rows = results.list().header_rows();
+    if header == Header::IsStudent || header_rows.is_empty() {
+        return Some(joins);
+    }
+    let rows = Vec::from_iter(header_rows.iter().map(|row| format!("\"{row}\""))).join(" and ");
+    Some(format!("The header is {rows}: if that is a student, pass --no-header.\n{joins}"))
 }
 
 fn print_row(results: &Results, index: usize, row: &Row, out: &mut Output) -> io::Result<()> {

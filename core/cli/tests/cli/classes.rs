@@ -37,6 +37,12 @@ fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
             Some(formula) if formula.ends_with("\"\")") => format!("<c r=\"{place}\"><f>{formula}</f></c>"),
             Some(formula) => format!("<c r=\"{place}\" t=\"str\"><f>{formula}</f><v>my solution</v></c>"),
             None if text.is_empty() => String::new(),
+            // A number with the format `0000000`.
+            None if text.starts_with("00") => {
+                format!("<c r=\"{place}\" s=\"1\"><v>{}</v></c>", text.trim_start_matches('0'))
+            }
+            // The XML of a cell.
+            None if text.starts_with("<c ") => text.into(),
             None => format!("<c r=\"{place}\" t=\"inlineStr\"><is><t>{text}</t></is></c>"),
         };
         let row = |(row, n): (&str, u32)| {
@@ -64,6 +70,12 @@ fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
             "<Relationships><Relationship Id=\"r0\" Type=\"x/relationships/officeDocument\" Target=\"xl/workbook.xml\"/></Relationships>"
                 .into(),
         ),
+        (
+            "xl/styles.xml".into(),
+            "<styleSheet><numFmts><numFmt numFmtId=\"164\" formatCode=\"0000000\"/></numFmts>\
+             <cellXfs><xf numFmtId=\"0\"/><xf numFmtId=\"164\"/></cellXfs></styleSheet>"
+                .into(),
+        ),
         ("xl/workbook.xml".into(), format!("<workbook><sheets>{book}</sheets></workbook>")),
         ("xl/_rels/workbook.xml.rels".into(), format!("<Relationships>{places}</Relationships>")),
     ];
@@ -82,7 +94,11 @@ fn open_document(link: &str) -> Vec<u8> {
     let words = format!("<text:a xlink:type=\"simple\" xlink:href=\"{link}\">my solution</text:a>");
     let first = row(["Ada", &words]).replace("><text:p><text:a", " table:number-rows-spanned=\"2\"><text:p><text:a");
     let second = format!("<table:table-row>{}<table:covered-table-cell/></table:table-row>", cell("Ben"));
-    let rows = [row(["Name", "Solution"]), first, second].concat();
+    open_document_with(&[row(["Name", "Solution"]), first, second].concat())
+}
+
+/// An OpenDocument table with the XML of these rows.
+fn open_document_with(rows: &str) -> Vec<u8> {
     let content = format!(
         "<office:document-content><office:body><office:spreadsheet><table:table table:name=\"a\">{rows}</table:table>\
          </office:spreadsheet></office:body></office:document-content>"
@@ -166,7 +182,7 @@ fn each_file_of_a_folder_or_a_zip_file_has_one_row_until_its_folder_joins_them()
     assert_eq!(
         packed.grade(&["all.zip", "--by", "folder"]).0,
         "solved Ada_12, not-reached Ada_13, \
-         unreadable Ben_14: cannot read Ben_14/essay.docx: it is a document of an office program: save it as text, \
+         unreadable Ben_14: cannot read Ben_14/essay.docx: it is damaged or incomplete: download or save it again, \
          unreadable Cem_15: cannot read Cem_15/reply.eml: it is a mail, which cannot show whose links it contains: \
          copy the names and the links into a table, solved Eve_16"
     );
@@ -216,8 +232,12 @@ fn all_visible_sheets_count_with_the_links_behind_their_words() {
     let folder = Folder::new("sheets", &[("class.xlsx", &book), ("class.ods", &open_document(&right))]);
 
     let (rows, notes) = folder.grade(&["class.xlsx"]);
-    assert_eq!(rows, "not-reached Ada, solved Ada, solved Ben, not-reached 2, solved Eve, solved Kim, missing Lee");
-    assert!(notes.contains("the sheet \"-Old\" is hidden") && notes.contains("\"Dates\" is skipped"), "{notes}");
+    assert_eq!(
+        rows,
+        "not-reached Ada, solved Ada, solved Ben, not-reached 2, solved Eve, solved Kim, missing Lee, \
+         unreadable class.xlsx: cannot read the sheet \"Dates\" of class.xlsx: it has no link"
+    );
+    assert!(notes.contains("the sheet \"-Old\" is hidden"), "{notes}");
     assert!(folder.run(&["class.xlsx", "--csv"]).out.contains("same_run_as,Try,Solution,worksheet\n"));
     assert_eq!(folder.grade(&["class.ods"]).0, "solved Ada, solved Ben");
 }
@@ -230,6 +250,108 @@ fn a_formula_without_a_value_has_its_link_also_outside_the_other_cells() {
     let folder = Folder::new("formulas", &[("last.xlsx", &last), ("first.xlsx", &first)]);
     assert_eq!(folder.grade(&["last.xlsx"]).0, "solved Ada, not-reached Ben, solved ");
     assert_eq!(folder.grade(&["first.xlsx"]).0, "solved , not-reached Ben");
+}
+
+#[test]
+fn a_sheet_that_cannot_be_read_is_a_row_and_a_far_cell_takes_no_memory() {
+    let [right, _] = links();
+    let with_cell = |cell: &str| {
+        let tuesday = format!("name|link\nBen|{right}\n{cell}");
+        let book = workbook(&[("Monday", &format!("name|link\nAda|{right}")), ("Tuesday", &tuesday)]);
+        Folder::new("far-cell", &[("a.xlsx", &book)]).grade(&["a.xlsx"]).0
+    };
+    let unreadable = "solved Ada, unreadable a.xlsx: cannot read the sheet \"Tuesday\" of a.xlsx:";
+
+    for (cell, expected) in [
+        ("<c r=\"ALL1048576\"><v>7</v></c>", "solved Ada, solved Ben, missing 7".to_owned()),
+        ("<c r=\"XFD1048576\"><v>7</v></c>", format!("{unreadable} the input has more than 1000 columns")),
+        ("<c r=\"A3\"><v>7<!v></c>", format!("{unreadable} it is damaged")),
+    ] {
+        let rows = with_cell(cell);
+        assert!(rows.starts_with(&expected), "{cell}: {rows}");
+    }
+
+    let far = open_document_with(
+        "<table:table-row table:number-rows-repeated=\"1000000\"><table:table-cell \
+         table:number-columns-repeated=\"90\" office:value-type=\"float\" office:value=\"7\"/></table:table-row>",
+    );
+    let Answer { code, err, .. } = Folder::new("far-cells", &[("a.ods", &far)]).run(&["a.ods"]);
+    assert!(code == 2 && err.contains("it is too large"), "{err}");
+}
+
+#[test]
+fn a_student_number_keeps_the_zeros_that_its_workbook_shows() {
+    let [right, _] = links();
+    let ods = open_document_with(&format!(
+        "<table:table-row><table:table-cell office:value-type=\"float\" office:value=\"4217\"><text:p>0004217</text:p>\
+         </table:table-cell><table:table-cell office:value-type=\"string\"><text:p>{right}</text:p></table:table-cell>\
+         </table:table-row>"
+    ));
+    let folder = Folder::new("zeros", &[("a.xlsx", &workbook(&[("a", &format!("0004217|{right}"))])), ("a.ods", &ods)]);
+    assert_eq!(folder.grade(&["a.xlsx", "a.ods"]).0, "solved 0004217, solved 0004217");
+}
+
+#[test]
+fn a_refused_file_gets_the_advice_that_helps() {
+    let whole = zipped(&[("Ada/link.txt", &links()[0])]);
+    let essay = zipped(&[("[Content_Types].xml", "<Types/>"), ("word/document.xml", "<w/>")]);
+    let folder =
+        Folder::new("advice", &[("cut.zip", &whole[..whole.len() / 2]), ("a.docx", &essay), ("a.xlsx", &essay)]);
+    let large = fs::File::create(folder.0.join("large.zip")).expect("a file");
+    large.set_len(40_000_000).expect("room for a file");
+
+    for (file, advice) in [
+        ("cut.zip", "damaged or incomplete"),
+        ("a.xlsx", "damaged or incomplete"),
+        ("a.docx", "save it as text"),
+        ("large.zip", "unpack it, and give the folder"),
+    ] {
+        let Answer { code, err, .. } = folder.run(&[file]);
+        assert!(code == 2 && err.contains(advice), "{file}: {err}");
+    }
+}
+
+#[test]
+fn several_files_keep_their_names_and_a_first_row_can_be_a_student() {
+    let [right, wrong] = links();
+    let [letter, list] = [format!("Hello,\nmy link:\n{wrong}\n"), format!("Eve,sorry\nKim,{right}\n")];
+    let files = [("ada.txt", right.as_bytes()), ("ben.txt", letter.as_bytes()), ("list.csv", list.as_bytes())];
+    let folder = Folder::new("several", &files);
+    assert_eq!(folder.grade(&["ada.txt", "ben.txt"]).0, "solved ada.txt, not-reached ben.txt");
+
+    let (rows, notes) = folder.grade(&["list.csv"]);
+    assert!(
+        rows == "solved Kim" && notes.contains("\"Eve, sorry\": if that is a student, pass --no-header"),
+        "{notes}"
+    );
+    assert_eq!(
+        folder.grade(&["list.csv", "--no-header"]).0,
+        "unreadable Eve: there is no link in \"sorry\", solved Kim"
+    );
+}
+
+#[cfg(unix)]
+#[test]
+fn an_interrupted_export_leaves_no_hidden_file() {
+    use rustix::process::{Pid, Signal, kill_process};
+
+    let folder = tempfile::tempdir().expect("a folder");
+    let files = || fs::read_dir(&folder).expect("a folder").count();
+    let mut export = std::process::Command::new(env!("CARGO_BIN_EXE_raftlab"))
+        .args(["export", "#demo=leader-crash", "--as", "frames", "--out"])
+        .arg(folder.path())
+        .stdout(std::process::Stdio::null())
+        .stderr(std::process::Stdio::null())
+        .spawn()
+        .expect("raftlab starts");
+    while files() == 0 {
+        assert!(export.try_wait().expect("a child").is_none(), "the export has written nothing");
+    }
+
+    kill_process(Pid::from_child(&export), Signal::INT).expect("a running child");
+    export.wait().expect("a child");
+    let mut names = fs::read_dir(&folder).expect("a folder").flatten().map(|entry| entry.file_name());
+    assert!(!names.any(|name| name.to_string_lossy().starts_with('.')));
 }
 
 #[test]

@@ -8,6 +8,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::{Count, Results, Row};
+use crate::class_list::steps::pause;
 use crate::class_list::{Assignment, LevelMark};
 use crate::exercise::Verdict;
 use crate::possible_logs::exam::Marks;
@@ -19,7 +20,7 @@ struct Column {
 
 impl Results {
     /// Returns the table for a spreadsheet: UTF-8 with a byte-order mark, which Excel needs.
-    pub fn csv(&self) -> String {
+    pub fn csv(&self) -> impl Future<Output = String> + use<> {
         let mut columns = Vec::from([
             self.column("number", &|index, _| (index + 1).to_string()),
             self.column("name", &|_, row| row.name.clone()),
@@ -36,12 +37,7 @@ impl Results {
         }
         self.add_input_columns(&mut columns);
 
-        let line = |text_of: &dyn Fn(&Column) -> &str| {
-            columns.iter().map(|column| cell(text_of(column))).collect::<Vec<_>>().join(",") + "\n"
-        };
-        let mut out = format!("\u{FEFF}{}", line(&|column| &column.heading));
-        out.extend((0..self.rows.len()).map(|index| line(&|column| &column.cells[index])));
-        out
+        table(columns, self.rows.len())
     }
 
     fn column(&self, heading: &str, text_of: &dyn Fn(usize, &Row) -> String) -> Column {
@@ -120,10 +116,23 @@ impl Results {
     }
 }
 
+async fn table(columns: Vec<Column>, rows: usize) -> String {
+    let line = |text_of: &dyn Fn(&Column) -> &str| {
+        columns.iter().map(|column| cell(text_of(column))).collect::<Vec<_>>().join(",") + "\n"
+    };
+
+    let mut out = format!("\u{FEFF}{}", line(&|column| &column.heading));
+    for index in 0..rows {
+        out += &line(&|column| &column.cells[index]);
+        pause().await;
+    }
+    out
+}
+
 /// Escapes a text, and quotes it if necessary.
 fn cell(text: &str) -> String {
     // A spreadsheet executes a cell that starts like a formula, unless an apostrophe comes first. It may start a new
-    // cell after any delimiter: in some countries, `;` separates cells.
+    // cell after any delimiter but the comma: in some countries, `;` separates cells, and quotes then protect nothing.
     let mut out = String::new();
     let mut may_start_cell = true;
     // The table can go to a terminal, which a student's text must not control.
@@ -133,7 +142,7 @@ fn cell(text: &str) -> String {
         }
         out.push(c);
         if c != ' ' && c != '"' {
-            may_start_cell = ";,\t\r\n".contains(c);
+            may_start_cell = matches!(c, ';' | '\t' | '\r' | '\n');
         }
     }
 
