@@ -89,6 +89,8 @@ pub(crate) struct ClusterCheck {
     gaps: BTreeMap<ServerId, u64>,
     /// The line of the last crash or restart of each server.
     restarts: BTreeMap<ServerId, u64>,
+    /// The line of the last [`Event::Comeback`] of each server.
+    comebacks: BTreeMap<ServerId, u64>,
     last_lines: BTreeMap<ServerId, u64>,
     /// For each server, the highest term that it mentions, and the line.
     mentions: BTreeMap<ServerId, (Term, u64)>,
@@ -187,6 +189,11 @@ impl ClusterCheck {
         if is_down && !fact.is_stop() {
             self.gaps.entry(id).or_insert(line);
         }
+    }
+
+    /// Returns true if a server has restarted after a line, and is certainly the same server.
+    fn has_come_back(&self, id: ServerId, after_line: u64) -> bool {
+        self.comebacks.get(&id).is_some_and(|line| *line > after_line)
     }
 
     fn has_no_entries(&self) -> bool {

@@ -6,6 +6,9 @@
 //! server continues its earlier state, all servers are new. If one server returns to an earlier term and no other line
 //! explains it, a new cluster may begin there. It certainly does if all servers are in term 0 again, and then in 1.
 //!
+//! A *comeback* is a restart that a trace states. The server may have lost its disk, so its earlier state proves nothing
+//! about a new cluster.
+//!
 //! A *border* is the index of the first fact of a cluster.
 
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -13,7 +16,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Index, Payload, ServerId, Term};
 
-use super::{Event, Fact};
+use super::{Basis, Event, Fact};
 
 /// The maximum number of facts between the first and the second new server.
 const MAX_DISTANCE: usize = 300;
@@ -40,6 +43,43 @@ struct Guess {
     history: ClusterHistory,
     new_servers: BTreeSet<ServerId>,
     highest_term: Term,
+}
+
+/// Turns the restarts of a trace into comebacks.
+///
+/// Some programs also log `restart` at their first start. In their traces, a restart of all servers can be the start of
+/// the next test, and so is no comeback.
+pub(crate) fn mark_comebacks(facts: &mut [Fact]) {
+    let is_restart = |fact: &Fact| fact.event == Event::Restart && fact.basis == Basis::Stated;
+    if !facts.iter().any(is_restart) {
+        return;
+    }
+
+    let mut last_facts = BTreeMap::new();
+    let mut last_restarts = BTreeMap::new();
+    let mut logs_first_start = false;
+    for (index, fact) in facts.iter().enumerate() {
+        let is_first = last_facts.insert(fact.server, index).is_none();
+        if is_restart(fact) {
+            last_restarts.insert(fact.server, index);
+            logs_first_start |= is_first;
+        }
+    }
+
+    let mut last_acts = BTreeMap::new();
+    for (index, fact) in facts.iter_mut().enumerate() {
+        if !fact.is_stop() {
+            last_acts.insert(fact.server, index);
+        } else if is_restart(fact) {
+            // Another server goes on, and has not restarted since the last act of this one.
+            let goes_on = |(other, last): (&ServerId, &usize)| {
+                *last > index && last_restarts.get(other) < last_acts.get(&fact.server)
+            };
+            if !logs_first_start || last_facts.iter().any(goes_on) {
+                fact.event = Event::Comeback;
+            }
+        }
+    }
 }
 
 /// Adds the borders that no line marks to `borders`, and sorts them. Returns the borders that are only possible.
@@ -185,6 +225,7 @@ impl ClusterHistory {
         let server = self.0.entry(fact.server).or_default();
         server.term = server.term.max(fact.term());
         match &fact.event {
+            Event::Comeback => *server = ServerHistory::default(),
             Event::Vote(term, candidate) if *candidate != fact.server => server.voted_for_other = *term,
             Event::Commit(index) => server.commit = server.commit.max(*index),
             Event::Append(at, payload) if at.index == Index(1) => server.first_entry = Some((at.term, payload.clone())),

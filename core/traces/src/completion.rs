@@ -100,6 +100,8 @@ impl LogReader {
 
     /// Finds the first fact of each further cluster. The facts must be in their final order.
     fn find_borders(&mut self) {
+        clusters::mark_comebacks(&mut self.facts);
+
         let facts = &self.facts;
         let cluster_at = |index: usize| (facts[index].group, facts[index].run);
         self.borders = (1..facts.len()).filter(|index| cluster_at(index - 1) != cluster_at(*index)).collect();

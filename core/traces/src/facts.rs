@@ -30,6 +30,8 @@ pub(crate) enum Event {
     Crash,
     /// The server restarted. Its next lines describe the content of its disk.
     Restart,
+    /// A restart that cannot be the start of a new server with the same name: see [`crate::clusters`].
+    Comeback,
     /// From here on the log does not contain every entry.
     EntriesHidden,
     /// All lines are from one cluster, even if its servers return to earlier states.
@@ -134,7 +136,7 @@ impl Fact {
 
     /// Returns true if the server has stopped, which a restart also shows.
     pub(crate) fn is_stop(&self) -> bool {
-        matches!(self.event, Event::Crash | Event::Restart)
+        matches!(self.event, Event::Crash | Event::Restart | Event::Comeback)
     }
 
     /// Returns true if there is something to check: a term, a vote, a leader or an entry.
@@ -144,7 +146,7 @@ impl Fact {
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_) => true,
             Event::Crash | Event::Restart | Event::EntriesHidden | Event::OneCluster | Event::OlderSnapshot(_) => false,
             Event::Mentions(_) | Event::Campaigns(_) | Event::Follows | Event::NoLeader => false,
-            Event::Announced | Event::Led { .. } => false,
+            Event::Announced | Event::Led { .. } | Event::Comeback => false,
         }
     }
 }

@@ -102,6 +102,30 @@ fn every_rule_is_broken_at_its_line() {
 }
 
 #[test]
+fn what_a_restarted_server_forgets_starts_no_new_cluster() {
+    let first = "vote S1 1 S1; vote S2 1 S1; leader S1 1";
+    let starts = "restart S1; restart S2; restart S3";
+    let forgets = |server: &str| format!("crash {server}; restart {server}; term {server} 0");
+    let [one, two, three] = ["S1", "S2", "S3"].map(forgets);
+    let third_wins = "vote S3 1 S3; vote S2 1 S3; leader S3 1";
+    let second_wins = "vote S2 1 S2; vote S3 1 S2; leader S2 1";
+
+    // The numbers of clusters and of violations.
+    for (short, expected) in [
+        (format!("{first}; {two}; {third_wins}"), (1, 2)),
+        (format!("{first}; {two}; {second_wins}"), (1, 2)),
+        (format!("{first}; {two}; vote S2 1 S2"), (1, 1)),
+        (format!("{first}; {one}; {two}; {three}; {third_wins}"), (1, 2)),
+        // This program also logs its first starts, so only a restart of all servers can be its next test.
+        (format!("{starts}; {first}; {two}; {third_wins}"), (1, 2)),
+        (format!("{starts}; {first}; {one}; {two}; {three}; {third_wins}"), (2, 0)),
+    ] {
+        let report = check(&lines(&short), None).expect("a trace");
+        assert_eq!(((report.clusters, report.findings.len()), &*report.unclear), (expected, &[][..]), "{short}");
+    }
+}
+
+#[test]
 fn a_snapshot_contradicts_another_committed_entry_at_its_index() {
     let expected = "S2 commits an entry of term 2 at index 1, where S1 committed one of term 1";
     check_violations(&lines("snapshot S1 1 1; snapshot S2 1 2"), &[&format!("2: {expected}")]);

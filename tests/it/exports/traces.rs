@@ -32,6 +32,12 @@ pub fn check(story: &Story, faults: &mut Faults) {
     if story.is_correct && !found.is_empty() {
         fault("the trace of a correct run has a violation", format!("{found:?}"));
     }
+
+    // Other programs seldom write `one-cluster`.
+    let unmarked: String = trace.split_inclusive('\n').filter(|line| !line.contains("one-cluster")).collect();
+    if story.is_correct && !violations(&unmarked).is_empty() {
+        fault("the trace of a correct run has a violation without `one-cluster`", String::new());
+    }
 }
 
 /// Returns the findings for which `raftlab trace` fails. It checks nothing if no server ever votes.
@@ -84,6 +90,19 @@ fn replay(trace: &str, id: ServerId) -> Vec<State> {
         states.push(if state.is_up { state } else { State::default() });
     }
     states
+}
+
+#[test]
+fn two_leaders_after_a_restart_are_a_violation_without_one_cluster() {
+    for name in ["term-not-persisted", "vote-not-persisted", "lost-vote"] {
+        let scenario = parse(scenarios::find(name).expect(name).text).unwrap().scenario;
+        let trace = foreign_traces::write(Arc::new(scenario), None, 1_000_000).text;
+        let unmarked: String = trace.split_inclusive('\n').filter(|line| !line.contains("one-cluster")).collect();
+
+        let found = violations(&unmarked);
+        assert!(found.iter().any(|text| text.contains("both lead")), "{name}: {found:?}");
+        assert_eq!(found, violations(&trace), "{name}");
+    }
 }
 
 #[test]

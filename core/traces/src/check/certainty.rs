@@ -291,6 +291,7 @@ impl Review<'_> {
     fn new_cluster_at_end(&self) -> Option<Text> {
         let Clash::Votes { voter, term, second, .. } = self.finding.clash else { return None };
         let may_be_new = second == voter
+            && !self.check.has_come_back(voter, self.finding.earlier?)
             && self.check.leaders.contains_key(&term)
             && self.check.last_lines.iter().all(|(id, line)| *id == voter || *line <= self.finding.line);
         may_be_new.then(|| {

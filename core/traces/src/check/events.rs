@@ -38,6 +38,10 @@ impl ServerAtLine<'_> {
             Event::OlderSnapshot(last) => self.return_to_snapshot(*last),
             Event::Crash => self.restart(Change::Crashes),
             Event::Restart => self.restart(Change::Restarts),
+            Event::Comeback => {
+                self.check.comebacks.insert(self.id, self.line);
+                self.restart(Change::Restarts);
+            }
             Event::EntriesHidden => self.check.ignore_entries(),
             Event::Follows => self.follow(),
             Event::Mentions(_) | Event::Campaigns(_) | Event::OneCluster => {}
@@ -148,10 +152,11 @@ impl ServerAtLine<'_> {
         }
     }
 
-    /// Returns a regression if the candidate has voted for another server in the term, unless this line may be late.
+    /// Returns a regression if the candidate has voted for another server in the term, unless this line may be late, or
+    /// the candidate has restarted since.
     fn impossible_candidacy(&self, candidate: ServerId, term: Term) -> Option<Regression> {
         let vote = self.check.votes.get(&(candidate, term))?;
-        let is_impossible = vote.id != candidate && self.basis.is_in_order();
+        let is_impossible = vote.id != candidate && self.basis.is_in_order() && !self.check.has_come_back(candidate, vote.line);
         is_impossible.then_some(Regression::Candidacy { vote_line: vote.line, voted_for: vote.id, term })
     }
 

@@ -49,7 +49,7 @@ fn without_terms<'a>(facts: &'a [Fact], with_terms: &BTreeMap<Term, &Fact>) -> V
         let is_about_leader = leader.is_some_and(|leader| leader.server == fact.server);
         match fact.event {
             Event::NoLeader if leader.is_some_and(|leader| misses_leader(facts, fact, leader)) => leader = None,
-            Event::Restart | Event::Follows if is_about_leader => leader = None,
+            Event::Restart | Event::Comeback | Event::Follows if is_about_leader => leader = None,
             Event::Leads(Some(term)) if with_terms[&term].line == fact.line => leader = Some(fact),
             Event::Leads(None) | Event::Announced if !is_about_leader && hearsay.can_be_news(fact, leader) => {
                 starts.push(fact);
