@@ -55,7 +55,7 @@ test("each picture opens without a script, and stands still for who wants that",
       assert.match(await picture.locator("svg").getAttribute("aria-label"), /^.*[Ll]eader.*: /);
       assert.equal(await picture.locator("parsererror, script").count(), 0);
       if (format === "animated servers") {
-        const dot = picture.locator(".m").first();
+        const dot = picture.locator("[class^=m]").first();
         assert.equal(await dot.evaluate((dot) => getComputedStyle(dot).animationIterationCount), count);
       }
     }

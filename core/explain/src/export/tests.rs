@@ -160,7 +160,8 @@ fn pictures_are_well_formed_and_hold_no_script_and_no_address() {
 /// percentage of its time, or without motion.
 fn texts(picture: &str, percent: Option<u64>) -> Vec<&str> {
     let is_visible = |tag: &str| {
-        let Some((percent, name)) = percent.zip(between(tag, "class=\"s\" style=\"animation-name:", "\"")) else {
+        let steps = tag.split_once("class=\"s").and_then(|(_, rest)| between(rest, "animation-name:", "\""));
+        let Some((percent, name)) = percent.zip(steps) else {
             return !tag.contains(" opacity=\"0\"");
         };
         let mut keyframes = between(picture, &format!("@keyframes {name}{{"), "}}").expect("its keyframes").split('}');
@@ -253,6 +254,18 @@ fn an_animation_stops_with_reduced_motion() {
     let names = before.split("animation-name:").skip(1).filter_map(|rest| rest.split('"').next());
     let names: BTreeSet<&str> = names.collect();
     assert_eq!(names, style.split("@keyframes ").skip(1).filter_map(|rest| rest.split('{').next()).collect());
+}
+
+#[test]
+fn animations_in_one_web_page_share_no_name_of_a_rule() {
+    let (short, long) = (until(FAULTS, 0, 500), until(FAULTS, 0, 1_000));
+    let pictures = [moving(&short, 20), moving(&long, 20), moving(&long, 10), moving_rows(&long, 20)];
+
+    let is_rule = |line: &&str| line.starts_with("@keyframes ") || line.starts_with('.');
+    let rules = pictures.iter().flat_map(|picture| picture.lines().filter(is_rule));
+    let names: Vec<&str> = rules.filter_map(|rule| rule.split('{').next()).collect();
+    assert!(names.len() > 3 * pictures.len());
+    assert_eq!(BTreeSet::from_iter(&names).len(), names.len());
 }
 
 #[test]

@@ -14,9 +14,11 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::hash::{Hash, Hasher};
 use core::ops::Range;
 
 use raft_core::{ServerId, Time};
+use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labels;
 
 use super::caption::{caption_elements, caption_height};
@@ -306,11 +308,17 @@ impl Animation {
             self.end_leg(leg, OPEN);
         }
 
-        let mut stylesheet = Stylesheet::default();
-        let mut writer = GroupWriter::default();
-        for (key, mut piece) in self.pieces {
+        let mut digest = Digest::new();
+        digest.word(millis);
+        for (key, piece) in &mut self.pieces {
             piece.stop_timer(TICKS);
             piece.shown.retain(|shown| !shown.is_empty());
+            (&key.element, &piece.shown, &piece.keyframes).hash(&mut digest);
+        }
+
+        let mut stylesheet = Stylesheet::new(digest.finish());
+        let mut writer = GroupWriter::default();
+        for (key, piece) in self.pieces {
             if piece.shown.is_empty() || key.element.is_empty() {
                 continue;
             }

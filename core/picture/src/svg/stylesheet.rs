@@ -1,5 +1,8 @@
-//! The CSS of an animation. Elements with equal keyframes share one `@keyframes` rule, named `k0`, `k1` and so on.
-//! The class `m` plays a rule smoothly, and `s` in steps.
+//! The CSS of an animation. Elements with equal keyframes share one `@keyframes` rule, named `kTAG0`, `kTAG1` and so on.
+//! The class `mTAG` plays a rule smoothly, and `sTAG` in steps.
+//!
+//! The rules of an SVG apply to the whole web page into which it is pasted. So each name has the *tag* of its animation,
+//! which is a digest of its content.
 
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -12,13 +15,19 @@ pub(super) const TICKS: u32 = 100_000;
 /// The end of a range of ticks that lasts until the last moment.
 pub(super) const OPEN: u32 = u32::MAX;
 
-#[derive(Default)]
 pub(super) struct Stylesheet {
+    tag: String,
     /// The number of each rule, by its keyframes.
     rules: BTreeMap<String, usize>,
 }
 
 impl Stylesheet {
+    /// Creates an empty stylesheet. `digest` must cover everything that its rules depend on.
+    pub fn new(digest: u64) -> Stylesheet {
+        // Each element has the tag twice, so it is short.
+        Stylesheet { tag: format!("{:08x}", digest as u32), rules: BTreeMap::new() }
+    }
+
     /// Returns the attributes of an element that moves smoothly through these keyframes.
     pub fn motion(&mut self, keyframes: String) -> String {
         self.add_rule("m", keyframes)
@@ -49,15 +58,16 @@ impl Stylesheet {
     fn add_rule(&mut self, class: &str, keyframes: String) -> String {
         let next_number = self.rules.len();
         let number = self.rules.entry(keyframes).or_insert(next_number);
-        format!(" class=\"{class}\" style=\"animation-name:k{}\"", number)
+        format!(" class=\"{class}{tag}\" style=\"animation-name:k{tag}{number}\"", tag = self.tag)
     }
 
     /// Returns the `style` element of an animation that repeats after so many milliseconds.
     pub fn finish(self, millis: u64) -> String {
-        let all: String = self.rules.iter().map(|(keyframes, n)| format!("@keyframes k{n}{{{keyframes}}}\n")).collect();
+        let Stylesheet { tag, rules } = self;
+        let all: String = rules.iter().map(|(keyframes, n)| format!("@keyframes k{tag}{n}{{{keyframes}}}\n")).collect();
         format!(
-            "<style>@media (prefers-reduced-motion: no-preference) {{\n.m{{animation:{millis}ms linear infinite}}\n\
-             .s{{animation:{millis}ms step-end infinite}}\n{all}}}</style>\n"
+            "<style>@media (prefers-reduced-motion: no-preference) {{\n.m{tag}{{animation:{millis}ms linear infinite}}\n\
+             .s{tag}{{animation:{millis}ms step-end infinite}}\n{all}}}</style>\n"
         )
     }
 }
