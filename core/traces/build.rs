@@ -29,6 +29,8 @@ const GUIDES: &[&str] = &["any", "etcd", "k3s", "consul", "nomad", "vault", "nat
 const KINDS: &[&str] = &["outside", "trouble", "routine", "harmless"];
 const SIGNS: &[&str] = &[
     "stops",
+    "removed",
+    "peer-removed",
     "fails",
     "transfer",
     "stall",

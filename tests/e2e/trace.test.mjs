@@ -180,6 +180,7 @@ test("pasted logs show every leader with its end and its reason, also after Back
   const cells = (row) => leaders.locator("tbody tr").nth(row).locator("td").allInnerTexts();
   await leaders.getByText("No line names a later leader.").waitFor();
   assert.deepEqual((await cells(1)).slice(0, 5), ["2", "b2", "2024-05-02 10:00:20.000", "2024-05-02 10:00:28.000", "2s"]);
+  await leaders.getByRole("columnheader", { name: "From (UTC)" }).waitFor();
   const last = await cells(119);
   assert.deepEqual(last.slice(0, 5), ["120", "b2", "2024-05-02 10:20:00.000", "2024-05-02 10:20:08.000", ""]);
   assert.match(last[5], /^no majority\s+line 2: /);
@@ -188,6 +189,31 @@ test("pasted logs show every leader with its end and its reason, also after Back
   await page.getByText("The leaders of a real cluster").first().waitFor();
   await page.goBack();
   await leaders.getByText("No line names a later leader.").waitFor();
+});
+
+test("local times are not called UTC, and a term that a restart loses is a violation", async (t) => {
+  const dialog = await openTraces(await openPage(t, { paused: true }));
+  await dialog.getByText("Or paste its text").click();
+  /** @param {string[]} lines */
+  const check = async (lines) => {
+    await dialog.getByRole("textbox", { name: "Or paste its text" }).fill(`${lines.join("\n")}\n`);
+    await dialog.getByRole("button", { name: "Check" }).click();
+  };
+
+  await check(["raft2024/05/02 10:00:01 INFO: a1 became leader at term 2"]);
+  const leaders = dialog.getByRole("region", { name: "Leaders" });
+  await leaders.getByRole("columnheader", { name: "From", exact: true }).waitFor();
+  assert.doesNotMatch(await leaders.innerText(), /UTC/);
+
+  await check([
+    line("S2", "vote", { term: 1, for: "S1" }),
+    line("S1", "leader", { term: 1 }),
+    line("S2", "restart", {}),
+    line("S2", "term", { term: 0 }),
+    line("S2", "vote", { term: 1, for: "S3" }),
+    line("S3", "leader", { term: 1 }),
+  ]);
+  await dialog.getByRole("status").getByText("2 violations").waitFor();
 });
 
 /** The recording of a test in which S2 answers a vote request by leading the same term. */

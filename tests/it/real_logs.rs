@@ -80,10 +80,10 @@ impl Collector {
     }
 }
 
-/// Returns `17:42:28.123456`.
+/// Returns `17:42:28.123456`. A run begins at 17:42.
 fn time(at: u64) -> String {
-    let seconds = at / 1_000_000;
-    format!("17:{:02}:{:02}.{:06}", 42 + seconds / 60, seconds % 60, at % 1_000_000)
+    let seconds = (17 * 60 + 42) * 60 + at / 1_000_000;
+    format!("{:02}:{:02}:{:02}.{:06}", seconds / 3_600, seconds / 60 % 60, seconds % 60, at % 1_000_000)
 }
 
 /// Returns the line of a server of a cluster. Some systems do not log each event.

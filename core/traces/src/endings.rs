@@ -23,6 +23,8 @@ pub enum Reason {
     Shutdown,
     /// The leader stopped or crashed.
     Stopped,
+    /// The leader was removed from the cluster.
+    Removed,
     /// The disk or the memory of the leader failed.
     Failed,
     /// The leader hung, or was too slow.
@@ -53,6 +55,7 @@ impl Reason {
             Reason::Transfer => text!("transfer"),
             Reason::Shutdown => text!("transfer before a stop"),
             Reason::Stopped => text!("it stopped"),
+            Reason::Removed => text!("it was removed"),
             Reason::Failed => text!("its disk or memory failed"),
             Reason::Slow => text!("it hung or was slow"),
             Reason::NoMajority => text!("no majority"),
@@ -67,7 +70,7 @@ impl Reason {
             Reason::Shutdown | Reason::Stopped | Reason::Failed => Loss::Stopped,
             Reason::Slow => Loss::Slow,
             Reason::NoMajority | Reason::Unreachable => Loss::Network,
-            Reason::Transfer | Reason::Unknown => Loss::Unknown,
+            Reason::Transfer | Reason::Removed | Reason::Unknown => Loss::Unknown,
         }
     }
 }

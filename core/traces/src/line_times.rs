@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 
 use super::LogReader;
 use super::clocks::{self, PartClock};
+use super::problems::Sign;
 use super::tidy::tidy;
 use super::time_stamps::{self, JITTER, Moment, TimeStamp};
 
@@ -21,7 +22,13 @@ impl LogReader {
         let tidied = tidy(line);
         let stamp = time_stamps::better(time_stamps::stamp(&tidied), self.object_stamp);
         match stamp {
-            Some(stamp) => self.advance_time(stamp, has_facts),
+            Some(stamp) => {
+                let is_utc = self.advance_time(stamp, has_facts) == stamp.at && stamp.offset.is_some();
+                let signals = &self.server_log.signals[first_signal..];
+                if has_facts || signals.iter().any(|signal| signal.problem.sign != Sign::None) {
+                    *self.are_times_utc.get_or_insert(true) &= is_utc;
+                }
+            }
             None if time_stamps::has_unread_date(&tidied) => _ = self.first_unread_date.get_or_insert(self.line_number),
             None => {}
         }
@@ -49,8 +56,8 @@ impl LogReader {
         }
     }
 
-    /// Moves the time of the current part to the time stamp of the current line.
-    fn advance_time(&mut self, stamp: TimeStamp, has_facts: bool) {
+    /// Moves the time of the current part to the time stamp of the current line. Returns this time on the part's clock.
+    fn advance_time(&mut self, stamp: TimeStamp, has_facts: bool) -> Moment {
         let part_index = self.part_index();
         let part = &mut self.parts[part_index];
         let before = if part.now == Moment::UNKNOWN { part.begins } else { part.now };
@@ -70,6 +77,7 @@ impl LogReader {
         // The slack says how much later than `part.now` the line can be, because its time stamp is rounded down.
         let latest_possible = at.0 + stamp.precision - 1;
         part.slack = (latest_possible - part.now.0).max(0);
+        at
     }
 
     /// Returns true if the clock of a part was set back between two of its times.

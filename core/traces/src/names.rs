@@ -98,6 +98,28 @@ impl ServerNames {
         }
     }
 
+    /// Makes two names one server, which displays `name`. If they were two servers, returns the one that is gone, and
+    /// then the one that stays.
+    pub(crate) fn unite(&mut self, name: &str, other: &str) -> Option<(ServerId, ServerId)> {
+        self.join(name, other);
+        let (gone, kept) = (self.known(other)?, self.known(name)?);
+        self.by_id.insert(kept, displayed(name));
+        if gone == kept {
+            return None;
+        }
+
+        self.by_id.remove(&gone);
+        for id in self.by_name.values_mut().filter(|id| **id == gone) {
+            *id = kept;
+        }
+        Some((gone, kept))
+    }
+
+    /// Returns true if two spellings name one server.
+    pub(crate) fn are_same(&self, name: &str, other: &str) -> bool {
+        name == other || self.known(name).is_some_and(|id| self.known(other) == Some(id))
+    }
+
     /// Adds another name of a server and displays it, unless a server already displays that name.
     pub(crate) fn rename(&mut self, name: &str, new: &str) {
         self.join(name, new);

@@ -19,12 +19,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         && let Some((node, message)) = rest.split_once("] ")
         && let Some((id, group)) = node.split_once(" - ")
     {
-        if reader.names.known(id).is_none() {
-            match reader.prefix() {
-                Some(prefix) => reader.names.join(&prefix, id),
-                None => reader.set_own_server(id),
-            }
-        }
+        read_own_id(id, reader);
         // Every cluster has a metadata group, so only another group shows that two servers belong together.
         match group {
             META => reader.set_program(META),
@@ -38,8 +33,10 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         if let Some(name) = rest.strip_prefix("Name:") {
             read_name(name.trim(), reader);
         } else if let Some(id) = rest.strip_prefix("Node:") {
-            let name = reader.own_server().unwrap_or(id.trim()).to_string();
-            reader.names.join(&name, id.trim());
+            match reader.writers.get_mut(reader.writer).and_then(|writer| writer.starting_name.take()) {
+                Some(name) => reader.unite_servers(&name, id.trim()),
+                None => read_own_id(id.trim(), reader),
+            }
         }
         return false;
     }
@@ -80,7 +77,30 @@ fn read_name(name: &str, reader: &mut LogReader) {
         reader.writers.push(LogWriter { part, ..LogWriter::default() });
         reader.writers_by_prefix.insert((part, String::new()), reader.writer);
     }
-    reader.set_own_server(name);
+
+    if let Some(writer) = reader.writers.get_mut(reader.writer) {
+        writer.starting_name = Some(name.into());
+        let is_first_name = writer.name.replace(name.into()).is_none();
+        match reader.prefix() {
+            Some(prefix) if is_first_name => reader.unite_servers(name, &prefix),
+            Some(prefix) => reader.names.join(name, &prefix),
+            None => {}
+        }
+    }
+}
+
+/// Reads the id by which the writer calls itself, so that its lines without a name belong to the same server.
+fn read_own_id(id: &str, reader: &mut LogReader) {
+    let Some(writer) = reader.writers.get_mut(reader.writer) else { return };
+    if writer.name.as_ref().is_some_and(|name| reader.names.are_same(name, id)) {
+        return;
+    }
+
+    // Several servers can share the prefix of their host, so only the first id is that of the prefix.
+    let is_first_name = writer.name.replace(id.into()).is_none();
+    if is_first_name && let Some(prefix) = reader.prefix() {
+        reader.unite_servers(&prefix, id);
+    }
 }
 
 /// Records a restart in each group that the writer has led. Returns true if there is one.

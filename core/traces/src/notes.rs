@@ -21,6 +21,9 @@ pub(crate) fn all(reader: &LogReader, clusters: &[u64], has_leaders: bool) -> Ve
     if let Some(line) = reader.first_cut_line {
         notes.push(text!("Line {line} is incomplete and was skipped.", line = reader.line_name(line)));
     }
+    if reader.repeats() > 0 {
+        notes.push(text!("Lines that are in the log twice count once. Skipped copies: {n}.", n = reader.repeats()));
+    }
     if let Some(line) = reader.runner.parallel_from {
         notes.push(text!(
             "Several tests run at once from line {line} on. Run them one by one to get a certain result.",
@@ -35,7 +38,7 @@ pub(crate) fn all(reader: &LogReader, clusters: &[u64], has_leaders: bool) -> Ve
     }
     notes.extend(about_incomplete_lines(reader));
 
-    for file in reader.files.iter().filter(|file| !file.is_understood) {
+    for file in reader.files.iter().filter(|file| !file.is_understood && file.repeats == 0) {
         let file = Text::verbatim(&file.name);
         notes.push(text!("No line of {file} is understood, so its server was not checked.", file));
     }

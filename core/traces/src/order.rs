@@ -1,28 +1,39 @@
 //! Puts the lines of a log in order, before anything reads them.
 //!
-//! Operators paste the logs of several servers one after another, add rotated files, and export the newest line first.
-//! [`arrange`] turns all of these into the simplest input: one [`Part`] for each server, with its oldest line first.
+//! Operators paste the logs of several servers one after another, add rotated files, paste a log twice, and export the
+//! newest line first. [`arrange`] turns all of these into the simplest input: one [`Part`] for each server, with its
+//! oldest line first.
 //!
 //! 1. A file with the newest line first is reversed.
-//! 2. It is divided by the prefixes of its lines, and cut into *stretches* wherever its time goes back.
-//! 3. The stretches of one server are joined again. A stretch moves to an earlier place only if the terms show that it
-//!    belongs there, as with rotated files. Otherwise a clock was set back, and the lines keep their order.
+//! 2. It is divided by the prefixes of its lines, and [`cutting`] finds the *pieces* from which it was pasted together.
+//! 3. [`joining`] puts the pieces of each server together again, also those in other files.
 //!
-//! So lines are never sorted within a stretch, and the output of tests is not touched at all. The facts of the parts
-//! are merged by time after they are read, because only their messages show how the clocks differ.
+//! So lines are never sorted within a piece, and the output of tests is not touched at all. The facts of the parts are
+//! merged by time after they are read, because only their messages show how the clocks differ.
 
 mod scan;
 mod sample;
+mod cutting;
+mod joining;
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
+use alloc::vec;
 use alloc::vec::Vec;
 
 use super::MOST_SERVERS;
-use super::time_stamps::{JITTER, Moment};
-use sample::Sample;
+use super::time_stamps::Moment;
+use sample::{Sample, TermMark};
 use scan::Section;
 pub(crate) use scan::{Line, Scan};
+
+/// The lines of a log in their order.
+pub(crate) struct Arrangement {
+    /// The oldest part comes first.
+    pub parts: Vec<Part>,
+    /// For each file, the number of its lines that are in no part, because they repeat others.
+    pub repeats: Vec<u64>,
+}
 
 /// The lines of one server in their order, or lines that cannot be divided by server.
 pub(crate) struct Part {
@@ -33,15 +44,23 @@ pub(crate) struct Part {
     pub default_server: String,
     /// The names of the servers that write the lines.
     servers: BTreeSet<String>,
+    /// The terms in a sample of its lines, in the same order.
+    marks: Vec<TermMark>,
     is_of_real_servers: bool,
 }
 
-/// Returns the parts of a log, the oldest first. `texts` has the text of each file.
-pub(crate) fn arrange(scan: Scan, texts: &[&str]) -> Vec<Part> {
+/// Puts a log in order. `texts` has the text of each file.
+pub(crate) fn arrange(scan: Scan, texts: &[&str]) -> Arrangement {
     let mut sections = scan.sections;
+    let mut repeats = vec![0; texts.len()];
     for section in &mut sections {
-        if section.has_newest_line_first(texts) {
-            section.lines.reverse();
+        repeats[section.file] += section.lines.len() as u64;
+        if section.can_be_arranged() {
+            let sample = section.sample(&section.lines, texts);
+            section.is_of_real_servers |= sample.is_of_etcd;
+            if section.has_newest_line_first(&sample) {
+                section.lines.reverse();
+            }
         }
     }
 
@@ -52,8 +71,13 @@ pub(crate) fn arrange(scan: Scan, texts: &[&str]) -> Vec<Part> {
     }
 
     // The order in which the user gave the parts counts only for those without a time.
-    parts.sort_by_cached_key(|part| part.first_dated().map(|line| (line.at, line.text(texts))));
-    join_rotated_files(parts, texts)
+    parts.sort_by_cached_key(|part| (part.times(), part.first_dated().map(|line| line.text(texts))));
+    let parts = joining::join_files(parts, texts);
+
+    for line in parts.iter().flat_map(|part| &part.lines) {
+        repeats[line.file as usize] -= 1;
+    }
+    Arrangement { parts, repeats }
 }
 
 /// Returns one part for each file.
@@ -68,25 +92,9 @@ fn whole_files(mut sections: Vec<Section>, texts: &[&str]) -> Vec<Part> {
     sections.iter().map(|section| section.part(&section.lines, texts)).collect()
 }
 
-/// Appends each part to the one that it continues. The parts must be sorted by their start.
-fn join_rotated_files(parts: Vec<Part>, texts: &[&str]) -> Vec<Part> {
-    let mut joined: Vec<Part> = Vec::new();
-    for part in parts {
-        match joined.iter_mut().find(|earlier| part.continues(earlier, texts)) {
-            Some(earlier) => earlier.insert(earlier.lines.len(), part),
-            None => joined.push(part),
-        }
-    }
-    joined
-}
-
 impl Section {
     /// Returns true if the times and the terms fall more often than they rise.
-    fn has_newest_line_first(&self, texts: &[&str]) -> bool {
-        if !self.can_be_arranged() {
-            return false;
-        }
-
+    fn has_newest_line_first(&self, sample: &Sample) -> bool {
         let mut rises = 0;
         let mut falls = 0;
         let mut previous: BTreeMap<u32, &Line> = BTreeMap::new();
@@ -98,7 +106,6 @@ impl Section {
         }
 
         // The step from one server's log to the next goes against the direction of both.
-        let sample = self.sample(&self.lines, texts);
         let joints = sample.server_count.saturating_sub(previous.len());
         let certain_falls = falls.saturating_sub(rises + joints) + sample.falls;
         let certain_rises = rises.saturating_sub(falls + joints) + sample.rises;
@@ -121,8 +128,7 @@ impl Section {
         let mut parts = Vec::new();
         for mut lines in by_source.into_values() {
             forget_stray_times(&mut lines);
-            let divided = self.logs_in_a_row(&lines, texts).or_else(|| self.joined_stretches(&lines, texts));
-            parts.extend(divided.unwrap_or_else(|| Vec::from([self.part(&lines, texts)])));
+            parts.extend(joining::join_pieces(self.pieces(&lines, texts), texts));
         }
 
         if parts.len() > 1 {
@@ -135,70 +141,15 @@ impl Section {
         parts
     }
 
-    /// Returns the stretches if each has servers of its own. Even a tiny step back then begins another log.
-    fn logs_in_a_row(&self, lines: &[Line], texts: &[&str]) -> Option<Vec<Part>> {
-        let stretches = self.stretches(lines, 0, texts)?;
-        let mut seen = BTreeSet::new();
-        for stretch in &stretches {
-            if stretch.servers.is_empty() || !seen.is_disjoint(&stretch.servers) {
-                return None;
-            }
-            seen.extend(stretch.servers.iter().cloned());
-        }
-        Some(stretches)
-    }
-
-    /// Joins the stretches of each server. Returns `None` if the lines of several servers are mixed, or name none.
-    fn joined_stretches(&self, lines: &[Line], texts: &[&str]) -> Option<Vec<Part>> {
-        let stretches = self.stretches(lines, JITTER, texts)?;
-        if stretches.iter().all(|stretch| stretch.servers.is_empty()) {
-            return None;
-        }
-
-        let mut parts: Vec<Part> = Vec::new();
-        let mut previous = 0;
-        for stretch in stretches {
-            let mut owners = (0..parts.len()).filter(|index| !parts[*index].servers.is_disjoint(&stretch.servers));
-            let owner = match (owners.next(), owners.next()) {
-                (_, Some(_)) => return None,
-                // NATS names its server only when it starts.
-                (None, _) if !parts.is_empty() && stretch.servers.iter().eq([&self.default_server]) => Some(previous),
-                (owner, _) => owner,
-            };
-
-            previous = owner.unwrap_or(parts.len());
-            match parts.get_mut(previous) {
-                Some(part) => part.insert(part.earlier_place(&stretch, texts).unwrap_or(part.lines.len()), stretch),
-                None => parts.push(stretch),
-            }
-        }
-        Some(parts)
-    }
-
-    /// Cuts the lines wherever the time goes back by more than `tolerance`. Returns `None` if it does so too often.
-    fn stretches(&self, lines: &[Line], tolerance: i64, texts: &[&str]) -> Option<Vec<Part>> {
-        let mut bounds = Vec::from([0]);
-        let mut previous: Option<&Line> = None;
-        for (index, line) in lines.iter().enumerate().filter(|(_, line)| line.is_dated()) {
-            if previous.replace(line).is_some_and(|previous| line.is_before(previous, tolerance)) {
-                bounds.push(index);
-            }
-        }
-        if bounds.len() > MOST_SERVERS {
-            return None;
-        }
-
-        bounds.push(lines.len());
-        Some(bounds.windows(2).map(|bounds| self.part(&lines[bounds[0]..bounds[1]], texts)).collect())
-    }
-
     fn part(&self, lines: &[Line], texts: &[&str]) -> Part {
         let can_be_arranged = self.can_be_arranged();
+        let Sample { servers, marks, .. } = if can_be_arranged { self.sample(lines, texts) } else { Sample::default() };
         Part {
             lines: lines.to_vec(),
             name: self.name.clone(),
             default_server: self.default_server.clone(),
-            servers: if can_be_arranged { self.sample(lines, texts).servers } else { BTreeSet::new() },
+            servers,
+            marks,
             is_of_real_servers: can_be_arranged && self.is_of_real_servers,
         }
     }
@@ -225,58 +176,27 @@ impl Part {
         self.lines.iter().find(|line| line.is_dated())
     }
 
-    fn last_dated(&self) -> Option<&Line> {
-        self.lines.iter().rfind(|line| line.is_dated())
+    /// Returns its first and its last line with a time.
+    fn span(&self) -> Option<(&Line, &Line)> {
+        Some((self.first_dated()?, self.lines.iter().rfind(|line| line.is_dated())?))
     }
 
-    fn insert(&mut self, index: usize, other: Part) {
-        self.lines.splice(index..index, other.lines);
-        self.servers.extend(other.servers);
+    /// Returns the times of these two lines, by which parts are sorted.
+    fn times(&self) -> Option<(Moment, Moment)> {
+        self.span().map(|(first, last)| (first.at, last.at))
     }
 
-    fn terms(&self, lines: &[Line], texts: &[&str]) -> Option<sample::Terms> {
-        Sample::of(lines, texts, &self.default_server, self.is_of_real_servers).terms
+    /// Returns true if it certainly begins before another part ends, by more than `tolerance`.
+    fn begins_before_end_of(&self, other: &Part, tolerance: i64) -> bool {
+        self.first_dated().zip(other.span()).is_some_and(|(first, (_, last))| first.is_before(last, tolerance))
     }
 
-    /// Returns the index at which a stretch of the same server belongs, if it is an older piece of a rotated log.
-    fn earlier_place(&self, stretch: &Part, texts: &[&str]) -> Option<usize> {
-        let first = stretch.first_dated()?;
-        let next = self.lines.iter().position(|line| line.at > first.at)?;
-        if !self.is_of_real_servers || self.lines[next].is_before(stretch.last_dated()?, JITTER) {
-            return None;
-        }
-
-        let index = if self.lines[..next].iter().any(Line::is_dated) { next } else { 0 };
-        let (before, after) = self.lines.split_at(index);
-        let is_older = match [before, &stretch.lines, after].map(|lines| self.terms(lines, texts)) {
-            [before, Some(own), Some(after)] => {
-                before.is_none_or(|before| before.can_precede(own)) && own.can_precede(after) && !after.can_precede(own)
-            }
-            // No election is in the way.
-            [None, _, None] => index == 0,
-            _ => false,
-        };
-        is_older.then_some(index)
-    }
-
-    /// Returns true if this is the next file of the real server that wrote `earlier`.
-    fn continues(&self, earlier: &Part, texts: &[&str]) -> bool {
-        let (Some(first), Some(last)) = (self.first_dated(), earlier.last_dated()) else { return false };
-        if !self.is_of_real_servers || !earlier.is_of_real_servers || first.is_before(last, JITTER) {
-            return false;
-        }
-
-        // A quiet file may not name its server. `etcd.log.1` then belongs to `etcd.log`.
-        let is_unnamed = self.servers.is_empty() || earlier.servers.is_empty();
-        let is_namesake = first.file != last.file && self.default_server == earlier.default_server;
-        if self.servers.is_disjoint(&earlier.servers) && !(is_unnamed && is_namesake) {
-            return false;
-        }
-
-        // A new cluster with the same names begins with the first term again.
-        match [earlier, self].map(|part| part.terms(&part.lines, texts)) {
-            [Some(earlier), Some(own)] => earlier.can_precede(own),
-            _ => true,
-        }
+    /// Returns true if another part has all its lines with a time, in a row.
+    fn is_copy_from(&self, other: &Part, texts: &[&str]) -> bool {
+        let Some(first) = self.first_dated() else { return false };
+        let mut originals =
+            other.lines.iter().filter(|line| line.is_dated()).skip_while(|line| !first.is_copy_of(line, texts));
+        let mut own = self.lines.iter().filter(|line| line.is_dated());
+        own.all(|line| originals.next().is_some_and(|original| line.is_copy_of(original, texts)))
     }
 }

@@ -12,7 +12,7 @@ const LABELS: [&str; 14] = [
     "peer ",
     "ailed to contact ",
     "of member ",
-    "from removed member ",
+    "removed member ",
     "failed to dial ",
     "->",
     "dial tcp ",

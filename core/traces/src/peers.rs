@@ -26,6 +26,14 @@ impl Peers {
         }
     }
 
+    /// Gives the connections of a server that is gone to the one that it has turned out to be.
+    pub(crate) fn replace(&mut self, gone: ServerId, kept: ServerId) {
+        let current = |server| if server == gone { kept } else { server };
+        for ((group, server), parent) in core::mem::take(&mut self.0) {
+            self.join(group, current(server), current(parent));
+        }
+    }
+
     /// Returns true if lines connect two servers.
     pub(crate) fn are_joined(&self, group: u32, first: ServerId, second: ServerId) -> bool {
         self.root(group, first) == self.root(group, second)

@@ -90,7 +90,7 @@ enum LineContext {
     Without(&'static str),
     /// One of them is in the log, at any distance.
     Anywhere(&'static str),
-    /// No leader follows soon, and an earlier one is lost.
+    /// No leader follows soon, and an earlier one is lost. A leader that follows later ends the problem.
     Leaderless,
 }
 
@@ -143,6 +143,10 @@ pub(crate) enum Kind {
 pub(crate) enum Sign {
     /// Its writer stops.
     Stops,
+    /// Its writer was removed from the cluster.
+    Removed,
+    /// The peer was removed from the cluster.
+    PeerRemoved,
     /// The disk or the memory of its writer fails.
     Fails,
     /// The leader transfers its leadership.

@@ -15,12 +15,13 @@ use raft_core::{ServerId, Term};
 use super::facts::NO_GROUP;
 use super::names::ServerNames;
 use super::objects::OpenObject;
+use super::order::Line;
 use super::peers::Peers;
 use super::problems::Sign;
 use super::tidy::tidy;
 use super::writers::{LogFile, LogPart, Origin};
 use super::{
-    Basis, Clock, Event, Fact, Format, LogWriter, MOST_NUMBER, MOST_SERVERS, Moment, TraceError, etcd, groups,
+    Basis, Clock, Event, Fact, Format, LogWriter, MOST_NUMBER, MOST_SERVERS, Moment, TraceError, docker, etcd, groups,
     hashicorp, lines, maelstrom, nats, prefixes, records, runner, signals, text, time_stamps,
 };
 
@@ -72,6 +73,8 @@ pub(crate) struct LogReader {
     /// The first lines that could not be read, with their numbers.
     pub unknown_examples: Vec<(u64, String)>,
     pub has_too_many_servers: bool,
+    /// True if each time that the table of leaders can show is UTC, according to its line. `None` without such times.
+    pub are_times_utc: Option<bool>,
 
     // `end` fills these after the last line.
     /// The indexes of the facts with which another cluster starts, in order and each once.
@@ -95,14 +98,20 @@ pub(crate) struct LogReader {
 
 impl LogReader {
     /// Reads the next line, with its line end, of the part that [`Self::begin_part`] has begun.
-    pub(crate) fn next_line(&mut self, line: &str, etcd: &mut Option<etcd::InteractionTest>) -> Result<(), TraceError> {
+    pub(crate) fn next_line(
+        &mut self,
+        scanned: &Line,
+        line: &str,
+        etcd: &mut Option<etcd::InteractionTest>,
+    ) -> Result<(), TraceError> {
         self.line_number += 1;
+        self.origins.push((scanned.file as usize, scanned.number.into()));
 
         // A signal is a line that names a known problem. Only lines with a fact or a signal get a time.
         let first_fact = self.facts.len();
         // A stop without a time stamp on the previous line gets the time of this line.
         let first_signal = self.server_log.signals.len() - usize::from(self.server_log.has_undated_stop);
-        self.object_stamp = None;
+        self.object_stamp = if scanned.needs_docker_time { docker::time(line) } else { None };
         match etcd {
             Some(etcd) => etcd.read(line, self)?,
             None => self.read_line(line, 0)?,
@@ -113,7 +122,8 @@ impl LogReader {
 
         let last_signal = self.server_log.signals.last();
         let is_stop = last_signal.is_some_and(|last| last.line == self.line_number && last.problem.sign == Sign::Stops);
-        self.server_log.has_undated_stop = is_stop && self.object_stamp.or(time_stamps::stamp(line)).is_none();
+        self.server_log.has_undated_stop = is_stop && self.object_stamp.or(time_stamps::stamp(&tidy(line))).is_none();
+        self.follow_shutdown(scanned.at, is_stop);
         Ok(())
     }
 
@@ -300,6 +310,23 @@ impl LogReader {
     pub(crate) fn join_peers(&mut self, first: &str, second: &str) {
         if let (Some(first), Some(second)) = (self.server(first), self.server(second)) {
             self.peers.join(self.group, first, second);
+        }
+    }
+
+    /// Records that two names are one server, also in the facts so far. Other servers can mention both names before
+    /// this server's own lines connect them.
+    pub(crate) fn unite_servers(&mut self, name: &str, other: &str) {
+        let Some((gone, kept)) = self.names.unite(name, other) else { return };
+        self.peers.replace(gone, kept);
+        for fact in &mut self.facts {
+            if fact.server == gone {
+                fact.server = kept;
+            }
+            if let Event::Vote(_, candidate) = &mut fact.event
+                && *candidate == gone
+            {
+                *candidate = kept;
+            }
         }
     }
 

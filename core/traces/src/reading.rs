@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use super::order::{Part, Scan, arrange};
+use super::order::{Arrangement, Part, Scan, arrange};
 use super::report::LogCheck;
 use super::writers::LogFile;
 use super::{Format, LogReader, MOST_BYTES, MOST_SERVERS, Replay, Report, Sighting, TraceError, etcd};
@@ -123,7 +123,11 @@ impl<T: AsRef<str>> Reading<T> {
             return scan.advance(&names, text, count);
         }
 
-        self.parts = arrange(self.scan.take().unwrap_or_default(), &texts);
+        let Arrangement { parts, repeats } = arrange(self.scan.take().unwrap_or_default(), &texts);
+        self.parts = parts;
+        for (file, repeats) in self.reader.files.iter_mut().zip(repeats) {
+            file.repeats = repeats;
+        }
         Ok(())
     }
 
@@ -137,8 +141,8 @@ impl<T: AsRef<str>> Reading<T> {
         let texts: Vec<&str> = self.files.iter().map(|(_, text)| text.as_ref()).collect();
         for line in part.lines[self.line..].iter().take(count) {
             self.line += 1;
-            self.reader.origins.push((line.file as usize, line.number.into()));
-            self.reader.next_line(line.text(&texts), &mut self.etcd).map_err(|error| self.reader.in_file(error))?;
+            let text = line.text(&texts);
+            self.reader.next_line(line, text, &mut self.etcd).map_err(|error| self.reader.in_file(error))?;
         }
 
         if self.line == part.lines.len() {

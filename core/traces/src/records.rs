@@ -49,6 +49,14 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         return false;
     }
 
+    // `etcdserver: published {Name:s1 ClientURLs:[…]} to cluster …`
+    if let Some(name) = field(line, "etcdserver: published {Name:")
+        && let Some(writer) = reader.writers.get_mut(reader.writer)
+    {
+        writer.published_name = Some(name.into());
+        return false;
+    }
+
     let restarted = if line.starts_with("restarting local member") { field(line, "local-member-id=") } else { None };
     if let Some(id) = restarted.or_else(|| field(line, "etcdserver: restarting member ")) {
         return reader.try_record_unsynced(id, Event::Restart);

@@ -57,16 +57,14 @@ impl<'a> Reign<'a> {
     pub(crate) fn end(&self) -> Option<ReignEnd> {
         let first_evidence = self.first_evidence_of_end();
 
-        // The last leader of the log stops, and at most restarts afterwards.
+        // The last leader of the log stops or is removed, and at most restarts afterwards.
         if self.next.is_none() && first_evidence.is_none_or(Fact::is_stop) {
             let until = first_evidence.map_or(i64::MAX, |restart| restart.at.0);
-            if let Some(stop) = self.leader_signals(Sign::Stops, self.start.at.0, until).next() {
-                let ending = Ending { reason: Reason::Stopped, gap: None };
-                return Some(ReignEnd {
-                    at: self.reader.known_time(stop.part, stop.at),
-                    ending,
-                    cause: Some(Odd::of(stop)),
-                });
+            let stop = self.leader_signals(Sign::Stops, self.start.at.0, until).next();
+            if let Some(departure) = stop.or_else(|| self.removal(until)) {
+                let (reason, cause) = reason::of_departure(departure);
+                let at = self.reader.known_time(departure.part, departure.at);
+                return Some(ReignEnd { at, ending: Ending { reason, gap: None }, cause: Some(cause) });
             }
         }
 
@@ -112,6 +110,14 @@ impl<'a> Reign<'a> {
             let is_in_later_term = term > Term(0) && fact.term() > term;
             matches!(fact.event, Event::Follows | Event::NoLeader) || fact.is_stop() || is_in_later_term
         })
+    }
+
+    /// Returns the last line up to a time that says that the leader was removed from the cluster.
+    fn removal(&self, until: i64) -> Option<&'a Signal> {
+        let own = self.leader_signals(Sign::Removed, self.start.at.0, until).next_back();
+        let of_others =
+            self.signals(Sign::PeerRemoved, self.start.at.0, until).rfind(|line| self.is_about_leader(line));
+        own.into_iter().chain(of_others).max_by_key(|signal| signal.at)
     }
 
     /// Returns the start of the election that the next leader won. Its earlier attempts prove nothing: it may have been
@@ -166,6 +172,10 @@ impl<'a> Reign<'a> {
     /// Returns those of [`Self::signals()`] that the leader wrote.
     fn leader_signals(&self, sign: Sign, from: i64, to: i64) -> impl DoubleEndedIterator<Item = &'a Signal> {
         self.signals(sign, from, to).filter(|signal| self.is_by_leader(signal))
+    }
+
+    fn is_about_leader(&self, signal: &Signal) -> bool {
+        signal.peer.as_ref().and_then(|peer| self.reader.names.known(peer)) == Some(self.start.server)
     }
 
     fn is_by_leader(&self, signal: &Signal) -> bool {

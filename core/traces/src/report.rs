@@ -52,6 +52,8 @@ pub struct Report {
     pub files: Vec<String>,
     /// The leaders of each Raft group, if the lines have time stamps.
     pub leadership: Vec<Leadership>,
+    /// True if the times of the leaders are UTC. Otherwise a line has no time zone, and its time is taken as it is.
+    pub are_times_utc: bool,
     /// The first of the elections at the end of a real cluster's log, if they repeat and no line shows a winner.
     pub leaderless: Option<Odd>,
     /// The end of each leadership, by its line and its term.
@@ -248,8 +250,8 @@ impl LogCheck {
 
         let report = Report {
             format,
-            lines: reader.line_number,
-            passed: reader.skipped_lines,
+            lines: reader.line_number + reader.repeats(),
+            passed: reader.skipped_lines + reader.repeats(),
             events,
             servers: reader.names.ids().count(),
             clusters: self.clusters.len(),
@@ -262,6 +264,7 @@ impl LogCheck {
             failure: reader.lines.journal.failure.clone(),
             notes: notes::all(&reader, &self.clusters, !leaders.groups.is_empty()),
             leadership: leaders.groups,
+            are_times_utc: reader.are_times_utc == Some(true),
             leaderless: if reader.is_of_real_servers() { leadership::leaderless(&reader) } else { None },
             endings: leaders.endings,
             files: reader.files.iter().map(|file| file.name.clone()).collect(),

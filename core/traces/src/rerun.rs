@@ -102,7 +102,8 @@ fn steps(leadership: &Leadership, servers: usize, reason: &dyn Fn(&LeaderInterva
         let next = leadership.leaders.get(index + 1).map(server_of);
         let is_reelected = next.as_ref() == Some(&leader);
         let successor = if is_reelected { None } else { next.as_deref() };
-        let Some((fault, repair)) = fault_and_repair(reason(reign), &leader, successor, servers) else {
+        let leads_again = leadership.leaders[index + 1..].iter().any(|later| later.leader == reign.leader);
+        let Some((fault, repair)) = fault_and_repair(reason(reign), &leader, successor, servers, leads_again) else {
             lines.push(format!("note {lost} {} is no longer the leader. No reason was found.", reign.leader));
             break;
         };
@@ -123,18 +124,20 @@ fn steps(leadership: &Leadership, servers: usize, reason: &dyn Fn(&LeaderInterva
 }
 
 /// Returns the steps that end a leadership, and the step that undoes them. `successor` is the next leader if that is
-/// another server.
+/// another server, and `leads_again` says whether this one has any later leadership.
 fn fault_and_repair(
     reason: Reason,
     leader: &str,
     successor: Option<&str>,
     servers: usize,
+    leads_again: bool,
 ) -> Option<(String, Option<String>)> {
     Some(match (reason, successor) {
         (Reason::Transfer | Reason::Shutdown, Some(next)) => (format!("transfer to {next}"), None),
         (Reason::Stopped | Reason::Shutdown | Reason::Failed, _) => {
             (format!("crash {leader}"), Some(format!("restart {leader}")))
         }
+        (Reason::Removed, _) => (format!("remove {leader}"), leads_again.then(|| format!("add {leader}"))),
         (Reason::Slow, Some(_)) => (format!("pause {leader}"), Some(format!("resume {leader}"))),
         (Reason::NoMajority | Reason::Unreachable, Some(_)) => (format!("isolate {leader}"), Some("heal".into())),
         (Reason::NoMajority, None) => {

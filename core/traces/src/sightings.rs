@@ -69,14 +69,15 @@ fn sighting(problem: &'static Problem, reader: &LogReader) -> Option<Sighting> {
     let is_anchor = |signal: &&Signal| anchors.binary_search(&signal.file_line()).is_ok();
 
     // The line to show is the first whose trouble is still open. A signal is better than an anchor.
-    let first = match signals.clone().min_by_key(|signal| (evidence.staleness(signal.file_line()), signal.at)) {
+    let first = match signals.clone().min_by_key(|signal| (evidence.staleness(problem, signal.file_line()), signal.at))
+    {
         Some(signal) => signal.file_line(),
-        None => *anchors.iter().min_by_key(|anchor| evidence.staleness(**anchor))?,
+        None => *anchors.iter().min_by_key(|anchor| evidence.staleness(problem, **anchor))?,
     };
-    let has_ended = evidence.has_ended(first);
+    let has_ended = evidence.has_ended(problem, first);
 
     // While some trouble is open, the peers whose trouble has ended are left out.
-    let relevant = signals.clone().filter(|signal| evidence.has_ended(signal.file_line()) == has_ended);
+    let relevant = signals.clone().filter(|signal| evidence.has_ended(problem, signal.file_line()) == has_ended);
     let peers = first_peers(relevant.chain(all_signals.iter().filter(is_anchor)), reader);
 
     let (file, line) = reader.origin(first.1);

@@ -8,6 +8,7 @@ use raft_core::Term;
 use raft_sim_scenario::characters::shown;
 
 use super::problems::{FileLine, LogEvidence, Phrases, Problem, Sign};
+use super::shutdowns::Shutdown;
 use super::time_stamps::Moment;
 use super::timers::LoggedTimers;
 use super::{LogReader, Sighting, peer_names, quantities};
@@ -50,6 +51,8 @@ pub(crate) struct Signal {
     /// The duration in the line, in microseconds.
     pub took: Option<i64>,
     pub probe: Option<ProbeReport>,
+    /// The lines after it, if it is about a stop.
+    pub shutdown: Shutdown,
 }
 
 impl Signal {
@@ -61,6 +64,11 @@ impl Signal {
     /// Returns the time at which the duration in the line began.
     pub(crate) fn began(&self) -> i64 {
         self.at.0 - self.took.unwrap_or(0)
+    }
+
+    /// Returns the time of the last line of its shutdown, or else its own time.
+    pub(crate) fn ended(&self) -> Moment {
+        Moment(self.at.0 + self.shutdown.lasts)
     }
 }
 
@@ -74,10 +82,11 @@ pub(crate) enum ProbeReport {
 }
 
 /// Words that identify the log of a real server.
-const SERVER_MARKERS: [&str; 12] = [
+const SERVER_MARKERS: [&str; 13] = [
     "\"@module\":\"",
     "etcd",
     "\"caller\":\"raft",
+    "\"logger\":\"raft\"",
     "rafthttp",
     " | raft: ",
     "] raft: ",
@@ -125,6 +134,7 @@ pub(crate) fn read(text: &str, reader: &mut LogReader) {
         peer: peer.map(shown),
         took: quantities::micros_after(text, &DURATION_LABELS),
         probe: probe_report(text),
+        shutdown: Shutdown::default(),
         // `LogReader::stamp` sets these after the whole line is read.
         at: Moment::UNKNOWN,
         slack: 0,

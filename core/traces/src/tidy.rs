@@ -1,5 +1,5 @@
-//! Restores the original line of a log. Terminals, mail programs, word processors, browsers and spreadsheets change
-//! lines.
+//! Restores the original line of a log. Docker, terminals, mail programs, word processors, browsers and spreadsheets
+//! change lines.
 
 use alloc::borrow::Cow;
 use alloc::string::String;
@@ -7,11 +7,20 @@ use alloc::vec::Vec;
 
 use raft_core::Term;
 
+use super::docker;
+
 /// The byte that starts a colour code of a terminal.
 const ESCAPE: u8 = 0x1b;
 
 /// Returns the original line.
 pub(crate) fn tidy(line: &str) -> Cow<'_, str> {
+    match docker::unwrapped(line.trim_start_matches('\u{feff}')) {
+        Some(inner) => Cow::Owned(tidy_characters(&inner).into_owned()),
+        None => tidy_characters(line),
+    }
+}
+
+fn tidy_characters(line: &str) -> Cow<'_, str> {
     let line = line.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}' || c == '\0');
     let is_plain = line.bytes().all(|byte| byte.is_ascii() && byte != ESCAPE);
     let mut line = if is_plain { Cow::Borrowed(line) } else { Cow::Owned(plain(line)) };

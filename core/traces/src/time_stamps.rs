@@ -311,9 +311,14 @@ impl StampScanner<'_> {
         (micros, unit)
     }
 
-    /// Parses `Z`, `+08:00` and ` +0800`.
+    /// Parses `Z`, ` UTC`, `+08:00` and ` +0800`.
     fn zone(&mut self) -> Option<UtcOffset> {
         if self.next_if(b"Z").is_some() {
+            return Some(UtcOffset::UTC);
+        }
+
+        if self.bytes[self.at..].starts_with(b" UTC") && !matches!(self.bytes.get(self.at + 4), Some(b'+' | b'-')) {
+            self.at += " UTC".len();
             return Some(UtcOffset::UTC);
         }
 

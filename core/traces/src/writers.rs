@@ -11,6 +11,7 @@ use raft_sim_scenario::text::Text;
 use super::facts::NO_GROUP;
 use super::names::MIN_ID_LENGTH;
 use super::order::Part;
+use super::shutdowns::OpenShutdown;
 use super::{Basis, Event, Fact, LogReader, Moment, TraceError, names};
 
 /// The file of a line, from 0, and the number of the line in that file.
@@ -24,6 +25,12 @@ pub(crate) struct LogWriter {
     pub prefix: Option<String>,
     /// The name that the program gives itself.
     pub name: Option<String>,
+    /// The name of a server of NATS that starts, until its id follows.
+    pub starting_name: Option<String>,
+    /// The name of a member of etcd, from a line that lacks its id.
+    pub published_name: Option<String>,
+    /// Its last stop, as long as its lines go on after it.
+    pub shutdown: Option<OpenShutdown>,
     pub has_facts: bool,
     /// True if it stands for the lines of several servers that do not say which of them wrote them.
     pub is_shared: bool,
@@ -46,6 +53,8 @@ pub(crate) struct LogFile {
     pub name: String,
     /// True if a line has a fact.
     pub is_understood: bool,
+    /// The number of lines that are left out, because they repeat others.
+    pub repeats: u64,
     /// The number of time stamps. Only lines with a fact or a signal count, here and in the next two fields.
     pub stamps: u64,
     /// Its first line if that has no time stamp, and its last one if that has no line end.
@@ -119,6 +128,11 @@ impl LogReader {
         }
         self.lines.table = None;
         self.server_log.has_undated_stop = false;
+    }
+
+    /// Returns the number of lines that are left out, because they repeat others.
+    pub(crate) fn repeats(&self) -> u64 {
+        self.files.iter().map(|file| file.repeats).sum()
     }
 
     /// Returns the origin of a line. `number` is from before a merge.
@@ -206,7 +220,8 @@ impl LogReader {
         }
     }
 
-    /// Replaces an id such as `8e9e05c52164694d` by the name of the container or file, if that has only this server.
+    /// Replaces an id such as `8e9e05c52164694d` by the name that its writer has published, or else by that of the
+    /// container or file. The writer must have only this server, and no other writer the same name.
     pub(crate) fn name_servers_after_writers(&mut self) {
         let mut servers_by_writer: BTreeMap<usize, BTreeSet<ServerId>> = BTreeMap::new();
         for fact in &self.facts {
@@ -215,17 +230,13 @@ impl LogReader {
             }
         }
 
-        let names: Vec<Option<String>> = self.writers.iter().map(|writer| self.outside_name(writer)).collect();
+        let published: Vec<Option<String>> = self.writers.iter().map(|writer| writer.published_name.clone()).collect();
+        let outside: Vec<Option<String>> = self.writers.iter().map(|writer| self.outside_name(writer)).collect();
         for (writer, servers) in servers_by_writer {
-            let (Some(name), Some(server)) = (&names[writer], servers.first()) else { continue };
-            let is_unique = servers.len() == 1 && names.iter().flatten().filter(|other| *other == name).count() == 1;
+            let (Some(server), 1) = (servers.first(), servers.len()) else { continue };
             let id = self.names.name(*server).to_string();
-            if is_unique
-                && !name.is_empty()
-                && name != "-"
-                && id.len() >= MIN_ID_LENGTH
-                && id.bytes().all(|byte| byte.is_ascii_hexdigit())
-            {
+            let is_id = id.len() >= MIN_ID_LENGTH && id.bytes().all(|byte| byte.is_ascii_hexdigit());
+            if is_id && let Some(name) = unique_name(&published, writer).or(unique_name(&outside, writer)) {
                 self.names.rename(&id, name);
             }
         }
@@ -242,16 +253,6 @@ impl LogReader {
     /// Returns the prefix of the current line.
     pub(crate) fn prefix(&self) -> Option<String> {
         self.writers.get(self.writer)?.prefix.clone()
-    }
-
-    /// Records the name that the current writer gives itself.
-    pub(crate) fn set_own_server(&mut self, name: &str) {
-        if let Some(writer) = self.writers.get_mut(self.writer) {
-            writer.name = Some(name.to_string());
-            if let Some(prefix) = writer.prefix.clone() {
-                self.names.join(name, &prefix);
-            }
-        }
     }
 
     /// Returns the server of the current writer: by its own words, by the prefix of the line, or by the file.
@@ -291,6 +292,12 @@ impl LogReader {
         let stem = |writer: usize| self.writers.get(writer)?.prefix.as_deref().map(names::unnumbered);
         matches!((stem(first), stem(second)), (Some(first), Some(second)) if first != second)
     }
+}
+
+/// Returns the name of a writer among those of all writers, unless another has it too. `-` is the standard input.
+fn unique_name(names: &[Option<String>], writer: usize) -> Option<&str> {
+    let name = names[writer].as_deref().filter(|name| !name.is_empty() && *name != "-")?;
+    (names.iter().flatten().filter(|other| *other == name).count() == 1).then_some(name)
 }
 
 /// Returns the origin of a line among `origins`. If they lack it, the line has not moved.

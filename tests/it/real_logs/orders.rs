@@ -1,6 +1,8 @@
 //! The law of order: the table of leaders does not depend on how an operator hands over the lines, and fewer lines say
 //! less, but nothing else. The leaders and their times come from the simulated run.
 
+use std::collections::BTreeSet;
+
 use raft_sim::explore::Chance;
 use raft_sim::formats::foreign_traces::{Ending, Gap, LeaderInterval, Moment, Reading, Reason};
 
@@ -65,6 +67,62 @@ fn lines_where(text: &str, keep: impl Fn(usize, &str) -> bool) -> String {
     text.split_inclusive('\n').enumerate().filter(|(nth, line)| keep(*nth, line)).map(|(_, line)| line).collect()
 }
 
+/// Returns the log of each server that has a line.
+fn files_of(form: Form, collector: Collector, run: &[Change]) -> Vec<(String, String)> {
+    let file = |n: u64| {
+        let own = Vec::from_iter(run.iter().copied().filter(|(_, server, ..)| *server == n));
+        (format!("s{n}.log"), joined(lines(form, collector, (1, "orders"), &own, &|_| 0)))
+    };
+    (1..=9).map(file).filter(|(_, text)| !text.is_empty()).collect()
+}
+
+fn shuffled(mut files: Vec<(String, String)>, chance: &mut Chance) -> Vec<(String, String)> {
+    files.sort_by_cached_key(|_| chance.below(1_000));
+    files
+}
+
+fn cat(files: &[(String, String)]) -> String {
+    files.iter().map(|(_, text)| &**text).collect()
+}
+
+/// Returns a log as Docker's `json-file` driver stores it, by a clock in another zone.
+fn in_docker(text: &str) -> String {
+    let record = |(nth, line): (usize, &str)| {
+        let line = line.replace('\\', "\\\\").replace('"', "\\\"").replace('\t', "\\t");
+        format!("{{\"log\":\"{line}\\n\",\"stream\":\"stderr\",\"time\":\"2026-03-24T09:00:00.{nth:09}Z\"}}\n")
+    };
+    text.lines().enumerate().map(record).collect()
+}
+
+/// Returns up to four files for each server, in the order of their names: `s1.log`, `s1.log.1`, … The newest is first.
+fn rotated(form: Form, collector: Collector, run: &[Change], chance: &mut Chance) -> Vec<(String, String)> {
+    let mut files = Vec::new();
+    for (name, text) in files_of(form, collector, run) {
+        let server = server_named(name.trim_end_matches(".log"));
+        let times = Vec::from_iter(run.iter().filter(|change| change.1 == server).map(|(at, ..)| *at as i64));
+        let mut lines = Vec::from_iter(text.split_inclusive('\n'));
+        // hashicorp/raft begins with a line about its members.
+        let first_change = lines.len() - times.len();
+
+        // A file can end within an election, but it is not full after a second or two.
+        let lasts = |times: &[i64]| times.last().zip(times.first()).is_some_and(|(to, from)| to - from > 2 * SECOND);
+        let mut end = times.len();
+        let mut pieces = Vec::new();
+        for _ in 0..3 {
+            let start = chance.below(end as u64) as usize;
+            if lasts(&times[..start]) && lasts(&times[start..end]) {
+                pieces.push(lines.split_off(first_change + start));
+                end = start;
+            }
+        }
+        pieces.push(lines);
+
+        let name = |age: usize| if age == 0 { name.clone() } else { format!("{name}.{age}") };
+        files.extend(pieces.iter().enumerate().map(|(age, lines)| (name(age), lines.concat())));
+    }
+    files
+}
+
 /// Returns true if a row is an election of the run. A time stamp can have whole seconds.
 fn is_true(row: &Row, run: &[Change]) -> bool {
     run.iter().any(|&(at, server, term, event)| {
@@ -96,12 +154,44 @@ fn follows_from(row: &Row, whole: &[Row]) -> bool {
     })
 }
 
+fn runs() -> Vec<Vec<Change>> {
+    let run = |seed| changes(&raft_sim::scenario::format(&chaos::scenario(seed)), Some(Time::seconds(5)));
+    (0..effort::runs(24).max(6)).map(run).collect()
+}
+
+/// Returns a run that lasts minutes, so that a file can have several seconds, and has only the lines of real servers.
+/// The simulator's trace also repeats a vote after a restart, and has a candidate's term before its vote.
+fn like_real_servers(run: &[Change]) -> Vec<Change> {
+    let mut votes = BTreeSet::new();
+    let mut changes = Vec::new();
+    for (index, &(at, server, term, event)) in run.iter().enumerate() {
+        let is_logged = match (event, run.get(index + 1)) {
+            (Event::Votes(_), _) => votes.insert((server, term)),
+            (Event::Follows, Some(&(_, next, _, Event::Votes(to)))) => {
+                (next, to) != (server, server) || votes.contains(&(server, term))
+            }
+            _ => true,
+        };
+        if is_logged {
+            changes.push((100 * at, server, term, event));
+        }
+    }
+    changes
+}
+
+fn is_dated(form: Form, collector: Collector) -> bool {
+    !matches!(form, Student | LogrusShort) || !matches!(collector, Collector::None | Compose)
+}
+
+#[track_caller]
+fn check_none_is_wrong(wrong: &BTreeMap<String, String>) {
+    let examples: String = wrong.iter().map(|(kind, example)| format!("{kind}: {example}\n\n")).collect();
+    assert!(wrong.is_empty(), "{} kinds:\n{examples}", wrong.len());
+}
+
 #[test]
 fn the_table_of_leaders_is_the_same_in_any_order_and_fewer_lines_do_not_contradict_it() {
-    let runs: Vec<Vec<Change>> = (0..effort::runs(24).max(6))
-        .map(|seed| changes(&raft_sim::scenario::format(&chaos::scenario(seed)), Some(Time::seconds(5))))
-        .collect();
-
+    let runs = runs();
     let mut wrong = BTreeMap::new();
     let mut changes_of_leader = 0;
     for seed in 0..effort::runs(500) {
@@ -113,10 +203,7 @@ fn the_table_of_leaders_is_the_same_in_any_order_and_fewer_lines_do_not_contradi
             continue;
         }
 
-        let log_of = |changes: &[Change]| joined(lines(form, collector, (1, "orders"), changes, &|_| 0));
-        let of_server = |n: u64| Vec::from_iter(run.iter().copied().filter(|(_, server, ..)| *server == n));
-        let mut files = Vec::from_iter((1..=9).map(|n| (format!("s{n}.log"), log_of(&of_server(n)))));
-        files.retain(|(_, text)| !text.is_empty());
+        let files = files_of(form, collector, run);
         let whole = table(&files);
         let mut fault = |kind: &str, rows: &[Row]| {
             let example = || format!("seed {seed}, {collector:?}:\n{rows:?}\ninstead of\n{whole:?}");
@@ -129,11 +216,10 @@ fn the_table_of_leaders_is_the_same_in_any_order_and_fewer_lines_do_not_contradi
         }
         changes_of_leader += elections.saturating_sub(1);
 
-        let mut shuffled = files.clone();
-        shuffled.sort_by_cached_key(|_| chance.below(1_000));
-        let in_a_row: String = shuffled.iter().map(|(_, text)| &**text).collect();
-        let merged = log_of(run);
-        let is_dated = !matches!(form, Student | LogrusShort) || !matches!(collector, Collector::None | Compose);
+        let shuffled = shuffled(files, &mut chance);
+        let in_a_row = cat(&shuffled);
+        let merged = joined(lines(form, collector, (1, "orders"), run, &|_| 0));
+        let is_dated = is_dated(form, collector);
         for (kind, files) in [
             ("reversed files", shuffled.iter().map(|(name, text)| (name.clone(), reversed(text))).collect()),
             ("in a row, reversed", one_file(reversed(&in_a_row))),
@@ -164,7 +250,72 @@ fn the_table_of_leaders_is_the_same_in_any_order_and_fewer_lines_do_not_contradi
         }
     }
 
-    let examples: String = wrong.iter().map(|(kind, example)| format!("{kind}: {example}\n\n")).collect();
-    assert!(wrong.is_empty(), "{} kinds:\n{examples}", wrong.len());
+    check_none_is_wrong(&wrong);
     assert!(changes_of_leader > effort::runs(500) as usize / 2, "{changes_of_leader}");
+}
+
+#[test]
+fn rotated_files_repeats_docker_and_a_wrong_clock_change_no_table() {
+    let runs = Vec::from_iter(runs().iter().map(|run| like_real_servers(run)));
+
+    let mut wrong = BTreeMap::new();
+    let mut rotations = 0;
+    for seed in 0..effort::runs(300) {
+        let mut chance = Chance::new(seed);
+        let form = *chance.pick(&FORMS);
+        let collector = *chance.pick(&COLLECTORS);
+        let run = chance.pick(&runs);
+        if !is_dated(form, collector) || (form == HashicorpJson && !collector.names()) {
+            continue;
+        }
+        let mut compare = |kind: &str, files: &[(String, String)], expected: &[Row]| {
+            let rows = table(files);
+            if rows != expected {
+                let example = || format!("seed {seed}, {collector:?}:\n{rows:?}\ninstead of\n{expected:?}");
+                wrong.entry(format!("{form:?}, {kind}")).or_insert_with(example);
+            }
+        };
+
+        let files = shuffled(files_of(form, collector, run), &mut chance);
+        let whole = table(&files);
+        let elections = run.iter().filter(|(.., event)| matches!(event, Event::Leads)).count();
+        assert!(whole.len() == elections && whole.iter().all(|row| is_true(row, run)), "seed {seed}: {whole:?}");
+
+        let twice = shuffled([files.clone(), files.clone()].concat(), &mut chance);
+        let merged = joined(lines(form, collector, (1, "orders"), run, &|_| 0));
+        compare("each file twice", &twice, &whole);
+        compare("each log twice in a row", &one_file(cat(&twice)), &whole);
+        compare("in a row, twice", &one_file(cat(&files).repeat(2)), &whole);
+        compare("merged, twice", &one_file(merged.repeat(2)), &whole);
+        compare("Docker", &Vec::from_iter(files.iter().map(|(name, text)| (name.clone(), in_docker(text)))), &whole);
+        compare("Docker, in a row", &one_file(in_docker(&cat(&files))), &whole);
+
+        // Only real servers rotate their logs. The files of a test can be its runs.
+        if matches!(form, EtcdText | EtcdJson | Hashicorp | HashicorpJson | Nats | Tikv) {
+            let by_name = rotated(form, collector, run, &mut chance);
+            rotations += by_name.len() - files.len();
+            let in_any_order = shuffled(by_name.clone(), &mut chance);
+            compare("rotated", &in_any_order, &whole);
+            compare("rotated, in a row", &one_file(cat(&by_name)), &whole);
+            compare("rotated, in a row in any order", &one_file(cat(&in_any_order)), &whole);
+            compare("rotated, in a row, twice", &one_file(cat(&by_name).repeat(2)), &whole);
+        }
+
+        // One clock is ahead of all others, or behind them.
+        let (_, odd_server, ..) = *chance.pick(run);
+        let is_ahead = chance.below(2) == 0;
+        let offset = chance.pick(&[5, 60, 5 * 60]) * 60 * SECOND as u64;
+        let by_own_clock = |&(at, server, term, event): &Change| {
+            (at + if (server == odd_server) == is_ahead { offset } else { 0 }, server, term, event)
+        };
+        let skewed = files_of(form, collector, &Vec::from_iter(run.iter().map(by_own_clock)));
+        let skewed = shuffled(skewed, &mut chance);
+        let of_files = table(&skewed);
+        let leaders = |rows: &[Row]| Vec::from_iter(rows.iter().map(|row| (row.term, row.leader)));
+        assert_eq!(leaders(&of_files), leaders(&whole), "seed {seed}");
+        compare("a wrong clock, in a row", &one_file(cat(&skewed)), &of_files);
+    }
+
+    check_none_is_wrong(&wrong);
+    assert!(rotations > effort::runs(300) as usize / 4, "{rotations}");
 }

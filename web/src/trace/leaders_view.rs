@@ -51,7 +51,7 @@ fn table(desk: TraceDesk, walk: &Walk, group: &Leadership) -> AnyView {
         <div class="scroll">
             <table class="grid-table trace-leaders">
                 {group.group.clone().map(|name| view! { <caption>{name}</caption> })} <thead>
-                    <tr>{texts::LEADER_COLUMNS.map(head).collect_view()}</tr>
+                    <tr>{texts::leader_columns(&walk.report).map(head).collect_view()}</tr>
                 </thead> <tbody>{rows}</tbody>
             </table>
         </div>

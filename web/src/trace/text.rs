@@ -17,8 +17,6 @@ pub const FILE: &str = "Log files";
 pub const PROBLEMS: &str = "Known problems in this log";
 /// The heading of the leaders.
 pub const LEADERS: &str = "Leaders";
-/// The columns of the table of leaders.
-pub const LEADER_COLUMNS: [&str; 6] = ["Term", "Leader", "From (UTC)", "To (UTC)", "No leader after it for", "Reason"];
 /// The sentence under a table whose last leader was lost.
 pub const NO_LATER_LEADER: &str = "No line names a later leader.";
 /// The button that runs a scenario with the same faults.
@@ -55,6 +53,16 @@ pub const NEXT_FINDING: &str = "Next violation";
 pub const NOTHING: &str = "No violations of Raft's safety properties.";
 /// The heading of an error.
 const UNREADABLE: &str = "This log cannot be checked:";
+
+/// Returns the columns of the table of leaders.
+pub fn leader_columns(report: &Report) -> [Text; 6] {
+    let (from, until) = if report.are_times_utc {
+        (text!("From (UTC)"), text!("Until (UTC)"))
+    } else {
+        (text!("From"), text!("Until"))
+    };
+    [text!("Term"), text!("Leader"), from, until, text!("No leader after it for"), text!("Reason")]
+}
 
 /// Returns the behaviour of Raft where a program went wrong.
 pub fn raft(does: &str) -> Text {

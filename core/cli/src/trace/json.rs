@@ -24,6 +24,7 @@ pub(super) fn report_json(report: &Report, sightings: &[Sighting]) -> Value {
         "unclear": report.unclear.iter().map(finding).collect::<Vec<_>>(),
         "more": report.more,
         "leadership": report.leadership.iter().map(|group| group_json(report, group)).collect::<Vec<_>>(),
+        "timesAreUtc": report.are_times_utc,
         "knownProblems": sightings.iter().map(|sighting| sighting_json(report, sighting)).collect::<Vec<_>>(),
         "notes": report.notes.iter().map(|note| note.as_str()).collect::<Vec<_>>(),
     })

@@ -138,7 +138,8 @@ fn print_leaders(report: &Report, group: &Leadership, out: &mut impl Write) -> i
         format!("{term:>8}  {leader:width$}  {from:TIMESTAMP_WIDTH$}  {to:TIMESTAMP_WIDTH$}  {after}")
     };
 
-    writeln!(out, "\nLeaders{name}, times in UTC:")?;
+    let zone = if report.are_times_utc { ", times in UTC" } else { "" };
+    writeln!(out, "\nLeaders{name}{zone}:")?;
     writeln!(out, "{}", row(["term", "leader", "from", "to", "no leader after it for"]))?;
     for interval in &group.leaders {
         let term = interval.term.map_or("?".to_owned(), |term| term.to_string());

@@ -156,7 +156,8 @@ impl ServerAtLine<'_> {
     /// the candidate has restarted since.
     fn impossible_candidacy(&self, candidate: ServerId, term: Term) -> Option<Regression> {
         let vote = self.check.votes.get(&(candidate, term))?;
-        let is_impossible = vote.id != candidate && self.basis.is_in_order() && !self.check.has_come_back(candidate, vote.line);
+        let is_impossible =
+            vote.id != candidate && self.basis.is_in_order() && !self.check.has_come_back(candidate, vote.line);
         is_impossible.then_some(Regression::Candidacy { vote_line: vote.line, voted_for: vote.id, term })
     }
 

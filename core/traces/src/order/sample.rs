@@ -5,9 +5,11 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{ServerId, Term};
+use raft_sim_scenario::hasher::Digest;
 
 use super::Line;
-use crate::{Fact, LogReader, Moment, peer_names, time_stamps};
+use crate::tidy::tidy;
+use crate::{Fact, Format, LogReader, Moment, docker, peer_names, time_stamps};
 
 /// The number of lines about Raft that are read at each end.
 const LINES_PER_END: usize = 100;
@@ -17,23 +19,27 @@ pub(super) struct Sample {
     /// All names of the servers that write the lines.
     pub servers: BTreeSet<String>,
     pub server_count: usize,
-    pub terms: Option<Terms>,
+    pub marks: Vec<TermMark>,
+    /// True if most facts are from etcd's raft library, whose lines need not look like those of a server.
+    pub is_of_etcd: bool,
     /// The numbers of steps from one line of a server to its next in which the time or the term rises, and falls.
     pub rises: usize,
     pub falls: usize,
 }
 
-/// The lowest and the highest term that the servers have reached.
+/// The term that a server has reached at a line.
 #[derive(Clone, Copy)]
-pub(super) struct Terms {
-    lowest: Term,
-    highest: Term,
+pub(super) struct TermMark {
+    pub line: Line,
+    /// A digest of the Raft group, and of the server if the sample has several.
+    pub replica: u64,
+    pub term: Term,
 }
 
-impl Terms {
-    pub(super) fn can_precede(self, later: Terms) -> bool {
-        self.highest <= later.lowest
-    }
+/// A line that names the server that wrote it.
+pub(super) struct Author {
+    pub index: usize,
+    pub server: String,
 }
 
 /// Returns the number of signs that a server wrote one line before the other: their times, and their terms.
@@ -52,17 +58,18 @@ impl Sample {
         let last: Vec<&Line> = about_raft.rev().take(LINES_PER_END).collect();
 
         let mut sample = Sample::default();
-        let mut reader = LogReader { default_server: Some(default_server.into()), ..LogReader::default() };
-        reader.server_log.is_server = is_of_real_servers;
-        reader.set_writer(None);
-        for line in first.into_iter().chain(last.into_iter().rev()) {
-            let text = line.text(texts);
+        let mut reader = skimmer(Some(default_server), is_of_real_servers);
+        let sampled: Vec<&Line> = first.into_iter().chain(last.into_iter().rev()).collect();
+        for (index, line) in sampled.iter().enumerate() {
+            let text = &*tidy(line.text(texts));
             let first_fact = reader.facts.len();
+            reader.line_number = index as u64;
             reader.skim(text);
             sample.servers.extend(peer_names::writer(text).map(String::from));
 
             // The program's own time stamp can have more digits than the collector's.
-            let Some(stamp) = time_stamps::stamp(text) else { continue };
+            let docker_time = if line.needs_docker_time { docker::time(line.text(texts)) } else { None };
+            let Some(stamp) = time_stamps::better(time_stamps::stamp(text), docker_time) else { continue };
             for fact in &mut reader.facts[first_fact..] {
                 fact.at = stamp.at;
                 fact.slack = stamp.precision - 1;
@@ -73,7 +80,11 @@ impl Sample {
         let ids: BTreeSet<ServerId> = own_facts().map(|fact| fact.server).collect();
         sample.servers.extend(reader.names.spellings(&ids).map(String::from));
         sample.server_count = ids.len();
+        sample.is_of_etcd = reader.format() == Some(Format::EtcdServer);
         sample.follow_servers(own_facts());
+        for fact in own_facts() {
+            sample.mark(fact, *sampled[fact.line as usize], &reader);
+        }
 
         // A quiet server may have only its prefix.
         if let Some(line) = lines.first()
@@ -93,14 +104,55 @@ impl Sample {
                 self.rises += signs_of_order(previous, fact);
                 self.falls += signs_of_order(fact, previous);
             }
-
-            if fact.named_term() > Term(0) {
-                // A candidate has not reached the term that it asks for, so it cannot follow a leader of that term.
-                let term = Term(fact.named_term().0 - u64::from(fact.is_candidacy()));
-                let terms = self.terms.get_or_insert(Terms { lowest: term, highest: term });
-                terms.lowest = terms.lowest.min(term);
-                terms.highest = terms.highest.max(term);
-            }
         }
     }
+
+    /// Adds the term of a fact, if it has one.
+    fn mark(&mut self, fact: &Fact, line: Line, reader: &LogReader) {
+        if fact.named_term() == Term(0) {
+            return;
+        }
+
+        // Numbers differ from sample to sample, and so does the name of a server of NATS.
+        let group = reader.groups.iter().find(|(_, id)| **id == fact.group).map(|(name, _)| name);
+        let server = (self.server_count > 1).then(|| reader.names.name(fact.server));
+        // A candidate has not reached the term that it asks for, so it cannot follow a leader of that term.
+        let term = Term(fact.named_term().0 - u64::from(fact.is_candidacy()));
+        self.marks.push(TermMark { line, replica: Digest::of(&(group, server)), term });
+    }
+}
+
+/// Returns those of every `step`th line about Raft that name their server, each server under one name.
+pub(super) fn authors(lines: &[Line], step: usize, texts: &[&str], is_of_real_servers: bool) -> Vec<Author> {
+    let mut reader = skimmer(None, is_of_real_servers);
+    let mut first_group = None;
+    let mut authors = Vec::new();
+    for (index, line) in lines.iter().enumerate().filter(|(_, line)| line.may_have_fact).step_by(step) {
+        let text = tidy(line.text(texts));
+        reader.skim(&text);
+
+        // A server of TiKV has another name in each Raft group.
+        let own_fact = reader.facts.iter().find(|fact| reader.is_own_line(fact));
+        first_group = first_group.or(own_fact.map(|fact| fact.group));
+        let of_fact =
+            own_fact.filter(|fact| Some(fact.group) == first_group).map(|fact| reader.names.name(fact.server));
+        let named = of_fact.or(peer_names::writer(&text)).map(String::from);
+
+        // The reader forgets the name that the line has given its writer, because the next line may be another's.
+        let server = reader.writers[reader.writer].name.take().or(named);
+        authors.extend(server.map(|server| Author { index, server }));
+        reader.facts.clear();
+    }
+
+    for author in &mut authors {
+        author.server = reader.names.displayed(&author.server).into();
+    }
+    authors
+}
+
+fn skimmer(default_server: Option<&str>, is_of_real_servers: bool) -> LogReader {
+    let mut reader = LogReader { default_server: default_server.map(String::from), ..LogReader::default() };
+    reader.server_log.is_server = is_of_real_servers;
+    reader.set_writer(None);
+    reader
 }

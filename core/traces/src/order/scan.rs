@@ -12,7 +12,10 @@ use crate::prefixes::{self, PrefixedLine};
 use crate::tidy::tidy;
 use crate::time_stamps::{self, Moment};
 use crate::time_zones::Zones;
-use crate::{MOST_LINE, MOST_LINES, TraceError, lines, runner, signals, text};
+use crate::{MOST_LINE, MOST_LINES, TraceError, docker, lines, runner, signals, text};
+
+/// The number of bytes at the start of a section that show whether its program writes time stamps.
+const MAX_LOOK_AHEAD_BYTES: usize = 16 * 1024;
 
 /// A line of a file. The limits of a log make 32 bits enough.
 #[derive(Clone, Copy)]
@@ -29,6 +32,8 @@ pub(crate) struct Line {
     /// The number of its source in its section, or 0 for none.
     pub(super) source: u32,
     pub(super) may_have_fact: bool,
+    /// True if it is a record of Docker from a program that writes no time stamps.
+    pub needs_docker_time: bool,
 }
 
 impl Line {
@@ -38,6 +43,15 @@ impl Line {
 
     pub(super) fn is_dated(&self) -> bool {
         self.at != Moment::UNKNOWN
+    }
+
+    /// Returns its time and its text, which a copy of it has too.
+    pub(super) fn content<'a>(&self, texts: &[&'a str]) -> (Moment, &'a str) {
+        (self.at, self.text(texts).trim())
+    }
+
+    pub(super) fn is_copy_of(&self, other: &Line, texts: &[&str]) -> bool {
+        self.at == other.at && self.content(texts) == other.content(texts)
     }
 
     /// Returns true if its time is certainly earlier than another line's, by more than `tolerance`.
@@ -59,6 +73,7 @@ pub(super) struct Section {
     keeps_order: bool,
     /// True if a line looks like the start of another run. Real servers also write such lines.
     has_heading: bool,
+    needs_docker_time: bool,
     job: Option<String>,
     sources: BTreeMap<String, u32>,
     zones: Zones,
@@ -81,7 +96,7 @@ impl Scan {
     pub(crate) fn advance(&mut self, names: &[&str], text: &str, count: usize) -> Result<(), TraceError> {
         let has_headings = text.get(..MOST_LINE).unwrap_or(text).lines().next().and_then(tail_heading).is_some();
         if self.offset == 0 && !has_headings {
-            self.begin_section(names[self.file], server_of_file(names[self.file], names));
+            self.begin_section(names[self.file], server_of_file(names[self.file], names), text);
         }
 
         // Some programs end a line with only a carriage return.
@@ -89,7 +104,7 @@ impl Scan {
         for line in text[self.offset..].split_inclusive(line_end).take(count) {
             if has_headings && let Some(path) = tail_heading(line) {
                 // The files of different folders often have one name, and the later headings are not known yet.
-                self.begin_section(path, if path.contains('/') { path } else { file_stem(path) });
+                self.begin_section(path, if path.contains('/') { path } else { file_stem(path) }, text);
             }
             self.add(line)?;
         }
@@ -102,10 +117,15 @@ impl Scan {
         Ok(())
     }
 
-    fn begin_section(&mut self, name: &str, server: &str) {
-        let section =
-            Section { file: self.file, name: name.into(), default_server: server.into(), ..Section::default() };
-        self.sections.push(section);
+    fn begin_section(&mut self, name: &str, server: &str, text: &str) {
+        let rest = &text[self.offset..];
+        self.sections.push(Section {
+            file: self.file,
+            name: name.into(),
+            default_server: server.into(),
+            needs_docker_time: docker::has_undated_lines(&rest[..rest.floor_char_boundary(MAX_LOOK_AHEAD_BYTES)]),
+            ..Section::default()
+        });
     }
 
     fn add(&mut self, text: &str) -> Result<(), TraceError> {
@@ -125,13 +145,14 @@ impl Scan {
             precision: 1,
             source: 0,
             may_have_fact: false,
+            needs_docker_time: false,
         };
         self.offset += text.len();
 
         if let Some(section) = self.sections.last_mut() {
             // The format of this project has no time stamps, and its traces can be very long.
             if !text.starts_with("{\"t\":") && !text.starts_with("{\"server\":") {
-                section.describe(&mut line, &tidy(text));
+                section.describe(&mut line, text);
             }
             section.lines.push(line);
         }
@@ -147,8 +168,11 @@ impl Section {
     }
 
     /// Sets the time and the source of the next line, and notes what it says about the whole section.
-    fn describe(&mut self, line: &mut Line, text: &str) {
-        if let Some(stamp) = time_stamps::first_stamp(text) {
+    fn describe(&mut self, line: &mut Line, raw: &str) {
+        let text = &*tidy(raw);
+        line.needs_docker_time = self.needs_docker_time;
+        let docker_time = if self.needs_docker_time { docker::time(raw) } else { None };
+        if let Some(stamp) = docker_time.or_else(|| time_stamps::first_stamp(text)) {
             self.now = self.zones.align(stamp, self.now);
             line.at = self.now;
             line.precision = stamp.precision as u32;

@@ -14,7 +14,7 @@ use raft_sim_scenario::text::Text;
 
 use super::LineContext::{After, Anywhere, Leaderless, Near, NotInLine, SameLine, Then, Without};
 use super::clues::{self, ClueReader};
-use super::recovery::{LaterNews, NewsByLine, OpenTrouble};
+use super::recovery::{LaterNews, News, OpenTrouble};
 use super::{Advice, Kind, LineContext, Phrases, Problem, RecoveryGuide, all, has_name, stack_traces};
 use crate::peer_names;
 
@@ -62,8 +62,7 @@ pub(crate) struct LogEvidence {
     /// The lines of each problem and clue, in their order.
     lines: Vec<(&'static str, Vec<FileLine>)>,
     details: BTreeMap<FileLine, LineDetails>,
-    /// The lines whose trouble is over or whose peer is back. Any later line can add to them.
-    news: NewsByLine,
+    news: News,
     /// The guides of the systems that the lines name.
     systems: Vec<&'static RecoveryGuide>,
     first_crash: Option<Crash>,
@@ -141,14 +140,23 @@ impl LogEvidence {
         }
     }
 
-    /// Returns true if a later line shows that the trouble of a line is over. Such a line is no evidence for anything.
-    pub(crate) fn has_ended(&self, line: FileLine) -> bool {
-        matches!(self.news.get(&line), Some(LaterNews::Ended | LaterNews::PeerRemoved))
+    /// Returns the news in later lines about a problem at one of its lines.
+    fn news(&self, problem: &Problem, line: FileLine) -> Option<LaterNews> {
+        let is_without_leader = problem.context.contains(&Leaderless) && self.details(line).row != problem.name;
+        if is_without_leader && self.news.before_leader.contains(&line) {
+            return Some(LaterNews::Ended);
+        }
+        self.news.by_line.get(&line).copied()
+    }
+
+    /// Returns true if a later line shows that a problem is over at one of its lines.
+    pub(crate) fn has_ended(&self, problem: &Problem, line: FileLine) -> bool {
+        self.news(problem, line).is_some_and(LaterNews::is_end)
     }
 
     /// Returns a key that sorts lines with open trouble first, and lines whose trouble has ended last.
-    pub(crate) fn staleness(&self, line: FileLine) -> (bool, bool) {
-        (self.has_ended(line), self.news.contains_key(&line))
+    pub(crate) fn staleness(&self, problem: &Problem, line: FileLine) -> (bool, bool) {
+        (self.has_ended(problem, line), self.news(problem, line).is_some())
     }
 
     /// Panics unless the line has matched a row.
@@ -165,7 +173,7 @@ impl LogEvidence {
     /// Returns the explanation of a problem at one of its lines. `name` turns a server's ID into the name to show.
     pub(crate) fn advice(&self, problem: &Problem, line: FileLine, name: impl Fn(&str) -> Text) -> Advice {
         let about = problem.about.sentence(self.details(line), name);
-        Advice::new(problem, about, self.news.get(&line).copied(), &self.systems)
+        Advice::new(problem, about, self.news(problem, line), &self.systems)
     }
 
     /// Returns true if servers reject each other as members of another cluster.
@@ -176,7 +184,7 @@ impl LogEvidence {
     /// Returns the meaning of a problem, with what the lines after its line add to it.
     pub(crate) fn meaning(&self, problem: &Problem, line: FileLine) -> Text {
         let what = Text::from(problem.proves);
-        match (self.news.get(&line), &self.first_crash) {
+        match (self.news(problem, line), &self.first_crash) {
             (Some(LaterNews::Ended), _) => text!("{what}, but later lines suggest that this has ended", what),
             (Some(LaterNews::PeerRemoved), _) => text!("{what}, but the log shows that this peer was removed", what),
             (Some(LaterNews::PeerIsBack), _) => text!("{what}, but later lines show that this peer is back", what),
@@ -233,11 +241,11 @@ impl LogEvidence {
         }
     }
 
-    /// Returns the sorted lines of some rows, without those whose trouble has ended.
+    /// Returns the sorted lines of some rows, without those whose trouble has ended: they are no evidence for anything.
     fn lines_of(&self, names: &str) -> Vec<FileLine> {
         let named = self.lines.iter().filter(|(name, _)| has_name(names, name));
-        let mut lines: Vec<FileLine> =
-            named.flat_map(|(_, lines)| lines).copied().filter(|line| !self.has_ended(*line)).collect();
+        let is_open = |line: &FileLine| !self.news.by_line.get(line).is_some_and(|news| news.is_end());
+        let mut lines: Vec<FileLine> = named.flat_map(|(_, lines)| lines).copied().filter(is_open).collect();
         lines.sort_unstable();
         lines.dedup();
         lines

@@ -89,7 +89,7 @@ impl Phrases {
     pub fn of_lines<'a>(&self, lines: impl Iterator<Item = &'a str>) -> Vec<LogDiagnosis> {
         let scan = Scan::new(self, lines);
         let mut diagnoses = scan.diagnoses();
-        diagnoses.sort_by_key(|diagnosis| scan.evidence.has_ended((Scan::FILE, diagnosis.line)));
+        diagnoses.sort_by_key(|diagnosis| scan.evidence.has_ended(diagnosis.problem, (Scan::FILE, diagnosis.line)));
 
         let mut explained = Explained::default();
         diagnoses.retain(|diagnosis| explained.insert(diagnosis.problem, &scan.evidence));
@@ -130,7 +130,9 @@ impl Scan {
         let may_be_harmless = !has_unknown_error && unknown_lines <= MAX_UNKNOWN_PER_KNOWN * hits.len();
 
         for problem in all() {
-            if let Some(anchor) = evidence.anchors(problem).into_iter().min_by_key(|at| evidence.staleness(*at)) {
+            if let Some(anchor) =
+                evidence.anchors(problem).into_iter().min_by_key(|at| evidence.staleness(problem, *at))
+            {
                 hits.push((problem, anchor));
             }
         }
@@ -153,7 +155,7 @@ impl Scan {
 
     fn diagnosis(&self, problem: &'static Problem) -> Option<LogDiagnosis> {
         let lines = self.hits.iter().filter(|(other, _)| other.name == problem.name).map(|(_, at)| *at);
-        let at @ (_, line) = lines.min_by_key(|at| self.evidence.staleness(*at))?;
+        let at @ (_, line) = lines.min_by_key(|at| self.evidence.staleness(problem, *at))?;
         let advice = self.evidence.advice(problem, at, |id| Text::verbatim(id));
         Some(LogDiagnosis { problem, line, meaning: self.evidence.meaning(problem, at), advice })
     }

@@ -55,13 +55,30 @@ pub(super) enum LaterNews {
     PeerIsBack,
 }
 
-pub(super) type NewsByLine = BTreeMap<FileLine, LaterNews>;
+impl LaterNews {
+    pub(super) fn is_end(self) -> bool {
+        self != LaterNews::PeerIsBack
+    }
+}
+
+type NewsByLine = BTreeMap<FileLine, LaterNews>;
+
+/// The news about all lines of a log. Any later line can add to it.
+#[derive(Default)]
+pub(super) struct News {
+    /// The lines whose trouble is over or whose peer is back.
+    pub by_line: NewsByLine,
+    /// The lines after which their writer knows a leader, at any distance.
+    pub before_leader: BTreeSet<FileLine>,
+}
 
 /// The trouble of one server that has not ended yet.
 #[derive(Default)]
 pub(super) struct OpenTrouble {
     /// The open lines of each wait, in the order of [`WAITS`].
     waits: [Vec<FileLine>; WAITS.len()],
+    /// The lines since the last one that names a leader.
+    since_leader: Vec<FileLine>,
     absences: BTreeMap<String, PeerAbsence>,
     /// The peers that were removed. A request that was in flight can still fail afterwards.
     removed: BTreeSet<String>,
@@ -83,7 +100,7 @@ struct PeerAbsence {
 
 impl OpenTrouble {
     /// Reads a line with its problems and clues, and records its news about earlier lines.
-    pub(super) fn read(&mut self, rows: &[&Problem], line: &str, at: FileLine, news: &mut NewsByLine) {
+    pub(super) fn read(&mut self, rows: &[&Problem], line: &str, at: FileLine, news: &mut News) {
         let time_stamp = stamp(line);
         if let Some(time_stamp) = time_stamp {
             self.advance_to(time_stamp.at);
@@ -93,6 +110,13 @@ impl OpenTrouble {
         let is_log_line = time_stamp.is_some() || line.contains("[INF");
         let logs = |names: &str| is_log_line && has_row(rows, names);
 
+        if logs("has-leader") {
+            news.before_leader.extend(self.since_leader.drain(..));
+        } else {
+            self.since_leader.push(at);
+        }
+
+        let news = &mut news.by_line;
         for ((waits, ends), lines) in WAITS.iter().zip(&mut self.waits) {
             if logs(ends) {
                 news.extend(lines.drain(..).map(|line| (line, LaterNews::Ended)));

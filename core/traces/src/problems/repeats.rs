@@ -21,8 +21,8 @@ impl<'a> Explained<'a> {
     pub(crate) fn insert(&mut self, problem: &Problem, evidence: &'a LogEvidence) -> bool {
         let mut lines = evidence.lines_showing(problem);
         // A peer that was away at the start must not hide its later failure.
-        if lines.iter().any(|line| !evidence.has_ended(*line)) {
-            lines.retain(|line| !evidence.has_ended(*line));
+        if lines.iter().any(|line| !evidence.has_ended(problem, *line)) {
+            lines.retain(|line| !evidence.has_ended(problem, *line));
         }
 
         let family = problem.same_as.unwrap_or(problem.name);

@@ -73,6 +73,7 @@ fn a_harmless_line_is_called_normal_unless_other_lines_may_say_more() {
     let phrases = Phrases::default();
     for (lines, expected) in [
         ("lost TCP streaming connection with remote peer: context canceled", &["harmless"][..]),
+        ("[DBG] RAFT [a - _meta_] AppendEntry did not match 2 5 with 1 4", &["harmless"]),
         ("stream 'a > b' is no longer falling behind", &["harmless"]),
         ("Cluster-Http-Server http: TLS handshake error from 10.0.0.7:4711: tls: bad certificate", &["harmless"]),
         ("Route connection created\nRouter connection closed: Duplicate Route", &["duplicate-route"]),
@@ -126,6 +127,7 @@ fn a_row_states_facts_without_a_guess_and_its_checks_only_read() {
         Run k3s secrets-encrypt status |Run the snapshot inspect ";
     for problem in all() {
         assert!(!["seem", "probably", "perhaps"].iter().any(|word| problem.proves.contains(word)), "{}", problem.name);
+        assert!(!problem.proves.contains("no line shows"), "{}: a condition sees only near lines", problem.name);
         for check in problem.checks {
             assert!(reading.split('|').any(|start| check.starts_with(start)), "{}: {check}", problem.name);
         }
@@ -310,6 +312,25 @@ fn trouble_has_ended_only_if_a_later_line_says_so_of_the_same_peer() {
         assert_eq!((line, meaning.ends_with("this has ended")), expected, "{lines:?}");
     }
     assert_eq!(first_sighting(&[refused, back]), Some(("follower-gone", 1)), "another server reaches the peer");
+}
+
+#[test]
+fn elections_have_ended_if_their_server_names_a_leader_at_any_distance() {
+    let election = [
+        "a1 is starting a new election at term 4",
+        "a1 sent MsgVote request to b2 at term 5",
+        "a1 sent MsgVote request to c3 at term 5",
+    ];
+    let outage = [election.repeat(2), ["a request"].repeat(3 * evidence::NEAR as usize)].concat();
+    for (then, has_ended) in [
+        (&["[INFO] a1 elected leader b2 at term 9"][..], true),
+        (&["kv-2  | [INFO] b2 elected leader b2 at term 9"], false),
+        (&[], false),
+    ] {
+        let found = diagnose(&[&outage, then].concat());
+        let found = found.iter().find(|found| found.problem.name == "unanswered-elections").expect("the elections");
+        assert_eq!(found.meaning.ends_with("this has ended"), has_ended, "{then:?}");
+    }
 }
 
 #[test]

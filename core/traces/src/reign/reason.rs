@@ -46,23 +46,20 @@ pub(super) fn explain(reign: &Reign, evidence: &Fact) -> Explanation {
     };
 
     // These reasons have their own time of the loss.
-    let stop = reign.leader_signals(Sign::Stops, search.end - FAULT_WINDOW, search.latest_end).next_back();
-    if let Some(explanation) = search.transfer(stop) {
-        return explanation;
-    }
-    if stop.is_none()
-        && let Some(explanation) = search.hang().or_else(|| search.no_majority())
-    {
+    let stop = search.stop();
+    let closed = search.last_closed_connection();
+    let timed = search
+        .transfer(stop)
+        .or_else(|| Some(search.departure(stop.or_else(|| search.removal(closed))?, closed)))
+        .or_else(|| search.hang())
+        .or_else(|| search.no_majority());
+    if let Some(explanation) = timed {
         return explanation;
     }
 
     // For the other reasons, the leader was lost when its connections closed.
-    let closed = search.last_closed_connection();
-    if let Some(closed @ &Signal { at, slack, part, .. }) = closed {
-        search.lost = LossTime { at, slack, part, is_exact: !search.has_timed_out(closed) };
-    }
-    if let Some(stop) = stop {
-        return search.conclude(Reason::Stopped, Odd::of(stop));
+    if let Some(closed) = closed {
+        search.lost = search.time_of(closed);
     }
 
     search
@@ -72,6 +69,14 @@ pub(super) fn explain(reign: &Reign, evidence: &Fact) -> Explanation {
         .or_else(|| search.restart())
         .or_else(|| search.unreachable())
         .unwrap_or(Explanation { reason: Reason::Unknown, cause: None, lost: search.lost })
+}
+
+/// Returns the reason and the cause for a line about the leader's stop or removal.
+pub(super) fn of_departure(signal: &Signal) -> (Reason, Odd) {
+    match signal.problem.sign {
+        Sign::Stops => (Reason::Stopped, Odd::of(signal)),
+        _ => (Reason::Removed, Odd { meaning: text!("it was removed from the cluster"), ..Odd::of(signal) }),
+    }
 }
 
 struct Search<'a> {
@@ -94,6 +99,43 @@ impl<'a> Search<'a> {
     /// Returns true if a delay is near enough to the election timeout to count.
     fn is_long(&self, delay: i64) -> bool {
         delay >= self.timeout / 2
+    }
+
+    /// Returns true if the evidence is a line of the leader, which still runs.
+    fn is_leader_running(&self) -> bool {
+        self.evidence.server == self.reign.start.server && !self.evidence.is_stop()
+    }
+
+    /// Returns the leader's last line about a stop. An old one counts if the leader has been silent since its shutdown,
+    /// because the others can need any time for their election.
+    fn stop(&self) -> Option<&'a Signal> {
+        let stop = self.reign.leader_signals(Sign::Stops, self.reign.start.at.0, self.latest_end).next_back()?;
+        let recent = self.end - FAULT_WINDOW;
+        let was_silent = stop.shutdown.silence.is_none_or(|silence| stop.ended().0 + silence >= recent);
+        (stop.at.0 >= recent || (was_silent && !self.is_leader_running())).then_some(stop)
+    }
+
+    /// Returns the line about the leader's removal, unless its connections had `closed` before.
+    fn removal(&self, closed: Option<&Signal>) -> Option<&'a Signal> {
+        // The slack does not count, because the next leader can remove this one within the second of its election.
+        let removal = self.reign.removal(self.end + TOLERANCE)?;
+        closed.is_none_or(|closed| removal.at.0 - closed.at.0 < SHUTDOWN_TIME).then_some(removal)
+    }
+
+    /// A leader that stops or is removed leads until its connections close, or it steps down. If no line shows either,
+    /// it is gone after its last line.
+    fn departure(&self, signal: &Signal, closed: Option<&Signal>) -> Explanation {
+        let lost = match closed {
+            Some(closed) => self.time_of(closed),
+            None if self.is_leader_running() || signal.ended() > self.lost.at => self.lost,
+            None => LossTime { at: signal.ended(), slack: signal.slack, part: signal.part, is_exact: false },
+        };
+        let (reason, cause) = of_departure(signal);
+        Explanation { reason, cause: Some(cause), lost }
+    }
+
+    fn time_of(&self, closed: &Signal) -> LossTime {
+        LossTime { at: closed.at, slack: closed.slack, part: closed.part, is_exact: !self.has_timed_out(closed) }
     }
 
     fn transfer(&self, stop: Option<&Signal>) -> Option<Explanation> {
@@ -158,10 +200,10 @@ impl<'a> Search<'a> {
                 Sign::Stops if !self.reign.is_by_leader(signal) => {
                     stopped.insert(signal.writer, signal.at);
                 }
-                Sign::Closed if self.is_about_leader(signal) && !is_stopping => {
+                Sign::Closed if self.reign.is_about_leader(signal) && !is_stopping => {
                     closed.entry(signal.writer).or_insert(signal);
                 }
-                Sign::Reconnected if self.is_about_leader(signal) => {
+                Sign::Reconnected if self.reign.is_about_leader(signal) => {
                     closed.remove(&signal.writer);
                 }
                 _ => {}
@@ -174,8 +216,9 @@ impl<'a> Search<'a> {
     /// etcd names the timeout in the next line, and only with an address.
     fn has_timed_out(&self, closed: &Signal) -> bool {
         let mut silences = self.reign.signals(Sign::Silent, closed.at.0 - FAULT_WINDOW, closed.at.0 + TOLERANCE);
-        silences
-            .any(|silent| silent.writer == closed.writer && (silent.at >= closed.at || self.is_about_leader(silent)))
+        silences.any(|silent| {
+            silent.writer == closed.writer && (silent.at >= closed.at || self.reign.is_about_leader(silent))
+        })
     }
 
     fn machine_failure(&self) -> Option<Explanation> {
@@ -226,7 +269,7 @@ impl<'a> Search<'a> {
     /// Returns the signals of a kind about the leader, from shortly before the end.
     fn failed_contacts(&self, sign: Sign, until: i64) -> impl Iterator<Item = &'a Signal> {
         let from = self.end - FAILURE_TIMEOUTS * self.timeout;
-        self.reign.signals(sign, from, until).filter(|signal| self.is_about_leader(signal))
+        self.reign.signals(sign, from, until).filter(|signal| self.reign.is_about_leader(signal))
     }
 
     /// Returns true if a failure happened during this leadership, and its writer has not reconnected before the end.
@@ -238,7 +281,7 @@ impl<'a> Search<'a> {
         };
         let mut reconnections = self.reign.signals(Sign::Reconnected, failure.at.0, self.end - TOLERANCE);
         failure.at.0 - age > self.reign.latest_start()
-            && !reconnections.any(|signal| signal.writer == failure.writer && self.is_about_leader(signal))
+            && !reconnections.any(|signal| signal.writer == failure.writer && self.reign.is_about_leader(signal))
     }
 
     /// Returns the line at which the leader steps down, if its successor has sent heartbeats for a long time by then.
@@ -299,10 +342,6 @@ impl<'a> Search<'a> {
     /// Returns true if the peer of a line is the leader, even at another port, such as that of its gossip.
     fn is_about_leader_host(&self, signal: &Signal) -> bool {
         let at_host = signal.peer.as_ref().and_then(|peer| self.reign.reader.names.only_one_at_host(peer));
-        self.is_about_leader(signal) || at_host == Some(self.reign.start.server)
-    }
-
-    fn is_about_leader(&self, signal: &Signal) -> bool {
-        signal.peer.as_ref().and_then(|peer| self.reign.reader.names.known(peer)) == Some(self.reign.start.server)
+        self.reign.is_about_leader(signal) || at_host == Some(self.reign.start.server)
     }
 }

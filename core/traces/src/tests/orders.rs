@@ -123,3 +123,112 @@ fn the_output_of_tests_keeps_its_order() {
     let report = check(&[test("A", 30, "S1"), test("B", 20, "S2"), test("C", 10, "S3")].concat(), None).expect("a log");
     assert_eq!((report.clusters, report.all().count(), report.place(2)), (3, 0, (0, 2)));
 }
+
+/// Returns the log of a member of etcd 3.4 in three files, one for each of the terms 2 to 4. The members lead
+/// in turn, for an hour each.
+fn member_of_etcd(member: u64, hours_ahead: u64) -> [String; 3] {
+    let id = |member: u64| format!("8e9e05c5216469{member:02}");
+    [2, 3, 4].map(|term| {
+        let (own, leader) = (id(member), id(term - 2));
+        let role = if own == leader { "leader" } else { "follower" };
+        let start = format!("2026-03-02 {}:00", 10 + term + hours_ahead);
+        format!(
+            "{start}:01.000 I | raft: {own} became {role} at term {term}\n\
+             {start}:01.010 I | raft: raft.node: {own} elected leader {leader} at term {term}\n\
+             {start}:02.000 I | etcdserver: published {{Name:m{member} ClientURLs:[]}} to cluster c7\n"
+        )
+    })
+}
+
+#[test]
+fn pasted_logs_of_etcd_are_cut_where_their_server_changes_and_have_its_name() {
+    let oldest_first = |member, hours_ahead| member_of_etcd(member, hours_ahead).concat();
+    let newest_first = |member| member_of_etcd(member, 0).into_iter().rev().collect::<String>();
+    let names = |log: String| {
+        let rows = table(&[("-", &log)]);
+        Vec::from_iter(rows.iter().filter_map(|row| row.split(' ').next())).join(" ")
+    };
+
+    assert_eq!(names([0, 1, 2].map(newest_first).concat()), "m0 m1 m2");
+    for hours in [[0, 0, 0], [0, 5, 0], [0, 0, 5], [0, 3, 6]] {
+        let log = [0, 1, 2].map(|member| oldest_first(member, hours[member as usize])).concat();
+        assert_eq!(names(log), "m0 m1 m2", "{hours:?}");
+    }
+}
+
+#[test]
+fn a_line_that_is_pasted_twice_counts_once() {
+    let [old, middle, new] = ["01.000 a1 became leader at term 2", "05.000 wal: sync duration of 1.4s", "09.000 bye"];
+    let whole = etcd(&format!("{old}; {middle}; {middle}; {new}"));
+    let (start, end) = (etcd(&format!("{old}; {middle}")), etcd(&format!("{middle}; {middle}; {new}")));
+
+    for (files, copies) in [
+        (&[("a.log", &*whole)][..], 0),
+        (&[("-", &whole.repeat(3))], 8),
+        (&[("a.log", &whole), ("copy.log", &whole)], 4),
+        (&[("a.log", &end), ("a.log.1", &start)], 1),
+        (&[("-", &format!("{whole}{start}"))], 2),
+    ] {
+        let mut reading = Reading::of_files(files.iter().map(|(name, text)| (name.to_string(), *text)).collect(), None)
+            .expect("files");
+        while reading.go_on(u64::MAX) == Ok(false) {}
+        assert_eq!(reading.sightings()[0].count, 2, "{files:?}");
+
+        let (report, _) = reading.end().expect("an end");
+        assert_eq!(
+            (report.lines, report.events, report.notes.len()),
+            (4 + copies, 1, copies.min(1) as usize),
+            "{files:?}"
+        );
+    }
+}
+
+#[test]
+fn two_runs_of_a_test_that_begin_alike_are_no_copies() {
+    let run = |winner: &str| {
+        format!(
+            "2026-03-02 10:00:01 S1 votes for S1 at T1\n2026-03-02 10:00:02 S2 votes for S1 at T1\n\
+             2026-03-02 10:00:03 S1 votes for {winner} at T2\n2026-03-02 10:00:04 S2 votes for {winner} at T2\n"
+        )
+    };
+    let report = check(&(run("S1") + &run("S2")), None).expect("a log");
+    assert_eq!((report.clusters, report.events, report.findings.len()), (2, 8, 0));
+}
+
+#[test]
+fn the_wrapping_of_docker_changes_nothing() {
+    let wrapped = |log: &str| {
+        let record = |(line, second): (&str, u64)| {
+            let line = line.replace('"', "\\\"");
+            format!(r#"{{"log":"{line}\n","stream":"stderr","time":"2026-03-02T08:00:{second}.123456789Z"}}"#) + "\n"
+        };
+        log.lines().zip(10..).map(record).collect::<String>()
+    };
+    let first = format!("[WARNING] an old flag\n{}", etcd("01 a1 became leader at term 2"));
+    let second =
+        etcd(r#"28.500 lost TCP streaming connection {"remote-peer-id":"a1"}; 30.010 b2 became leader at term 3"#);
+    let report = merged(&[("a.log", &first), ("b.log", &second)]);
+    assert_eq!(ending(&report), (Reason::Unreachable, "1.51s".into()));
+    assert_eq!(merged(&[("a.log", &wrapped(&first)), ("b.log", &wrapped(&second))]), report);
+
+    // This program writes no times.
+    let log = wrapped("S1 becomes leader at T1\nS2 becomes leader at T2\n");
+    assert_eq!(table(&[("a.log", &log)])[1], "S2 from 2026-03-02 08:00:11.123");
+}
+
+#[test]
+fn times_are_utc_only_if_their_lines_say_so() {
+    for (zones, is_utc) in [
+        (["Z", "Z"], true),
+        (["+0800", " UTC"], true),
+        (["", ""], false),
+        (["Z", ""], false),
+        (["", "Z"], false),
+        ([" UTC+8", " UTC+8"], false),
+    ] {
+        let [first, second] =
+            [2, 3].map(|n| format!("2026-03-02 10:00:0{n}{} a{n} became leader at term {n}\n", zones[n - 2]));
+        assert_eq!(merged(&[("a.log", &first), ("b.log", &second)]).are_times_utc, is_utc, "{zones:?}");
+        assert_eq!(merged(&[("-", &(first + &second))]).are_times_utc, is_utc, "{zones:?}");
+    }
+}

@@ -179,11 +179,12 @@ fn the_scenario_of_a_log_has_only_the_faults_that_the_log_shows() {
         let text = text_of(&scenario);
         let (run, has_ended) = raft_sim_engine::world::run::Run::played(scenario, 100_000);
         assert!(has_ended && run.failures().is_empty(), "{text}");
-        let all = ["crash", "pause", "isolate", "partition", "transfer to"];
+        let all = ["crash", "pause", "isolate", "partition", "transfer to", "remove"];
         all.into_iter().filter(|fault| text.contains(&format!("{fault} S"))).collect::<Vec<_>>()
     };
     assert_eq!(faults(&change("", "")), [""; 0]);
     assert_eq!(faults(&change("29.999 a1 [term 2] starts to transfer leadership to b2", "")), ["transfer to"]);
+    assert_eq!(faults(&change("", "28.000 etcdserver/membership: removed member a1 from cluster c7")), ["remove"]);
     let again = "00.000 a1 became leader at term 3; 05.000 a1 stepped down to follower since quorum is not active; \
                  05.000 a1 became follower at term 3; 08.000 a1 became candidate at term 4; 08.004 a1 became leader at term 4";
     assert_eq!(faults(&merged(&[("a.log", &etcd(again))])), ["partition"]);
@@ -479,4 +480,71 @@ fn a_leadership_that_began_before_the_log_has_its_end() {
     // This follower has only missed a leader that went on.
     let missed = "01.000 raft.node: b2 lost leader a1 at term 7; 02.000 raft.node: b2 elected leader a1 at term 7";
     assert_eq!(leaders_of(missed), ["7 a1"]);
+}
+
+#[test]
+fn a_leader_that_stops_leads_until_its_last_line() {
+    let stops = "05.000 Caught: signal=terminated";
+    for (of_leader, gap) in [
+        (stops.into(), "at least 45.009s"),
+        ("40.000 Caught: signal=terminated".into(), "at least 10.009s"),
+        (format!("{stops}; 06.000 closing; 07.500 shutdown complete"), "at least 42.509s"),
+        (format!("{stops}; 45.000 Starting"), "at least 45.009s"),
+        ("40.000 Gracefully shutting down; 45.000 follower".into(), "at least 5.009s"),
+    ] {
+        let first = hashicorp(1, &format!("00.000 candidate 2; 00.010 leader; {of_leader}"));
+        let report = merged(&[("a.log", &first), ("b.log", &hashicorp(2, "50.000 candidate 3; 50.010 leader"))]);
+        assert_eq!(ending(&report), (Reason::Stopped, gap.into()), "{of_leader}");
+    }
+
+    // These leaders go on, so the line was about another program on their host.
+    let stop = "01.000 received terminated signal, shutting down";
+    for then in ["05.000 compacted", "29.000 a1 became follower at term 2"] {
+        assert_eq!(ending(&change(&format!("{stop}; {then}"), "")).0, Reason::Unknown, "{then}");
+    }
+}
+
+#[test]
+fn a_leader_that_is_removed_has_this_reason() {
+    let removes =
+        |second: &str, id: &str| format!("{second} etcdserver/membership: removed member {id} from cluster c7");
+    let in_json = r#"28.490 {"msg":"removed member","cluster-id":"c7","removed-remote-peer-id":"a1"}"#;
+    let learns = "28.495 etcdserver: the member has been permanently removed from the cluster";
+    let closed = "28.500 lost the TCP streaming connection with peer a1";
+    for (of_leader, of_follower, reason, gap) in [
+        (learns, closed.into(), Reason::Removed, "1.51s"),
+        (learns, String::new(), Reason::Removed, "at least 1.514s"),
+        ("", format!("{}; {closed}", removes("28.490", "a1")), Reason::Removed, "1.51s"),
+        ("", format!("{in_json}; {closed}"), Reason::Removed, "1.51s"),
+        ("", format!("{}; {closed}", removes("28.490", "c3")), Reason::Unreachable, "1.51s"),
+        // It was gone before, so a leader that the log lacks has removed it.
+        ("", format!("{}; {}", closed.replace("28.", "20."), removes("28.490", "a1")), Reason::Unreachable, "9.51s"),
+    ] {
+        assert_eq!(ending(&change(of_leader, &of_follower)), (reason, gap.into()), "{of_leader} | {of_follower}");
+    }
+
+    let alone = merged(&[("a.log", &etcd(&format!("00.000 a1 became leader at term 2; {learns}")))]);
+    assert_eq!(alone.ending(&alone.leadership[0].leaders[0]), Some(Ending { reason: Reason::Removed, gap: None }));
+}
+
+#[test]
+fn a_server_of_nats_is_one_server_whoever_mentions_it_first() {
+    let request = "voteRequest {term:1 lastTerm:0 lastIndex:0 candidate:BbBb reply:}";
+    let follower = nats(&format!("01 starts a; 10 RAFT [AaAa - _meta_] Received a {request}; 12 follows b"));
+    let wins = nats(&format!(
+        "09 RAFT [BbBb - _meta_] Sending out {request}; 11 RAFT [BbBb - _meta_] Switching to leader; 11 leads"
+    ));
+    let starts = nats("02 starts b") + &nats("02 Node: BbBb").replace("Node:", "  Node:");
+    let in_pod =
+        |pod: &str, log: &str| log.lines().map(|line| format!("[pod/{pod}/nats] {line}\n")).collect::<String>();
+
+    for (first, second, leader) in [
+        (follower.clone(), starts.clone() + &wins, "1 b"),
+        (in_pod("pod-a", &follower), in_pod("pod-b", &(starts + &wins)), "1 b"),
+        (in_pod("a", &follower), in_pod("b", &wins), "1 b"),
+        (follower.clone() + &nats("30 RAFT [AaAa - _meta_] Switching to follower"), wins.clone(), "1 BbBb"),
+    ] {
+        assert_eq!(leaders(&merged(&[("1.log", &first), ("2.log", &second)])), [leader], "{first}{second}");
+        assert_eq!(leaders(&merged(&[("-", &(first + &second))])), [leader], "{second}");
+    }
 }
