@@ -15,8 +15,11 @@ const EXAM = "#exam=2.mixed.hard.8.7";
 const exam = (...more) => raftlab("exam", "--level=hard", "--questions=8", "--seed=7", `--url=${openPage.server.url()}`, ...more);
 const questions = (...more) => JSON.parse(exam("--json", ...more)).questions;
 
-async function saved(page, name) {
-  const download = page.waitForEvent("download");
+const GRADING_FILE = "raft-exam-private.txt";
+
+/** Returns the file of a button. The links of a class are followed by the file for their grading. */
+async function saved(page, name, isWanted = (file) => file !== GRADING_FILE) {
+  const download = page.waitForEvent("download", (file) => isWanted(file.suggestedFilename()));
   await button(page, name).click();
   return readFileSync(await (await download).path(), "utf8");
 }
@@ -77,6 +80,7 @@ test("own logs become a question, and the key of a changed rule opens its run", 
   await page.getByRole("combobox", { name: "Level" }).selectOption("hard");
   assert.equal(await saved(page, "Save the key"), exam("--as=key", "--own=winner=1 1 2; 1 1 1 1; 1"));
   await button(page, "Remove question 1").click();
+  await type(page, "Seed", "7");
   assert.ok((await page.locator("#exam-link").inputValue()).endsWith(EXAM));
   await page.getByRole("group", { name: /^5\. The rule/ }).getByRole("button", { name: "Play the run" }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
@@ -171,6 +175,68 @@ test("an instructor hands out two exams, and grades the first", async (t) => {
     const buffer = Buffer.from(`name,link\nAda,${student.url()}\n`);
     await page.getByLabel("Class list, or files").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
     await page.getByText(/^1 of 1 right on sheet 1/).waitFor();
+  }
+});
+
+const seedOf = (page) => page.getByRole("textbox", { name: "Seed", exact: true }).inputValue();
+const classList = (link) => ({ name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(`name,link\nAda,${link}\n`) });
+
+for (const [browser, prepare] of [
+  ["with storage", undefined],
+  ["without storage", (page) => page.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => undefined }))],
+]) {
+  test(`a change of an exam that is out draws a new seed, and a typed one stays: ${browser}`, async (t) => {
+    const page = await openPage(t, { hash: "#make-exam", prepare });
+    const seeds = [await seedOf(page)];
+    const level = page.getByRole("combobox", { name: "Level" });
+    for (const [handOut, change] of [
+      [() => saved(page, "Save the key"), () => type(page, "Questions", "5")],
+      [() => saved(page, "Save the sheet to print"), () => level.selectOption("easy")],
+      [() => page.locator("#exam-link").click(), () => page.getByRole("combobox", { name: "Kind" }).selectOption("Who can win?")],
+    ]) {
+      await type(page, "Questions", `${seeds.length}`);
+      assert.equal(await seedOf(page), seeds.at(-1), "a draft keeps its seed");
+      await handOut();
+      await change();
+      assert.ok(!seeds.includes(await seedOf(page)), `${seeds}`);
+      seeds.push(await seedOf(page));
+    }
+
+    await saved(page, "Save the key");
+    await type(page, "Seed", "7");
+    await level.selectOption("hard");
+    assert.equal(await seedOf(page), "7");
+  });
+}
+
+test("the file beside the links grades the class in another browser, whose own exam stays in its dialog", async (t) => {
+  const first = await openPage(t, { hash: "#make-exam" });
+  await type(first, "Questions", "2");
+  await first.getByText("Assign as homework").click();
+  const [links, note] = await Promise.all([
+    first.waitForEvent("download").then(async (file) => readFileSync(await file.path(), "utf8")),
+    saved(first, "Save a link for each student (CSV)", (file) => file === GRADING_FILE),
+  ]);
+  assert.equal(await saved(first, "Save that file again", () => true), note);
+  assert.ok(!links.includes("#exam="));
+  await axe(first);
+  const list = classList(links.match(/#sheet[^"]+/)[0]);
+
+  const page = await openPage(t, { hash: EXAM });
+  const key = await saved(page, "Save the key");
+  for (const isStored of [false, true]) {
+    await grade(page);
+    await page.getByLabel("Class list, or files").setInputFiles(list);
+    if (!isStored) {
+      await page.getByLabel("Your link to the exam").fill(note.match(/http\S+/)[0]);
+      await button(page, "Grade with this exam").click();
+    }
+    await page.getByText(/^0 of 2 right on sheet 1/).waitFor();
+    await page.evaluate(() => (location.hash = "#make-exam"));
+    assert.equal(await saved(page, "Save the key"), key);
+    await settled(page);
+    await page.reload();
+    assert.equal(await saved(page, "Save the key"), key);
   }
 });
 

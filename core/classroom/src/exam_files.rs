@@ -74,6 +74,17 @@ pub fn class_links(exam: &Exam, students: u32, page: &str) -> String {
     csv
 }
 
+/// Returns the text that an instructor keeps beside the links for a class. It ends with the exam's link.
+pub fn grading_note(exam: &Exam, page: &str) -> String {
+    format!(
+        "Keep this file to yourself: its link opens the keys of all sheets.\n\n\
+         To grade the class, open the link, unfold \"Assign as homework\", and click \"Grade solutions\".\n\
+         Or pass the link to \"raftlab grade\", before the class list.\n\n\
+         {page}{}\n",
+        exam.link()
+    )
+}
+
 fn head(title: &str, sheet: &Sheet) -> String {
     let title = format!("{title}, sheet {}", sheet.name());
     let more = if sheet.edition() == Edition::First { "" } else { STYLE_OF_EDITION_2 };

@@ -26,6 +26,10 @@ const COMMON_SHEET: u32 = 0;
 /// Write exam questions with a key
 #[derive(Args)]
 pub struct WriteExam {
+    /// The link of an exam that you have made before, which has all its options: `#exam=2.mixed.medium.30.7`
+    /// [default: a new exam]
+    #[arg(value_name = "EXAM", conflicts_with_all = ["edition", "kind", "level", "questions", "own", "seed"])]
+    link: Option<String>,
     /// Set the edition. Use 1 only to repeat an exam of that edition, because its answers can be guessed
     #[arg(long, value_name = "N", default_value_t = 2, value_parser = value_parser!(u8).range(1..=2))]
     edition: u8,
@@ -43,7 +47,7 @@ pub struct WriteExam {
     /// and LOGS is a table as for `raftlab logs`, its file or its link
     #[arg(long, value_name = "KIND=LOGS")]
     own: Vec<String>,
-    /// Set the seed of an exam that you have made before; everyone who knows it can get the key [default: a random one]
+    /// Set the seed; everyone who knows it can get the key [default: a random one]
     #[arg(long, value_name = "N")]
     seed: Option<u32>,
     /// Set the format
@@ -81,7 +85,10 @@ enum ExamFormat {
 impl WriteExam {
     /// Prints the exam in one format.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let exam = self.exam(self.seed()?)?;
+        let exam = match &self.link {
+            Some(link) => Exam::read(link).map_err(|error| format!("link: {error}"))?,
+            None => self.exam(self.seed()?)?,
+        };
         let sheet = exam.sheet(self.sheet.unwrap_or(COMMON_SHEET));
 
         let text = if let Some(students) = self.class {
@@ -95,22 +102,31 @@ impl WriteExam {
         };
         out.write_all(text.as_bytes())?;
 
-        if self.seed.is_none() {
-            let link = shell_word(exam.link());
-            note(format!("this is the exam {link}: for its key, pass the same options and --seed {}", exam.seed));
+        if self.link.is_none() && self.seed.is_none() {
+            note(self.way_to_key(&exam));
         }
         Ok(ExitCode::SUCCESS)
+    }
+
+    /// Returns the sentence with the command that prints the key of a new exam.
+    fn way_to_key(&self, exam: &Exam) -> String {
+        let link = shell_word(exam.link());
+        let format = if matches!(self.format, ExamFormat::Sheet) { "key" } else { "text-key" };
+        match self.class {
+            Some(_) => format!("print the key of the first sheet with: raftlab exam {link} --as {format} --sheet 1"),
+            None => format!("print the key with: raftlab exam {link} --as {format}"),
+        }
     }
 
     /// Returns the seed of `--seed`, or draws one for a new exam.
     fn seed(&self) -> Result<u32, &'static str> {
         match (self.seed, self.format) {
             (Some(seed), _) => Ok(seed),
-            (None, ExamFormat::Key | ExamFormat::TextKey) => Err(
-                "a key needs the seed of its questions: add --seed with the number that was printed when you made them",
-            ),
+            (None, ExamFormat::Key | ExamFormat::TextKey) => {
+                Err("a key needs its exam: add the link that was printed when you made it, or its options and --seed")
+            }
             (None, _) if self.sheet.is_some() => {
-                Err("--sheet needs the seed of its class: add --seed with the number that --class has printed")
+                Err("--sheet needs its exam: add the link that --class has printed, or its options and --seed")
             }
             // The standard library seeds its hash functions with random numbers of the system.
             (None, _) => Ok((RandomState::new().hash_one(0) as u32).max(1)),

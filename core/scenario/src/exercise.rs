@@ -79,6 +79,11 @@ impl Scenario {
         given.steps <= self.steps.len() && given.digest.is_none_or(|digest| digest == self.given_digest(given.steps))
     }
 
+    /// Returns true if it fits its own `given` line, or has none.
+    pub fn is_intact(&self) -> bool {
+        self.given.is_none_or(|given| self.fits(given))
+    }
+
     /// Returns this run as an attempt at an exercise, with the goals and limits of that exercise.
     #[must_use]
     pub fn into_attempt_at(self, exercise: &Scenario) -> Scenario {

@@ -7,7 +7,7 @@ use raft_sim_scenario::text::Text;
 use super::text as texts;
 use crate::dom::browser;
 use crate::dom::events::on_number;
-use crate::dom::fields::Labelled;
+use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Repeat;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::VersionCards;
@@ -19,24 +19,46 @@ use crate::text::language::t;
 /// The id of the element around the fields.
 pub(super) const FIELDS: &str = "exam-fields";
 
-/// The fields that determine the exam.
+/// The most characters of a link in a list. Own logs make it longer than a line.
+const MAX_SHOWN_LINK: usize = 36;
+
+/// The exam that the fields edit.
+#[derive(Clone, Copy)]
+struct EditedExam {
+    chosen: &'static ChosenExam,
+    /// True for the exam to grade. Its fields describe an exam that exists, so they never draw a seed.
+    is_graded: bool,
+}
+
+impl EditedExam {
+    fn get(self) -> Exam {
+        if self.is_graded { self.chosen.graded() } else { self.chosen.get() }
+    }
+
+    fn change(self, change: impl FnOnce(&mut Exam)) {
+        let mut exam = untrack(|| self.get());
+        change(&mut exam);
+        if self.is_graded { self.chosen.grade(exam.fitted()) } else { self.chosen.change(|chosen| *chosen = exam) }
+    }
+}
+
+/// The fields that determine an exam.
 #[component]
 pub fn ExamSettings(
-    /// True to leave out the stored exams, and the edition field unless the exam has edition 1. The grading dialog
-    /// shows both.
+    /// True in the grading dialog, which also offers the stored exams, and always the edition.
     #[prop(optional)]
-    is_brief: bool,
+    is_graded: bool,
 ) -> impl IntoView {
-    let chosen = use_page().state::<ChosenExam>();
+    let chosen = EditedExam { chosen: use_page().state(), is_graded };
     // Once shown, the field stays, so that choosing edition 2 does not hide it.
     let shows_edition =
-        Memo::new(move |was_shown| !is_brief || was_shown == Some(&true) || chosen.get().edition == Edition::First);
+        Memo::new(move |was_shown| is_graded || was_shown == Some(&true) || chosen.get().edition == Edition::First);
     let lacks_figure_8 = move || {
         let exam = chosen.get();
         exam.level != Level::Hard && matches!(exam.kind, QuestionKind::Safe | QuestionKind::Mixed)
     };
 
-    let own_row = move |position| view! { <OwnQuestionRow position /> };
+    let own_row = move |position| view! { <OwnQuestionRow chosen position /> };
 
     view! {
         <div>
@@ -78,7 +100,7 @@ pub fn ExamSettings(
                 <small hidden=move || !lacks_figure_8()>{t(texts::LACKS_FIGURE_8)}</small>
                 <Repeat count=move || chosen.get().own.len() children=own_row />
             </div>
-            {(!is_brief).then(|| view! { <StoredExams /> })}
+            {is_graded.then(|| view! { <GradedExamChoice /> })}
         </div>
     }
 }
@@ -101,21 +123,45 @@ pub fn StoredExams() -> impl IntoView {
     }
 }
 
-/// Changes the edition. Edition 1 has no questions about rules, and none about the instructor's own logs.
-fn set_edition(chosen: &ChosenExam, edition: Edition) {
-    let mut exam = untrack(|| chosen.get());
-    exam.edition = edition;
-    if edition == Edition::First && exam.kind == QuestionKind::Rule {
-        exam.kind = QuestionKind::Mixed;
-    }
+/// The list from which the grading dialog takes a stored exam, if there are several.
+#[component]
+fn GradedExamChoice() -> impl IntoView {
+    let chosen = use_page().state::<ChosenExam>();
+    let links = chosen.stored.all_stored();
+    let graded = move || chosen.graded().link();
 
-    if exam.own.is_empty() {
-        chosen.choose(exam.fitted());
-    } else {
-        // Unlike `choose`, `open` keeps the exam with the own logs among the stored ones.
+    let choose = move |event| {
+        if let Ok(exam) = Exam::read(&event_target_value(&event)) {
+            chosen.grade(exam);
+        }
+    };
+    let option = move |link: &String| {
+        let name = Text::verbatim(common::cut(link, MAX_SHOWN_LINK));
+        view! { <Choice value=link.clone() name is_chosen=*link == untrack(graded) /> }
+    };
+
+    (links.len() > 1).then(|| {
+        view! {
+            <div class="exam-settings">
+                <Labelled name=texts::STORED_TO_GRADE>
+                    " " <select prop:value=graded on:change=choose>
+                        {links.iter().map(option).collect_view()}
+                    </select>
+                </Labelled>
+            </div>
+        }
+    })
+}
+
+/// Changes the edition. Edition 1 has no questions about rules, and none about the instructor's own logs.
+fn set_edition(chosen: EditedExam, edition: Edition) {
+    chosen.change(|exam| {
+        exam.edition = edition;
         exam.own.clear();
-        chosen.open(exam.fitted());
-    }
+        if edition == Edition::First && exam.kind == QuestionKind::Rule {
+            exam.kind = QuestionKind::Mixed;
+        }
+    });
 }
 
 fn titles(kinds: &[QuestionKind]) -> Vec<&'static str> {
@@ -124,8 +170,7 @@ fn titles(kinds: &[QuestionKind]) -> Vec<&'static str> {
 
 /// The question that the sheet asks about the instructor's own logs, and the button that removes them.
 #[component]
-fn OwnQuestionRow(position: usize) -> impl IntoView {
-    let chosen = use_page().state::<ChosenExam>();
+fn OwnQuestionRow(chosen: EditedExam, position: usize) -> impl IntoView {
     let error = RwSignal::new(Text::default());
     let asked = move || chosen.get().own.get(position).map(|own| own.question().clone());
     let selected = Signal::derive(move || {

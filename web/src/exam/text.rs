@@ -25,6 +25,10 @@ pub const SAVE_KEY: &str = "Save the key";
 pub const SAVE_MOODLE: &str = "Save as Moodle XML";
 /// The button that saves the links of a class.
 pub const LINKS: &str = "Save a link for each student (CSV)";
+/// The file that is saved with them.
+pub const GRADING_FILE: &str = "raft-exam-private.txt";
+/// The button that saves that file once more.
+pub const SAVE_AGAIN: &str = "Save that file again";
 /// The way of the links to a class and back.
 pub const HOMEWORK: &str = "Each link opens different questions, and the student hands in a link with the answers.";
 /// The button that opens the grading.
@@ -39,12 +43,22 @@ pub const TASK: &str = "Choose your answers. Then hand in the link below the las
 pub const HAND_IN: &str = "Hand in this link: it contains your answers";
 /// The note about a stored exam that this tab does not show.
 pub const STORED: &str = "This browser also keeps an earlier exam, or one from another tab:";
+/// The label of the stored exams in the grading dialog.
+pub const STORED_TO_GRADE: &str = "Exams of this browser";
 /// The note after the sheet has taken answers of another tab.
 pub const FOLLOWS: &str = "Another tab has changed answers. This sheet and its link now contain them.";
 /// The note about a link whose answers differ from the stored ones.
 pub const DIFFERS: &str = "This browser has other answers to these questions than the link that you opened.";
 /// The button that takes the stored answers.
 pub const TAKE_STORED: &str = "Use the answers of this browser";
+
+/// Returns the note about the file that is saved with the links of a class.
+pub fn keep_for_grading() -> Text {
+    text!(
+        "Grading needs the second file, {file}. Keep it, and do not send it to students.",
+        file = Text::verbatim(GRADING_FILE)
+    )
+}
 
 /// Returns the progress of a student.
 pub fn answered(done: usize, all: usize) -> Text {

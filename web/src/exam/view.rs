@@ -12,9 +12,9 @@ use super::{sheet_view, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
 use crate::components::one_file::OneFile;
-use crate::dom::browser;
 use crate::dom::copy_and_save::{CopyField, save_file};
-use crate::dom::flow::Anew;
+use crate::dom::flow::{Anew, When};
+use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::exam::ChosenExam;
 use crate::state::link_base;
@@ -27,16 +27,28 @@ const DEFAULT_STUDENTS: u32 = 30;
 /// The id of the element around the number of students.
 const CLASS_FIELDS: &str = "exam-class";
 
+/// The milliseconds between two downloads, so that the second one does not replace the first.
+const DOWNLOAD_GAP: u64 = 500;
+
 /// Takes the exam of a link. Returns false if the link has an error.
 pub fn take_exam(page: Page, link: &str) -> bool {
-    check_link(page, Exam::read(link).map(|exam| page.state::<ChosenExam>().open(exam)))
+    let chosen = page.state::<ChosenExam>();
+    let take = |exam| {
+        chosen.open(exam);
+        // Its link has left the browser.
+        chosen.hand_out();
+    };
+    check_link(page, Exam::read(link).map(take))
 }
 
 /// Takes the latest stored exam, unless this tab has one already. A URL without a seed names no other.
 pub fn take_stored_exam(page: Page) {
     let chosen = page.state::<ChosenExam>();
-    if let Some(exam) = chosen.all().into_iter().find(|exam| chosen.stored.has(&exam.link())) {
-        chosen.open(exam);
+    let own = untrack(|| chosen.get());
+    if !chosen.stored.has(&own.link())
+        && let Some(latest) = chosen.all_stored().into_iter().next()
+    {
+        chosen.open(latest);
     }
 }
 
@@ -68,27 +80,25 @@ pub fn ExamDialog() -> impl IntoView {
     page.pause_behind_dialog();
     let chosen = page.state::<ChosenExam>();
 
-    // Choosing the exam stores it, so that a new one keeps its random seed.
-    chosen.choose(untrack(|| chosen.get()));
+    chosen.store();
     page.dialog_content.set(Some(Overlay::MakeExam));
-    let students = RwSignal::new(DEFAULT_STUDENTS);
 
-    // Returns the click handler for a file, which is built from the exam, the number of students and the page's URL.
-    // With an error in one of its `fields`, the file would have another number than the screen.
-    let save = move |name: &'static str, fields: &'static [&'static str], file: fn(&Exam, u32, &str) -> String| {
+    // Returns the click handler for a file, which is built from the exam and the page's URL. With an error in a field,
+    // the file would have another number than the screen.
+    let save = move |name: &'static str, file: fn(&Exam, &str) -> String| {
         move |_| {
-            if !focus_wrong_field(fields) {
-                save_file(name, &file(&chosen.hand_out(), students.get_untracked(), &link_base::get()));
+            if !focus_wrong_field(&[FIELDS]) {
+                save_file(name, &file(&chosen.hand_out(), &link_base::get()));
             }
         }
     };
     // Each student number has its own sheet. The printed files and the preview all use number 0.
-    let save_sheet = save("raft-sheet.html", &[FIELDS], |exam, _, _| exam_files::sheet_page(&exam.sheet(0)));
-    let save_key = save("raft-key.html", &[FIELDS], |exam, _, url| exam_files::key_page(exam, &exam.sheet(0), url));
-    let save_moodle = save("raft-moodle.xml", &[FIELDS], |exam, _, url| exam_files::moodle_xml(&exam.sheet(0), url));
-    let save_links = save("raft-links.csv", &[FIELDS, CLASS_FIELDS], exam_files::class_links);
+    let save_sheet = save("raft-sheet.html", |exam, _| exam_files::sheet_page(&exam.sheet(0)));
+    let save_key = save("raft-key.html", |exam, url| exam_files::key_page(exam, &exam.sheet(0), url));
+    let save_moodle = save("raft-moodle.xml", |exam, url| exam_files::moodle_xml(&exam.sheet(0), url));
     let draw_logs = move |_| page.leave_dialog(move || _ = page.go(Overlay::PossibleLogs(SAMPLE_LOGS.into())));
 
+    let link = move || link_base::get() + &chosen.get().link();
     let key = move || view! { <ExamKey sheet=chosen.get().sheet(0) /> };
     // The link of the exam itself would show students the key.
     let file = move || {
@@ -100,7 +110,7 @@ pub fn ExamDialog() -> impl IntoView {
         <Modal title=texts::TITLE notice=move || view! { <LinkNotice file /> }>
             <div class="exam exam-maker">
                 <div class="exam">
-                    <ExamSettings is_brief=true />
+                    <ExamSettings />
                     <div class="with">
                         <button class="primary" on:click=save_sheet>
                             {t(texts::SAVE_SHEET)}
@@ -111,21 +121,11 @@ pub fn ExamDialog() -> impl IntoView {
                     </div>
                     <details>
                         <summary>{t(texts::AS_HOMEWORK)}</summary>
-                        <div class="exam">
-                            <p>{t(texts::HOMEWORK)}</p>
-                            <div id=CLASS_FIELDS class="with">
-                                <ExamNumber
-                                    name="Students"
-                                    value=students.into()
-                                    range=|| (1, MOST_STUDENTS)
-                                    set=move |count| students.set(count)
-                                />
-                                <button on:click=save_links>{t(texts::LINKS)}</button>
-                                <DialogButton dialog=Dialog::GradeExam words=texts::GRADE />
-                            </div>
-                        </div>
+                        <ClassLinks />
                     </details>
-                    <CopyField id="exam-link" name=texts::LINK text=move || link_base::get() + &chosen.get().link() />
+                    <div on:click=move |_| _ = chosen.hand_out() on:copy=move |_| _ = chosen.hand_out()>
+                        <CopyField id="exam-link" name=texts::LINK text=link />
+                    </div>
                     <StoredExams />
                 </div>
                 <section class="exam" aria-labelledby="exam-preview">
@@ -134,5 +134,55 @@ pub fn ExamDialog() -> impl IntoView {
                 </section>
             </div>
         </Modal>
+    }
+}
+
+/// The button that saves a link for each student, and with them the file that their grading needs. The browser's
+/// storage is not enough for that, because a browser can clear it before the deadline.
+#[component]
+fn ClassLinks() -> impl IntoView {
+    let chosen = use_page().state::<ChosenExam>();
+    let students = RwSignal::new(DEFAULT_STUDENTS);
+    let saved = RwSignal::new(None);
+
+    let save_for_grading = |exam: &Exam| {
+        save_file(texts::GRADING_FILE, &exam_files::grading_note(exam, &untrack(link_base::get)));
+    };
+    let save_links = move |_| {
+        if focus_wrong_field(&[FIELDS, CLASS_FIELDS]) {
+            return;
+        }
+
+        let exam = chosen.hand_out();
+        save_file("raft-links.csv", &exam_files::class_links(&exam, students.get_untracked(), &link_base::get()));
+        saved.set(Some(exam.clone()));
+        scheduler::later(DOWNLOAD_GAP, move || save_for_grading(&exam));
+    };
+    // A browser can block the second download of one click.
+    let save_again = move |_| saved.get_untracked().iter().for_each(save_for_grading);
+
+    view! {
+        <div class="exam">
+            <p>{t(texts::HOMEWORK)}</p>
+            <div id=CLASS_FIELDS class="with">
+                <ExamNumber
+                    name="Students"
+                    value=students.into()
+                    range=|| (1, MOST_STUDENTS)
+                    set=move |count| students.set(count)
+                />
+                <button on:click=save_links>{t(texts::LINKS)}</button>
+                <DialogButton dialog=Dialog::GradeExam words=texts::GRADE />
+            </div>
+            <div role="status">
+                <When holds=move || saved.with(Option::is_some)>
+                    <p>
+                        {t(texts::keep_for_grading())} " " <button class="small" on:click=save_again>
+                            {t(texts::SAVE_AGAIN)}
+                        </button>
+                    </p>
+                </When>
+            </div>
+        </div>
     }
 }

@@ -229,10 +229,8 @@ impl Grading {
         if are_sheets(&parts) {
             self.task.set(Task::Exam);
             let chosen = page.state::<ChosenExam>();
-            let stored = untrack(|| chosen.all());
-            // The first one is the chosen exam.
-            if let Some(position @ 1..) = stored.iter().position(|exam| has_sheet_of(exam, &parts)) {
-                chosen.open(stored[position].clone());
+            if let Some(exam) = chosen.all().into_iter().find(|exam| has_sheet_of(exam, &parts)) {
+                chosen.grade(exam);
             }
         } else if are_games(&parts) && !matches!(untrack(|| self.assignment(page)), Ok(Assignment::Levels(_))) {
             self.task.set(Task::Levels);
@@ -245,7 +243,7 @@ impl Grading {
         let assignment = match self.task.get() {
             Task::Open => self.on_page.get(),
             Task::Earlier => self.earlier.get(),
-            Task::Exam => Some(Assignment::Exam(page.state::<ChosenExam>().get())),
+            Task::Exam => Some(Assignment::Exam(page.state::<ChosenExam>().graded())),
             Task::Library(index) => {
                 library_exercises().nth(index).and_then(|shipped| exercise(parse(shipped.text).ok()?.scenario))
             }
@@ -390,6 +388,6 @@ fn assignment_on_page(page: Page) -> Option<Assignment> {
             homework.add(level.title().into(), level.clone().into());
             Some(Assignment::Levels(homework))
         }
-        None => exercise(Scenario::clone(playback.scenario())),
+        None => exercise(Scenario::clone(playback.exercise())),
     })
 }

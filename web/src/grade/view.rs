@@ -132,7 +132,9 @@ fn ExamLinkField() -> impl IntoView {
     let grading = page.state::<Grading>();
     let grade = move || match Exam::read(link.get_untracked().trim()) {
         Ok(exam) => {
-            page.state::<ChosenExam>().open(exam);
+            let chosen = page.state::<ChosenExam>();
+            chosen.keep(&exam);
+            chosen.grade(exam);
             // The same exam again must replace the error of a mistyped link, too.
             grading.task.set(Task::Exam);
         }

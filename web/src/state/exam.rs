@@ -1,15 +1,18 @@
-//! The exam that an instructor has chosen. Its dialog and the check of a class share it, and the browser stores it.
+//! The exam that an instructor makes, and the one that they grade. The browser stores them.
 //!
 //! Grading needs the seed of an exam, perhaps weeks after its links went out. So a change replaces only the *draft*:
 //! the exam that the last change has made, as long as no tab has saved a file of it. Each other exam stays stored until
-//! the instructor discards it.
+//! the instructor discards it. Its key may be out, and prints its seed, so a change of it draws a new one.
 
 use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{Edition, Exam, Level, QuestionKind};
 
 use crate::dom::signal::SetIfNew as _;
-use crate::dom::versions::Versions;
+use crate::dom::versions::{self, Versions};
 use crate::dom::{browser, storage};
+
+/// The name under which the browser stores the links of all exams.
+const EXAMS: &str = "exam";
 
 /// The name under which the browser stores the link of the draft.
 const DRAFT: &str = "exam.draft";
@@ -23,6 +26,10 @@ const DEFAULT_QUESTION_COUNT: u32 = 10;
 /// The chosen exam: `page.state::<ChosenExam>()`.
 pub struct ChosenExam {
     exam: RwSignal<Exam>,
+    /// The exam of the grading dialog, once that has chosen one of its own.
+    graded: RwSignal<Option<Exam>>,
+    /// The last exam that has left this tab. A browser without storage has no other record of that.
+    handed_out: StoredValue<Option<Exam>>,
     /// The links of the stored exams.
     pub stored: Versions,
 }
@@ -32,7 +39,7 @@ pub struct ChosenExam {
 /// of an earlier edition stays among the stored ones.
 impl Default for ChosenExam {
     fn default() -> Self {
-        let stored = Versions::new("exam");
+        let stored = Versions::new(EXAMS);
         let own = browser::stored_in_tab(OPEN).filter(|link| stored.has(link));
         let is_own = own.is_some();
         let link = own.or_else(|| stored.latest()).unwrap_or_default();
@@ -42,13 +49,25 @@ impl Default for ChosenExam {
                 stored.edit(&link);
                 exam
             }
-            _ => {
-                let seed = 1 + getrandom::u32().unwrap_or_default() % MAX_RANDOM_SEED;
-                Exam::new(QuestionKind::Mixed, Level::Medium, DEFAULT_QUESTION_COUNT, seed)
-            }
+            _ => Exam::new(QuestionKind::Mixed, Level::Medium, DEFAULT_QUESTION_COUNT, unused_seed(stored)),
         };
-        ChosenExam { exam: RwSignal::new(exam), stored }
+        ChosenExam {
+            exam: RwSignal::new(exam),
+            graded: RwSignal::new(None),
+            handed_out: StoredValue::new(None),
+            stored,
+        }
     }
+}
+
+/// Draws a seed that no stored exam has.
+fn unused_seed(stored: Versions) -> u32 {
+    let used: Vec<u32> = stored.all_stored().iter().filter_map(|link| Some(Exam::read(link).ok()?.seed)).collect();
+    let mut seed = 1 + getrandom::u32().unwrap_or_default() % MAX_RANDOM_SEED;
+    while used.contains(&seed) {
+        seed += 1;
+    }
+    seed
 }
 
 impl ChosenExam {
@@ -57,24 +76,62 @@ impl ChosenExam {
         self.exam.get()
     }
 
-    /// Returns the exam of this tab, and then the other stored ones, the latest first.
+    /// Returns the exam to grade, and subscribes to it.
+    pub fn graded(&self) -> Exam {
+        self.graded.get().unwrap_or_else(|| self.get())
+    }
+
+    /// Chooses the exam to grade. The exam's own dialog keeps its exam, so that it saves the key of that one.
+    pub fn grade(&self, exam: Exam) {
+        self.graded.set_if_new(Some(exam));
+    }
+
+    /// Stores an exam behind the others, so that this browser can grade it again.
+    pub fn keep(&self, exam: &Exam) {
+        // If the browser refuses, it asks for the link again next time.
+        _ = versions::join(EXAMS, &[exam.link()]);
+    }
+
+    /// Returns the stored exams, the latest first.
+    pub fn all_stored(&self) -> Vec<Exam> {
+        self.stored.all_stored().iter().filter_map(|link| Exam::read(link).ok()).collect()
+    }
+
+    /// Returns the exam to grade, the exam of this tab, and then the stored ones. They can repeat.
     pub fn all(&self) -> Vec<Exam> {
-        let chosen = self.exam.get_untracked();
-        let links = self.stored.all_stored();
-        let others = links.iter().filter_map(|link| Exam::read(link).ok()).filter(|exam| *exam != chosen);
-        [chosen.clone()].into_iter().chain(others).collect()
+        untrack(|| [self.graded(), self.get()]).into_iter().chain(self.all_stored()).collect()
     }
 
     /// Takes the exam of a link. The exam before it stays stored.
     pub fn open(&self, new: Exam) {
-        let link = new.link();
-        self.stored.add(&link);
-        browser::store_in_tab(OPEN, &link);
-        self.exam.set_if_new(new);
+        self.stored.add(&new.link());
+        self.show(new);
+    }
+
+    /// Stores the exam, so that a new one keeps its random seed.
+    pub fn store(&self) {
+        self.choose(self.exam.get_untracked());
+    }
+
+    /// Changes a part of the exam. The other parts follow, if they no longer fit.
+    pub fn change(&self, change: impl FnOnce(&mut Exam)) {
+        let old = self.exam.get_untracked();
+        let mut new = old.clone();
+        change(&mut new);
+        new = new.fitted();
+
+        if new != old && new.seed == old.seed && self.may_be_out() {
+            new.seed = unused_seed(self.stored);
+        }
+        // Only edition 2 has the instructor's own logs, so even a draft stays when they come or go with its edition.
+        if new.edition != old.edition && new.own != old.own {
+            self.hand_out();
+        }
+        self.choose(new);
     }
 
     /// Takes a changed exam. The exam before it stays stored, unless that is the draft.
-    pub fn choose(&self, new: Exam) {
+    fn choose(&self, new: Exam) {
         let link = new.link();
         if self.stored.has(&link) {
             return self.open(new);
@@ -86,8 +143,16 @@ impl ChosenExam {
             self.stored.add(&link);
         }
         browser::store(DRAFT, &link);
-        browser::store_in_tab(OPEN, &link);
-        self.exam.set_if_new(new);
+        self.show(new);
+    }
+
+    fn show(&self, new: Exam) {
+        browser::store_in_tab(OPEN, &new.link());
+        if self.exam.get_untracked() != new {
+            // The way from the exam's dialog to the grading is now about this exam.
+            self.graded.set(None);
+            self.exam.set(new);
+        }
     }
 
     /// Returns the exam for a file that leaves the browser, and lets no later change replace it.
@@ -99,18 +164,18 @@ impl ChosenExam {
             // Removing a value needs no room, and a page that may not store anything has no draft.
             _ = storage::set(DRAFT, None);
         }
+        self.handed_out.set_value(Some(exam.clone()));
         exam
+    }
+
+    /// Returns true if a file or the link of the exam may have left the browser.
+    fn may_be_out(&self) -> bool {
+        let exam = self.exam.get_untracked();
+        (self.stored.has(&exam.link()) && !self.is_draft()) || self.handed_out.get_value() == Some(exam)
     }
 
     fn is_draft(&self) -> bool {
         browser::stored(DRAFT) == Some(self.exam.with_untracked(Exam::link))
-    }
-
-    /// Changes a part of the exam. The other parts follow, if they no longer fit.
-    pub fn change(&self, change: impl FnOnce(&mut Exam)) {
-        let mut exam = self.exam.get_untracked();
-        change(&mut exam);
-        self.choose(exam.fitted());
     }
 }
 

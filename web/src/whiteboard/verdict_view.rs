@@ -217,13 +217,7 @@ fn SheetButton(table: Memo<LogTable>) -> impl IntoView {
             return is_full.set(true);
         }
 
-        // Own logs need edition 2, so an exam of edition 1 stays among the stored ones.
-        let fitted = exam.clone().fitted();
-        if fitted.edition == exam.edition {
-            chosen.choose(fitted)
-        } else {
-            chosen.open(fitted)
-        }
+        chosen.change(|changed| *changed = exam);
         scheduler::soon(move || page.dialog.set(Some(Dialog::Exam)));
     };
 

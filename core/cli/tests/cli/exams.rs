@@ -106,17 +106,33 @@ fn the_default_edition_is_that_of_the_page() {
 }
 
 #[test]
-fn each_exam_without_a_seed_is_a_new_one_and_names_the_seed_of_its_key() {
+fn each_exam_without_a_seed_is_a_new_one_and_prints_the_command_for_its_key() {
     let [first, second] = [(); 2].map(|()| raftlab(&["exam", "--questions=2"], ""));
     assert_ne!(first.out, second.out);
 
-    let (_, seed) = first.err.trim().rsplit_once("--seed ").expect(&first.err);
-    assert!(first.err.contains(&format!("#exam=2.mixed.medium.2.{seed}")), "{}", first.err);
-    assert_eq!(raftlab(&["exam", "--questions=2", "--seed", seed], "").out, first.out);
+    for options in [&["--level=hard"][..], &["--edition=1", "--kind=safe"], &["--own=winner=1 1 2; 1 1; 1"]] {
+        let options = [&["exam", "--questions=2"], options].concat();
+        let made = raftlab(&options, "");
+        let (_, command) = made.err.trim().rsplit_once(": raftlab ").expect(&made.err);
+        let command = shlex::split(command).expect("a shell command");
+        let key = raftlab(&Vec::from_iter(command.iter().map(String::as_str)), "").out;
 
-    for option in ["--as=key", "--as=text-key", "--sheet=3"] {
-        let refused = raftlab(&["exam", option], "");
-        assert!(refused.code == 2 && refused.out.is_empty() && refused.err.contains("add --seed"), "{}", refused.err);
+        let (_, seed) = command[1].rsplit_once('.').expect("a link");
+        assert_eq!(key, raftlab(&[&options[..], &["--seed", seed, "--as=text-key"]].concat(), "").out);
+        let (_, sheet) = made.out.lines().next().and_then(|title| title.split_once(", ")).expect("a title");
+        assert!(key.starts_with(&format!("Key, {sheet} of ")), "{key}");
+        assert_eq!(raftlab(&["exam", &format!("https://example.org/{}", command[1])], "").out, made.out);
+    }
+
+    for (options, hint) in [
+        (&["--as=key"][..], "add the link"),
+        (&["--as=text-key"], "add the link"),
+        (&["--sheet=3"], "add the link"),
+        (&["#exam=2.mixed.hard.2.7", "--level=easy"], "cannot be used with"),
+        (&["#exam=2.mixed.hard.7"], "is no exam"),
+    ] {
+        let refused = raftlab(&[&["exam"], options].concat(), "");
+        assert!(refused.code == 2 && refused.out.is_empty() && refused.err.contains(hint), "{}", refused.err);
     }
 }
 

@@ -2,11 +2,20 @@
 
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::world::event_log::Trace;
-use raft_sim_scenario::{Action, Step};
+use raft_sim_scenario::{Action, Scenario, Step};
 
 use super::Playback;
 
 impl Playback {
+    /// Returns the scenario that describes the run's exercise: its own, unless it has lost the header or a given step.
+    pub fn exercise(&self) -> &Scenario {
+        let run = self.scenario();
+        match self.role().exercise() {
+            Some(exercise) if !run.is_intact() => exercise,
+            _ => run,
+        }
+    }
+
     /// Goes to the first text or question of the given steps, or else to their end, and waits there.
     pub fn show_task(&mut self) {
         let given = &self.scenario().steps[..self.scenario().given_steps()];
