@@ -10,6 +10,7 @@ import { axe, pages } from "./lib/browser.mjs";
 import { examples, manual } from "./lib/manual.mjs";
 import { settled } from "./lib/place.mjs";
 import { button, command, goTo, openSettings, pause, raftlab, scenario, state, until } from "./lib/play.mjs";
+import { chooseForm, embedCode, shownPicture } from "./lib/share.mjs";
 
 const openPage = pages({ before, after });
 
@@ -240,4 +241,135 @@ test("on a phone, the whole task and its field are in view", async (t) => {
   assert.equal(await page.locator(".exercise-task").evaluate((task) => task.scrollHeight - task.clientHeight), 0);
   const [tools, stage] = [await button(page, "All tools").boundingBox(), await page.getByRole("main").boundingBox()];
   assert.ok(tools.y + tools.height <= stage.y + stage.height + 1, "the buttons under the picture are in view too");
+});
+
+const textHash = (...lines) => `#text=${encodeURIComponent(["raft 1", ...lines].join("\n"))}`;
+
+async function studentsLink(page) {
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await button(page, "Copy the link for students").click();
+  await button(page, "Copied").waitFor();
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+test("a teacher's rule exercise has the card of Write Raft, and the paper's own text solves it", async (t) => {
+  const exercise = "raft 1\ntitle Homework 4\nabout Repair it.\nservers 4\nrule majority = voters / 2\ngoal rule majority\nat 0ms timeout S1\n";
+  const field = (page) => page.locator("#rule-step").getByRole("textbox", { name: "majority" });
+  const answer = async (page, rule, verdict) => {
+    await field(page).fill(rule);
+    await field(page).press("Enter");
+    await result(page, verdict);
+  };
+  const teacher = await openPage(t, { hash: `#text=${encodeURIComponent(exercise)}` });
+  await answer(teacher, "voters / 2 + 1", /^Right: /);
+  const handout = await studentsLink(teacher);
+
+  const ada = await openPage(t, { hash: hashOf(handout), reducedMotion: "reduce" });
+  assert.equal(await field(ada).inputValue(), "voters / 2");
+  await answer(ada, "3", /This run has your rule, and violates/);
+  await reload(ada);
+  await result(ada, "Repair it.");
+  await axe(ada);
+  await button(ada, /^Share$/).click();
+  const wrong = await takeLink(ada, /^Your attempt/);
+  await answer(ada, "voters / 2 + 1", /^Right: /);
+  await button(ada, "Share as your solution").click();
+  const right = await takeLink(ada, /^Your solution/);
+  await button(ada, "Start over").click();
+  await ada.waitForFunction(() => document.querySelector("#rule-answer")?.value === "voters / 2");
+
+  const ben = await openPage(t, { hash: `#text=${encodeURIComponent(exercise)}`, stored: ["tools", "panel"] });
+  await field(ben).fill("7");
+  await ben.getByRole("tab", { name: "Rules" }).click();
+  await button(ben, "Write the rules yourself").click();
+  await ben.locator("#rule-majority").fill("voters / 2 + 1");
+  await ben.locator("#rule-majority").press("Enter");
+  await button(ben, "Share as your solution").click();
+  const inTab = await takeLink(ben, /^Your solution/);
+  assert.equal(await field(ben).inputValue(), "voters / 2 + 1");
+
+  await result(await openPage(t, { hash: hashOf(right) }), /gives the paper's answers/);
+  await result(await openPage(t, { hash: hashOf(wrong) }), /“majority = 3” does not give/);
+  const table = grade(t, exercise, `name,link\nA,${right}\nB,${inTab}\nC,${wrong}\nD,${handout}\n`);
+  assert.match(table, /A,solved,[^]*B,solved,[^]*C,not-reached,[^]*D,not-reached,/);
+});
+
+test("an exercise with a rule and a condition keeps the student's steps", async (t) => {
+  const hash = textHash("servers 3", "rule majority = 9", "goal rule majority", "goal leader and S2 is down", "at 1ms stop Go.");
+  const page = await openPage(t, { hash: `${hash}&in=exercise` });
+  await page.getByRole("button", { name: /^S2 / }).first().click();
+  await button(page, /^Crash/).click();
+  await page.locator("#rule-answer").fill("voters / 2 + 1");
+  await button(page, "Check this rule").click();
+  await result(page, /^Right: /);
+  await axe(page);
+  await at(page, 2_000_000);
+  await result(page, /^You reached the goal/);
+});
+
+test("no form of sharing has the sample solution, which the author keeps", async (t) => {
+  const task = ["servers 3", "goal S2 is down", "given 1", "at 5ms stop Go."];
+  const hash = textHash(...task, "# The trick.", "at 20ms crash S2", "mark trick");
+  const page = await openPage(t, { hash, stored: ["tools", "panel"] });
+  await at(page, 50_000);
+  await result(page, /^You reached the goal/);
+  const forms = [await studentsLink(page)];
+
+  await button(page, /^Share$/).click();
+  await page.getByText("without your sample solution").waitFor();
+  for (const id of ["students-link", "share-link", "share-text"]) forms.push(await page.locator(`#${id}`).inputValue());
+  for (const form of ["Iframe", "Component", "Code block"]) forms.push(await embedCode(page, form));
+  await chooseForm(page, "Picture");
+  forms.push(await shownPicture(page));
+  await chooseForm(page, "Slides");
+  await page.evaluate(() => (window.print = () => {}));
+  await button(page, /^Print/).click();
+  forms.push(await page.locator(".printed-slides a").last().getAttribute("href"));
+  assert.doesNotMatch(await page.getByRole("dialog").innerText(), /trick/);
+  await page.keyboard.press("Escape");
+
+  await page.getByRole("tab", { name: "Text" }).click();
+  await button(page.getByRole("tabpanel", { name: "Text" }), /^Link/).click();
+  forms.push(await page.locator("#editor-link").inputValue());
+
+  for (const form of forms) {
+    const link = form.match(/s2\.[\w-]+/)?.[0];
+    const text = link ? raftlab("text", `#${link}`) : form;
+    assert.match(text, /stop Go\./, form);
+    assert.doesNotMatch(text, /crash S2|trick/, form);
+  }
+  await reload(page);
+  assert.match(await scenario(page), /crash S2/);
+});
+
+test("a picture of a question lacks the link to its answer", async (t) => {
+  const story = textHash("servers 3", "at 5ms stop Look.", 'at 9ms ask "Who leads?" (S1) S2');
+  for (const [stop, hasLink] of [[1, true], [2, false]]) {
+    const page = await openPage(t, { hash: `${story}&stop=${stop}` });
+    await chooseForm(page, "Picture");
+    await page.getByRole("combobox", { name: "Shows" }).selectOption({ index: 1 });
+    await page.locator(".stops-figure").waitFor({ state: "detached" });
+    assert.equal((await shownPicture(page)).includes("#s2."), hasLink);
+  }
+});
+
+test("an exercise without steps waits, explains its missed limit, and each attempt can be shared", async (t) => {
+  const hash = `${textHash("servers 3", "goal S2 is down and S3 term = 1 within 1s")}&in=exercise`;
+  const page = await openPage(t, { hash });
+  await result(page, "Your task");
+  assert.deepEqual(await state(page).then(({ t, playing }) => [t, playing]), [0, false]);
+  await at(page, 1_100_000);
+  await result(page, /its time limit of 1s has ended/);
+  await button(page, "Start over").click();
+  await result(page, "Your task");
+
+  await page.getByRole("button", { name: /^S2 / }).first().click();
+  await button(page, /^Crash/).click();
+  assert.equal(await button(page, "Go there").count(), 0, "the student has not seen that moment yet");
+  await button(page, /^Share$/).click();
+  const recipient = await openPage(t, { hash: hashOf(await takeLink(page, /^Your solution/)) });
+  await result(recipient, /^This run reaches the goal later/);
+  await axe(recipient);
+  await button(recipient, "Go there").click();
+  await result(recipient, /^You reached the goal/);
 });

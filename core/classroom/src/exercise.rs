@@ -23,7 +23,8 @@ use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{Link, LinkError, Source, View};
 use raft_sim_engine::world::run::{PATIENCE, Run};
 use raft_sim_scenario::budget::{Budget, Fault};
-use raft_sim_scenario::rule::{Comparison, Rule};
+use raft_sim_scenario::rule::{Comparison, EditedRule, Rule};
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{
     Action, Change, Lines, Predicate, Scenario, Set, format_action, format_predicate, format_step,
 };
@@ -207,16 +208,18 @@ impl Exercise {
 
     /// Compares the rules that the reader must write with the paper's.
     fn wrong_rule(&self, solution: &Scenario) -> Option<Verdict> {
+        let mut written = Vec::new();
         for wanted in &self.scenario.rules_to_write {
-            let Some(written) = solution.rules.iter().find(|edited| edited.rule == *wanted) else {
-                return Some(Verdict::Other(Difference::Missing(format!("rule {} = …", wanted.name()))));
-            };
-            let comparison = written.compare();
-            if comparison != Comparison::Same {
-                return Some(Verdict::RuleWrong { rule: written.to_string(), why: comparison.text(*wanted).into() });
-            }
+            written.push(match solution.edited_rule(*wanted) {
+                Some(edited) => edited.clone(),
+                // A run without the exercise's wrong rule has the paper's.
+                None if self.scenario.edited_rule(*wanted).is_some() => wanted.paper(),
+                None => return Some(Verdict::Other(Difference::Missing(format!("rule {} = …", wanted.name())))),
+            });
         }
-        None
+
+        let (wrong, why) = first_wrong_rule(&written)?;
+        Some(Verdict::RuleWrong { rule: wrong.to_string(), why: why.into() })
     }
 
     fn header_difference(&self, solution: &Scenario) -> Option<Difference> {
@@ -337,6 +340,14 @@ impl Exercise {
     }
 }
 
+/// Returns the first rule that gives other answers than the paper's, and the difference in words.
+pub fn first_wrong_rule(written: &[EditedRule]) -> Option<(&EditedRule, Text)> {
+    written.iter().find_map(|edited| match edited.compare() {
+        Comparison::Same => None,
+        comparison => Some((edited, comparison.text(edited.rule))),
+    })
+}
+
 struct GoalProgress {
     /// The number of reached goals, and so the index of the next one.
     reached: usize,
@@ -372,9 +383,8 @@ fn spend(left: &mut Budget, allowed: Option<Budget>, action: &Action) -> Result<
 impl Verdict {
     /// Judges a run by the exercise that it describes itself. Returns `None` if it has no goal.
     pub fn of_attempt(run: &Scenario) -> Option<Verdict> {
-        let exercise = Exercise::new(run.clone())?;
-        let is_intact = run.given.is_none_or(|given| run.fits(given));
-        Some(if is_intact { exercise.judge_run(run) } else { Verdict::Other(Difference::Given) })
+        let exercise = Exercise::new(run.clone().with_rules(&run.written_rules()))?;
+        Some(if run.is_intact() { exercise.judge_run(run) } else { Verdict::Other(Difference::Given) })
     }
 
     /// Returns true if the goal is reached at this time or earlier.

@@ -199,15 +199,14 @@ impl OpenDocument {
     /// Removes the steps that an exercise's author has written after the given ones, before students get it. The attempt
     /// of a student stays whole.
     pub fn remove_sample_solution(&mut self) -> Result<(), String> {
-        let Some(mut scenario) = self.document.scenario().map(|parsed| parsed.scenario) else { return Ok(()) };
-        let given = scenario.given_steps();
-        if !scenario.is_exercise() || scenario.is_attempt() || scenario.steps.len() == given {
-            return Ok(());
-        }
+        let scenario = self.document.scenario().map(|parsed| parsed.scenario);
+        let Some(scenario) = scenario.filter(Scenario::has_sample_solution) else { return Ok(()) };
 
-        scenario.steps.truncate(given);
-        self.source = raft_sim_scenario::format(&scenario);
+        // The events of a link's moment are those of the solution.
+        self.view = View { event: None, digest: None, ..self.view };
+        self.source = raft_sim_scenario::format(&scenario.for_students());
         self.document = parse_strictly(&self.source).map_err(|mistake| list_mistakes(&self.name, &[mistake]))?;
+        let given = scenario.given_steps();
         note(format!("{}: the sample solution is left out, because of the line \"given {given}\"", self.name));
         Ok(())
     }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use clap::{Args, ValueEnum, ValueHint};
 use raft_core::Time;
-use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel, Until};
 use raft_sim_explain::storyboard::Storyboard;
@@ -187,9 +187,9 @@ impl Export {
             Format::Figure => self.figure(story)?,
             Format::Svg => {
                 let excerpt = story_excerpt()?;
-                export::linked(&self.svg(&excerpt), &self.link(excerpt.route())?)
+                self.linked(self.svg(&excerpt), excerpt.picture_route())?
             }
-            Format::Frames => self.write_frames(story, &story_excerpt()?, out)?,
+            Format::Frames => self.write_frames(&story_excerpt()?, out)?,
             Format::Slides | Format::Html => unreachable!("these formats have returned above"),
         };
 
@@ -240,11 +240,7 @@ impl Export {
         };
         let stops = numbers.iter().cloned().flatten().map(stop).collect::<Result<Vec<_>, _>>()?;
 
-        let svg = export::figure(&board, &stops, String::from);
-        if export::withholds_answer(&stops) {
-            return Ok(svg);
-        }
-        Ok(export::linked(&svg, &self.link(Place::Scenario(story.clone()).into())?))
+        self.linked(export::figure(&board, &stops, String::from), export::figure_route(&stops))
     }
 
     /// Reports a part that is too long, empty or incomplete.
@@ -276,6 +272,12 @@ impl Export {
         self.slower.clamp(1, MAX_SLOWDOWN)
     }
 
+    /// Returns a picture with its link, if it may have one.
+    fn linked(&self, svg: String, route: Option<Route>) -> Result<String, String> {
+        let Some(route) = route else { return Ok(svg) };
+        Ok(export::linked(&svg, &self.link(route)?))
+    }
+
     /// Returns the link to a moment of a run. Without a URL, it still opens when its picture is dropped on the page.
     /// The link is empty if no page could open it.
     fn link(&self, route: Route) -> Result<String, String> {
@@ -297,12 +299,7 @@ impl Export {
     }
 
     /// Writes the pictures of a film to the folder of `--out`, and returns a line with their number.
-    fn write_frames(
-        &self,
-        story: &Arc<Scenario>,
-        excerpt: &Excerpt,
-        out: &mut Output,
-    ) -> Result<String, Box<dyn Error>> {
+    fn write_frames(&self, excerpt: &Excerpt, out: &mut Output) -> Result<String, Box<dyn Error>> {
         let folder = out.take_folder().ok_or("--as frames writes files: add --out <FOLDER>")?;
         let mut reel = Reel::of(excerpt, self.slower());
         if reel.is_faster() {
@@ -318,7 +315,10 @@ impl Export {
             ));
         }
 
-        let link = self.link(Place::Scenario(story.clone()).into())?;
+        let link = match excerpt.picture_route() {
+            Some(end) => self.link(end.place.into())?,
+            None => String::new(),
+        };
         let frames = (0..).map_while(|number| {
             let svg = reel.next_frame()?;
             let link = if link.is_empty() { String::new() } else { format!("{link}&at={}", reel.moment(number)) };

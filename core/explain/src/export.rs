@@ -30,7 +30,7 @@ pub use chronicle::Chronicle;
 pub use clocks::{PATTERN, shiviz};
 pub use excerpt::Until;
 pub use excerpt::{Excerpt, ExcerptReplay, MOST_RECORDS};
-pub use figure::{figure, stop_caption, withholds_answer};
+pub use figure::{figure, figure_route, stop_caption};
 #[cfg(feature = "serde")]
 pub use json::{json, to_json};
 pub use one_file::page_with_run;

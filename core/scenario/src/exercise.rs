@@ -2,16 +2,19 @@
 //!
 //! The *given* steps are those of the author, and the reader's steps follow them. A text without a `given` line has
 //! only given steps, so the page adds that line with the reader's first change. The run is then an *attempt*, and its
-//! link needs no other text to be judged.
+//! link needs no other text to be judged. An author can write the line without its digest, and a *sample solution*
+//! after the given steps.
 
 mod earlier;
 #[cfg(test)]
 mod tests;
 
+use alloc::vec::Vec;
 use core::fmt;
 
 use raft_core::Position;
 
+use crate::rule::{EditedRule, Rule};
 use crate::{Action, Answers, Scenario, Step};
 
 /// The line `given 2 3735928559`.
@@ -66,6 +69,51 @@ impl Scenario {
     /// Returns true if the page has recorded its exercise in it.
     pub fn is_attempt(&self) -> bool {
         self.given.is_some_and(|given| given.digest.is_some())
+    }
+
+    /// Returns true if its author has written steps after the given ones.
+    pub fn has_sample_solution(&self) -> bool {
+        self.is_exercise() && !self.is_attempt() && self.steps.len() > self.given_steps()
+    }
+
+    /// Returns the exercise as students get it: without the steps after the given ones, and without written answers.
+    #[must_use]
+    pub fn for_students(&self) -> Scenario {
+        let mut task = self.clone();
+        task.steps.truncate(self.given_steps());
+        task.steps.iter_mut().for_each(Step::remove_answers);
+        task.given = self.given.map(|given| Given { digest: None, ..given });
+        // The steps that are gone may have hidden a question about the future.
+        task.hide_outdated_texts();
+        task
+    }
+
+    /// Returns its line for a rule, if it has one.
+    pub fn edited_rule(&self, rule: Rule) -> Option<&EditedRule> {
+        self.rules.iter().find(|edited| edited.rule == rule)
+    }
+
+    /// Returns the reader's answer to a `goal rule`. An attempt can lack the line of an answer in the paper's own
+    /// words, because the page of 0.2.0 left that out.
+    pub fn written_rule(&self, rule: Rule) -> Option<EditedRule> {
+        self.edited_rule(rule).cloned().or_else(|| self.is_attempt().then(|| rule.paper()))
+    }
+
+    /// Returns the reader's answers to all lines `goal rule`, as far as it has them.
+    pub fn written_rules(&self) -> Vec<EditedRule> {
+        self.rules_to_write.iter().filter_map(|rule| self.written_rule(*rule)).collect()
+    }
+
+    /// Returns it with these rules, each in the place of its earlier line.
+    #[must_use]
+    pub fn with_rules(mut self, rules: &[EditedRule]) -> Scenario {
+        for new in rules {
+            match self.rules.iter_mut().find(|old| old.rule == new.rule) {
+                Some(old) => old.clone_from(new),
+                None => self.rules.push(new.clone()),
+            }
+        }
+        self
     }
 
     /// Returns the `given` line for an attempt at this exercise.

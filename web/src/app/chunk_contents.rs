@@ -23,7 +23,7 @@ use crate::components::diagram_preview::DiagramPreview;
 use crate::components::load_charts::LoadCharts;
 use crate::components::term_view::GlossaryCards;
 use crate::controls::random_faults_view;
-use crate::course::chunks::{CourseCards, CourseTools};
+use crate::course::chunks::CourseCards;
 use crate::dom::loading::split_functions;
 use crate::exercise::chunks::{ExerciseCards, ExerciseTools};
 use crate::library::chunks::LibraryTools;
@@ -147,5 +147,5 @@ chunks! {
     details: Details, GlossaryCards;
     diagrams: Diagrams, DiagramPreview;
     menu: Menu;
-    tools: Tools, AnswerTools, CourseTools, ExerciseTools, LibraryTools, LibraryTexts, WhyTools;
+    tools: Tools, AnswerTools, ExerciseTools, LibraryTools, LibraryTexts, WhyTools;
 }

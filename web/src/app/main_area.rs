@@ -12,7 +12,6 @@ use super::text as texts;
 use crate::answers::own_cluster_view::OwnClusterCard;
 use crate::cluster_view::log_tools::LogTools;
 use crate::cluster_view::view::{ClusterPicture, Poster};
-use crate::course::rule_course_view::RuleStepCard;
 use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler;
 use crate::dom::signal::react;
@@ -20,6 +19,7 @@ use crate::embed::embedded_page;
 use crate::event_list::caption_view::{CaptionLine, NoteBeforeHalt};
 use crate::event_list::live_region::PictureSummary;
 use crate::exercise::quiz_view::QuizCard;
+use crate::exercise::rule_view::RuleTaskCard;
 use crate::exercise::view::ExerciseCard;
 use crate::rules::first_difference;
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationCard};
@@ -40,7 +40,7 @@ pub fn MainArea(children: Children) -> impl IntoView {
             // The menus and cards have headings of the next level.
             <h2 class="unseen">{t(texts::CLUSTER)}</h2>
             <OwnClusterCard />
-            <RuleStepCard />
+            <RuleTaskCard />
             <PictureArea />
             {children()}
         </main>

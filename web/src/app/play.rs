@@ -11,10 +11,10 @@ use super::write_raft::WriteRaftParts;
 use crate::cluster_view::text::DRAW_NOW;
 use crate::cluster_view::tools::DrawWallButton;
 use crate::components::sentence::PointingSentence;
-use crate::course::rule_course_view;
 use crate::dom::flow::When;
 use crate::event_list::caption_view;
 use crate::exercise::quiz_view::QuizCard;
+use crate::exercise::rule_view::RuleTaskCard;
 use crate::exercise::text as exercise_text;
 use crate::exercise::view::ExerciseCard;
 use crate::game::board_view::GameBoard;
@@ -50,12 +50,13 @@ pub fn LevelParts() -> impl IntoView {
     }
 }
 
-/// The parts of an exercise, or of a step of "Write Raft".
+/// The parts of an exercise. One that asks only for rules has the layout of "Write Raft".
 #[component]
 pub fn TaskParts() -> impl IntoView {
     let page = use_page();
+    let asks_only_rules = move || page.watch(|playback| playback.scenario().goals.is_empty());
     view! {
-        <When holds=move || rule_course_view::is_step(page) fallback=|| view! { <ExerciseParts /> }>
+        <When holds=asks_only_rules fallback=|| view! { <ExerciseParts /> }>
             <WriteRaftParts />
         </When>
     }
@@ -70,6 +71,7 @@ fn ExerciseParts() -> impl IntoView {
             <div class="notes exercise-task" tabindex="0">
                 <ExerciseCard />
             </div>
+            <RuleTaskCard />
             <PictureArea />
             <div class="picture-tools">
                 <DrawWallButton />

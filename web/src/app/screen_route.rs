@@ -102,7 +102,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
     if matches!(route.place, Place::Src(_)) {
         let expressible = Route { view: route.view, stop: route.stop.clone(), ..route.place.clone().into() };
         if route != expressible {
-            route.place = Place::Scenario(page.shared_scenario());
+            route.place = Place::Scenario(page.read(Playback::linked_scenario));
         }
     }
     route
@@ -139,7 +139,7 @@ fn plain_route(playback: &Playback, run: &Arc<Scenario>, origin: Option<&Origin>
         let View { seed, servers, .. } = origin.route.view;
         Route { view: View { seed, servers, ..View::default() }, ..origin.route.place.clone().into() }
     } else {
-        Route::from(Place::Scenario(playback.shared_scenario()))
+        Route::from(Place::Scenario(playback.linked_scenario()))
     };
     route.needs_program = run.programs.are_needed() && !is_recording;
     route

@@ -1,30 +1,37 @@
-//! The layout of a step of the course "Write Raft": the user types one of Raft's rules, beside a run that follows it.
+//! The layout of an exercise that asks for rules, such as a step of "Write Raft": their fields, beside a run that
+//! follows them.
 
 use leptos::prelude::*;
 
 use super::cards::CardPlace;
-use super::main_area::PictureArea;
+use super::main_area::{HaltCard, PictureArea};
 use super::text as texts;
-use crate::course::rule_course_view::RuleStepCard;
 use crate::dom::flow::When;
 use crate::event_list::caption_view::CaptionLine;
+use crate::exercise::rule_view::RuleTaskCard;
 use crate::rules::violation_card::{StallCard, ViolationCard};
 use crate::state::app_state::use_page;
+use crate::state::quiz::Halt;
 use crate::text::language::t;
 use crate::timeline::transport::StepButtons;
 
-/// The parts of a step under the header.
+/// The parts of such an exercise under the header.
 #[component]
 pub fn WriteRaftParts() -> impl IntoView {
     let page = use_page();
+    let waits_at_text = move || page.halt.with(|halt| matches!(halt, Some(Halt::Said(_) | Halt::Asked(_))));
+
     view! {
         <main class="stage write-raft" aria-label=t(texts::CLUSTER)>
-            <RuleStepCard />
+            <RuleTaskCard />
             <PictureArea />
             <CardPlace />
             <div class="notes" tabindex="0">
                 <When holds=move || page.halt.with(Option::is_none)>
                     <CaptionLine />
+                </When>
+                <When holds=waits_at_text>
+                    <HaltCard />
                 </When>
                 <ViolationCard />
                 <StallCard />

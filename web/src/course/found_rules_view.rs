@@ -4,7 +4,6 @@ use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 use raft_sim_engine::share_link::route::Overlay;
 
-use super::rule_course_view;
 use crate::components::reference_view::with_references;
 use crate::dom::flow::Anew;
 use crate::dom::icons::DownIcon;
@@ -12,6 +11,7 @@ use crate::dom::signal::{SetIfNew as _, WithSome as _, react};
 use crate::state::app_state::use_page;
 use crate::state::course::Course;
 use crate::state::open_lesson::OpenLesson;
+use crate::state::rule_step;
 use crate::state::{chapter_link, lesson_text as texts, progress};
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{authored, t};
@@ -157,7 +157,7 @@ fn CourseSummary(number: usize) -> impl IntoView {
                 {t(TEST_YOURSELF)}
             </button>
             <button on:click=move |_| _ = page.go(Overlay::Map)>{t(texts::PLAY)}</button>
-            <button on:click=move |_| rule_course_view::go(page, 1)>{t(texts::WRITE)}</button>
+            <button on:click=move |_| rule_step::go(page, 1)>{t(texts::WRITE)}</button>
         }
     };
 

@@ -3,11 +3,12 @@
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
-use super::{rule_course_text, rule_course_view, text as texts};
+use super::{rule_course_text, text as texts};
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
 use crate::state::app_state::use_page;
 use crate::state::course::Course;
+use crate::state::rule_step;
 use crate::state::{chapter_link, progress};
 use crate::text::language::{authored, t};
 
@@ -77,12 +78,12 @@ fn RuleSteps() -> impl IntoView {
         Some(_) if done == 0 => rule_course_text::START.into(),
         Some(number) => rule_course_text::continue_with(number),
     };
-    let go = Callback::new(move |()| rule_course_view::go(page, next.unwrap_or(1)));
+    let go = Callback::new(move |()| rule_step::go(page, next.unwrap_or(1)));
 
     let items = course.chapters.iter().zip(1_usize..).map(|(step, number)| {
         view! {
             <li>
-                <button class="quiet" on:click=move |_| rule_course_view::go(page, number)>
+                <button class="quiet" on:click=move |_| rule_step::go(page, number)>
                     <span>{number.to_string()}</span>
                     " "
                     <span>{authored(&step.title)}</span>

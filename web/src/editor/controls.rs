@@ -256,6 +256,11 @@ pub fn TextLinkCard(editor: Editor) -> impl IntoView {
             return (String::new(), previous.map_or("", |(_, note)| note));
         }
 
+        // Its comments can explain the solution, too.
+        if page.scenario().has_sample_solution() {
+            return (page.link_at(View::default()), texts::LINK_WITHOUT_SOLUTION);
+        }
+
         let text = editor.field.text();
         match fragment_with_comments(&text, &page.read(Playback::link_view)) {
             Some(fragment) => (link_base::get() + &fragment, texts::LINK_WITH),

@@ -31,6 +31,9 @@ pub const LINK_WITH: &str = "This link is long, because it contains the whole te
 pub const LINK_TOO_LONG: &str = "The comments (#) of this text are too long for a link. The link contains the run without its comments. A file contains everything.";
 /// The note about empty lines that a link leaves out.
 pub const LINK_PLAIN: &str = "A link contains the run, but not the empty lines and spaces of its text.";
+/// The note under the link to an exercise with a sample solution.
+pub const LINK_WITHOUT_SOLUTION: &str =
+    "This link contains the exercise without your sample solution and your comments. A file contains everything.";
 /// The note in the share dialog.
 pub const SHARED_WITHOUT: &str =
     "This link does not contain the comments (#) of the run’s text. The Text tab has a link with comments.";

@@ -1,8 +1,12 @@
 //! The links of an exercise: the one that a teacher hands out, and the one that a student hands in.
 
+use std::sync::Arc;
+
+use raft_sim_classroom::exercise::first_wrong_rule;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::{Scenario, Step};
 
+use super::rule_task::attempt_with;
 use super::{Attempt, Standing, text as texts};
 use crate::state::shared_run::Shared;
 
@@ -16,33 +20,42 @@ pub struct BuiltIn {
 
 impl Attempt {
     /// Returns the route to the exercise without the reader's steps and answers. `opened` is the exercise of the
-    /// library from which the run comes.
+    /// library from which the run comes. Returns `None` if the page knows only a solution, whose rules are right.
     pub fn students_route(&self, opened: Option<&BuiltIn>) -> Option<Route> {
-        let mut exercise = self.start()?.clone();
-        exercise.steps.iter_mut().for_each(Step::remove_answers);
+        let exercise = self.start()?.for_students();
+        let given_rules = exercise.written_rules();
+        if !given_rules.is_empty() && first_wrong_rule(&given_rules).is_none() {
+            return None;
+        }
 
         // The user can have edited the library's text.
         let plain = Scenario { given: None, ..exercise.clone() };
         if let Some(opened) = opened.filter(|opened| opened.scenario == plain) {
             return Some(Place::Demo(opened.name.into()).into());
         }
-
-        let frame = (!exercise.goals.is_empty()).then_some(Frame::Exercise);
-        Some(Route { frame, ..Place::Scenario(exercise.into()).into() })
+        Some(in_own_layout(exercise.into()))
     }
 
     /// Returns the meaning of the run's link.
     pub fn shared(&self, opened: Option<&BuiltIn>) -> Shared {
-        match self.outcome() {
-            Some(Standing::Reached(words)) => return Shared::Solution(words),
-            Some(Standing::Beyond(reason)) => return Shared::Unsolved(reason),
-            None => {}
+        let is_exercise_itself = self.run.has_sample_solution() || (self.outcome().is_none() && !self.has_work(opened));
+        if is_exercise_itself && let Some(route) = self.students_route(opened) {
+            return Shared::Exercise(route.into());
         }
 
-        match self.students_route(opened) {
-            Some(route) if !self.has_work(opened) => Shared::Exercise(route.into()),
-            _ => Shared::Unsolved(self.wrong_rule().unwrap_or(texts::NOT_REACHED.into())),
+        match self.outcome() {
+            Some(Standing::Reached(words)) => Shared::Solution(words),
+            Some(Standing::Beyond(reason)) => self.shared_counterexample().unwrap_or(Shared::Unsolved(reason)),
+            None => Shared::Unsolved(self.wrong_rule().unwrap_or(texts::NOT_REACHED.into())),
         }
+    }
+
+    /// Returns the attempt to hand in, if the run only shows how a wrong rule fails.
+    fn shared_counterexample(&self) -> Option<Shared> {
+        let exercise = self.start().filter(|exercise| exercise.goals.is_empty())?;
+        let run = attempt_with(exercise, &self.run.written_rules()).scenario;
+        let reason = Attempt::of(&run)?.wrong_rule()?;
+        Some(Shared::Counterexample(in_own_layout(run).into(), reason))
     }
 
     /// Returns true if the run has a step, an answer or a rule of the reader.
@@ -59,4 +72,8 @@ impl Attempt {
             || run.steps.iter().any(has_answer)
             || (!run.rules_to_write.is_empty() && has_other_rules)
     }
+}
+
+fn in_own_layout(run: Arc<Scenario>) -> Route {
+    Route { frame: Some(Frame::Exercise), ..Place::Scenario(run).into() }
 }

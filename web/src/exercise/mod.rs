@@ -4,6 +4,8 @@
 //! reader's own. The run's text says all of this, so the verdict depends on nothing else.
 
 pub mod hand_in;
+pub mod rule_task;
+pub mod rule_text;
 pub mod text;
 pub mod writing_text;
 #[cfg(target_arch = "wasm32")]
@@ -13,6 +15,10 @@ pub(crate) mod counterfactual;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod quiz_view;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod rule_view;
+#[cfg(target_arch = "wasm32")]
+mod step_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod writing_view;
@@ -20,7 +26,7 @@ pub(crate) mod writing_view;
 use std::sync::Arc;
 
 use raft_core::{Term, Time};
-use raft_sim_classroom::exercise::{Exercise, Verdict};
+use raft_sim_classroom::exercise::{Difference, Exercise, Verdict};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::exercise::Given;
@@ -58,9 +64,9 @@ impl Attempt {
     }
 
     fn with_verdict(run: &Arc<Scenario>, verdict: Verdict) -> Attempt {
-        let is_intact = run.given.is_none_or(|given| run.fits(given));
-        let exercise = if is_intact { Exercise::new(Scenario::clone(run)) } else { None };
-        Attempt { run: run.clone(), verdict, start: exercise.map(|exercise| exercise.scenario().clone()) }
+        let start =
+            if run.is_intact() { start_of(Scenario::clone(run).with_rules(&run.written_rules())) } else { None };
+        Attempt { run: run.clone(), verdict, start }
     }
 
     /// Returns the attempt after a change of the run. It does not judge again if only a text has changed.
@@ -80,10 +86,10 @@ impl Attempt {
     /// longer has the rules that the reader has replaced, and can have lost more.
     pub fn recall(&mut self, exercise: Option<Scenario>) {
         let described = exercise.filter(|exercise| self.run.given == Some(exercise.given_line()));
-        let Some(exercise) = described.and_then(Exercise::new) else { return };
+        let Some(exercise) = described.and_then(start_of) else { return };
         match &mut self.start {
-            Some(start) => start.rules.clone_from(&exercise.scenario().rules),
-            None => self.start = Some(exercise.scenario().clone()),
+            Some(start) => start.rules.clone_from(&exercise.rules),
+            None => self.start = Some(exercise),
         }
     }
 
@@ -99,9 +105,17 @@ impl Attempt {
         (has_its_goal && self.run.given_line() == TWO_LEADERS).then(|| texts::TWO_LEADERS.into())
     }
 
-    /// Returns the reason why the exercise's only goal is out of reach: the term that it names is over or has a leader.
+    /// Returns the reason why the next goal is out of reach.
     pub fn missed(&self, world: &World) -> Option<Standing> {
-        let Verdict::NotReached { .. } = self.verdict else { return None };
+        let Verdict::NotReached { goal, until, .. } = self.verdict else { return None };
+        self.missed_term(world).or_else(|| {
+            let limit = self.run.goals[goal - 1].within?;
+            (world.now() > until).then(|| Standing::Beyond(texts::time_over(limit, until)))
+        })
+    }
+
+    /// Returns the reason why the exercise's only goal is out of reach: the term that it names is over or has a leader.
+    fn missed_term(&self, world: &World) -> Option<Standing> {
         let [goal] = &self.run.goals[..] else { return None };
         let Predicate::And(parts) = &goal.predicate else { return None };
 
@@ -133,8 +147,12 @@ impl Attempt {
 
     /// Returns the result at a moment; `None` while the task is open.
     pub fn at(&self, now: Time) -> Option<Standing> {
-        let is_reached_later = self.verdict.is_solved() && !self.verdict.is_solved_by(now);
-        if is_reached_later { None } else { self.outcome() }
+        if self.reached_after(now).is_some() { None } else { self.outcome() }
+    }
+
+    /// Returns the time at which the run reaches its goal, if that is later.
+    pub fn reached_after(&self, now: Time) -> Option<Time> {
+        if let Verdict::Solved(at) = self.verdict { (at > now).then_some(at) } else { None }
     }
 
     /// Returns the result of the whole run; `None` if further steps or another rule can still solve the task.
@@ -144,6 +162,8 @@ impl Attempt {
             Verdict::RulesRight => Standing::Reached(texts::rules_right(&self.written_rules())),
             Verdict::OverBudget { action, allowed, .. } => Standing::Beyond(texts::over(action, allowed)),
             Verdict::Forbidden { action, .. } => Standing::Beyond(texts::forbidden(action)),
+            // A run has the header of its own exercise, so it can only lack a rule that the reader has yet to write.
+            Verdict::Other(Difference::Missing(_)) => return None,
             Verdict::Other(_) | Verdict::Unreadable(_) | Verdict::Elsewhere => Standing::Beyond(texts::OTHER.into()),
             Verdict::NotReached { .. } | Verdict::RuleWrong { .. } | Verdict::TooLong => return None,
         })
@@ -154,10 +174,28 @@ impl Attempt {
         if let Verdict::RuleWrong { rule, .. } = &self.verdict { Some(texts::rule_wrong(rule)) } else { None }
     }
 
-    fn written_rules(&self) -> String {
-        let written = self.run.rules.iter().filter(|edited| self.run.rules_to_write.contains(&edited.rule));
-        written.map(ToString::to_string).collect::<Vec<_>>().join("; ")
+    /// Returns the sentence about the reader's rules, if the run counts and they are right.
+    pub fn right_rules(&self) -> Option<Text> {
+        let is_past_rules = matches!(
+            self.verdict,
+            Verdict::RulesRight | Verdict::Solved(_) | Verdict::NotReached { .. } | Verdict::TooLong
+        );
+        is_past_rules.then(|| texts::rules_right(&self.written_rules()))
     }
+
+    fn written_rules(&self) -> String {
+        self.run.written_rules().iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
+    }
+}
+
+/// Returns an exercise without the steps after the given ones.
+fn start_of(exercise: Scenario) -> Option<Scenario> {
+    let mut start = Exercise::new(exercise)?.scenario().clone();
+    // With a digest, the given rules would count as the reader's.
+    if !start.rules_to_write.is_empty() {
+        start.given = start.given.map(|given| Given { digest: None, ..given });
+    }
+    Some(start)
 }
 
 /// Returns true if a run is an attempt at an exercise, or that exercise itself, and not at an edited copy of it.

@@ -1,5 +1,7 @@
 //! Tests of attempts, and the law that the page, its URL and the grader agree.
 
+mod rules;
+
 use raft_core::ServerId;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::world::broken_rules::Bug;
@@ -176,6 +178,30 @@ fn a_link_is_the_exercise_a_solution_or_an_attempt() {
     assert!(matches!(write("voters / 2 + 1"), Shared::Solution(why) if why.contains("voters / 2 + 1")));
 }
 
+#[test]
+fn a_missed_time_limit_is_explained_once_it_is_over() {
+    for (within, says) in [(" within 1s", Some("its time limit of 1s has ended at 1.2")), ("", None)] {
+        let mut playback = opened(read(&format!("raft 1\ngoal S2 is down{within}\nat 200ms stop Go.")));
+        let mut missed_at = |millis| {
+            while !playback.seek(Time::millis(millis)) {}
+            attempt(&playback).missed(playback.world()).map(|standing| standing.says().to_string())
+        };
+        assert_eq!(missed_at(1_200), None, "an action still counts");
+        match (missed_at(1_201), says) {
+            (Some(missed), Some(says)) => assert!(missed.contains(says), "{missed}"),
+            (missed, says) => assert_eq!(missed.as_deref(), says),
+        }
+    }
+}
+
+#[test]
+fn an_author_who_edits_their_sample_solution_begins_no_attempt() {
+    let file = "raft 1\ngoal no leader\ngiven 1\nwhen leader\nafter 1ms crash leader\n";
+    let mut playback = opened(read(file));
+    playback.edit(Edit::Type(Box::new(read(&format!("{file}after 1ms crash S1")))));
+    assert_eq!((playback.scenario().steps.len(), playback.shared_scenario().steps.len()), (3, 1));
+}
+
 /// Returns the file of a teacher: a built-in exercise, a copy of one, or a random exercise.
 fn any_exercise(chance: &mut Chance) -> Scenario {
     if chance.once_in(2) {
@@ -297,4 +323,32 @@ fn the_page_its_url_and_the_grader_agree_and_no_explanation_is_lost() {
 
     println!("{words:?}");
     assert!(words.len() >= if effort::is_thorough() { 5 } else { 3 }, "{words:?}");
+}
+
+#[test]
+fn the_link_for_students_has_no_step_of_a_sample_solution() {
+    let mut solved = 0;
+    let runs = effort::runs(500);
+    for seed in 0..runs {
+        let chance = &mut Chance::new(seed);
+        let task = any_exercise(chance);
+        let mut tried = Playback::new(task.clone());
+        play_at_random(&mut tried, chance);
+        let given = Some(Given { steps: task.steps.len(), digest: None });
+        let file = Scenario { given, steps: tried.scenario().steps.clone(), ..task.clone() };
+        let exercise = Exercise::new(file.clone()).expect("a goal");
+        // Some random goals need no step.
+        if exercise.judge_run(&task).is_solved() {
+            continue;
+        }
+        solved += u64::from(exercise.judge_run(&file).is_solved());
+
+        let Shared::Exercise(route) = attempt(&opened(file)).shared(None) else { panic!("seed {seed}") };
+        let link = route.to_string();
+        let Place::Scenario(linked) = Route::parse(&link).expect("a link").place else { panic!("{link}") };
+        assert_eq!(linked.steps, task.steps, "seed {seed}");
+        assert!(!exercise.grade(&link).verdict.is_solved(), "seed {seed}");
+    }
+    println!("{solved} of {runs} samples solve their exercise");
+    assert!(solved > 0 || !effort::is_thorough());
 }

@@ -27,8 +27,8 @@ pub const START_OVER: &str = "Start over";
 /// The button that ends the pause in which the reader takes over.
 pub const LET_RUN: &str = "Let time run";
 
-/// The button that opens the rules, in a task that asks for one.
-pub const EDIT_RULE: &str = "Edit the rule …";
+/// The button that goes to the moment at which the goal is reached.
+pub const GO_THERE: &str = "Go there";
 /// The verdict on a run that is allowed, and does not solve the exercise.
 pub const NOT_REACHED: &str = "This run does not reach the goal.";
 /// The way to begin again if the page no longer knows the exercise.
@@ -40,6 +40,11 @@ pub const TWO_LEADERS: &str = "Election Safety allows this: it forbids only two 
 /// The exercise is solved.
 pub fn reached(at: Time) -> Text {
     text!("You reached the goal at {moment}.", moment = moment(at))
+}
+
+/// The exercise is solved after the present moment.
+pub fn reached_later(at: Time) -> Text {
+    text!("This run reaches the goal later, at {moment}.", moment = moment(at))
 }
 
 /// The rules that the reader has written solve the exercise.
@@ -60,6 +65,15 @@ pub fn won(leader: ServerId, term: Term) -> Text {
 /// The goal is missed, because its term is over.
 pub fn term_over(server: ServerId, term: Term) -> Text {
     text!("The goal is missed: {server} has left term {term}. Go back, and try another order.", server, term)
+}
+
+/// The goal is missed, because the time after its `within` is over.
+pub fn time_over(limit: Time, until: Time) -> Text {
+    text!(
+        "The goal is missed: its time limit of {limit} has ended at {moment}. Go back, or start over.",
+        limit = Text::verbatim(limit),
+        moment = moment(until)
+    )
 }
 
 /// An action that the exercise does not allow.

@@ -13,7 +13,7 @@ use super::chunks::COURSE;
 use super::hand_in::BuiltIn;
 use super::text as texts;
 use super::writing_view::MomentCaption;
-use super::{Attempt, Standing, is_about};
+use super::{Attempt, Standing, is_about, rule_view};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::components::reference_view::with_references;
@@ -24,11 +24,10 @@ use crate::dom::{browser, loading, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::link_base;
-use crate::state::open_run::OpenRun;
+use crate::state::open_run::{OpenRun, Role};
 use crate::state::playback::Playback;
 use crate::state::shared_run::Shared;
-use crate::state::side_panel;
+use crate::state::{link_base, rule_step};
 use crate::text::language::t;
 
 /// The current exercise. Only [`update_attempt`] writes it. It is no signal, so reading it subscribes to nothing.
@@ -40,21 +39,17 @@ struct CurrentAttempt(RefCell<Option<Attempt>>);
 struct Status {
     /// `None` while the task is open.
     standing: Option<Standing>,
+    /// The time at which the goal is reached, if that is later and no news to the reader.
+    reached_later: Option<Time>,
     /// The sentence about a rule that the reader has yet to correct.
     wrong_rule: Option<Text>,
     takes_caption: bool,
     can_start_over: bool,
 }
 
-/// Returns true if the open run has the card of an exercise, and subscribes to that. A rule task of the library is a
-/// step of "Write Raft", which has a card of its own.
+/// Returns true if the open run has a condition to reach, and subscribes to that. Rules have a card of their own.
 pub fn has_card(page: Page) -> bool {
-    let has_rule_task = || {
-        page.read(|playback| !playback.scenario().rules_to_write.is_empty())
-            && !page.is_embed
-            && page.library_scenario.get().is_none()
-    };
-    page.watch(|playback| !playback.scenario().goals.is_empty()) || has_rule_task()
+    page.watch(|playback| !playback.scenario().goals.is_empty())
 }
 
 /// The card of the open scenario, if it is an exercise.
@@ -71,11 +66,11 @@ pub fn shared(page: Page) -> Option<Shared> {
 }
 
 pub(super) fn judge_link(page: Page) -> Option<Shared> {
-    Some(Attempt::of(&page.scenario())?.shared(built_in(page).as_ref()))
+    with_attempt(page, |attempt| attempt.shared(built_in(page).as_ref()))
 }
 
 /// Returns the scenario of the library from which the open run comes.
-fn built_in(page: Page) -> Option<BuiltIn> {
+pub(super) fn built_in(page: Page) -> Option<BuiltIn> {
     let name = page.library_scenario.get_untracked()?;
     Some(BuiltIn { name, scenario: parse(page.shipped(name)?.text).ok()?.scenario })
 }
@@ -84,10 +79,10 @@ fn built_in(page: Page) -> Option<BuiltIn> {
 #[component]
 pub(super) fn AttemptCard() -> impl IntoView {
     let page = use_page();
-    let status = Memo::new(move |_| update_attempt(page));
+    let status = Memo::new(move |_| watch_status(page));
 
     let card = move || {
-        let Status { standing, wrong_rule, takes_caption, can_start_over } = status.get()?;
+        let Status { standing, reached_later, wrong_rule, takes_caption, can_start_over } = status.get()?;
         if page.embed_options.exam {
             return None;
         }
@@ -109,7 +104,7 @@ pub(super) fn AttemptCard() -> impl IntoView {
                 page.library_scenario.track();
                 let about = page.about.get();
                 view! {
-                    <TaskCard about wrong_rule>
+                    <TaskCard about wrong_rule reached_later>
                         {caption}
                     </TaskCard>
                 }
@@ -121,27 +116,44 @@ pub(super) fn AttemptCard() -> impl IntoView {
     view! { <Anew view=card /> }
 }
 
-/// Grades the run if it has changed, and subscribes to the present moment. Returns `None` outside an exercise.
-fn update_attempt(page: Page) -> Option<Status> {
-    let CurrentAttempt(attempt) = page.state();
-    page.watch(|playback| {
-        let run = playback.scenario();
-        let mut attempt = attempt.borrow_mut();
-        if !attempt.as_ref().is_some_and(|attempt| attempt.is_of(run)) {
-            *attempt = match attempt.take() {
-                Some(previous) => previous.follow(run),
-                None => Attempt::of(run),
-            };
-            let begun = playback.role().exercise().map(|exercise| Scenario::clone(exercise));
-            attempt.as_mut()?.recall(begun.or_else(|| Some(built_in(page)?.scenario)));
-        }
+/// Reads the attempt of the open run, which is graded anew if it has changed. Returns `None` outside an exercise.
+pub(super) fn with_attempt<T>(page: Page, read: impl FnOnce(&Attempt) -> T) -> Option<T> {
+    update_attempt(page);
+    page.state::<CurrentAttempt>().0.borrow().as_ref().map(read)
+}
 
-        let attempt = attempt.as_ref()?;
-        Some(Status {
-            standing: attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
-            wrong_rule: attempt.wrong_rule(),
-            takes_caption: attempt.takes_caption(playback.run()),
-            can_start_over: attempt.start().is_some(),
+fn update_attempt(page: Page) {
+    let run = page.scenario();
+    let CurrentAttempt(current) = page.state();
+    if current.borrow().as_ref().is_some_and(|attempt| attempt.is_of(&run)) {
+        return;
+    }
+
+    let mut attempt = match current.take() {
+        Some(previous) => previous.follow(&run),
+        None => Attempt::of(&run),
+    };
+    if let Some(attempt) = &mut attempt {
+        let begun = page.read(|playback| playback.role().exercise().map(|exercise| Scenario::clone(exercise)));
+        attempt.recall(begun.or_else(|| Some(built_in(page)?.scenario)));
+    }
+    current.replace(attempt);
+}
+
+/// Returns the state of the exercise, and subscribes to the present moment.
+fn watch_status(page: Page) -> Option<Status> {
+    page.moment.track();
+    with_attempt(page, |attempt| {
+        page.read(|playback| {
+            // A student finds out by letting time run, but the recipient of their link gets the verdict at once.
+            let is_received = playback.scenario().is_attempt() && *playback.role() == Role::Reader;
+            Status {
+                standing: attempt.at(playback.now()).or_else(|| attempt.missed(playback.world())),
+                reached_later: attempt.reached_after(playback.now()).filter(|at| is_received || *at <= playback.end()),
+                wrong_rule: attempt.wrong_rule(),
+                takes_caption: attempt.takes_caption(playback.run()),
+                can_start_over: attempt.start().is_some(),
+            }
         })
     })
 }
@@ -149,7 +161,7 @@ fn update_attempt(page: Page) -> Option<Status> {
 /// Returns the words of a result. A win also answers the question of the task.
 fn result_text(page: Page, standing: &Standing) -> Text {
     let answer = match standing {
-        Standing::Reached(_) => page.state::<CurrentAttempt>().0.borrow().as_ref().and_then(Attempt::answer),
+        Standing::Reached(_) => with_attempt(page, Attempt::answer).flatten(),
         Standing::Beyond(_) => None,
     };
     Text::sentences([standing.says()].into_iter().chain(answer))
@@ -157,19 +169,19 @@ fn result_text(page: Page, standing: &Standing) -> Text {
 
 /// The button that returns to the moment at which the reader takes over. The whiteboard has its own undo.
 #[component]
-fn StartOverButton(class: &'static str) -> impl IntoView {
+pub(super) fn StartOverButton(class: &'static str) -> impl IntoView {
     let page = use_page();
     let start_over = move || {
-        let start = page.state::<CurrentAttempt>().0.borrow().as_ref().and_then(Attempt::start).cloned();
-        let Some(scenario) = start else { return };
+        let Some(scenario) = with_attempt(page, |attempt| attempt.start().cloned()).flatten() else { return };
 
         // A new history entry lets the browser's Back button return to the attempt.
         page.enter(untrack(|| page.activity()));
+        rule_view::type_rules(page, None);
         let mut run = OpenRun::new(scenario.with_labels_of(&page.scenario()));
         run.extras.role = page.read(|playback| playback.role().clone());
         page.open_run(run, Time::ZERO, false);
         page.change(Playback::show_readers_turn);
-        browser::focus_soon("play");
+        browser::focus_soon(if untrack(|| has_card(page)) { "play" } else { rule_step::FIELD });
     };
 
     let is_offered = !page.embed_options.readonly && page.layout.get_untracked() != Layout::Whiteboard;
@@ -184,22 +196,27 @@ fn StartOverButton(class: &'static str) -> impl IntoView {
 
 /// The task. It stays visible during the whole exercise.
 #[component]
-fn TaskCard(about: Vec<String>, wrong_rule: Option<Text>, children: Children) -> impl IntoView {
+fn TaskCard(
+    about: Vec<String>,
+    wrong_rule: Option<Text>,
+    reached_later: Option<Time>,
+    children: Children,
+) -> impl IntoView {
     let page = use_page();
-    // The run of a rule task has the reader's rule in place of the given one.
-    let has_link = !page.is_embed && wrong_rule.is_none();
     let is_at_start = move |playback: &Playback| {
         let run = playback.scenario();
         let has_given_rules = playback.role().exercise().is_none_or(|exercise| exercise.rules == run.rules);
-        has_given_rules && run.steps.len() == run.given_steps() && (playback.halt().is_some() || run.goals.is_empty())
+        has_given_rules
+            && run.steps.len() == run.given_steps()
+            && (playback.halt().is_some() || playback.now() == Time::ZERO)
     };
-    let rule_line = wrong_rule.map(|sentence| {
+    let later_line = reached_later.map(|at| {
         view! {
-            <span>{t(sentence)}</span>
-            " "
-            <button class="small" hidden=page.is_embed on:click=move |_| page.show_panel(side_panel::RULES)>
-                {t(texts::EDIT_RULE)}
+            <b>{t(texts::reached_later(at))}</b>
+            <button class="small" on:click=move |_| page.seek(at)>
+                {t(texts::GO_THERE)}
             </button>
+            " "
         }
     });
 
@@ -210,8 +227,9 @@ fn TaskCard(about: Vec<String>, wrong_rule: Option<Text>, children: Children) ->
             <span>{with_references(t(Text::sentences(about.into_iter().map(Text::from))))}</span>
             " "
             <EditedNote />
-            {rule_line}
-            {has_link.then(|| view! { <StudentsLinkButton /> })}
+            {wrong_rule.map(|sentence| view! { <span>{t(sentence)} " "</span> })}
+            {later_line}
+            <StudentsLinkButton />
             " "
             <When holds=move || !page.watch(is_at_start)>
                 <StartOverButton class="small" />
@@ -251,10 +269,15 @@ fn EditedNote() -> impl IntoView {
     }
 }
 
-/// The button that copies the link of the exercise, without the reader's own steps.
+/// The button that copies the link of the exercise, without the reader's own steps and rules.
 #[component]
-fn StudentsLinkButton() -> impl IntoView {
+pub(super) fn StudentsLinkButton() -> impl IntoView {
     let page = use_page();
+    let route = Memo::new(move |_| {
+        page.version.track();
+        let route = with_attempt(page, |attempt| attempt.students_route(built_in(page).as_ref()));
+        route.flatten().map(|route| route.to_string())
+    });
     let copy_status = RwSignal::new("");
     // Without a clipboard, the reader copies the link from the share dialog.
     react(move || {
@@ -264,11 +287,7 @@ fn StudentsLinkButton() -> impl IntoView {
         }
     });
 
-    let link = move || {
-        let attempt = page.state::<CurrentAttempt>().0.borrow();
-        let route = attempt.as_ref().and_then(|attempt| attempt.students_route(built_in(page).as_ref()));
-        route.map(|route| link_base::get() + &route.to_string()).unwrap_or_default()
-    };
+    let link = move || link_base::get() + &route.get().unwrap_or_default();
     // Students see this card too, so the `LinkNotice` appears only after a click on the button.
     let was_clicked = RwSignal::new(false);
     let copy_link = move |_| {
@@ -277,7 +296,7 @@ fn StudentsLinkButton() -> impl IntoView {
     };
 
     view! {
-        <button class="small" on:click=copy_link>
+        <button class="small" hidden=move || page.is_embed || route.with(Option::is_none) on:click=copy_link>
             {move || t(if copy_status.get() == COPIED { COPIED } else { texts::FOR_STUDENTS })}
         </button>
         <When holds=move || was_clicked.get()>
@@ -294,7 +313,9 @@ fn StudentsLinkButton() -> impl IntoView {
 fn ResultCard(standing: Standing, can_start_over: bool, children: Children) -> impl IntoView {
     let page = use_page();
     let is_reached = matches!(standing, Standing::Reached(_));
-    let can_share = is_reached && page.embed_options.allows(Command::Share);
+    // A sample solution is not for handing in.
+    let is_sample = page.scenario().has_sample_solution();
+    let can_share = is_reached && !is_sample && page.embed_options.allows(Command::Share);
 
     let share_button = can_share.then(|| {
         view! {
@@ -309,8 +330,6 @@ fn ResultCard(standing: Standing, can_start_over: bool, children: Children) -> i
     } else {
         view! { <span>{t(texts::OPEN_AGAIN)}</span> }.into_any()
     };
-    // A right rule has no steps to remove.
-    let is_right_rule = is_reached && page.scenario().goals.is_empty();
 
     view! {
         <div class="goal" data-reached=is_reached.to_string()>
@@ -318,7 +337,8 @@ fn ResultCard(standing: Standing, can_start_over: bool, children: Children) -> i
             <span>{t(result_text(page, &standing))}</span>
             <EditedNote />
             {share_button}
-            {(!is_right_rule).then_some(start_over)}
+            {is_sample.then(|| view! { <StudentsLinkButton /> })}
+            {start_over}
             {children()}
         </div>
     }

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use raft_sim_scenario::complete;
 use raft_sim_scenario::rule::{Comparison, EditedRule, Rule};
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, complete};
 
 /// The most words that are offered at once.
 const MAX_OFFERS: usize = 8;
@@ -22,10 +22,11 @@ pub fn parse(rule: Rule, text: &str) -> Result<EditedRule, Text> {
     EditedRule::typed(rule, text).map_err(|error| error.text())
 }
 
-/// Returns the edited rules after one more edit. A rule that is the paper's again leaves the list.
-pub fn with_edit(edited: &[EditedRule], new: EditedRule) -> Vec<EditedRule> {
-    let mut all: Vec<EditedRule> = edited.iter().filter(|old| old.rule != new.rule).cloned().collect();
-    if new != new.rule.paper() {
+/// Returns the edited rules of a run after one more edit. A rule that is the paper's again leaves the list, unless it is the
+/// answer to an exercise.
+pub fn with_edit(run: &Scenario, new: EditedRule) -> Vec<EditedRule> {
+    let mut all: Vec<EditedRule> = run.rules.iter().filter(|old| old.rule != new.rule).cloned().collect();
+    if new != new.rule.paper() || run.rules_to_write.contains(&new.rule) {
         all.push(new);
     }
     all

@@ -29,13 +29,14 @@ pub fn has_match(search: RwSignal<String>) -> Memo<bool> {
 }
 
 /// The button that shows the list, and the list. A search opens it. It also starts open if a rule is edited, except in
-/// a library scenario: in "Write Raft", it would reveal the solutions.
+/// a library scenario, and in an exercise, whose solution it would reveal.
 #[component]
 pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + Send + 'static) -> impl IntoView {
     let page = use_page();
     let edited = Memo::new(move |_| page.cluster.with(|cluster| cluster.rules.clone()));
 
-    let starts_open = page.library_scenario.get_untracked().is_none() && !edited.with_untracked(Vec::is_empty);
+    let is_own_run = page.library_scenario.get_untracked().is_none() && page.scenario().rules_to_write.is_empty();
+    let starts_open = is_own_run && !edited.with_untracked(Vec::is_empty);
     let opened = RwSignal::new(starts_open);
     let is_open = move || opened.get() || !search.with(String::is_empty);
 
@@ -61,8 +62,6 @@ pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + S
 struct RuleField {
     page: Page,
     rule: Rule,
-    /// All edited rules of the run.
-    edited: Memo<Vec<EditedRule>>,
     /// The expression that the run uses.
     in_force: Memo<String>,
     /// The typed text that has not been run yet.
@@ -74,7 +73,7 @@ struct RuleField {
 impl RuleField {
     fn new(page: Page, rule: Rule, edited: Memo<Vec<EditedRule>>) -> RuleField {
         let in_force = Memo::new(move |_| edited.with(|edited| in_force(edited, rule)));
-        RuleField { page, rule, edited, in_force, draft: RwSignal::new(None), completions: RwSignal::default() }
+        RuleField { page, rule, in_force, draft: RwSignal::new(None), completions: RwSignal::default() }
     }
 
     fn id(self) -> String {
@@ -121,8 +120,8 @@ impl RuleField {
         self.draft.set(None);
         self.completions.set(Default::default());
 
-        let rules = self.edited.with_untracked(|edited| with_edit(edited, edit));
-        change_rules(self.page, self.page.scenario().bugs.clone(), rules);
+        let run = self.page.scenario();
+        change_rules(self.page, run.bugs.clone(), with_edit(&run, edit));
     }
 }
 
@@ -137,6 +136,7 @@ fn RuleExpression(rule: Rule, edited: Memo<Vec<EditedRule>>, search: RwSignal<St
     let matches_search = Memo::new(move |_| search.with(|search| is_found(rule, search, |text| t(text))));
     let feedback = Memo::new(move |_| verdict(rule, &field.text()));
     let is_edited = Memo::new(move |_| edited.with(|edited| edited.iter().any(|edit| edit.rule == rule)));
+    let is_asked = move || page.watch(|playback| playback.scenario().rules_to_write.contains(&rule));
     let failure_status = RwSignal::new(Text::default());
 
     let find_failure = move |_| show_failure(page, edited.get_untracked(), failure_status);
@@ -171,7 +171,9 @@ fn RuleExpression(rule: Rule, edited: Memo<Vec<EditedRule>>, search: RwSignal<St
             <When holds=move || is_edited.get()>
                 <div class="why-row">
                     <button on:click=find_failure>{t(texts::SHOW_FAILURE)}</button>
-                    <button on:click=move |_| field.run_with(rule.paper())>{t(texts::USE_PAPER)}</button>
+                    <button hidden=is_asked on:click=move |_| field.run_with(rule.paper())>
+                        {t(texts::USE_PAPER)}
+                    </button>
                     <p role="status">{move || t(failure_status.get())}</p>
                 </div>
             </When>

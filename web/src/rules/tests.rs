@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use raft_core::Time;
 use raft_sim_engine::checks::safety::Violation;
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::rule::Rule;
 use raft_sim_scenario::text::Text;
 
@@ -65,9 +66,9 @@ fn a_typed_rule_is_read_compared_and_used() {
     assert_eq!(expressions::verdict(rule, "voter / 2"), mistake);
 
     let half = expressions::parse(rule, " voters/2 ").expect("a rule");
-    let edited = expressions::with_edit(&[], half);
+    let edited = expressions::with_edit(&Scenario::default(), half);
     assert_eq!(expressions::in_force(&edited, rule), "voters / 2");
-    assert_eq!(expressions::with_edit(&edited, rule.paper()), []);
+    assert_eq!(expressions::with_edit(&Scenario::default().with_rules(&edited), rule.paper()), []);
 
     assert_eq!(expressions::offers(rule, "1 + vo", 6), (vec!["voters".into()], 4..6));
     assert_eq!(expressions::offers(rule, "min(vo, 3)", 6), (vec!["voters".into()], 4..6));
@@ -82,7 +83,7 @@ fn an_edited_rule_starts_the_run_again_and_stops_it_at_the_violation() {
     let mut playback = Playback::new(raft_sim_scenario::Scenario { bugs: Vec::new(), ..scenario });
     playback.seek(Time::seconds(1));
     let rule = Rule::find("may-vote-for").expect("a rule");
-    let edited = expressions::with_edit(&[], expressions::parse(rule, "true").expect("a rule"));
+    let edited = expressions::with_edit(&Scenario::default(), expressions::parse(rule, "true").expect("a rule"));
     playback.edit_rules(edited.clone());
     assert_eq!(playback.world().edited_rules(), edited);
     let violations = playback.world().checker().violations();

@@ -108,11 +108,20 @@ fn risks_only_progress(cluster: &ClusterState) -> bool {
 fn AllRulesOnButton() -> impl IntoView {
     let page = use_page();
 
+    // The rules that an exercise asks for stay, or this button would solve it.
+    let is_asked = move |edited: &EditedRule| page.scenario().rules_to_write.contains(&edited.rule);
     let all_on = move |_| {
         page.announcement.set(texts::off(0));
-        change_rules(page, Vec::new(), Vec::new());
+        change_rules(
+            page,
+            Vec::new(),
+            page.scenario().rules.iter().filter(|edited| is_asked(edited)).cloned().collect(),
+        );
     };
-    let has_all = move || page.cluster.with(|cluster| cluster.bugs.is_empty() && cluster.rules.is_empty());
+    let has_all = move || {
+        page.version.track();
+        page.cluster.with(|cluster| cluster.bugs.is_empty() && cluster.rules.iter().all(is_asked))
+    };
 
     view! {
         <button disabled=has_all on:click=all_on>

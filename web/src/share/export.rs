@@ -182,7 +182,7 @@ fn waits_for_program(page: Page, to: Option<Time>) -> bool {
 /// Returns the time at which an export ends at first; `None` for the end of the story.
 fn default_end(page: Page) -> Option<Time> {
     let story = page.shared_scenario();
-    if story.is_drawn() || !stops_in(&story).is_empty() {
+    if story.is_drawn() || !stops_in(&story).is_empty() || page.scenario().has_sample_solution() {
         return None;
     }
 
@@ -248,7 +248,9 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
 
     // Later events can have the present time too, and the export must not go further than the picture.
     let present = page.read(Playback::goal_or_now);
-    let to = to.map(|to| if to == present { page.read(Playback::until_present) } else { Until::Time(to) });
+    let is_shown_run = !page.scenario().has_sample_solution();
+    let to =
+        to.map(|to| if to == present && is_shown_run { page.read(Playback::until_present) } else { Until::Time(to) });
     let end = to.unwrap_or(Until::End);
     let of_story = || ExcerptReplay::of_story(&story, from, end, MAX_EVENTS);
 
@@ -304,7 +306,7 @@ impl ExportWork for PendingExport {
             }
             (Source::Excerpt(replay), Kind::Picture(render)) => {
                 let excerpt = replay.finish()?.translated(translated);
-                let link = Some(picture_link(page, excerpt.route()));
+                let link = excerpt.picture_route().map(|route| picture_link(page, route));
                 view! { <SavedPicture svg=render(&excerpt) link file /> }.into_any()
             }
             (Source::Excerpt(replay), Kind::Text(render)) => {
@@ -422,9 +424,9 @@ pub fn picture_link(page: Page, route: Route) -> String {
     link_base::get() + &Route { needs_program, ..route }.to_string()
 }
 
-/// Returns the picture of the cluster and the route to its moment, unless the run is too long for the page.
-pub fn cluster_picture(story: &Arc<Scenario>, until: Until, has_logs: bool) -> Option<(String, Route)> {
+/// Returns the picture of the cluster and the route that it may have, unless the run is too long for the page.
+pub fn cluster_picture(story: &Arc<Scenario>, until: Until, has_logs: bool) -> Option<(String, Option<Route>)> {
     let excerpt = Excerpt::of_story(story, None, until, MAX_EVENTS)?.translated(translated);
     let svg = if has_logs { export::rows(&excerpt) } else { export::ring(&excerpt) };
-    Some((svg, excerpt.route()))
+    Some((svg, excerpt.picture_route()))
 }

@@ -285,7 +285,7 @@ fn preview_and_code(
     let moment = form.linked_moment(moments.get(form.moment)?.linked);
     let (route, until) = match form.opening() {
         Opening::Trial(trial) => (Place::Trial(trial.name.into()).into(), Until::Time(OPENING_TIME)),
-        _ => (subject_view::route(page, moment), moment.until(&page.scenario())),
+        _ => (subject_view::route(page, moment), moment.until(&page.shared_scenario())),
     };
 
     // The preview draws this story at this position.

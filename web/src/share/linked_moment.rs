@@ -30,6 +30,10 @@ pub enum LinkedMoment {
 impl LinkedMoment {
     /// Returns "This moment". An author who `edits_story` and is at a stop means that stop, as a reader does.
     pub fn present(playback: &Playback, edits_story: bool) -> LinkedMoment {
+        // The present moment can belong to a sample solution, which the recipient does not get.
+        if playback.scenario().has_sample_solution() {
+            return LinkedMoment::Beginning;
+        }
         if playback.is_by_hand() {
             return LinkedMoment::ByHand(playback.route_to_whiteboard().view);
         }
@@ -55,12 +59,12 @@ impl LinkedMoment {
     /// Returns the route that opens the run of a playback at this moment.
     pub fn route(self, playback: &Playback) -> Route {
         let story = || Route::from(playback.route_to(View::default()).place);
-        match self {
+        playback.shared_route(match self {
             LinkedMoment::Beginning => story(),
             LinkedMoment::Stop(position) => Route { stop: Some(stop_name(position)), ..story() },
             LinkedMoment::Auto(view) => playback.route_to(view),
             LinkedMoment::ByHand(view) => Route { view, ..playback.route_to_whiteboard() },
-        }
+        })
     }
 
     /// Returns the position that its route opens, for a preview.

@@ -40,7 +40,7 @@ impl Moment {
 
 /// Returns the present moment, the start of the run, its marks, and its end. Only the start is always there.
 pub fn moments(page: Page) -> Vec<Moment> {
-    let whole_run = Excerpt::of_story(&page.scenario(), Some(Time::ZERO), Until::End, MAX_EVENTS_AHEAD);
+    let whole_run = Excerpt::of_story(&page.shared_scenario(), Some(Time::ZERO), Until::End, MAX_EVENTS_AHEAD);
     let present = subject_view::present_moment(page);
 
     page.read(|playback| {
@@ -48,13 +48,15 @@ pub fn moments(page: Page) -> Vec<Moment> {
         let now = playback.goal_or_now();
         let is_at_start = now == Time::ZERO && playback.world().events() == 0;
         let is_at_stop = matches!(present, LinkedMoment::Stop(_));
-        if !is_at_start || is_at_stop || playback.is_by_hand() {
+        let is_shown_run = !playback.scenario().has_sample_solution();
+        if is_shown_run && (!is_at_start || is_at_stop || playback.is_by_hand()) {
             moments.push(Moment { name: texts::present(now), until: playback.until_present(), linked: present });
         }
         moments.push(Moment::of_time(texts::START.into(), Time::ZERO, Until::Event(0)));
 
         // A run that is too long for the look ahead offers the marks that the page has recorded.
-        let records = whole_run.as_ref().map_or(playback.all_records(), |run| &run.records[..]);
+        let recorded = if is_shown_run { playback.all_records() } else { &[] };
+        let records = whole_run.as_ref().map_or(recorded, |run| &run.records[..]);
         moments.extend(records.iter().filter_map(Moment::of_mark).take(MAX_MARKS));
 
         if let Some(run) = &whole_run

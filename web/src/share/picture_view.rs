@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_explain::export;
 use raft_sim_explain::export::Until;
 use raft_sim_explain::storyboard::{Stop, Storyboard, stops_in};
@@ -50,7 +50,7 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
         let file = page.file_name(if has_logs.get() { "-rows.svg" } else { "-ring.svg" });
         link_base::track();
         Some(match cluster_picture(&story, moments.get(index)?.until, has_logs.get()) {
-            Some((svg, opens)) => view! { <PictureResult svg opens=Some(opens) file /> }.into_any(),
+            Some((svg, opens)) => view! { <PictureResult svg opens file /> }.into_any(),
             None => view! { <TooLong /> }.into_any(),
         })
     };
@@ -95,7 +95,7 @@ fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
 
         link_base::track();
         let svg = export::figure(&storyboard, &stops, t);
-        let opens = (!export::withholds_answer(&stops)).then(|| Route::from(Place::Scenario(page.shared_scenario())));
+        let opens = export::figure_route(&stops);
         view! { <PictureResult svg opens file=page.file_name(".svg") /> }.into_any()
     };
 

@@ -87,6 +87,9 @@ pub fn link(page: Page, moment: LinkedMoment) -> String {
 /// Returns the sentence about what [`link`] opens.
 pub fn description(page: Page, is_story: bool) -> Text {
     match (page.has_lesson(), is_story) {
+        _ if page.scenario().has_sample_solution() => {
+            text!("The links and files of this dialog contain the exercise without your sample solution.")
+        }
         (true, true) => text!("This link opens the chapter at its beginning."),
         (true, false) => text!("This link opens the chapter at this stop."),
         (false, true) => text!(
@@ -148,7 +151,8 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
 #[component]
 pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
     let page = use_page();
-    let (picture, words) = if is_story { preview_of_story(page) } else { preview_of_moment(page) };
+    let opens_at_beginning = is_story || page.scenario().has_sample_solution();
+    let (picture, words) = if opens_at_beginning { preview_of_story(page) } else { preview_of_moment(page) };
     let title = untrack(|| page.title_or(common::NAME));
 
     view! {
@@ -164,7 +168,7 @@ pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
 }
 
 fn preview_of_story(page: Page) -> (AnyView, Text) {
-    let story = page.scenario();
+    let story = page.shared_scenario();
     let mut walk = Walk::new(&story);
     let words = if story.opens_at_first_stop() {
         for step in walk.by_ref() {

@@ -47,22 +47,27 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
         subject_view::description(page, is_story.get())
     };
 
-    let (link_label, verdict) = match &shared {
-        Some(Shared::Solution(verdict)) => (texts::SOLUTION, Some(verdict_line(true, verdict.clone()))),
-        Some(Shared::Unsolved(reason)) => (texts::ATTEMPT, Some(verdict_line(false, reason.clone()))),
-        Some(Shared::Exercise(_)) | None => ("Link", None),
+    let is_solution = !matches!(shared, Some(Shared::Exercise(_)) | None);
+    // An exercise can have a link beside that of the run: the one to hand out, or the one to hand in.
+    let (other, link_label, verdict) = match shared {
+        Some(Shared::Exercise(route)) => (Some((texts::STUDENTS, route)), "Link", None),
+        Some(Shared::Solution(verdict)) => (None, texts::SOLUTION, Some(verdict_line(true, verdict))),
+        Some(Shared::Unsolved(reason)) => (None, texts::ATTEMPT, Some(verdict_line(false, reason))),
+        Some(Shared::Counterexample(route, reason)) => {
+            (Some((texts::ATTEMPT, route)), "Link", Some(verdict_line(false, reason)))
+        }
+        None => (None, "Link", None),
     };
-    let is_solution = verdict.is_some();
-    let students_route =
-        StoredValue::new_local(if let Some(Shared::Exercise(route)) = shared { Some(route) } else { None });
-    let students_link = move || students_route.get_value().map(|route| link_base::get() + &route.to_string());
-    let students_field = students_link().is_some().then(|| {
-        view! { <CopyField id="students-link" name=texts::STUDENTS text=move || students_link().unwrap_or_default() /> }
+    let (other_name, other_route) = other.unzip();
+    let other_route = StoredValue::new_local(other_route);
+    let other_link = move || other_route.get_value().map(|route| link_base::get() + &route.to_string());
+    let other_field = other_name.map(|name| {
+        view! { <CopyField id="students-link" name text=move || other_link().unwrap_or_default() /> }
     });
 
     let file = Callback::new(move |()| OneFile {
         title: page.shared_title(""),
-        link: students_link().unwrap_or_else(|| link.get()),
+        link: other_link().unwrap_or_else(|| link.get()),
     });
     let notice = move || {
         view! {
@@ -78,7 +83,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, shared: Option<Shared>, #[prop(i
             <TitleField name="Title" />
             <SubjectChoice is_story />
             <p>{move || t(description())}</p>
-            {students_field}
+            {other_field}
             {verdict}
             {link_with_preview(page, link_label, link, is_too_long, is_story, lacks)}
             <QrCodeField link>

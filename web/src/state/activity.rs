@@ -205,10 +205,7 @@ impl Activity {
     /// Returns the activity that shows the same run without the tools, if there is one.
     pub fn without_tools(&self, run: RunKind) -> Option<Activity> {
         let sandbox = self.sandbox()?;
-
-        // Without the tools, only the library's steps of "Write Raft" have a field for a rule.
-        let is_rule_step = run == RunKind::RuleTask && sandbox.library_scenario.is_some();
-        if sandbox.answer.is_some() || run == RunKind::Exercise || is_rule_step {
+        if sandbox.answer.is_some() || run == RunKind::Exercise {
             return Some(sandbox.clone().without_tools().into());
         }
         (run == RunKind::Home).then_some(Activity::Home)

@@ -38,12 +38,10 @@ pub fn without_value(run: Scenario) -> Scenario {
 
 /// Returns the kind of a run, which decides in which layouts it can appear.
 pub fn kind_of(scenario: &Scenario) -> RunKind {
-    if !scenario.goals.is_empty() {
+    if scenario.is_exercise() {
         RunKind::Exercise
     } else if scenario.is_drawn() {
         RunKind::DrawnStory
-    } else if !scenario.rules_to_write.is_empty() {
-        RunKind::RuleTask
     } else if fits_home_page(scenario) {
         RunKind::Home
     } else {

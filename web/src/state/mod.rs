@@ -75,6 +75,8 @@ pub(crate) mod popover;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod rule_failure;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod rule_step;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod selection;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod settings;

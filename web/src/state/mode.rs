@@ -148,7 +148,9 @@ impl Page {
         replay.hurry_seek(self.world(|world| world.events()).max(MAX_LINKED_EVENT));
         let cursor = Cursor::of(replay.run());
         replay.apply(Edit::LetFlow).ok()?;
-        if raft_sim_scenario::format(&replay.shared_scenario()) != self.text() {
+        if raft_sim_scenario::format(&replay.linked_scenario())
+            != raft_sim_scenario::format(&self.read(Playback::linked_scenario))
+        {
             return None;
         }
 

@@ -164,7 +164,7 @@ impl Page {
                 stop,
                 diagram,
                 saved_story: untrack(|| self.saved_story()),
-                ..Place::Scenario(model.playback.shared_scenario()).into()
+                ..Place::Scenario(model.playback.linked_scenario()).into()
             })
         })
     }

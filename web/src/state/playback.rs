@@ -201,10 +201,16 @@ impl Playback {
         self.timeline.scenario()
     }
 
-    /// Returns the scenario as it leaves the page in a link, an embed or an export. A story of the library lacks its line
-    /// `supplied` there while that hides nothing.
+    /// Returns the scenario as the user's own links have it: the URL, and saved work. A story of the library lacks its
+    /// line `supplied` there while that hides nothing.
+    pub fn linked_scenario(&self) -> Arc<Scenario> {
+        self.version.linked()
+    }
+
+    /// Returns the scenario as other people get it in a link, an embed or an export: without a sample solution.
     pub fn shared_scenario(&self) -> Arc<Scenario> {
-        self.version.shared()
+        let run = self.linked_scenario();
+        if run.has_sample_solution() { Arc::new(run.for_students()) } else { run }
     }
 
     /// Returns the name of this branch.

@@ -37,7 +37,7 @@ impl Page {
     /// Returns the scenario to run with other seeds. For a variant, this is its story, whose script may be longer.
     pub fn scenario_for_seeds(self) -> Scenario {
         // Each seed is to be checked against the expectations, which the line `supplied` would hide.
-        let scenario = self.shared_scenario();
+        let scenario = self.read(|playback| playback.linked_scenario());
         match self.last_variant().get_untracked() {
             Some(open) if open.variant.scenario.eq_without_labels(&scenario) => open.given.with_labels_of(&scenario),
             _ => Scenario::clone(&scenario),

@@ -261,3 +261,14 @@ fn the_steps_after_the_given_ones_are_no_part_of_the_teachers_exercise() {
     assert_eq!(word_of(&with_sample, &format!("{EXERCISE}after 5ms isolate S1\n")), "solved");
     assert_eq!(word_of(&with_sample, EXERCISE), "not-reached");
 }
+
+#[test]
+fn a_solution_without_the_wrong_rule_has_the_papers_but_an_exercise_without_one_needs_an_answer() {
+    let task = |rule: &str| format!("raft 1\nservers 4\n{rule}\ngoal rule majority\nat 0ms timeout S1\n");
+    let (wrong, right) = (task("rule majority = voters / 2"), task("rule majority = voters / 2 + 1"));
+    assert_eq!(
+        [&wrong, &right, &task("")].map(|solution| word_of(&wrong, solution)),
+        ["not-reached", "solved", "solved"]
+    );
+    assert_eq!([&right, &task("")].map(|solution| word_of(&task(""), solution)), ["solved", "other-run"]);
+}

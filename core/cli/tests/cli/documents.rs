@@ -109,17 +109,3 @@ fn the_link_to_an_exercise_has_no_sample_solution_but_an_attempt_keeps_its_steps
         assert_eq!(text.contains("crash leader"), has_solution, "{text}");
     }
 }
-
-#[test]
-fn an_export_of_an_exercise_is_that_of_its_file_without_the_sample_solution() {
-    let task = "raft 1\nservers 3\ngoal no leader\ngiven 1\nwhen leader stop Go.\n";
-    let solved = format!("{task}after 5ms crash leader\n");
-    let folder = tempfile::tempdir().expect("a folder");
-    let out = folder.path().to_string_lossy();
-
-    for format in [&["svg", "--to", "10ms"][..], &["figure"], &["report"], &["json"], &["slides", "--out", &out]] {
-        let arguments = [&["export", "-", "--as"], format].concat();
-        let exported = |file| (printed(&arguments, file), std::fs::read(folder.path().join("001.svg")).ok());
-        assert!(exported(&solved) == exported(task), "{format:?}");
-    }
-}

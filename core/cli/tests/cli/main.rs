@@ -6,6 +6,7 @@ mod command_lines;
 mod documents;
 mod encodings;
 mod exams;
+mod handouts;
 mod header;
 mod hidden_texts;
 mod input_and_output;

@@ -282,6 +282,11 @@ impl Excerpt {
         &self.end
     }
 
+    /// Returns the link that a picture of the part may have.
+    pub fn picture_route(&self) -> Option<Route> {
+        (!self.end.withholds_answer()).then(|| self.route())
+    }
+
     /// Returns the link to the end.
     pub fn route(&self) -> Route {
         let to_story = Route::from(route::Place::Scenario(self.story().clone()));

@@ -3,6 +3,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::figure::Panel;
 use raft_sim_scenario::labels::Labels;
@@ -30,10 +31,10 @@ pub fn figure<'b>(board: &'b Storyboard, stops: &[&'b Stop], translate: fn(Text)
     raft_sim_picture::figure::figure(&title, &panels, broken_rules, &story.labels, translate)
 }
 
-/// Returns true if the figure of these stops leaves a question to the reader. It must then lack its link, because the
-/// story has the answer.
-pub fn withholds_answer(stops: &[&Stop]) -> bool {
-    stops.last().is_some_and(|stop| stop.text.question.is_some())
+/// Returns the link that the figure of these stops may have.
+pub fn figure_route(stops: &[&Stop]) -> Option<Route> {
+    let end = &stops.last()?.at;
+    (!end.withholds_answer()).then(|| Place::Scenario(end.story().clone()).into())
 }
 
 fn panel<'b>(stop: &'b Stop, labels: &Labels, translate: fn(Text) -> String) -> Panel<'b> {

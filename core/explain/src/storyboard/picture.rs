@@ -35,6 +35,12 @@ impl Walk {
         }
     }
 
+    /// Returns true if the last stop up to here is a question. A picture that ends here leaves that to the reader, and
+    /// must lack its link, because the story has the answer.
+    pub fn withholds_answer(&self) -> bool {
+        self.stops()[..self.stops_reached()].last().is_some_and(|stop| stop.question.is_some())
+    }
+
     /// Adds the room that the picture of this position needs to that of its story.
     pub fn reserve_room(&self, extent: &mut Extent) {
         extent.include(self.story(), self.world());

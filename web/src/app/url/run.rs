@@ -273,10 +273,15 @@ impl Opening {
             Place::Trial(_) => Opening::Trial,
             Place::Board(_) => Opening::Template,
             // An embed waits under its poster.
-            _ if !run.goals.is_empty() && run.given_steps() > 0 && !is_embed => Opening::Task,
+            _ if waits_for_reader(run) && !is_embed => Opening::Task,
             _ => Opening::Start,
         }
     }
+}
+
+/// Returns true for an exercise, unless it asks only for rules and has steps, which show how those rules fail.
+fn waits_for_reader(run: &Scenario) -> bool {
+    !run.goals.is_empty() || (run.is_exercise() && run.steps.is_empty())
 }
 
 /// Replaces the activity and the run, and applies the moment, the speed and the selection of the route.

@@ -143,3 +143,29 @@ fn an_author_at_a_stop_shares_its_caption() {
         }
     }
 }
+
+#[test]
+fn no_moment_of_an_exercise_is_shared_with_its_sample_solution() {
+    for seed in 0..effort::runs(300) {
+        let chance = &mut Chance::new(seed);
+        let header = chance.pick(HEADERS);
+        let task = format!("raft 1\nseed {seed}\n{header}goal S2 is down\ngiven 1\nat 5ms stop Go.\n");
+        let sample = format!("at {}ms crash S2\nmark solved\nafter 1ms note Like this.\n", 6 + chance.below(200));
+        let mut playback = open(&[&*task, &sample].concat());
+        playback.seek(Time::millis(chance.below(300)));
+
+        let moments =
+            [LinkedMoment::present(&playback, false), LinkedMoment::Beginning, LinkedMoment::at(playback.now())];
+        let of_slides = playback.shared_route(playback.route_to_moment());
+        for route in moments.map(|moment| moment.route(&playback)).into_iter().chain([of_slides]) {
+            assert_eq!(route.place, Place::Scenario(open(&task).scenario().clone()), "seed {seed}");
+            assert_eq!(route.view.digest, None, "the digest is that of another run");
+        }
+        assert_eq!(playback.shared_scenario(), *open(&task).scenario());
+        assert_eq!(
+            playback.route_to_moment().place,
+            Place::Scenario(playback.scenario().clone()),
+            "the author keeps it"
+        );
+    }
+}

@@ -19,21 +19,12 @@ pub const ABOUT: &str = "about";
 pub enum RunKind {
     /// The cluster of the home page, with only faults that Raft survives.
     Home,
-    /// A scenario with a goal.
+    /// A scenario with a goal: a condition to reach, or a rule to write.
     Exercise,
     /// A story as the whiteboard draws it, which opens there.
     DrawnStory,
-    /// A scenario whose goal is a rule. Only the steps of "Write Raft" have a field for it outside the tools.
-    RuleTask,
     /// Any other run.
     Other,
-}
-
-impl RunKind {
-    /// Returns true if the run has a task.
-    pub fn has_task(self) -> bool {
-        matches!(self, RunKind::Exercise | RunKind::RuleTask)
-    }
 }
 
 impl Activity {
@@ -51,7 +42,7 @@ impl Activity {
             sandbox = sandbox.on_whiteboard();
         }
 
-        let is_task_on_page = run.has_task() && !is_embed;
+        let is_task_on_page = run == RunKind::Exercise && !is_embed;
         let hides_tools = match route.frame {
             // The URL does not say to which layout "Auto" leads from the whiteboard.
             Some(Frame::Board) => is_task_on_page,
@@ -118,7 +109,7 @@ fn implied_frame(route: &Route, sandbox: &Sandbox, run: RunKind) -> Option<Frame
         // It would be a share link, and the next action would offer a way back to it.
         Place::Scenario(_) => None,
         // The plain link to a task opens without the tools on the page, and with them in an embed.
-        _ if is_of_library && run.has_task() => None,
+        _ if is_of_library && run == RunKind::Exercise => None,
         // A link to a moment shows only the run, without the library's texts around it.
         _ if is_of_library && has_moment(&route.view) => None,
         Place::Board(_) => Some(Frame::Board),

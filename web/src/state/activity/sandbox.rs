@@ -49,7 +49,7 @@ pub struct Sandbox {
     pub trial: Option<&'static Trial>,
     /// The answer that the run shows.
     pub answer: Option<ShownAnswer>,
-    /// The rule that the user has typed in a step of "Write Raft".
+    /// The rules that the user has typed for an exercise, one on each line.
     pub typed_rule: Option<String>,
     /// The id of the saved story that changes of the run overwrite.
     pub saved_story: Option<String>,

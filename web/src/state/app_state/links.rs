@@ -15,18 +15,19 @@ use crate::state::link_base;
 use crate::state::playback::Playback;
 
 impl Page {
-    /// Returns the link to the current moment.
+    /// Returns the user's own link to the current moment. It has the whole run, even a sample solution.
     pub fn link(&self) -> String {
         if let Some(bookmark) = self.read(|playback| Some(playback.reader()?.bookmark())) {
             let stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
             let diagram = self.diagram_for_link();
             return link_base::get()
-                + &Route { stop, diagram, ..Place::Scenario(self.shared_scenario()).into() }.to_string();
+                + &Route { stop, diagram, ..Place::Scenario(self.read(Playback::linked_scenario)).into() }.to_string();
         }
 
         if let Some((number, _)) = self.read(Playback::stop_inside_step) {
             let stop = Some(stop_name(number));
-            return link_base::get() + &Route { stop, ..Place::Scenario(self.shared_scenario()).into() }.to_string();
+            return link_base::get()
+                + &Route { stop, ..Place::Scenario(self.read(Playback::linked_scenario)).into() }.to_string();
         }
 
         if self.layout.get_untracked() == Layout::Whiteboard {
@@ -35,9 +36,9 @@ impl Page {
         self.link_in_trial(self.read(Playback::route_to_moment))
     }
 
-    /// Returns the link to the run in Auto, at a moment.
+    /// Returns the link for other people to the run in Auto, at a moment.
     pub fn link_at(&self, view: View) -> String {
-        self.link_in_trial(self.read(|playback| playback.route_to(view)))
+        self.link_in_trial(self.read(|playback| playback.shared_route(playback.route_to(view))))
     }
 
     fn link_in_trial(&self, route: Route) -> String {

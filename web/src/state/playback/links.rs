@@ -47,19 +47,28 @@ impl Playback {
         // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
         let frame = self.is_drawn_story_live().then_some(Frame::Tools);
         let needs_program = self.scenario().programs.are_needed();
-        Route { view, frame, needs_program, ..Place::Scenario(self.shared_scenario()).into() }
+        Route { view, frame, needs_program, ..Place::Scenario(self.linked_scenario()).into() }
     }
 
     /// Returns the route that opens the present moment on the whiteboard.
     pub fn route_to_whiteboard(&self) -> Route {
         let view = self.view_of_moment(true);
         let needs_program = self.scenario().programs.are_needed();
-        Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.shared_scenario()).into() }
+        Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.linked_scenario()).into() }
     }
 
     /// Returns the route that opens the present moment in the present mode.
     pub fn route_to_moment(&self) -> Route {
         if self.is_by_hand() { self.route_to_whiteboard() } else { self.route_to(self.link_view()) }
+    }
+
+    /// Returns a route to this run as other people get it. Without a sample solution, the run has other events.
+    pub fn shared_route(&self, route: Route) -> Route {
+        if !self.scenario().has_sample_solution() {
+            return route;
+        }
+        let view = View { event: None, digest: None, ..route.view };
+        Route { place: Place::Scenario(self.shared_scenario()), view, ..route }
     }
 
     /// Returns the present moment as the end of an export. An unfinished seek counts as finished.

@@ -15,13 +15,13 @@ static NEXT_NUMBER: AtomicU64 = AtomicU64::new(1);
 pub(super) struct Version {
     number: u64,
     scenario: Arc<Scenario>,
-    shared: OnceCell<Arc<Scenario>>,
+    linked: OnceCell<Arc<Scenario>>,
 }
 
 impl Version {
     pub fn new(scenario: &Arc<Scenario>) -> Version {
         let number = NEXT_NUMBER.fetch_add(1, Ordering::Relaxed);
-        Version { number, scenario: scenario.clone(), shared: OnceCell::new() }
+        Version { number, scenario: scenario.clone(), linked: OnceCell::new() }
     }
 
     pub fn number(&self) -> u64 {
@@ -29,8 +29,8 @@ impl Version {
     }
 
     /// Returns its scenario for a link. The URL needs it at every move, so it is computed only once.
-    pub fn shared(&self) -> Arc<Scenario> {
-        self.shared.get_or_init(|| without_needless_list(&self.scenario)).clone()
+    pub fn linked(&self) -> Arc<Scenario> {
+        self.linked.get_or_init(|| without_needless_list(&self.scenario)).clone()
     }
 
     /// Takes a new number if the scenario has changed, and then returns the previous scenario.

@@ -63,6 +63,11 @@ impl Playback {
         if self.is_before_readers_turn() {
             return Err(text!("the steps of the exercise come first, so let time run until they are over"));
         }
+        // An attempt without the line of a rule counts as one with the paper's.
+        let run = self.scenario();
+        if run.rules_to_write.iter().any(|rule| run.written_rule(*rule).is_none()) {
+            return Err(text!("the exercise asks for a rule, so write that first"));
+        }
         // A further step would replace the delayed one, like any step of the future.
         if self.program.has_delayed_action && self.waits_here() {
             return Err(text!("your program has not answered the previous action yet"));

@@ -58,7 +58,7 @@ impl Playback {
             repaired = repaired.with_look_of(previous);
         }
         let is_users = matches!(cause, Cause::Action | Cause::Change | Cause::Editor);
-        if is_users && *self.role() != Role::Author && begins_attempt(previous, &repaired) {
+        if is_users && *self.role() != Role::Author && begins_attempt(previous, &repaired, cause) {
             repaired = repaired.into_attempt_at(previous);
             self.timeline.role = Role::Student(previous.clone());
         }
@@ -85,9 +85,14 @@ impl Playback {
 
 /// Returns true if a change is the reader's first of an exercise. Without a record of that exercise, the changed run
 /// would be an exercise of its own, whose solutions no teacher accepts.
-fn begins_attempt(previous: &Scenario, changed: &Scenario) -> bool {
+fn begins_attempt(previous: &Scenario, changed: &Scenario, cause: Cause) -> bool {
     let is_exercise_itself = |run: &Scenario| run.is_exercise() && !run.is_attempt();
     if !is_exercise_itself(previous) || !is_exercise_itself(changed) {
+        return false;
+    }
+
+    // Only its author has a sample solution. As the steps of an attempt, it would be part of each link.
+    if previous.has_sample_solution() && cause != Cause::Action && changed.written_rules() == previous.written_rules() {
         return false;
     }
 

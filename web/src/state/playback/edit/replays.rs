@@ -67,6 +67,10 @@ impl Playback {
             step.actions.retain(|action| scenario.protocol.refuses(action, &scenario.bugs).is_none());
         }
         let scenario = self.with_fitting_choices(scenario);
+        // An answer must not become the rule that the exercise gives.
+        if scenario.written_rules() != earlier.scenario.written_rules() {
+            self.end_authorship();
+        }
 
         // The run with the earlier expressions stays as a branch, so that the user can compare the two.
         if earlier.scenario.rules != scenario.rules {

@@ -1,29 +1,68 @@
-//! A step of the course in which the reader writes rules: the typed rule, its hints and the answer of the page. Plain
-//! data; `rule_course_view` shows it.
+//! An exercise that asks for rules, such as a step of "Write Raft". Plain data; `rule_view` shows it.
+//!
+//! A *draft* has the typed expressions, one on each line, in the order of the lines `goal rule`. Checking it opens an
+//! attempt: the exercise with these rules. After a wrong rule, a *counterexample* takes its place, which is another run
+//! in which that rule fails. It keeps the exercise's `given` line, so that it never passes for an exercise itself.
+
+use std::sync::Arc;
 
 use raft_core::compact;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::rule::{EditedRule, Rule, Type};
 use raft_sim_scenario::text::Text;
 
 use crate::state::course::Nearly;
+use crate::state::open_run::{OpenRun, Role};
 
-/// The reader's work on a step.
+/// The reader's work on an exercise, beside what its run has.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Work {
-    /// The name of the step's scenario.
-    pub step: &'static str,
-    /// The typed expression; `None` before the reader types.
+    /// The digest of the exercise.
+    pub exercise: u32,
+    /// The draft; `None` before the reader types.
     pub draft: Option<String>,
     /// The number of the last shown hint, from 1; 0 before the first one.
     pub hints: usize,
-    /// The answer of the page to the last checked rule.
+    /// The answer of the page to the last check. Typing resets this and the two fields after it.
     pub says: Text,
-    /// True if the last checked rule is right. Typing resets this, `says` and `guess`.
-    pub is_right: bool,
     /// The run that the reader expects to fail with a rule that is nearly right.
     pub guess: Option<String>,
-    /// True while the page shows the run in which that rule fails. It is no solution to share.
+    /// True while the page shows the run in which that rule fails. The draft is right, but the run is no solution.
     pub shows_other: bool,
+}
+
+/// Returns the draft with the rules of a run. A rule that it lacks has an empty line.
+pub fn draft_of(run: &Scenario) -> String {
+    let line = |rule: &Rule| run.written_rule(*rule).map(|edited| edited.expression.shown(*rule).to_string());
+    run.rules_to_write.iter().map(|rule| line(rule).unwrap_or_default()).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns the expression at a position of a draft.
+pub fn line_of(draft: &str, position: usize) -> &str {
+    draft.split('\n').nth(position).unwrap_or_default()
+}
+
+/// Reads all expressions of a draft.
+pub fn read_draft(rules: &[Rule], draft: &str) -> Result<Vec<EditedRule>, Text> {
+    rules.iter().enumerate().map(|(position, rule)| read(*rule, line_of(draft, position))).collect()
+}
+
+/// Returns the attempt at an exercise with these rules.
+pub fn attempt_with(exercise: &Scenario, written: &[EditedRule]) -> OpenRun {
+    of_student(exercise, exercise.clone().with_rules(written).into_attempt_at(exercise))
+}
+
+/// Returns a run in which one of these rules fails, as a counterexample for an exercise.
+pub fn counterexample(exercise: &Scenario, written: &[EditedRule], run: Scenario) -> OpenRun {
+    let (title, rules_to_write) = (exercise.title.clone(), exercise.rules_to_write.clone());
+    of_student(exercise, Scenario { title, rules_to_write, ..run }.with_rules(written).into_attempt_at(exercise))
+}
+
+fn of_student(exercise: &Scenario, mut run: Scenario) -> OpenRun {
+    run.hide_outdated_texts();
+    let mut run = OpenRun::new(run);
+    run.extras.role = Role::Student(Arc::new(exercise.clone()));
+    run
 }
 
 /// Returns the runs of a question in alphabetical order, so that the order does not reveal the answer.
