@@ -100,6 +100,7 @@ test("a class list gives the results of the command line, with answers as text, 
   await students.first().getByText("Student 51").waitFor();
   const part = dialog.getByRole("combobox", { name: "Show rows" });
   await part.and(page.locator(":focus")).waitFor();
+  assert.equal(await part.locator("option:checked").innerText(), "51–100");
   await part.selectOption({ label: "201–201" });
   await students.getByText("Last").waitFor();
   await part.selectOption({ label: "151–200" });
@@ -107,6 +108,7 @@ test("a class list gives the results of the command line, with answers as text, 
   await dialog.getByRole("button", { name: "Open the run of Student 151", exact: true }).click();
   await page.getByText("Your task").waitFor();
   assert.match(await (await openClass(page)).innerText(), /200 of 201 solved[^]*Student 200/, "the results are still there");
+  assert.equal(await part.locator("option:checked").innerText(), "151–200");
   const task = dialog.getByRole("combobox", { name: /^Exercise/ }).locator("option:checked");
   assert.equal(await task.innerText(), "Opened before: Two leaders", "the student's run has not become the exercise");
 });

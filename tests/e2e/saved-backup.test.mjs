@@ -146,6 +146,7 @@ test("the work of every part of the page is in the backup although the storage h
   for (const name of ["practice", "sheet."]) await PARTS[name](page);
   await visit(page, "#tools&at=2s");
   await keepStop(page, "A story.");
+  await visit(page, "#tools&at=3s");
   await openSaved(page);
 
   const { runs, done, values } = JSON.parse(await exported(page));

@@ -15,6 +15,9 @@ import { tasks, traced } from "../lib/trace.mjs";
 /** The CPU time in milliseconds after which a page that does not answer is given up. */
 export const LIMIT = 20_000;
 
+/** The longest wait for a result while the page answers. Grading the largest class replays 10,000 runs. */
+const RESULT_MILLIS = 300_000;
+
 /** The wait after an action. It is longer than the pause after which the Text tab runs its text. */
 const CALM_MILLIS = 300;
 
@@ -118,7 +121,7 @@ class User {
     const { page } = this;
     const measured = traced(page, async () => {
       await act();
-      await page.waitForFunction(isShown, result, { polling: 100, timeout: 3 * LIMIT });
+      await page.waitForFunction(isShown, result, { polling: 100, timeout: RESULT_MILLIS });
       await page.evaluate(becomeCalm, CALM_MILLIS);
     });
 

@@ -10,7 +10,7 @@ use crate::dom::charts::NamedTable;
 use crate::dom::fields::Labelled;
 use crate::dom::flow::{Anew, When};
 use crate::state::app_state::use_page;
-use crate::text::language::{t, verbatim};
+use crate::text::language::t;
 
 /// The number of rows in a part.
 const SHOWN_ROWS: usize = 50;
@@ -63,11 +63,13 @@ pub fn StudentTable(
 #[component]
 fn PartField(count: usize) -> impl IntoView {
     let first_shown = use_page().state::<Grading>().first_shown;
+    // A class can have 200 parts, so the options follow no signal.
+    let at_start = first_shown.get_untracked();
     let option = move |first: usize| {
         let rows = format!("{}–{}", first + 1, count.min(first + SHOWN_ROWS));
         view! {
-            <option value=first.to_string() prop:selected=move || first_shown.get() == first>
-                {verbatim(rows)}
+            <option value=first.to_string() selected=first == at_start>
+                {rows}
             </option>
         }
     };
@@ -76,7 +78,7 @@ fn PartField(count: usize) -> impl IntoView {
     view! {
         <Labelled name=texts::SHOWN_ROWS class="shown-rows">
             " "
-            <select id=PART_FIELD on:change=choose>
+            <select id=PART_FIELD prop:value=move || first_shown.get().to_string() on:change=choose>
                 {(0..count).step_by(SHOWN_ROWS).map(option).collect_view()}
             </select>
         </Labelled>
