@@ -46,6 +46,8 @@ pub(crate) struct Part {
     servers: BTreeSet<String>,
     /// The terms in a sample of its lines, in the same order.
     marks: Vec<TermMark>,
+    /// True if it begins with a new member in term 0.
+    begins_empty: bool,
     is_of_real_servers: bool,
 }
 
@@ -143,13 +145,15 @@ impl Section {
 
     fn part(&self, lines: &[Line], texts: &[&str]) -> Part {
         let can_be_arranged = self.can_be_arranged();
-        let Sample { servers, marks, .. } = if can_be_arranged { self.sample(lines, texts) } else { Sample::default() };
+        let Sample { servers, marks, begins_empty, .. } =
+            if can_be_arranged { self.sample(lines, texts) } else { Sample::default() };
         Part {
             lines: lines.to_vec(),
             name: self.name.clone(),
             default_server: self.default_server.clone(),
             servers,
             marks,
+            begins_empty,
             is_of_real_servers: can_be_arranged && self.is_of_real_servers,
         }
     }

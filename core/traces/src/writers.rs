@@ -221,7 +221,7 @@ impl LogReader {
     }
 
     /// Replaces an id such as `8e9e05c52164694d` by the name that its writer has published, or else by that of the
-    /// container or file. The writer must have only this server, and no other writer the same name.
+    /// container or file. The writer must have only this server. Of members that share a name, the first one gets it.
     pub(crate) fn name_servers_after_writers(&mut self) {
         let mut servers_by_writer: BTreeMap<usize, BTreeSet<ServerId>> = BTreeMap::new();
         for fact in &self.facts {
@@ -236,7 +236,8 @@ impl LogReader {
             let (Some(server), 1) = (servers.first(), servers.len()) else { continue };
             let id = self.names.name(*server).to_string();
             let is_id = id.len() >= MIN_ID_LENGTH && id.bytes().all(|byte| byte.is_ascii_hexdigit());
-            if is_id && let Some(name) = unique_name(&published, writer).or(unique_name(&outside, writer)) {
+            let unique = unique_name(&published, writer).or(unique_name(&outside, writer));
+            if is_id && let Some(name) = unique.or(published[writer].as_deref()) {
                 self.names.rename(&id, name);
             }
         }

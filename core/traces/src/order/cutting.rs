@@ -54,7 +54,7 @@ impl Section {
         pieces
     }
 
-    /// Returns true if the order of the turns is not that of their events.
+    /// Returns true if the turns, of which there is at least one, are separate logs and not the mix of several.
     fn are_pasted(&self, turns: &[Part]) -> bool {
         let time_goes_back = |tolerance| turns.windows(2).any(|pair| pair[1].begins_before_end_of(&pair[0], tolerance));
 
@@ -70,7 +70,9 @@ impl Section {
             let ((_, last), (first, _)) = (pair[0], pair[1]);
             first.term < last.term || (first.term == last.term && last.line.is_before(&first.line, LONG_PAUSE))
         });
-        time_goes_back(0) || term_goes_back
+        // A member that replaces another one has a new id, and often the same file.
+        let has_replacement = self.is_of_real_servers && turns[1..].iter().any(|turn| turn.begins_empty);
+        time_goes_back(0) || term_goes_back || has_replacement
     }
 }
 

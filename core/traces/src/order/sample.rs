@@ -9,7 +9,7 @@ use raft_sim_scenario::hasher::Digest;
 
 use super::Line;
 use crate::tidy::tidy;
-use crate::{Fact, Format, LogReader, Moment, docker, peer_names, time_stamps};
+use crate::{Event, Fact, Format, LogReader, Moment, docker, peer_names, time_stamps};
 
 /// The number of lines about Raft that are read at each end.
 const LINES_PER_END: usize = 100;
@@ -20,6 +20,8 @@ pub(super) struct Sample {
     pub servers: BTreeSet<String>,
     pub server_count: usize,
     pub marks: Vec<TermMark>,
+    /// True if its first fact is that of a server that has never had a term.
+    pub begins_empty: bool,
     /// True if most facts are from etcd's raft library, whose lines need not look like those of a server.
     pub is_of_etcd: bool,
     /// The numbers of steps from one line of a server to its next in which the time or the term rises, and falls.
@@ -81,6 +83,7 @@ impl Sample {
         sample.servers.extend(reader.names.spellings(&ids).map(String::from));
         sample.server_count = ids.len();
         sample.is_of_etcd = reader.format() == Some(Format::EtcdServer);
+        sample.begins_empty = own_facts().next().is_some_and(|fact| fact.event == Event::Term(Term(0)));
         sample.follow_servers(own_facts());
         for fact in own_facts() {
             sample.mark(fact, *sampled[fact.line as usize], &reader);

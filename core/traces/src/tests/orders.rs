@@ -232,3 +232,18 @@ fn times_are_utc_only_if_their_lines_say_so() {
         assert_eq!(merged(&[("-", &(first + &second))]).are_times_utc, is_utc, "{zones:?}");
     }
 }
+
+#[test]
+fn a_member_that_is_replaced_in_its_file_keeps_its_lines() {
+    let (old, new) = ("8e9e05c521646901", "8e9e05c521646902");
+    let first = etcd(&format!(
+        "01.000 {old} became leader at term 2; 01.100 etcdserver: published {{Name:m1 ClientURLs:[]}}; \
+         05.000 received terminated signal, shutting down; 40.000 {new} became follower at term 0; \
+         40.100 {new} became follower at term 3; 40.200 etcdserver: published {{Name:m1 ClientURLs:[]}}"
+    ));
+    let second = etcd("07.000 b2 became candidate at term 3; 07.010 b2 became leader at term 3");
+    assert_eq!(
+        table(&[("a.log", &first), ("b.log", &second)])[0],
+        "m1 from 01.000 to 05.000, Stopped, at least 2.009s"
+    );
+}
