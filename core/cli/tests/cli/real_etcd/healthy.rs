@@ -1,15 +1,11 @@
 //! A healthy cluster under everyday operations and client mistakes. Its logs must not read as damage.
 
 use std::fs;
-use std::io::Read;
-use std::time::Duration;
 
 use raft_sim_traces::problems;
 use serde_json::{Value, json};
 
-use super::{Cluster, raftlab_in, wait_for};
-
-const LOGS: [&str; 3] = ["m0.log", "m1.log", "m2.log"];
+use super::{Cluster, LOGS, raftlab_in, wait_for};
 
 /// The answers that these operations justify.
 const EXPECTED: &str = "future-revision compacted etcd-login auth-token lease-expired removed peer-removed \
@@ -20,15 +16,6 @@ const DELAYS: &str = "slow-disk slow-requests slow-read late-heartbeats late-vot
     full-buffer clocks no-leader lost-leader leader-not-heard higher-term no-majority leader-was-away not-started";
 
 impl Cluster {
-    /// Returns the HTTP response to a request.
-    fn call(&self, server: usize, path: &str, token: Option<&str>, body: &Value) -> Option<String> {
-        let headers = token.map(|token| format!("Authorization: {token}\r\n")).unwrap_or_default();
-        let mut stream = self.post(server, path, &headers, &body.to_string())?;
-        stream.set_read_timeout(Some(Duration::from_secs(30))).ok()?;
-        let mut response = String::new();
-        stream.read_to_string(&mut response).ok().map(|_| response)
-    }
-
     fn use_and_misuse(&self, server: usize) {
         let check = |path: &str, token: Option<&str>, body: Value, expected: &str| {
             let response = self.call(server, path, token, &body).expect(path);
@@ -64,21 +51,9 @@ impl Cluster {
 
     fn replace_follower(&mut self, leader: usize) {
         let follower = (leader + 1) % 3;
-        // etcd refuses a change until its members have been connected for five seconds.
-        let change = |cluster: &Cluster, path: &str, body: Value| {
-            wait_for(|| cluster.call(leader, path, None, &body).filter(|response| response.contains("200 OK")))
-        };
         let id = wait_for(|| self.status(follower))[0];
-        change(self, "cluster/member/remove", json!({"ID": id.to_string()}));
-        wait_for(|| self.servers[follower].as_mut()?.try_wait().ok()?);
-        fs::remove_dir_all(self.folder.join(format!("m{follower}.etcd"))).expect("its data directory");
-        let url = format!("http://127.0.0.1:{}", self.ports[3 + follower]);
-        change(self, "cluster/member/add", json!({"peerURLs": [url]}));
-        // The new member can ask either of the others for the list.
-        wait_for(|| self.call((leader + 2) % 3, "cluster/member/list", None, &json!({}))?.find(&url));
-        self.options.extend(["--initial-cluster-state", "existing"]);
-        self.start(follower);
-        self.settle();
+        self.change(leader, "cluster/member/remove", &json!({"ID": id.to_string()}));
+        self.replace(follower, leader);
     }
 }
 
