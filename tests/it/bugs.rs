@@ -1,5 +1,7 @@
 //! Tests that the scenario of each bug violates exactly the safety property in the table, and none without the bug.
 
+mod pairs;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -4,7 +4,7 @@
 //! Each row has the rule of the paper, the behaviour without it, and the safety property that is violated.
 //!
 //! A new bug needs a row here, a title in `web/src/rules/title_text.rs`, and a scenario in
-//! `core/library/scenarios/bugs`.
+//! `core/library/scenarios/bugs`. If it replaces the same rule as another bug, it also needs a row in `INCLUSIONS`.
 
 mod paxos_bugs;
 
@@ -504,6 +504,13 @@ pub const TABLE: &[Row] = &[
     },
 ];
 
+/// The pairs of bugs that replace the same rule. The first one makes every mistake of the second one.
+const INCLUSIONS: [[&str; 2]; 3] = [
+    ["term-not-persisted", "vote-not-persisted"],
+    ["no-uptodate-check", "uptodate-by-length"],
+    ["paxos-shared-terms", "paxos-terms-by-size"],
+];
+
 impl Bug {
     /// Returns all bugs of Raft.
     pub fn all() -> impl Iterator<Item = Bug> {
@@ -513,6 +520,13 @@ impl Bug {
     /// Returns the bugs of Raft, and then those of Multi-Paxos.
     pub fn of_both_protocols() -> impl Iterator<Item = Bug> {
         (0..(TABLE.len() + paxos_bugs::TABLE.len()) as u8).map(Bug)
+    }
+
+    /// Returns the bugs of a list that no other one of them includes. These replace different rules, so their order
+    /// does not matter.
+    pub fn deciding(bugs: &[Bug]) -> impl Iterator<Item = Bug> {
+        let includes = |wider: Bug, bug: Bug| wider != bug && INCLUSIONS.contains(&[wider.name(), bug.name()]);
+        bugs.iter().copied().filter(move |bug| !bugs.iter().any(|wider| includes(*wider, *bug)))
     }
 
     /// Returns true for a bug of Multi-Paxos.

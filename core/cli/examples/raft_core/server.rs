@@ -4,7 +4,7 @@
 //! map, in which this server uses the keys `term`, `vote`, `snapshot` and `entry N`, and on a server that no
 //! longer votes also `commit`.
 //!
-//! Some bugs are in the host and not in Raft. They replace the hooks in `rules.habits`, which otherwise change nothing.
+//! Some bugs are in the host and not in Raft. They are in `rules.habits`, which otherwise change nothing.
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -79,11 +79,11 @@ impl Server {
             ..Config::default()
         };
         enable_settings_for(&rules.bugs, &mut config);
-        (rules.habits.sets)(&mut config);
+        rules.habits.configure(&mut config);
 
         let mut disk = read_disk(&input["disk"], Membership::of(messages::read_servers(&input["voters"])?))?;
         let stored_commit = Index(input["disk"]["commit"].as_u64().unwrap_or_default());
-        (rules.habits.after_crash)(&mut disk, stored_commit);
+        rules.habits.after_crash(&mut disk, stored_commit);
 
         let mut outbox = Outbox::without_notes();
         let commit = if truncates_to_commit(&rules) { Index(0) } else { stored_commit };
@@ -205,7 +205,7 @@ impl Server {
             Effect::Persist(token, write) => {
                 let data = self.write(&write);
                 // With such a bug, the core hears that the write is complete before the disk has it.
-                if (self.rules.habits.acks_early)(&write, self.node.role() == RoleName::Leader) {
+                if self.rules.habits.acks_early(&write, self.node.role() == RoleName::Leader) {
                     self.node.step(Input::Persisted(token), &self.rules.rules, &mut self.outbox);
                 }
                 self.effects.push(json!({"type": "write", "data": data, "id": token.0}));
@@ -259,7 +259,7 @@ impl Server {
 
         match write {
             Write::State(state) => {
-                let kept = (self.rules.habits.persists)(*state);
+                let kept = self.rules.habits.persists(*state);
                 data.insert("term".into(), kept.term.0.into());
                 data.insert("vote".into(), kept.voted_for.map(|vote| vote.0).into());
             }

@@ -318,7 +318,7 @@ impl World {
             (Place::Server(id), Parcel::Request { serial, tries, operation }) => {
                 let Place::Client(client) = from else { return };
                 // A deliberate bug can replace this hook (`broken_rules.rs`).
-                let sessions = (self.setup.in_force.habits.sessions)(self.settings.sessions());
+                let sessions = self.setup.in_force.habits.sessions(self.settings.sessions());
                 let request = Request { client: Some(client), serial, operation, sessions };
                 self.request(id, client, tries, request, trace);
             }

@@ -5,7 +5,7 @@
 //! share one flush. etcd works this way, because one loop writes the log, sends the heartbeats and counts the ticks of
 //! the election timer. Only a read lease ends on time (`timers.rs`).
 //!
-//! A [`Token`] identifies a write to its server. `habits` holds the hooks for deliberate bugs (`broken_rules.rs`).
+//! A [`Token`] identifies a write to its server. `habits` holds the deliberate bugs (`broken_rules.rs`).
 
 use alloc::boxed::Box;
 
@@ -47,7 +47,7 @@ impl World {
         let habits = self.setup.in_force.habits;
         let blocks = self.settings.of_server(id).disk_blocks;
         let write = match write {
-            Write::State(state) => Write::State((habits.persists)(state)),
+            Write::State(state) => Write::State(habits.persists(state)),
             other => other,
         };
 
@@ -73,7 +73,7 @@ impl World {
 
         let key = self.schedule(due, Event::Synced(id, token));
         let process = self.process_mut(id)?;
-        let is_acked_early = (habits.acks_early)(&write, process.node.role() == RoleName::Leader);
+        let is_acked_early = habits.acks_early(&write, process.node.role() == RoleName::Leader);
         process.disk.unsynced.push_back(Unsynced { token, write, since: now, due, key });
         self.measure_block(id);
         is_acked_early.then_some(token)

@@ -32,8 +32,8 @@ impl InForce {
     /// The rules with these bugs and edits. An edited rule has priority over a bug.
     pub fn with_edits(bugs: &[Bug], edited: &[EditedRule]) -> InForce {
         let mut rules = RuleTable::default();
-        let mut habits = Habits::RIGHT;
-        for bug in bugs {
+        let mut habits = Habits::default();
+        for bug in Bug::deciding(bugs) {
             match bug.row().change {
                 Change::Rule(line) => rules.edit(EditedRule::parse(line).expect("the rule of a bug is valid")),
                 Change::Host(mistake) => habits.adopt(mistake),
@@ -50,7 +50,7 @@ impl InForce {
     /// Returns the rules of Multi-Paxos with these bugs.
     pub(crate) fn paxos(&self) -> raft_paxos::Rules {
         let mut rules = raft_paxos::Rules::PAPER;
-        for bug in &self.bugs {
+        for bug in Bug::deciding(&self.bugs) {
             if let Change::Paxos(change) = bug.row().change {
                 change(&mut rules);
             }
@@ -59,7 +59,7 @@ impl InForce {
     }
 }
 
-// The two lists determine the other fields, whose function pointers cannot be compared reliably.
+// The two lists determine the other fields.
 impl PartialEq for InForce {
     fn eq(&self, other: &InForce) -> bool {
         (&self.bugs, &self.edited) == (&other.bugs, &other.edited)

@@ -45,7 +45,7 @@ impl World {
 
     /// Encodes a store for a snapshot. A bug of the scenario can leave out the sessions.
     fn image_of(&self, store: &Store) -> Image {
-        (self.setup.in_force.habits.snapshot_state)(store).image()
+        self.setup.in_force.habits.image_of(store)
     }
 
     /// Replaces a server's store by the content of a snapshot.

@@ -115,8 +115,7 @@ impl World {
     /// Returns the protocol settings of a server, after the scenario's bugs have changed them.
     pub(crate) fn config_of(&self, id: ServerId) -> Config {
         let mut config = self.settings.of_server(id).config();
-        let apply_bugs = self.setup.in_force.habits.sets;
-        apply_bugs(&mut config);
+        self.setup.in_force.habits.configure(&mut config);
         config
     }
 }

@@ -118,14 +118,14 @@ impl World {
 
     pub(crate) fn crash(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.resolve(who)?;
-        let after_crash = self.setup.in_force.habits.after_crash;
+        let habits = self.setup.in_force.habits;
         let Some(server) = self.server_mut(id) else { return Err(ActError::NoServer(id)) };
         let Some(process) = server.process_mut() else { return Err(ActError::IsDown(id)) };
 
         // A crash loses the writes that are not complete. The data on the disk stays.
         let mut disk = core::mem::take(&mut process.disk);
         // This changes the disk only if the scenario has a bug that loses data.
-        after_crash(&mut disk.durable, process.node.brief().commit);
+        habits.after_crash(&mut disk.durable, process.node.brief().commit);
         let timers = core::mem::take(&mut process.timers);
 
         server.kept_commit = process.node.kept_commit();
