@@ -144,6 +144,17 @@ test("the charts of a load lead to its changes, and have the figures of the comm
   assert.ok(Math.abs(knob.x + knob.width / 2 - mark.x) < 2, "the charts and the scrub bar have one axis");
 });
 
+test("overwritten writes are marked as lost, and the new leader's commits count", async (t) => {
+  const steps = "at 0ms timeout S1\nat 1s isolate S3\nat 3s crash S1\ncrash S2\nwipe S2\nrestart S2\nheal\ntimeout S3\n";
+  const text = `raft 1\nservers 3\nset load 100/s\n${steps}`;
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=4800ms` });
+  const charts = page.getByRole("region", { name: "Time" }).getByRole("group", { name: "Writes over time" });
+  await charts.getByText("committed, then lost").waitFor();
+  await charts.getByText(/^(9|10)\d committed/).waitFor();
+  await page.getByRole("tab", { name: "Metrics" }).click();
+  await page.getByText(/Lost writes that a leader had already committed: (19|20)\d\./).waitFor({ state: "attached" });
+});
+
 test("the writes of a load are counted apart from those of the clients", async (t) => {
   const text = "raft 1\nservers 3\nat 0ms timeout S1\nat 100ms write x=1\nat 1s crash S2\ncrash S3\nset load 20/s\n";
   const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=2s` });

@@ -1,14 +1,17 @@
 //! The series of a load's writes, and the memory of a long run under load.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use raft_core::{Index, Payload, ServerId, Time};
+use raft_core::{Entry, Index, Payload, ServerId, Time};
 use raft_sim::checks::safety::Conflict::AppliedDifferently;
 use raft_sim::explore::Chance;
 use raft_sim::metrics::Report;
 use raft_sim::scenario::{Scenario, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::event_log::Trace;
+use raft_sim::world::kv_store::caption;
+use raft_sim::world::node_host::Server;
 use raft_sim::world::run::Run;
 
 fn scenario(text: &str) -> Scenario {
@@ -69,6 +72,121 @@ fn each_offered_write_is_counted_exactly_once_and_a_seek_gives_the_same_series()
         }
     }
     assert!(lost > 0, "no run has lost a write");
+}
+
+/// Returns a run under load whose bug or damaged disks let a leader lack committed entries.
+fn random_unsafe_run(seed: u64, chance: &mut Chance) -> String {
+    let (header, damage) = *chance.pick(&[
+        ("bug no-uptodate-check", ""),
+        ("bug uptodate-by-length\nbug commit-old-term", ""),
+        ("bug crash-truncates-to-commit", ""),
+        ("bug ack-before-fsync\nbug self-ack-before-fsync\nset fsync 300ms", ""),
+        ("rule majority = 1", ""),
+        ("protocol multi-paxos\nbug paxos-minority-elects", ""),
+        ("", "wipe #\n"),
+    ]);
+    let mut text = format!("{header}\nservers 3\nseed {seed}\nset load {}/s\n", chance.pick(&[20, 100]));
+    text += *chance.pick(&["", "", "set snapshot-every 25\n"]);
+
+    // One server misses writes, and then starts an election with a server that has just restarted.
+    for start in [500, 1_400, 2_300] {
+        let first = chance.below(3);
+        let [behind, restarted, away] = [0, 1, 2].map(|offset| format!("S{}", 1 + (first + offset) % 3));
+        let damage = damage.replace('#', &restarted);
+        text += &format!(
+            "at {start}ms isolate {behind}\nat {}ms partition {behind} {restarted} | {away}\ncrash {restarted}\n\
+             {damage}restart {restarted}\nat {}ms heal\n",
+            start + chance.pick(&[100, 400]),
+            start + chance.pick(&[750, 880]),
+        );
+    }
+    text + "at 4s set load off\n"
+}
+
+/// Returns the serial number of an entry that is a write of the load.
+fn serial_in(entry: &Entry) -> Option<u64> {
+    caption(&entry.payload).strip_prefix("load=")?.parse().ok()
+}
+
+/// Returns the writes after an index in the committed part of a server's log.
+fn committed_writes(server: &Server, after: Index) -> Vec<u64> {
+    let indexes = Index::all(after.next()..=server.commit());
+    indexes.filter_map(|index| serial_in(server.log().entry(index)?)).collect()
+}
+
+#[test]
+fn after_a_violation_the_series_agrees_with_the_logs() {
+    let (mut overwritten, mut compared) = (0, 0);
+    let runs = effort::runs(400).max(14);
+    for seed in 0..runs {
+        let text = random_unsafe_run(seed, &mut Chance::new(seed));
+        let mut run = run_until(&text, Time::ZERO);
+
+        // The time at which a leader's commit index first passed each write.
+        let mut acknowledged = BTreeMap::new();
+        let mut commit_indexes = BTreeMap::new();
+        while run.world().now() < Time::seconds(6) && run.step(&mut Trace::silent()) {
+            for server in run.world().servers() {
+                let before = commit_indexes.insert(server.id, server.commit()).unwrap_or_default();
+                if server.leads() {
+                    for serial in committed_writes(server, before) {
+                        acknowledged.entry(serial).or_insert(run.world().now());
+                    }
+                }
+            }
+        }
+
+        let world = run.world();
+        let writes = world.metrics().writes().unwrap();
+        let columns = writes.columns(Time::ZERO);
+        let mut waiting = 0;
+        for column in &columns {
+            waiting = waiting + column.offered - column.committed - column.refused - column.lost;
+            assert!(column.waiting == waiting && column.overwritten <= column.lost, "{column:?} in {text}");
+        }
+        overwritten += writes.total().overwritten;
+
+        // A snapshot hides writes from this test, and the next one has that case.
+        let Some(leader) = world.leading() else { continue };
+        if leader.log().base().index > Index(0) || leader.commit() != leader.log().last_index() {
+            continue;
+        }
+        compared += 1;
+
+        let surviving = committed_writes(leader, Index(0));
+        assert_eq!((writes.total().committed, writes.waiting()), (surviving.len() as u64, 0), "{text}");
+        for column in &columns {
+            let then = acknowledged.iter().filter(|(_, at)| (column.from..column.to).contains(at));
+            let (kept, gone): (Vec<_>, Vec<_>) = then.partition(|(serial, _)| surviving.contains(serial));
+            let expected = (kept.len() as u64, gone.len() as u64);
+            assert_eq!((column.committed, column.overwritten), expected, "{column:?} in {text}");
+        }
+    }
+    assert!(overwritten > 0 && 3 * compared > runs, "{overwritten} writes overwritten, {compared} runs compared");
+}
+
+#[test]
+fn overwritten_writes_are_lost_at_their_commit_and_the_new_leader_commits_as_usual() {
+    for snapshots in ["", "set snapshot-every 20\n"] {
+        let text = format!(
+            "servers 3\nset load 100/s\n{snapshots}at 0ms timeout S1\nat 1s isolate S3\n\
+             at 3s crash S1\ncrash S2\nwipe S2\nrestart S2\nheal\ntimeout S3"
+        );
+        let run = run_until(&text, Time::seconds(5));
+        let writes = run.world().metrics().writes().unwrap();
+        let between = |from, to| writes.between(Time::millis(from), Time::millis(to));
+        let is_about = |count: u64, expected: u64| count.abs_diff(expected) <= 5;
+
+        let (before, during, after) = (between(300, 900), between(1_500, 2_500), between(3_500, 4_500));
+        assert!(is_about(before.committed, 60) && before.lost == 0, "{before:?}");
+        assert!(is_about(during.overwritten, 100) && during.committed == 0, "{during:?}");
+        assert!(is_about(during.committed_per_second(), 100), "{during:?}");
+        assert!(is_about(after.committed, 100) && after.lost == 0, "{after:?}");
+
+        let series = Report::of(run.world()).series;
+        let entries = series.iter().filter(|part| (3_500_000..4_500_000).contains(&part.at)).map(|part| part.committed);
+        assert!(is_about(entries.sum::<u32>().into(), 100), "{series:?}");
+    }
 }
 
 #[test]

@@ -252,12 +252,19 @@ fn peak_label(columns: &[WriteFigures], span: Time, axis: RateAxis) -> Option<La
 /// Returns the name of the bars, beside the one with the most failures.
 fn failure_label(columns: &[WriteFigures], span: Time, axis: RateAxis) -> Option<Label> {
     // This compares counts, because in the wide columns of a long run, every rate of failures can round to zero.
-    let worst = columns.iter().max_by_key(|column| failures(column))?;
+    // The loss of committed writes matters more than any other failure.
+    let worst = columns.iter().max_by_key(|column| (column.overwritten, failures(column)))?;
     if failures(worst) == 0 {
         return None;
     }
     let has_lost = columns.iter().any(|column| column.lost > 0);
-    let text = if has_lost { text!("refused or lost") } else { text!("refused") };
+    let text = if worst.overwritten > 0 {
+        text!("committed, then lost")
+    } else if has_lost {
+        text!("refused or lost")
+    } else {
+        text!("refused")
+    };
 
     let is_before_bar = percent(worst.from + worst.to, span) / 2.0 > LATE_BAR_X;
     let class = if is_before_bar { "failed before" } else { "failed" };

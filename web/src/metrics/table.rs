@@ -104,6 +104,10 @@ fn load_rows(report: &Report, writes: &Writes) -> Vec<Row> {
     };
     let latency = |time: Option<Time>| time.map_or_else(|| "–".into(), length);
     let committed_share = total.committed * 100 / total.offered.max(1);
+    let overwritten = match total.overwritten {
+        0 => Text::default(),
+        count => text!("Lost writes that a leader had already committed: {count}.", count = grouped(count)),
+    };
 
     vec![
         Row {
@@ -127,9 +131,12 @@ fn load_rows(report: &Report, writes: &Writes) -> Vec<Row> {
         Row {
             name: text!("Failed writes"),
             figures: [(grouped(total.refused), text!("refused")), (grouped(total.lost), text!("lost"))],
-            about: text!(
-                "A write is refused if no leader accepts it, as during an election, and lost if it can no longer commit. The chart shows both per second."
-            ),
+            about: Text::sentences([
+                text!(
+                    "A write is refused if no leader accepts it, as during an election, and lost if it can no longer commit. The chart shows both per second."
+                ),
+                overwritten,
+            ]),
             chart: chart(|column| column.per_second(column.refused + column.lost), grouped),
         },
     ]

@@ -119,9 +119,9 @@ fn the_writes_of_a_load_are_available_as_csv() {
     let options = ["run", "--writes", "--from", "400ms", "--until", "600ms", "-"];
     let text = "raft 1\nset latency 1ms\nset load 100/s\nat 0ms timeout S1\nat 495ms crash S1\n";
     let rows = [
-        "from,to,offered,committed,refused,lost,waiting,p50,p99",
-        "400000,500000,10,10,0,0,0,2000,2000",
-        "500000,600000,10,0,10,0,0,,",
+        "from,to,offered,committed,refused,lost,waiting,p50,p99,overwritten",
+        "400000,500000,10,10,0,0,0,2000,2000,0",
+        "500000,600000,10,0,10,0,0,,,0",
     ];
     assert_eq!(Vec::from_iter(raftlab(&options, text).out.lines()), rows);
     assert!(raftlab(&options, "raft 1\n").err.contains("--writes needs a load"));

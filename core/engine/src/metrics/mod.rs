@@ -7,6 +7,7 @@
 //!
 //! `docs/formats.md` explains each number.
 
+mod commits;
 mod csv;
 mod election_cost;
 mod histogram;
@@ -21,7 +22,7 @@ use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Envelope, Index, Message, RoleName, ServerId, Term, Time};
+use raft_core::{Envelope, Index, Message, Position, RoleName, ServerId, Term, Time};
 use raft_sim_scenario::MessageKind;
 
 pub use election_cost::ElectionCost;
@@ -59,6 +60,8 @@ pub struct Metrics {
     election_since: Option<Time>,
     /// The commit index at the start of the open column.
     committed: Index,
+    /// The leader with whose log the writes were last compared, after a violation. Each election clears it.
+    committer: Option<ServerId>,
     /// True if a disk write that blocks a server for long began or ended at this moment.
     has_blocking_changed: bool,
     /// True after `World::measure_no_more`, which also empties `servers`. The flag only saves work, so cheap methods
@@ -182,6 +185,7 @@ impl Metrics {
             awaits_commit_since: Some(Time::ZERO),
             election_since: None,
             committed: Index(0),
+            committer: None,
             has_blocking_changed: false,
             is_off: false,
         }
@@ -239,22 +243,15 @@ impl Metrics {
     }
 
     /// Starts the series of the load, unless it has started before.
-    pub(crate) fn start_writes(&mut self, now: Time) {
+    pub(crate) fn start_writes(&mut self, now: Time, last_committed: Position) {
         if !self.is_off && self.writes.is_none() {
-            self.writes = Some(Box::new(Writes::new(now)));
+            self.writes = Some(Box::new(Writes::new(now, last_committed)));
         }
     }
 
     /// Returns the times from the offer of the load's writes to their commit; `None` in a run without load.
     pub fn write_latencies(&self) -> Option<&Histogram> {
         self.writes.is_some().then_some(&self.tally.write_latencies)
-    }
-
-    /// Counts the commit of an entry. It has a serial number if it is a write of the load.
-    pub(crate) fn commit_write(&mut self, now: Time, term: Term, serial: Option<u64>) {
-        if let Some(latency) = self.writes.as_mut().and_then(|writes| writes.commit(now, term, serial)) {
-            self.tally.write_latencies.add(latency);
-        }
     }
 
     /// Returns the listed spans without a leader. The last one may not be over.
@@ -443,6 +440,7 @@ impl Metrics {
         }
 
         if after.leads().is_some() {
+            self.committer = None;
             // A program that is the only voter can win without ever reporting a candidacy.
             let start = self.election_since.take().unwrap_or(now);
             self.tally.elections.add(now.since(start));

@@ -221,7 +221,7 @@ fn column_reports(metrics: &Metrics, gauges: Column, committed: Index) -> Vec<Co
 
     // The last column is still open, so a copy of it gets the present values.
     let mut open = series.open.clone();
-    open.committed = (committed.0 - metrics.committed.0) as u32;
+    open.committed += (committed.0 - metrics.committed.0) as u32;
     open.set_gauges(&gauges);
 
     let last = series.columns().count() - 1;

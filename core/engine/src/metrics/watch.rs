@@ -61,10 +61,9 @@ impl World {
             self.complete_column();
         }
 
-        let committed = self.committed();
         if let Some(writes) = &mut self.metrics.writes {
             let terms_are_final = self.setup.protocol != Protocol::MultiPaxos;
-            writes.advance(until, committed, terms_are_final);
+            writes.advance(until, terms_are_final);
         }
     }
 
@@ -84,7 +83,7 @@ impl World {
         let committed = self.committed();
 
         let Metrics { series, servers, committed: committed_before, .. } = &mut self.metrics;
-        series.open.committed = (committed.0 - committed_before.0) as u32;
+        series.open.committed += (committed.0 - committed_before.0) as u32;
         *committed_before = committed;
 
         for (server, gauges) in servers.iter_mut().zip(&gauges.servers) {

@@ -4,7 +4,7 @@
 //! clients. Each write is one entry, `load=1`, `load=2`, …, and no client waits for it. The event list leaves out
 //! single entries during a load.
 
-use raft_core::{Answer, Index, Input, Note, Position, ProposalId, ServerId, Term, Time};
+use raft_core::{Answer, Index, Input, Note, Position, ProposalId, ServerId, Time};
 use raft_sim_scenario::MessageKind;
 
 use super::event_log::{Trace, What};
@@ -88,7 +88,9 @@ impl World {
         }
 
         self.load = Load { rate, since: self.now, nth: 0, is_draining: self.is_under_heavy_load(), ..self.load };
-        self.metrics.start_writes(self.now);
+        let index = self.committed();
+        let last_committed = Position { term: self.checker.committed_term(index).unwrap_or_default(), index };
+        self.metrics.start_writes(self.now, last_committed);
         self.schedule_next_write();
     }
 
@@ -194,11 +196,6 @@ impl World {
         }
     }
 
-    /// Counts an entry that a server is the first to apply.
-    pub(super) fn count_commit(&mut self, term: Term, request: Option<&Request>) {
-        self.metrics.commit_write(self.now, term, request.and_then(serial_of));
-    }
-
     /// Returns about how much memory the entries take. See `forgetting.rs` for those that the checks keep.
     fn bytes_of_entries(&self) -> u64 {
         let mut copies = 0;
@@ -244,7 +241,7 @@ pub(super) fn is_write(request: &Request) -> bool {
 }
 
 /// Returns the serial number of a write of the load, or `None` for another request.
-fn serial_of(request: &Request) -> Option<u64> {
+pub(crate) fn serial_of(request: &Request) -> Option<u64> {
     match &request.operation {
         Operation::Set { value, .. } if is_write(request) => value.parse().ok(),
         _ => None,

@@ -96,11 +96,15 @@ impl World {
             let server_term = process.node.brief().term;
 
             let request = Request::of_entry(&entry);
+            // The metrics read the store and the checker as they were before this entry.
+            self.measure_applied(id, index, &entry, request.as_ref());
+
+            let Some(process) = self.process_mut(id) else { return };
             let applied = request.as_ref().map(|request| process.store.apply(index, request));
             process.applied = index;
             let waiting = process.waiting.remove(&index).filter(|waiting| self.is_awaited(&entry, waiting));
             let is_first_to_apply = index > self.checker.committed();
-            self.report_applied(id, server_term, index, &entry, request.as_ref());
+            self.report_applied(id, server_term, index, &entry);
 
             // No-ops and configurations do not concern the store or a client.
             let (Some(request), Some(applied)) = (request, applied) else { continue };
@@ -127,24 +131,12 @@ impl World {
         self.answer_reads(id);
     }
 
-    /// Tells the checker and the metrics that a server has applied an entry.
+    /// Tells the checker that a server has applied an entry.
     #[inline]
-    fn report_applied(
-        &mut self,
-        id: ServerId,
-        server_term: Term,
-        index: Index,
-        entry: &Entry,
-        request: Option<&Request>,
-    ) {
-        // `checker.applied` comes last, because it advances the commit index that the other two steps read.
+    fn report_applied(&mut self, id: ServerId, server_term: Term, index: Index, entry: &Entry) {
+        // `checker.applied` comes last, because it advances the commit index that the other step reads.
         if let Payload::Membership(members) = &entry.payload {
             self.checker.reconfigured(self.now, index, &self.setup.members, members);
-        }
-
-        let is_first_to_apply = index > self.checker.committed();
-        if is_first_to_apply {
-            self.count_commit(entry.term, request);
         }
         self.checker.applied(self.now, id, server_term, index, entry);
     }

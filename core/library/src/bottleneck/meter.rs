@@ -66,11 +66,15 @@ impl Reading {
         span.to = self.time;
 
         span.offered -= earlier.total.offered;
-        span.committed -= earlier.total.committed;
         span.refused -= earlier.total.refused;
         span.over_limit -= earlier.total.over_limit;
-        span.lost -= earlier.total.lost;
         span.elections -= earlier.total.elections;
+
+        // After a violation, the totals also correct writes from before the span, which say nothing about its speed.
+        let never_committed = |total: &WriteFigures| total.lost - total.overwritten;
+        span.committed = self.total.commits() - earlier.total.commits();
+        span.lost = never_committed(&self.total).saturating_sub(never_committed(&earlier.total));
+        span.overwritten = 0;
 
         span.previous_commit = earlier.total.last_commit;
         span.median = self.quantile_since(earlier, 500);

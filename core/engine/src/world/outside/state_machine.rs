@@ -14,6 +14,7 @@ use crate::programs::checks::{Problem, Unchecked};
 use crate::world::World;
 use crate::world::event_log::{Trace, What};
 use crate::world::kv_store::Request;
+use crate::world::load::serial_of;
 use crate::world::network::Reply;
 use crate::world::node_host::{Server, Waiting};
 use crate::world::participant::{OpenRequest, Program};
@@ -87,7 +88,7 @@ impl World {
         if let Some(arrival) = arrival {
             self.measure_commit_since(arrival);
         }
-        self.count_commit(entry.term, Some(request));
+        self.count_commit(entry, serial_of(request));
     }
 
     /// Adds the likely cause to the problem that a server applied an entry that is not committed.
