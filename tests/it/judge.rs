@@ -46,7 +46,8 @@ use crate::{tidy, why};
 const MOMENTS: usize = 400;
 
 /// Sentences that explain a word or a fault, and say nothing about one run.
-const GENERAL: [&str; 11] = [
+const GENERAL: [&str; 12] = [
+    "A new leader does not know how much of this time has passed.",
     "A server does not notice that it was paused.",
     "A client does not notice that it was paused.",
     "A server must keep the entries that it acknowledged. Raft does not tolerate this fault.",

@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use raft_core::{ServerId, Time};
+use raft_sim::explain::inspect::{Subject, explain};
+use raft_sim::explain::narration::line;
 use raft_sim::scenario::parse;
 use raft_sim::timeline::Timeline;
 use raft_sim::world::World;
 use raft_sim::world::event_log::{Record, Trace, What};
-use raft_sim::world::kv_store::Operation;
+use raft_sim::world::kv_store::{ClientId, Operation};
 use raft_sim::world::run::Run;
 
 /// Plays steps on a cluster with the leader S1, and checks every condition of the steps.
@@ -64,6 +66,31 @@ fn a_new_leader_measures_the_time_from_the_start() {
          after 900ms expect leader job = C2\nafter 200ms expect not leader job = C2\n",
     );
     assert_eq!(expiries(&events).iter().map(|(_, leader)| Some(*leader)).collect::<Vec<_>>(), [world.leader()]);
+
+    // The run says so at the election, and again at the removal, one whole time to live later.
+    let leader = world.leader().unwrap();
+    let restart = format!("{leader} starts the time to live of job again: 1s from now.");
+    let restart = events.iter().find(|record| line(record).text.as_str() == restart).expect("a line at the election");
+    let removal = events.iter().find(|record| matches!(record.what, What::Expires { .. })).unwrap();
+    assert_eq!(removal.at, restart.at + Time::seconds(1));
+    assert!(line(removal).why.unwrap().contains("started this time again"));
+}
+
+#[test]
+fn only_a_client_that_fails_to_take_a_prolonged_lock_hears_of_the_new_leader() {
+    for (change, is_prolonged) in [("transfer to S2", true), ("heal", false)] {
+        let text = format!(
+            "raft 1\nservers 3\nclients 2\nat 0ms timeout S1\nat 200ms lock job ttl 2s by C1\nat 1s {change}\n\
+             at 1500ms lock job ttl 2s by C2\n"
+        );
+        let mut timeline = Timeline::new(parse(&text).unwrap().scenario);
+        timeline.seek(Time::seconds(4));
+
+        let reason = explain(Subject::Client(ClientId(2)), &timeline).reason.unwrap().text();
+        assert_eq!(reason.contains("S2 started the time to live of job again"), is_prolonged, "{reason}");
+        let mut reasons = timeline.records().iter().filter_map(|record| line(record).why);
+        assert_eq!(reasons.any(|why| why.contains("started this time again")), is_prolonged, "{change}");
+    }
 }
 
 #[test]

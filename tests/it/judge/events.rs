@@ -135,6 +135,15 @@ pub fn holds(s: &Sentence, m: &Moment, history: &History) -> Option<bool> {
             both()?.1.leads() && !both()?.0.view()?.members.votes(s.server("server")?)
         }
         "{server} removes {key}: its time to live of {time} is over." => both()?.0.leads() && m.gone.is_none(),
+        "{server} started this time again as a new leader." => {
+            history.leaders.len() + history.crashed_leaders.len() > 1
+        }
+        "{server} starts the time to live of {key} again: {time} from now." => {
+            let (was, is) = both()?;
+            let named = s.gap("key")?.as_str();
+            let (_, limit) = is.store()?.limits().find(|(key, _)| &***key == named)?;
+            is.leads() && !was.leads() && limit.ttl.to_string() == s.gap("time")?.as_str()
+        }
 
         // Clients.
         "{client} sends {operation} to {server}." => asks(1)?,

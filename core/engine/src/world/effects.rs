@@ -3,7 +3,7 @@
 //!
 //! Besides recording events, [`Trace`] holds the buffers of this loop: the outbox of effects and the pending inputs.
 
-use raft_core::{Effect, Envelope, Input, ServerId};
+use raft_core::{Effect, Envelope, Input, Note, ServerId};
 use raft_sim_scenario::Protocol;
 
 use super::event_log::{Trace, What};
@@ -91,7 +91,11 @@ impl World {
                 Effect::Note(note) => {
                     // The explorer keeps its own list of the servers' decisions.
                     marks.add(id, &note);
+                    let has_won = matches!(note, Note::Leads { .. });
                     self.record(recorder, || What::Decided(id, note));
+                    if has_won {
+                        self.record_restarted_ttls(id, recorder);
+                    }
                 }
             }
         }

@@ -157,6 +157,17 @@ pub enum What {
         key: Arc<str>,
         /// Its time to live.
         ttl: Time,
+        /// True if the leader has started this time again after its election.
+        is_restarted: bool,
+    },
+    /// A new leader starts the time to live of a key again.
+    RestartsTtl {
+        /// The leader.
+        server: ServerId,
+        /// The key.
+        key: Arc<str>,
+        /// Its time to live.
+        ttl: Time,
     },
     /// The scenario shows a text. The run continues.
     Says(String),
@@ -197,6 +208,7 @@ impl What {
             | What::Repeats(id, _)
             | What::RefusesLoad(id, _)
             | What::Applied { server: id, .. }
+            | What::RestartsTtl { server: id, .. }
             | What::LostEntries { server: id, .. }
             | What::ForgotVote { server: id, .. } => Place::Server(*id),
             What::Arrived(trip) | What::Lost(trip, _) | What::Waits(trip) | What::WaitsForDisk(trip) => trip.to,

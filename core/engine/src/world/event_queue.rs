@@ -43,6 +43,8 @@ pub(crate) struct Expiry {
     pub(crate) written: Index,
     /// The term of the leader.
     pub(crate) term: Term,
+    /// True if an earlier leader had started this time.
+    pub(crate) is_restarted: bool,
 }
 
 /// The time of an event, and its sequence number.

@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use raft_core::{Index, Input, ProposalId, ServerId, Term, Time};
 
 use super::client::PATIENCE;
-use super::event_log::{Trace, What};
+use super::event_log::{Recorder, Trace, What};
 use super::event_queue::{Event, Expiry};
 use super::kv_store::{Applied, Limit, Operation, Outcome, Request, Sessions};
 use super::node_host::{Host, Server};
@@ -34,20 +34,28 @@ pub(crate) struct Removal {
 
 impl World {
     /// Follows up an operation that a server has applied at `index`, if it removes a key or gives one a time to live.
+    /// `is_known_commit` is true if a server has applied it before, so that an earlier leader has started that time.
     #[inline]
-    pub(super) fn track_expiry(&mut self, id: ServerId, index: Index, operation: &Operation, applied: &Applied) {
+    pub(super) fn track_expiry(
+        &mut self,
+        id: ServerId,
+        index: Index,
+        operation: &Operation,
+        applied: &Applied,
+        is_known_commit: bool,
+    ) {
         if let Operation::Expire { written, .. } = operation {
             self.record_removal(*written, index, &applied.outcome);
         }
         if applied.done && operation.ttl().is_some() {
-            self.measure_ttl(id, index);
+            self.measure_ttl(id, index, is_known_commit);
         }
     }
 
     /// A leader starts to measure the time to live of the key that this entry wrote.
-    fn measure_ttl(&mut self, id: ServerId, written: Index) {
+    fn measure_ttl(&mut self, id: ServerId, written: Index, is_restarted: bool) {
         let Some((key, limit)) = self.limit_of(id, written) else { return };
-        self.expire_after(id, key, written, limit.ttl);
+        self.expire_after(id, key, written, limit.ttl, is_restarted);
     }
 
     /// A new leader measures the time to live of all keys from the start.
@@ -56,7 +64,15 @@ impl World {
         let written: Vec<Index> =
             store.into_iter().flat_map(|store| store.limits()).map(|(_, limit)| limit.written).collect();
         for index in written {
-            self.measure_ttl(id, index);
+            self.measure_ttl(id, index, true);
+        }
+    }
+
+    /// Records what [`World::measure_every_ttl`] does. Call it after the record of the election.
+    pub(super) fn record_restarted_ttls(&self, id: ServerId, recorder: &mut Recorder) {
+        let Some(store) = self.server(id).and_then(Server::store) else { return };
+        for (key, limit) in store.limits() {
+            self.record(recorder, || What::RestartsTtl { server: id, key: key.clone(), ttl: limit.ttl });
         }
     }
 
@@ -67,12 +83,12 @@ impl World {
     }
 
     /// Schedules the expiry of a key by the server's own clock. Does nothing unless the server leads.
-    fn expire_after(&mut self, id: ServerId, key: Arc<str>, written: Index, duration: Time) {
+    fn expire_after(&mut self, id: ServerId, key: Arc<str>, written: Index, duration: Time, is_restarted: bool) {
         let Some(server) = self.server(id) else { return };
         let Some(term) = leading_term(server) else { return };
 
         let due = self.now + server.pace().lasts(duration).max(Time(1));
-        self.schedule(due, Event::Expiry(id, Box::new(Expiry { key, written, term })));
+        self.schedule(due, Event::Expiry(id, Box::new(Expiry { key, written, term, is_restarted })));
     }
 
     /// The time to live of a key is over: the leader that measured it proposes to remove the key.
@@ -82,13 +98,13 @@ impl World {
         }
 
         // Expiry events are never cancelled. This one is outdated if the leader changed or the key was written again.
-        let Expiry { key, written, term } = *expiry;
+        let Expiry { key, written, term, is_restarted } = *expiry;
         if self.server(id).and_then(leading_term) != Some(term) {
             return;
         }
-        let Some((_, limit)) = self.limit_of(id, written) else { return };
+        let Some((_, Limit { ttl, .. })) = self.limit_of(id, written) else { return };
 
-        self.record(&mut trace.recorder, || What::Expires { server: id, key: key.clone(), ttl: limit.ttl });
+        self.record(&mut trace.recorder, || What::Expires { server: id, key: key.clone(), ttl, is_restarted });
         if !self.removals.iter().any(|removal| removal.written == written) {
             let removal = Removal { key: key.clone(), written, proposed: self.now, applied: None };
             Arc::make_mut(&mut self.removals).push(removal);
@@ -104,7 +120,7 @@ impl World {
     /// A leader that transfers its leadership accepts no entries. If it stays the leader, it tries again.
     pub(crate) fn expire_later(&mut self, id: ServerId, written: Index) {
         if let Some((key, _)) = self.limit_of(id, written) {
-            self.expire_after(id, key, written, PATIENCE);
+            self.expire_after(id, key, written, PATIENCE, false);
         }
     }
 

@@ -108,7 +108,7 @@ impl World {
 
             // No-ops and configurations do not concern the store or a client.
             let (Some(request), Some(applied)) = (request, applied) else { continue };
-            self.track_expiry(id, index, &request.operation, &applied);
+            self.track_expiry(id, index, &request.operation, &applied, !is_first_to_apply);
             // `done` is false for a retry that the client's session recognised.
             if applied.done {
                 self.checker.record_execution(self.now, id, index, &request);

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use raft_core::{Confirmed, Note, Position, ServerId, Time};
 use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::What;
-use raft_sim_engine::world::kv_store::{ClientId, Outcome};
+use raft_sim_engine::world::kv_store::{ClientId, Operation, Outcome};
 use raft_sim_scenario::text::Text;
 
 use super::attempts::PastAttempt;
@@ -39,7 +39,8 @@ impl Inspector<'_> {
             }
             (Verdict::Ok(_), Some(index), _) => {
                 let cause = text!("it was committed as entry {index}, which orders it after all earlier writes", index);
-                Reason::new(Claim::State, answered, cause).and(summary).see("§8")
+                let restart = self.restarted_ttl(call, verdict, end.unwrap_or(0)).unwrap_or_default();
+                Reason::new(Claim::State, answered, cause).and(summary).and(restart).see("§8")
             }
             (Verdict::Ok(_), None, Some(server)) => {
                 let (source, section) = self.read_source(server, &attempts, ended);
@@ -55,6 +56,20 @@ impl Inspector<'_> {
         }
         reason.entries.extend(entry);
         reason
+    }
+
+    /// Says that a new leader has prolonged the lock that a call has failed to take. `end` is the index of its record.
+    fn restarted_ttl(&self, call: &Call, verdict: &Verdict, end: usize) -> Option<Text> {
+        let (Operation::Lock { key: lock, .. }, Verdict::Ok(Outcome::Mismatch(_))) = (&call.operation, verdict) else {
+            return None;
+        };
+
+        let is_of_lock =
+            |what: &&What| matches!(what, What::RestartsTtl { key, .. } | What::Expires { key, .. } if key == lock);
+        let latest = self.records[..end].iter().rev().map(|record| &record.what).find(is_of_lock)?;
+        let What::RestartsTtl { server, .. } = latest else { return None };
+        let key = Text::literal(lock);
+        Some(text!("{server} started the time to live of {key} again when it became the leader.", server, key))
     }
 
     /// Returns true if a committed entry is missing in all logs, or in that of a later leader.

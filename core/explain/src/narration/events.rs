@@ -171,14 +171,20 @@ pub(super) fn event(what: &What) -> Line {
         What::ClientResumed(client) => {
             story(text!("{client} resumes.", client)).because("A client does not notice that it was paused.")
         }
-        What::Expires { server, key, ttl } => story(text!(
-            "{server} removes {key}: its time to live of {time} is over.",
-            server,
-            key = Text::literal(key),
-            time = Text::verbatim(ttl)
-        ))
-        .because("The removal is a log entry, so all servers remove the key at the same index.")
-        .of(*server),
+        What::Expires { server, key, ttl, is_restarted } => {
+            let (key, time) = (Text::literal(key), Text::verbatim(ttl));
+            let restart = is_restarted.then(|| text!("{server} started this time again as a new leader.", server));
+            let removal = text!("The removal is a log entry, so all servers remove the key at the same index.");
+            story(text!("{server} removes {key}: its time to live of {time} is over.", server, key, time))
+                .because(Text::sentences(restart.into_iter().chain([removal])))
+                .of(*server)
+        }
+        What::RestartsTtl { server, key, ttl } => {
+            let (key, time) = (Text::literal(key), Text::verbatim(ttl));
+            story(text!("{server} starts the time to live of {key} again: {time} from now.", server, key, time))
+                .because("A new leader does not know how much of this time has passed.")
+                .of(*server)
+        }
 
         // Steps of the scenario.
         What::Says(words) | What::Stops(words) => story(words.into()),

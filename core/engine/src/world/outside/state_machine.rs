@@ -56,13 +56,14 @@ impl World {
 
         let after = ServerSummary::of(&process.node);
         self.measure(id, before, after, None);
+        let is_known_commit = index <= self.committed();
         self.track_commit(position, command, &request);
 
         // A program does not say where it appends a command, so the client's index is known only now.
         for proposal in proposals {
             self.handle_proposal_answer(id, proposal, Answer::Appended(position));
         }
-        self.track_expiry(id, index, &request.operation, &applied);
+        self.track_expiry(id, index, &request.operation, &applied, is_known_commit);
 
         let waiting = self.process_mut(id).and_then(|process| process.waiting.remove(&index));
         if let Some(Waiting { client, serial, tries, .. }) = waiting {
